@@ -19,8 +19,10 @@ use crate::settings::{Settings, Source};
 
 /// Maximum size of a file in bytes.
 const BYTES_MAX: u64 = 1 << 32;
-/// The format of these files.
-const FORMAT: &str = "sim.part/1";
+/// The name of the format of these files.
+const SCHEMA: &str = "sim.part/";
+/// The number of the format. It changes when parts of an earlier release cannot be merged, and not with each release.
+const FORMAT: &str = "1";
 /// The last line of a whole file.
 const END: &str = "end\n";
 
@@ -88,7 +90,7 @@ impl Part {
     /// Writes a file.
     pub fn save(self, file: &str) -> Result<(), Refusal> {
         let head = Head {
-            schema: FORMAT.to_owned(),
+            schema: format!("{SCHEMA}{FORMAT}"),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             words: common(std::env::args().skip(1)),
             shard: self.shard.unwrap_or((0, 1)),
@@ -123,11 +125,15 @@ impl Parts {
             let head = text.lines().next().unwrap_or_default();
             let length = head.len();
             let head = serde_json::from_str::<Head>(head).ok();
-            let Some(head) = head.filter(|head| head.schema == FORMAT) else {
+            let Some(head) = head.filter(|head| head.schema.starts_with(SCHEMA)) else {
                 return Err(refused(file, "this file is not from `--save`"));
             };
-            if head.version != env!("CARGO_PKG_VERSION") {
-                return Err(refused(file, &format!("sim {} has written it", head.version)));
+            if head.schema[SCHEMA.len()..] != *FORMAT {
+                let why = format!(
+                    "sim {} has written it in a newer format; merge it with that release",
+                    head.version
+                );
+                return Err(refused(file, &why));
             }
             if !is_whole {
                 return Err(refused(file, "the end of this file is missing"));

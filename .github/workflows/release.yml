@@ -1,0 +1,49 @@
+# Builds `sim` for Linux, macOS and Windows. A tag such as v0.2.0 attaches the programs to a draft release.
+name: release
+
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  build:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-22.04, name: linux-x86_64 }
+          - { os: macos-latest, name: macos-arm64 }
+          - { os: windows-latest, name: windows-x86_64, suffix: .exe }
+    runs-on: ${{ matrix.os }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      # Embedded files must keep their line ends.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      - run: cargo build --locked --release --package sim-cli
+      - run: target/release/sim selfcheck --seeds 5
+      - run: tar -czf sim-${{ matrix.name }}.tar.gz LICENSE -C target/release sim${{ matrix.suffix }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: sim-${{ matrix.name }}
+          path: sim-${{ matrix.name }}.tar.gz
+
+  publish:
+    if: startsWith(github.ref, 'refs/tags/')
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - run: gh release create "$GITHUB_REF_NAME" --draft --repo "$GITHUB_REPOSITORY" --notes "See CHANGELOG.md." sim-*.tar.gz
+        env:
+          GH_TOKEN: ${{ github.token }}
