@@ -15,12 +15,15 @@ const GROUPS: [(&str, &[&str]); 6] = [
     (
         "Clusters and tables",
         &[
-            "run", "shell", "serve", "ctl", "autopsy", "audit", "plan", "lag", "whence", "describe", "conform", "graph",
+            "run", "shell", "serve", "ctl", "autopsy", "audit", "plan", "lag", "whence", "describe", "graph",
         ],
     ),
-    ("Bugs and releases", &["mutants", "matrix", "spec", "merge"]),
-    ("Contribute", &["new", "validate", "selfcheck"]),
+    ("Your files", &["new", "validate"]),
     ("Set up", &["completions", "man", "help"]),
+    (
+        "For makers of the checker",
+        &["mutants", "matrix", "spec", "conform", "selfcheck", "merge"],
+    ),
 ];
 
 /// Renders the overview.
