@@ -17,7 +17,7 @@ const PROGRAMS: [&str; 7] = [
 const LAUNCHERS: &str = "python python3 java node go cargo mvn gradle ruby perl dotnet npm pip";
 
 /// Programs that are not modelled, with the way that works instead.
-const INSTEAD: [(&str, &str); 9] = [
+const INSTEAD: [(&str, &str); 12] = [
     (
         "help",
         "enter a command of Kafka such as `kafka-topics --list`, or `docker stop kafka1`",
@@ -50,6 +50,12 @@ const INSTEAD: [(&str, &str); 9] = [
         "zookeeper-shell",
         "`kafka-topics --describe` shows the state of partitions",
     ),
+    ("kafka-replica-verification", "`.logs` prints the logs of all replicas"),
+    (
+        "kcat",
+        "use Kafka's tools here, or `sim serve --kafka` for real programs",
+    ),
+    ("du", "`kafka-log-dirs --describe` prints the size of each replica"),
     ("kafka-acls", "a simulated cluster has no authorizer"),
 ];
 
@@ -79,7 +85,7 @@ pub(super) fn unknown(name: &str) -> String {
     }
     match nearest(name) {
         Some(meant) => format!("{problem}: did you mean `{meant}`?"),
-        None => problem,
+        None => format!("{problem}: leave it out, or see `.help` for the commands that work"),
     }
 }
 
@@ -112,6 +118,6 @@ mod tests {
             let said = unknown(typed);
             assert!(said.contains(part), "{said}");
         }
-        assert_eq!(unknown("vi"), "vi is not modelled");
+        assert!(unknown("vi").ends_with("see `.help` for the commands that work"));
     }
 }

@@ -33,6 +33,12 @@ fn is_variable(name: &str) -> bool {
     name.starts_with(|letter: char| letter.is_ascii_alphabetic() || letter == '_') && name.chars().all(is_letter)
 }
 
+/// Returns the names and the values of the words of the form `name=value`.
+fn assignments(words: &[String]) -> impl Iterator<Item = (String, String)> {
+    let pairs = words.iter().filter_map(|word| word.split_once('='));
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned()))
+}
+
 fn is_shell(program: &str) -> bool {
     ["bash", "sh", "zsh"].contains(&name(program))
 }
@@ -57,6 +63,11 @@ fn typographic(words: &[String]) -> Option<(&str, String)> {
 impl Script<'_> {
     /// Runs a program with its arguments.
     pub(super) fn program(&mut self, mut words: Vec<String>, comment: &str) -> Flow<()> {
+        if let Some((name, args)) = words.split_first()
+            && self.call_alias(name, args)?
+        {
+            return Ok(());
+        }
         let outer = self.container.clone();
         let result = match self.unwrapped(&mut words) {
             Ok(true) if !words.is_empty() => self.bare_program(words, comment),
@@ -73,6 +84,7 @@ impl Script<'_> {
                 "`{word}` begins with a dash of a word processor: write `{meant}`"
             )));
         }
+        let words = self.service(&words)?.unwrap_or(words);
         let args = &words[1..];
         if self.call_function(&words[0], args)? {
             return Ok(());
@@ -264,11 +276,9 @@ impl Script<'_> {
                     .min(self.shell.arguments.len());
                 self.shell.arguments.drain(..count);
             }
-            "export" | "declare" | "local" | "readonly" | "typeset" => {
-                for (name, value) in args.iter().filter_map(|word| word.split_once('=')) {
-                    self.shell.variables.insert(name.to_owned(), value.to_owned());
-                }
-            }
+            "export" | "declare" | "local" | "readonly" | "typeset" => self.shell.variables.extend(assignments(args)),
+            "alias" => self.shell.aliases.extend(assignments(args)),
+            "cp" | "mv" => self.copy(args),
             "unset" => args.iter().for_each(|name| drop(self.shell.variables.remove(name))),
             "let" => {
                 let text = args.join(",");
@@ -369,6 +379,15 @@ impl Script<'_> {
         }
         self.print(Stream::Output, text);
         Ok(())
+    }
+
+    /// `cp` and `mv` of a file that the session has written. Other files belong to an installation, which is not simulated.
+    fn copy(&mut self, args: &[String]) {
+        if let [.., from, to] = args
+            && let Some(text) = self.shell.files.get(from).cloned()
+        {
+            self.shell.files.insert(to.clone(), text);
+        }
     }
 
     /// `tee FILE`: writes the input to files, and prints it.

@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `notes` | finds the commands in scripts, Markdown files and transcripts |
+//! | `rewrite` | replaces aliases and `systemctl` by the commands that they stand for |
 //! | `script` | executes lists, pipes, redirections, loops, conditions and functions |
 //! | `expand`, `arithmetic`, `conditions` | the parts of a command line that a shell replaces |
 //! | `builtins` | finds the program of a command, and runs the commands of a shell |
@@ -17,6 +18,7 @@ mod expand;
 mod filters;
 mod notes;
 mod programs;
+mod rewrite;
 mod script;
 mod stdin;
 
@@ -83,6 +85,7 @@ pub struct Shell {
     files: BTreeMap<String, String>,
     variables: Variables,
     functions: BTreeMap<String, Arc<FunctionBody>>,
+    aliases: BTreeMap<String, String>,
     arguments: Vec<String>,
     /// The exit status of the last command.
     status: u8,
@@ -99,6 +102,7 @@ impl Shell {
             files: BTreeMap::new(),
             variables: Variables::new(),
             functions: BTreeMap::new(),
+            aliases: BTreeMap::new(),
             arguments: Vec::new(),
             status: 0,
             inside: Vec::new(),

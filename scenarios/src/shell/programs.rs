@@ -3,7 +3,7 @@
 /// Commands that change nothing in a cluster: those that prepare a machine, and settings of the shell.
 const WITHOUT_EFFECT: &str = "\
     cd pushd popd mkdir clear cls set setlocal shopt rem :: pwd wait trap umask ulimit alias hash chmod chown \
-    touch ln cp mv tar unzip wget curl apt apt-get yum dnf brew vi vim nano systemctl history";
+    touch ln cp mv tar unzip wget curl apt apt-get yum dnf brew vi vim nano systemctl service history";
 
 /// Other programs that a line may begin with.
 const KNOWN: &str = "\

@@ -145,6 +145,29 @@ fn flags_of_old_releases_are_converted() {
 }
 
 #[test]
+fn aliases_and_services_stand_for_commands() {
+    let alias = "alias kt='kafka-topics.sh --bootstrap-server localhost:9093'\nkt --describe --topic 'a.*'";
+    check_tool(
+        alias,
+        "kafka-topics --bootstrap-server localhost:9093 --describe --topic 'a.*'",
+        &[2],
+    );
+    check_printed("alias echo='echo a'\necho b | cat\necho c", &["a b", "a c"]);
+    check_printed("echo a > f\ncp f g\ncat g", &["a"]);
+    let line = |text| last(text).map(|command| command.to_string());
+    assert_eq!(
+        line("sudo systemctl stop kafka-2.service").as_deref(),
+        Ok("docker compose stop kafka2")
+    );
+    assert_eq!(
+        line("docker exec kafka3 service kafka restart").as_deref(),
+        Ok("docker compose restart kafka3")
+    );
+    assert!(line("systemctl restart kafka").is_err_and(|why| why.contains("write `systemctl restart kafka1`")));
+    check_printed("systemctl enable kafka\nsystemctl start docker", &[]);
+}
+
+#[test]
 fn files_of_here_documents_reach_the_tool() {
     let text = "cat <<EOF > ~/plan.json\n{\"partitions\": []}\nEOF\n\
                 kafka-reassign-partitions --reassignment-json-file ~/plan.json --execute";
@@ -343,7 +366,10 @@ fn placeholders_and_dashes_of_word_processors_are_named() {
 #[test]
 fn commands_that_are_not_modelled_are_named() {
     for (text, why) in [
-        ("javac x", "javac is not modelled"),
+        (
+            "javac x",
+            "javac is not modelled: leave it out, or see `.help` for the commands that work",
+        ),
         (
             "docker ps",
             "docker ps is not modelled: `kafka-topics --describe` shows which brokers lead and which are in sync",

@@ -198,7 +198,7 @@ fn args_of(tool: &clap::Command) -> impl Iterator<Item = &Arg> {
 
 /// Parses the call of a tool.
 pub(super) fn parse(mut words: Words, context: &Context<'_>) -> Result<ToolCall, String> {
-    if words.program == "kafka-run-class" && words.args.first().is_some_and(|class| class.starts_with("kafka.")) {
+    if words.program == "kafka-run-class" && words.args.first().is_some_and(|class| class.contains("kafka.")) {
         words.program = hints::script_of(&words.args.remove(0))?.to_owned();
     }
     let name = words.program.clone();
