@@ -154,3 +154,100 @@ fn a_restored_cluster_continues_as_if_nothing_had_happened() {
     assert_eq!(direct.decisions(), undone.decisions());
     assert_eq!(direct.entries(), undone.entries());
 }
+
+/// Returns a cluster in which `t-0` has been idle for a long time, beside so many other partitions.
+fn idle_beside(scenario: Scenario, others: u32) -> Cluster<'static> {
+    let mut cluster = open(scenario);
+    run(
+        &mut cluster,
+        "kafka-topics --create --topic t --replica-assignment 1:2:3",
+    );
+    run(
+        &mut cluster,
+        &format!("kafka-topics --create --topic other --partitions {others} --replication-factor 1"),
+    );
+    write(&mut cluster, "t", 0, "first");
+    // Waits below ten seconds are never skipped.
+    (0..12).for_each(|_| cluster.wait(sim_core::Span::from_s(9)));
+    cluster
+}
+
+#[test]
+fn partitions_that_rest_react_like_those_of_a_small_cluster() {
+    // The ISR after a write, then 25 s and 50 s after a follower is cut off, and after its return.
+    let course = |mut cluster: Cluster<'static>| {
+        let mut tables = Vec::new();
+        let mut isr_after = |cluster: &mut Cluster<'_>, seconds| {
+            cluster.wait(sim_core::Span::from_s(seconds));
+            let table = run(cluster, "kafka-topics --describe --topic t");
+            let isr = table
+                .split("Isr: ")
+                .nth(1)
+                .and_then(|rest| rest.split_whitespace().next());
+            tables.push(isr.expect("the table has a row").to_owned());
+        };
+        write(&mut cluster, "t", 0, "second");
+        isr_after(&mut cluster, 100);
+        run(&mut cluster, ".cut kafka1 kafka3");
+        assert_eq!(
+            cluster
+                .send(("t", 0), "third", models::message::Acks::Leader, 0)
+                .map(|_| ()),
+            Ok(())
+        );
+        isr_after(&mut cluster, 24);
+        isr_after(&mut cluster, 25);
+        run(&mut cluster, ".heal");
+        isr_after(&mut cluster, 40);
+        assert_replays(&cluster);
+        tables
+    };
+    for scenario in [planes().remove(0), planes().remove(2)] {
+        let small = course(idle_beside(scenario.clone(), 1));
+        assert_eq!(small, ["1,2,3", "1,2,3", "1,2", "1,2,3"]);
+        assert_eq!(course(idle_beside(scenario, 70)), small);
+    }
+}
+
+#[test]
+fn the_steps_for_a_new_topic_do_not_grow_with_the_cluster() {
+    let mut cluster = idle_beside(planes().remove(0), 64);
+    let mut steps_of = |topics: std::ops::Range<u32>| {
+        let before = cluster.decisions().len();
+        for number in topics {
+            run(
+                &mut cluster,
+                &format!("kafka-topics --create --topic t{number} --replication-factor 3"),
+            );
+            write(&mut cluster, &format!("t{number}"), 0, "a");
+        }
+        cluster.decisions().len() - before
+    };
+    let (first, _, last) = (steps_of(0..10), steps_of(10..40), steps_of(40..50));
+    assert!(
+        last < first * 5 / 4,
+        "{first} steps for the first ten topics, {last} for the last ten"
+    );
+}
+
+#[test]
+fn the_console_producer_is_idempotent_from_3_0_on() {
+    let copies = |scenario: Scenario, flags: &str| {
+        let mut cluster = open(scenario);
+        run(
+            &mut cluster,
+            "kafka-topics --create --topic t --replica-assignment 1:2:3",
+        );
+        // The first request times out while the leader waits for broker 3.
+        run(&mut cluster, ".cut kafka1 kafka3");
+        let timeout = "--producer-property request.timeout.ms=20000";
+        run(
+            &mut cluster,
+            &format!("kafka-console-producer --topic t {timeout} {flags}\nonce"),
+        );
+        cluster.consume("t").len()
+    };
+    assert_eq!(copies(planes().remove(0), ""), 1);
+    assert!(copies(planes().remove(0), "--producer-property enable.idempotence=false") > 1);
+    assert!(copies(planes().remove(3), "--request-required-acks all") > 1);
+}

@@ -35,6 +35,9 @@ pub struct Run {
     /// Run this command afterwards, and print its effect on clients; repeatable.
     #[arg(long, value_name = "COMMAND")]
     pub then: Vec<String>,
+    /// With a file of commands: do not wait after each one until the cluster has settled.
+    #[arg(long)]
+    pub no_wait: bool,
     /// Print every step, not only changes of partitions.
     #[arg(long)]
     pub watch: bool,

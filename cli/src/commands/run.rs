@@ -104,8 +104,11 @@ fn stored(file: &str) -> Result<String, Refusal> {
     pasted::rows(file, text)
 }
 
-/// Refuses `--brokers` for a scenario, which names its brokers.
+/// Refuses `--brokers` and `--no-wait` for a scenario, which names its brokers and its waits.
 fn without_brokers(args: &Run) -> Result<(), Refusal> {
+    if args.no_wait && args.then.is_empty() {
+        return Err(Refusal::usage("--no-wait needs a file with commands, or --then"));
+    }
     if args.brokers.is_none() {
         return Ok(());
     }

@@ -1,6 +1,6 @@
 //! Clients: the workload of a scenario, requests in progress, and the contents of the records that were sent.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use models::actions::Timer;
 use models::client::{Client, Work as Progress};
@@ -8,25 +8,22 @@ use models::config::ClientKind;
 use models::fact::Fact;
 use models::ids::{ClientId, Node, Partition, RecordId};
 use models::log;
-use models::message::{self, Code, Command, Knowledge, Lane};
+use models::message::{Code, Command, Lane};
 use models::slots::{Slot, Value};
-use sim_core::{Action, Instant, SmallVec, Span};
+use sim_core::{Action, Instant, Span};
 
 use super::Cluster;
 use super::driver::{Guide, Work};
-use super::request::{ManyRecords, NotModelled, ProduceRequest, Reply, Ticket};
+use super::request::{Reply, Ticket};
 use super::transactions::Mark;
-use crate::recording::{Acks, Offset, ProduceResult, Retries};
+use crate::command::ProduceResult;
+use crate::command::ids::Offset;
 use crate::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 
 /// The interval between two batches of a workload.
 pub(crate) const PRODUCER_PAUSE: Span = Span::from_ms(100);
 /// The interval between two fetches of a workload (Kafka: `fetch.max.wait.ms`).
 const CONSUMER_PAUSE: Span = Span::from_ms(500);
-/// How soon a consumer of a single request fetches again after an error.
-const POLL_AGAIN: Span = Span::from_ms(100);
-/// The number of retries of a producer that retries until its delivery timeout.
-const ALWAYS: u8 = u8::MAX;
 
 /// The workload of a scenario's clients: each continues after a pause.
 #[derive(Clone, Debug, Default)]
@@ -68,8 +65,14 @@ pub(crate) struct Clients {
     contents: Vec<Content>,
     bytes: u64,
     producing: BTreeMap<RecordId, Sent>,
-    reading: BTreeMap<ClientId, Reading>,
-    writing: BTreeMap<ClientId, Writing>,
+    /// The batches that wait until their producer has the response to its last one.
+    queued: BTreeMap<ClientId, VecDeque<Command>>,
+    /// The ids of idempotent producers that have a name.
+    pub(super) producer_ids: BTreeMap<String, i64>,
+    /// The next sequence number of each producer id in each partition.
+    sequences: BTreeMap<(i64, Partition), u32>,
+    /// The partition of the next record without a key, and the bytes that it has got, by producer and topic.
+    pub(super) sticky: BTreeMap<(String, String), (u32, u64)>,
 }
 
 /// Key and value of a record.
@@ -79,6 +82,15 @@ struct Content {
     value: Option<String>,
     /// The part that belongs to a transaction.
     mark: Option<Mark>,
+    numbered: Option<Numbered>,
+}
+
+/// The identity of a record of an idempotent producer without a transaction (KIP-98).
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Numbered {
+    pub(super) producer: i64,
+    pub(super) sequence: u32,
+    pub(super) time: Instant,
 }
 
 /// A record without a response.
@@ -88,27 +100,6 @@ struct Sent {
     partition: u32,
 }
 
-/// A read in progress.
-#[derive(Clone, Debug)]
-struct Reading {
-    ticket: Ticket,
-    got: Vec<(Offset, String)>,
-    /// The next offset to read.
-    next: i64,
-}
-
-/// A producer of many records.
-#[derive(Clone, Debug)]
-struct Writing {
-    ticket: Ticket,
-    partition: Partition,
-    acks: message::Acks,
-    /// The remaining batches, the next one last.
-    left: Vec<message::Records>,
-    /// The number of acknowledged records.
-    acknowledged: u32,
-}
-
 impl Clients {
     /// Returns clients that number their records from here on.
     pub(super) fn numbered_from(first: RecordId) -> Self {
@@ -116,43 +107,6 @@ impl Clients {
             first: first.0,
             ..Self::default()
         }
-    }
-
-    /// Returns the command that sends this record.
-    ///
-    /// # Errors
-    /// If `acks` is 0, because the result of such a producer is not modelled.
-    pub(crate) fn produce(
-        &mut self,
-        ticket: Ticket,
-        partition: Partition,
-        request: &ProduceRequest,
-    ) -> Result<Command, NotModelled> {
-        let acks = acks(request.acks)?;
-        let record = self.record(request.key.clone(), request.value.clone());
-        self.producing.insert(
-            record,
-            Sent {
-                ticket,
-                partition: request.partition.partition.0,
-            },
-        );
-        let knowledge = if request.client.is_some() {
-            Knowledge::Kept
-        } else {
-            Knowledge::Fresh
-        };
-        let retries = match request.retries {
-            Retries::UntilTimeout => ALWAYS,
-            Retries::Never => 0,
-        };
-        Ok(Command::Send {
-            partition,
-            records: SmallVec::from_elem(record, 1),
-            acks,
-            retries,
-            knowledge,
-        })
     }
 
     /// Adds records that are sent in one batch, each with its key and value, and returns their numbers.
@@ -172,7 +126,12 @@ impl Clients {
     fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
         let sent = u32::try_from(self.contents.len()).expect("a run has fewer records than a number can count");
         self.bytes += BATCH_BYTES + record_bytes(0, key.as_deref(), value.as_deref());
-        self.contents.push(Content { key, value, mark: None });
+        self.contents.push(Content {
+            key,
+            value,
+            mark: None,
+            numbered: None,
+        });
         RecordId(self.first + sent)
     }
 
@@ -181,51 +140,28 @@ impl Clients {
         self.contents.get(record.0.checked_sub(self.first)? as usize)
     }
 
-    /// Starts a producer of many records. Their values are their numbers.
-    ///
-    /// # Errors
-    /// If `acks` is 0.
-    pub(crate) fn produce_many(
-        &mut self,
-        ticket: Ticket,
-        (client, partition): (ClientId, Partition),
-        many: &ManyRecords,
-    ) -> Result<(), NotModelled> {
-        let acks = acks(many.producer.acks)?;
-        let records: Vec<RecordId> = (0..many.records)
-            .map(|number| self.record(None, Some(format!("{number:08}"))))
-            .collect();
-        let batches = records.chunks(many.in_batch as usize).rev();
-        let left = batches.map(|batch| batch.iter().copied().collect()).collect();
-        self.writing.insert(
-            client,
-            Writing {
-                ticket,
-                partition,
-                acks,
-                left,
-                acknowledged: 0,
-            },
-        );
-        Ok(())
+    /// Gives these records the next sequence numbers of a producer id.
+    pub(super) fn number(&mut self, records: &[RecordId], (producer, partition): (i64, Partition), time: Instant) {
+        let next = self.sequences.entry((producer, partition)).or_default();
+        for record in records {
+            let sequence = std::mem::replace(next, *next + 1);
+            self.contents[(record.0 - self.first) as usize].numbered = Some(Numbered {
+                producer,
+                sequence,
+                time,
+            });
+        }
     }
 
-    /// Returns the producers with remaining batches.
-    pub(super) fn writers(&self) -> impl Iterator<Item = ClientId> + '_ {
-        let busy = self.writing.iter().filter(|(_, writing)| !writing.left.is_empty());
-        busy.map(|(client, _)| *client)
+    pub(super) fn numbered(&self, record: RecordId) -> Option<Numbered> {
+        self.content(record)?.numbered
     }
 
-    /// Returns the command that sends the next batch of this producer.
+    /// Removes the next batch that waits for this producer.
     pub(super) fn next_batch(&mut self, client: ClientId) -> Option<Command> {
-        let writing = self.writing.get_mut(&client)?;
-        Some(Command::Send {
-            partition: writing.partition,
-            records: writing.left.pop()?,
-            acks: writing.acks,
-            retries: ALWAYS,
-            knowledge: Knowledge::Kept,
-        })
+        let batch = self.queued.get_mut(&client)?.pop_front();
+        self.queued.retain(|_, batches| !batches.is_empty());
+        batch
     }
 
     /// Notes that these records belong to a transaction.
@@ -259,39 +195,9 @@ impl Clients {
         Some(content.value.as_deref().unwrap_or("null"))
     }
 
-    /// Notes the end of a batch. Returns the response after the last one.
-    fn written(&mut self, client: ClientId, acknowledged: usize) -> Option<(Ticket, Reply)> {
-        let writing = self.writing.get_mut(&client)?;
-        writing.acknowledged += u32::try_from(acknowledged).expect("a batch has fewer records than a number can count");
-        if !writing.left.is_empty() {
-            return None;
-        }
-        let writing = self.writing.remove(&client)?;
-        Some((writing.ticket, Reply::ProducedMany(writing.acknowledged)))
-    }
-
-    /// Starts a consumer.
-    pub(crate) fn consume(&mut self, ticket: Ticket, client: ClientId) {
-        self.reading.insert(
-            client,
-            Reading {
-                ticket,
-                got: Vec::new(),
-                next: 0,
-            },
-        );
-    }
-
-    /// Returns the consumers that have not reached the end.
-    pub(super) fn readers(&self) -> impl Iterator<Item = ClientId> + '_ {
-        self.reading.keys().copied()
-    }
-
     /// Notes a fact about a client. Returns the response if the fact completes a request.
-    pub(super) fn note(&mut self, client: ClientId, fact: &Fact) -> Option<(Ticket, Reply)> {
+    pub(super) fn note(&mut self, fact: &Fact) -> Option<(Ticket, Reply)> {
         match fact {
-            Fact::Acked { records, .. } if self.writing.contains_key(&client) => self.written(client, records.len()),
-            Fact::GaveUp { .. } if self.writing.contains_key(&client) => self.written(client, 0),
             Fact::Acked { base, records, .. } => {
                 let sent = self.producing.remove(records.first()?)?;
                 Some((
@@ -302,28 +208,6 @@ impl Clients {
             Fact::GaveUp { first, code, .. } => {
                 let sent = self.producing.remove(first)?;
                 Some((sent.ticket, Reply::Produced(ProduceResult::Error(error(*code)))))
-            }
-            Fact::Delivered { records, end, .. } => {
-                let reading = self.reading.get_mut(&client)?;
-                for (offset, record) in records {
-                    let sent = record
-                        .0
-                        .checked_sub(self.first)
-                        .and_then(|at| self.contents.get(at as usize));
-                    reading.next = i64::from(offset.0) + 1;
-                    // Consumers skip the markers of transactions.
-                    if sent.is_some_and(|content| matches!(content.mark, Some(Mark::Ended(..)))) {
-                        continue;
-                    }
-                    let value = sent.and_then(|content| content.value.clone()).unwrap_or_default();
-                    reading.got.push((Offset(i64::from(offset.0)), value));
-                }
-                let read = reading.next;
-                if read < i64::from(end.0) {
-                    return None;
-                }
-                let reading = self.reading.remove(&client)?;
-                Some((reading.ticket, Reply::Consumed(reading.got)))
             }
             _ => None,
         }
@@ -336,7 +220,8 @@ impl Clients {
 
     /// Converts a batch to the form in which files have it. `time` is in milliseconds.
     pub(super) fn stored(&self, batch: &log::Batch, time: i64) -> StoredBatch {
-        let mark = batch.offsets().next().and_then(|(_, record)| self.marked(record));
+        let first = batch.offsets().next().map(|(_, record)| record);
+        let mark = first.and_then(|record| self.marked(record));
         let record = |(offset, record): (models::ids::Offset, RecordId)| {
             let content = self.content(record);
             StoredRecord {
@@ -362,6 +247,9 @@ impl Clients {
                 Mark::Written(producer, sequence, _) => (producer.id as u32, producer.epoch as u16, sequence),
                 Mark::Ended(producer, ..) => (producer.id as u32, producer.epoch as u16, 0),
             }),
+            idempotent: first
+                .and_then(|record| self.numbered(record))
+                .map(|own| (own.producer as u32, own.sequence)),
             ends,
             horizon: None,
             records: records.map(record).collect(),
@@ -418,20 +306,25 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.timed.world.config().client_ids().any(works)
     }
 
-    /// Schedules the next fetch of consumers, and the next batch of producers with many records, as soon as they are idle.
-    pub(crate) fn schedule_clients(&mut self) {
+    /// Sends a batch now, or behind the earlier batches of its producer. A broker handles one request of a connection at a time.
+    pub(super) fn send_in_turn(&mut self, client: ClientId, batch: Command) {
+        if self.client(client).is_idle() && !self.clients.queued.contains_key(&client) {
+            self.perform(&Action::Command(Node::Client(client), batch));
+        } else {
+            self.clients.queued.entry(client).or_default().push_back(batch);
+        }
+    }
+
+    /// Schedules the next batch that waits for each idle producer.
+    pub(super) fn schedule_clients(&mut self) {
         let waits = |client: &ClientId| {
-            let is_for = |work: &Work| matches!(work, Work::Poll(other) | Work::Write(other) if other == client);
+            let is_for = |work: &Work| matches!(work, Work::Write(other) if other == client);
             self.client(*client).is_idle() && !self.agenda.iter().any(|(_, work)| is_for(work))
         };
-        let now = self.timed.now();
-        let readers = self.clients.readers().filter(waits);
-        let readers = readers.map(|client| (now + POLL_AGAIN, Work::Poll(client)));
-        let writers = self.clients.writers().filter(waits);
-        let again: Vec<(Instant, Work)> = readers
-            .chain(writers.map(|client| (now, Work::Write(client))))
-            .collect();
-        self.agenda.extend(again);
+        let idle: Vec<ClientId> = self.clients.queued.keys().copied().filter(waits).collect();
+        for client in idle {
+            self.schedule(Span::ZERO, Work::Write(client));
+        }
     }
 
     pub(super) fn client(&self, client: ClientId) -> &Client {
@@ -439,17 +332,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Value::Client(client) => client,
             other => panic!("the slot of a client holds {other:?}"),
         }
-    }
-}
-
-/// Converts `acks` of a recording to that of the model.
-pub(super) fn acks(acks: Acks) -> Result<message::Acks, NotModelled> {
-    match acks {
-        Acks::All => Ok(message::Acks::All),
-        Acks::Leader => Ok(message::Acks::Leader),
-        Acks::None => Err(NotModelled(
-            "what a producer with acks=0 reports is not modelled".to_owned(),
-        )),
     }
 }
 

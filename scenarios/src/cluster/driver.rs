@@ -24,7 +24,7 @@ use crate::tools::configs::Given;
 /// The longest step of the clock while no work is scheduled.
 const STEP_MAX: Span = Span::from_ms(500);
 
-/// The reason why the cluster of a script or a recording refuses room.
+/// The reason why the cluster of a script refuses room.
 pub(super) const FIXED: &str = "this cluster has only the topics, partitions and clients that its events name";
 
 /// A condition to wait for.
@@ -67,9 +67,7 @@ pub(crate) enum Work {
     Order(Order),
     /// Ends a request with this response.
     Reply(Ticket, Reply),
-    /// Lets a consumer fetch the next records.
-    Poll(ClientId),
-    /// Lets a producer of many records send the next batch.
+    /// Lets a producer send the next batch that waits.
     Write(ClientId),
     /// Lets an event of the scenario happen that was planned for this time.
     Event { event: Box<Event>, time: Instant },
@@ -119,6 +117,11 @@ pub trait Guide<'c>: Sized {
     /// If the cluster cannot have this room.
     fn grow(&mut self, _timed: &mut Timed<'c, Kafka>, _room: Room) -> Result<(), NotModelled> {
         Err(NotModelled(FIXED.to_owned()))
+    }
+
+    /// Returns true if clients that the cluster gets later have a workload, which also ends their requests to dead brokers.
+    fn has_workload(&self) -> bool {
+        true
     }
 
     /// Returns the time at which the run ends.
@@ -188,6 +191,11 @@ pub trait Guide<'c>: Sized {
     /// Returns the random choices of `kafka-reassign-partitions --generate` for one topic.
     fn placement_choices(&mut self, _line: usize, _topic: &str, _usable: &[BrokerId]) -> Vec<usize> {
         Vec::new()
+    }
+
+    /// Returns the partition that a producer draws for its next records without a key. `None` is the one behind its last.
+    fn drawn_partition(&mut self) -> Option<u32> {
+        None
     }
 
     /// Returns the place of a new member's random id among those of its group. `None` is behind all others.
@@ -294,9 +302,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Work::Event { event, time } => self.happen_as_planned(event, time),
             Work::Order(order) => self.execute_order(&order),
             Work::Reply(ticket, reply) => self.replies[ticket.0] = Some(reply),
-            Work::Poll(client) => {
-                self.perform(&Action::Command(Node::Client(client), Command::Poll));
-            }
             Work::Write(client) => {
                 if let Some(command) = self.clients.next_batch(client) {
                     self.perform(&Action::Command(Node::Client(client), command));
@@ -349,10 +354,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.files.note(&self.timed);
         self.note_response(action);
         for (_, op) in &self.timed.scratch.ops {
-            if let Op::Record(Node::Client(client), fact) = op
-                && let Some((ticket, reply)) = self.clients.note(*client, fact)
+            if let Op::Record(Node::Client(_), fact) = op
+                && let Some((ticket, reply)) = self.clients.note(fact)
             {
-                self.replies[ticket.0] = Some(self.without_compacted(*client, reply));
+                self.replies[ticket.0] = Some(reply);
             }
         }
         self.guide.observe(&self.timed, action);

@@ -6,6 +6,7 @@ use sim_core::Span;
 
 use super::driver::{Goal, Guide};
 use super::operator::{Order, unanswered};
+use super::transactions::problem;
 use super::view::live;
 use super::{Cluster, NotModelled, Reply, state, view};
 use crate::command::Command;
@@ -127,8 +128,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Command::Process(command) => self.change_processes(command)?,
             Command::Ls(ls) => self.ls(ls)?,
             Command::Wait(span) => self.sleep(*span),
-            Command::Client(ClientCommand::Produce { partition, key, values }) => {
-                self.produce_batch(partition, key.as_deref(), values)?
+            Command::Client(ClientCommand::Produce(produce)) => self.produce_batches(produce)?,
+            Command::Client(ClientCommand::Consume(partition, isolation)) => {
+                self.print_partition(partition, *isolation)?
             }
             Command::Client(ClientCommand::Join {
                 name,
@@ -137,7 +139,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             }) => self.join_group(name, topics, properties)?,
             Command::Client(ClientCommand::Change(change, name)) => self.signal(name, *change),
             Command::Client(ClientCommand::Jobs) => self.list_jobs(),
-            Command::Client(ClientCommand::Transact(client, does)) => self.transact(client, does)?,
+            Command::Client(ClientCommand::Poll(name, count)) => match self.limit_consumer(name, *count) {
+                true => ToolOutput::default(),
+                false => return Err(NotModelled(format!("no consumer is called {name}")).into()),
+            },
+            Command::Client(ClientCommand::Begin(client)) => problem(client, self.begin_transaction(client)),
+            Command::Client(ClientCommand::Transact(client, does, set)) => {
+                problem(client, self.transact(client, does, set)?)
+            }
         })
     }
 

@@ -4,13 +4,14 @@ use models::actions::Event;
 use models::ids::{BrokerId, ClientId, Node, Partition};
 use models::slots::Slot;
 
-use super::build::{FRESH, internal_topic};
+use super::build::internal_topic;
 use super::driver::Guide;
 use super::request::NotModelled;
 use super::view::controlled;
 use super::{Cluster, ProcessChange, names};
 use crate::scenario::room::Room;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::time_span::TimeSpan;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Appends room to the configuration. No time passes, and the rest of the cluster stays as it is.
@@ -25,8 +26,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if let Some(stillness) = &mut self.stillness {
             stillness.grow(&self.timed);
         }
-        self.workload
-            .grow(self.timed.world.config().clients.len(), self.timed.now());
+        if self.guide.has_workload() {
+            self.workload
+                .grow(self.timed.world.config().clients.len(), self.timed.now());
+        }
         for place in known..self.timed.world.slots().len() {
             self.prepare(self.timed.world.slots()[place]);
         }
@@ -64,18 +67,27 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// # Errors
     /// As [`Cluster::grow`].
     pub fn producer(&mut self, name: &str, idempotent: bool) -> Result<ClientId, NotModelled> {
+        self.producer_with(name, idempotent, None)
+    }
+
+    /// Returns the producer with this name. Adds it with these timeouts of a delivery and of a request if there is none.
+    pub(super) fn producer_with(
+        &mut self,
+        name: &str,
+        idempotent: bool,
+        timeouts: Option<(TimeSpan, TimeSpan)>,
+    ) -> Result<ClientId, NotModelled> {
         if let Some(Node::Client(id)) = self.writer(name) {
             return Ok(id);
         }
         let next = ClientId(self.timed.world.config().clients.len() as u16);
         let id = name.to_owned();
-        self.grow(Room::Producer { id, idempotent })?;
+        self.grow(Room::Producer {
+            id,
+            idempotent,
+            timeouts,
+        })?;
         Ok(next)
-    }
-
-    /// Returns the producer of the records that commands write.
-    pub(crate) fn fresh_producer(&mut self) -> Result<ClientId, NotModelled> {
-        self.producer(FRESH, false)
     }
 
     /// Makes room for a topic that a command creates. A topic that the controller refuses in any case needs none.

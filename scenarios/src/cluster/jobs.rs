@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::ids::Offset;
 use sim_core::{Instant, Span};
 
-use super::driver::Guide;
+use super::driver::{Goal, Guide};
 use super::groups::{ConsumerChange, ConsumerSettings, Received};
 use super::producers::milliseconds;
 use super::{Cluster, NotModelled};
@@ -20,6 +20,8 @@ const POLL: Span = Span::from_ms(500);
 const POLL_RECORDS: usize = 500;
 /// The time without a record after which a job that waits for more continues in the background.
 const PATIENCE: Span = Span::from_s(60);
+/// The time for which `.consume` waits for a leader.
+const LEADER_PATIENCE: Span = Span::from_s(10);
 /// The longest `--timeout-ms` for which a job stays in the foreground.
 const TIMEOUT_MAX: Span = Span::from_s(600);
 
@@ -41,8 +43,13 @@ impl Jobs {
     /// Notes that a flag or a property has no effect, unless an earlier command had it.
     pub(super) fn note_ignored(&mut self, what: &str) {
         if self.ignored.insert(what.to_owned()) {
-            self.notes.push(format!("sim: {what} has no effect in a simulation"));
+            self.note(&format!("{what} has no effect in a simulation"));
         }
+    }
+
+    /// Notes a difference from a real cluster, which a shell prints below its command.
+    pub(super) fn note(&mut self, text: &str) {
+        self.notes.push(format!("sim: {text}"));
     }
 }
 
@@ -223,6 +230,20 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             }
         }
         true
+    }
+
+    /// `.consume`: a partition that gets no leader in time has no records to print.
+    pub(super) fn print_partition(
+        &mut self,
+        name: &TopicPartition,
+        isolation: Isolation,
+    ) -> Result<ToolOutput, NotModelled> {
+        let partition = super::names::partition(self.timed.world.config(), name);
+        let partition = partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))?;
+        self.run(self.now() + LEADER_PATIENCE, &Goal::Led(partition));
+        let records = self.read_logs(&mut BTreeMap::from([(name.clone(), 0)]), isolation);
+        let line = |record: Received| format!("{}:{}", record.offset, record.value);
+        Ok(ToolOutput::success(records.into_iter().map(line).collect()))
     }
 
     /// Returns the records behind these positions, partition by partition, and moves the positions.

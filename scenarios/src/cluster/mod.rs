@@ -9,6 +9,7 @@
 //! | `meanwhile` | events that happen while a script goes on |
 //! | `operator` | the admin tools |
 //! | `producers`, `consumers`, `jobs` | the tools that write and read records |
+//! | `sending` | a producer with its properties and its partitioner |
 //! | `clients` | the workload of a scenario, and single requests of clients |
 //! | `client_state` | checks the properties of groups and transactions |
 //! | `files` | the files of the logs, with retention and compaction |
@@ -43,6 +44,7 @@ pub(crate) mod processes;
 mod producers;
 pub(crate) mod request;
 mod saved;
+pub(crate) mod sending;
 pub(crate) mod session;
 pub(crate) mod state;
 mod transactions;

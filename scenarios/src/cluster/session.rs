@@ -2,6 +2,7 @@
 
 use models::config::ClientKind;
 use models::ids::TopicIndex;
+use models::message::Acks;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
@@ -13,7 +14,7 @@ use super::journal::{AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, W
 use super::request::NotModelled;
 use super::view::{Seen, View, edition};
 use super::{Cluster, Parts};
-use crate::recording::{Acks, ProduceResult};
+use crate::command::ProduceResult;
 use crate::scenario::schema::{Control, Scenario, Start, Topic};
 use crate::scenario::settings::node_setting;
 use crate::tools::configs::Given;

@@ -6,7 +6,7 @@ use super::Words;
 use super::ids::TopicPartition;
 use super::process::{ProcessChange, signal};
 use super::tools::values::setting;
-use crate::scenario::event::{ConsumerChange, Transacting};
+use crate::scenario::event::{ConsumerChange, Isolation, Transacting};
 
 /// Kafka's properties of a client, each with its name and its value.
 pub type Properties = Vec<(String, String)>;
@@ -14,15 +14,10 @@ pub type Properties = Vec<(String, String)>;
 /// An action of a producer or a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientCommand {
-    /// `.produce`: writes one batch with `acks=all`, and waits for the response.
-    Produce {
-        /// The target of the batch.
-        partition: TopicPartition,
-        /// The key of all records.
-        key: Option<String>,
-        /// `None` is a tombstone.
-        values: Vec<Option<String>>,
-    },
+    /// `.produce`: writes records, and waits for the response.
+    Produce(Produce),
+    /// `.consume`: waits for the leader of a partition, and prints its records with their offsets.
+    Consume(TopicPartition, Isolation),
     /// `.join`: starts a consumer of a group.
     Join {
         /// A name that no running consumer has. It is also the default of `client.id`.
@@ -34,19 +29,107 @@ pub enum ClientCommand {
     },
     /// `kill -9 %1`: changes the consumer with this job number, or with this name.
     Change(ConsumerChange, String),
+    /// `.poll`: the application of this consumer takes so many records and then stops polling. `None` lifts the limit.
+    Poll(String, Option<u32>),
     /// `jobs`: lists the consumers in the background.
     Jobs,
-    /// `.transaction`: an action of the transactional producer with this name.
-    Transact(String, Transacting),
+    /// `.transaction p begin`. The first record begins a transaction, too.
+    Begin(String),
+    /// `.transaction`: an action of the transactional producer with this name. Its properties are `library` and `max.block.ms`.
+    Transact(String, Transacting, Properties),
+}
+
+/// Records for one topic, and their producer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Produce {
+    pub topic: String,
+    /// Without it, the producer chooses a partition for each batch.
+    pub partition: Option<u32>,
+    /// The key of all records.
+    pub key: Option<String>,
+    /// `None` is a tombstone.
+    pub values: Vec<Option<String>>,
+    /// The name of a producer that keeps its metadata between commands. Without it, a new producer fetches metadata first.
+    pub client: Option<String>,
+    /// The number of records in a batch. Without it, there is one batch.
+    pub batches_of: Option<u32>,
+    /// Properties of the producer, such as `acks` and `delivery.timeout.ms`.
+    pub properties: Properties,
+}
+
+impl Produce {
+    /// Returns one batch of a new producer with `acks=all`.
+    pub fn new(partition: TopicPartition, key: Option<String>, values: Vec<Option<String>>) -> Self {
+        Self {
+            topic: partition.topic,
+            partition: Some(partition.partition.0),
+            key,
+            values,
+            client: None,
+            batches_of: None,
+            properties: Vec::new(),
+        }
+    }
+
+    /// Returns a producer without records for `t-0`, or for a topic whose name does not end like a partition.
+    pub(crate) fn to(target: &str) -> Self {
+        let named: Option<TopicPartition> = target.parse().ok();
+        Self {
+            partition: named.as_ref().map(|name| name.partition.0),
+            ..Self::new(
+                named.unwrap_or_else(|| TopicPartition::new(target, 0)),
+                None,
+                Vec::new(),
+            )
+        }
+    }
+
+    /// Returns the partition, if the command names one.
+    pub fn named_partition(&self) -> Option<TopicPartition> {
+        Some(TopicPartition::new(&self.topic, self.partition?))
+    }
+
+    /// Returns the name of the partition, or else of the topic.
+    pub fn target(&self) -> String {
+        self.named_partition()
+            .map_or_else(|| self.topic.clone(), |name| name.to_string())
+    }
+
+    fn parse(target: &str, mut rest: &[&str]) -> Option<Self> {
+        let mut produce = Self::to(target);
+        while let [flag, value, later @ ..] = rest {
+            match *flag {
+                "--key" => produce.key = Some((*value).to_owned()),
+                "--client" => produce.client = Some((*value).to_owned()),
+                "--batches-of" => produce.batches_of = Some(value.parse().ok().filter(|count| *count > 0)?),
+                "--with" => produce.properties.push(setting(value).ok()?),
+                _ => break,
+            }
+            rest = later;
+        }
+        let value = |value: &&str| (*value != NULL).then(|| (*value).to_owned());
+        produce.values = rest.iter().map(value).collect();
+        (!rest.is_empty()).then_some(produce)
+    }
+
+    fn words(&self) -> Words {
+        let words = Words::new(".produce", [self.target()])
+            .with_some("--key", self.key.as_ref())
+            .with_some("--client", self.client.as_ref())
+            .with_some("--batches-of", self.batches_of);
+        let mut words = texts(&self.properties).fold(words, |words, text| words.with("--with", text));
+        let values = self.values.iter().map(|value| value.as_deref().unwrap_or(NULL));
+        words.args.extend(values.map(str::to_owned));
+        words
+    }
 }
 
 /// The commands of clients that no tool of Kafka has, each with an example and its effect.
-pub const ACTIONS: [(&str, &str); 3] = [
-    (
-        ".produce t-0 a b",
-        "write a batch to a partition; `--key K` gives it a key",
-    ),
+pub const ACTIONS: [(&str, &str); 5] = [
+    (".produce t-0 a b", "write a batch; before a: --key K, --with acks=1"),
+    (".consume t-0", "print the records of a partition with offsets"),
     (".join c1 t group.id=g", "start a consumer; `kill %c1` ends it"),
+    (".poll c1 3", "c1 takes 3 records and stops polling; `all` undoes it"),
     (
         ".transaction p init ID",
         "then write t-0 VALUE, offset GROUP t-0 N, commit or abort",
@@ -65,12 +148,14 @@ pub(super) fn parse(words: &Words) -> Option<Result<ClientCommand, String>> {
             let name = args.iter().find_map(|word| word.strip_prefix('%'))?.to_owned();
             return Some(signal(&words.args).map(|change| ClientCommand::Change(change.of_consumer(), name)));
         }
-        (".produce", [partition, "--key", key, values @ ..]) => produce(partition, Some(key), values),
-        (".produce", [partition, values @ ..]) => produce(partition, None, values),
+        (".produce", [target, rest @ ..]) => Produce::parse(target, rest).map(ClientCommand::Produce),
+        (".consume", [partition]) => consume(partition, Isolation::ReadUncommitted),
+        (".consume", [partition, "read_committed"]) => consume(partition, Isolation::ReadCommitted),
         (".join", [name, topics, properties @ ..]) => join(name, topics, properties),
-        (".transaction", [name, rest @ ..]) => {
-            transacting(rest).map(|does| ClientCommand::Transact((*name).into(), does))
-        }
+        (".poll", [name, "all"]) => Some(ClientCommand::Poll((*name).into(), None)),
+        (".poll", [name, count]) => (count.parse().ok()).map(|count| ClientCommand::Poll((*name).into(), Some(count))),
+        (".transaction", [name, "begin"]) => Some(ClientCommand::Begin((*name).into())),
+        (".transaction", [name, rest @ ..]) => transact(name, rest),
         _ => None,
     };
     found
@@ -78,22 +163,34 @@ pub(super) fn parse(words: &Words) -> Option<Result<ClientCommand, String>> {
         .or_else(|| super::usage(&ACTIONS, &words.program).map(Err))
 }
 
-fn produce(partition: &str, key: Option<&str>, values: &[&str]) -> Option<ClientCommand> {
-    let value = |value: &&str| (*value != NULL).then(|| (*value).to_owned());
-    Some(ClientCommand::Produce {
-        partition: partition.parse().ok().filter(|_| !values.is_empty())?,
-        key: key.map(str::to_owned),
-        values: values.iter().map(value).collect(),
-    })
+fn consume(partition: &str, isolation: Isolation) -> Option<ClientCommand> {
+    Some(ClientCommand::Consume(partition.parse().ok()?, isolation))
 }
 
-fn join(name: &str, topics: &str, properties: &[&str]) -> Option<ClientCommand> {
-    let properties: Option<Properties> = properties.iter().map(|text| setting(text).ok()).collect();
+fn properties(texts: &[&str]) -> Option<Properties> {
+    texts.iter().map(|text| setting(text).ok()).collect()
+}
+
+fn texts(properties: &Properties) -> impl Iterator<Item = String> {
+    properties.iter().map(|(name, value)| format!("{name}={value}"))
+}
+
+fn join(name: &str, topics: &str, rest: &[&str]) -> Option<ClientCommand> {
     Some(ClientCommand::Join {
         name: name.to_owned(),
         topics: topics.split(',').map(str::to_owned).collect(),
-        properties: properties.filter(|all| all.iter().any(|(name, _)| name == "group.id"))?,
+        properties: properties(rest).filter(|all| all.iter().any(|(name, _)| name == "group.id"))?,
     })
+}
+
+fn transact(name: &str, args: &[&str]) -> Option<ClientCommand> {
+    let is_property = |word: &&str| word.starts_with("library=") || word.starts_with("max.block.ms=");
+    let (action, rest) = args.split_at(args.iter().position(is_property).unwrap_or(args.len()));
+    Some(ClientCommand::Transact(
+        name.into(),
+        transacting(action)?,
+        properties(rest)?,
+    ))
 }
 
 fn transacting(args: &[&str]) -> Option<Transacting> {
@@ -146,19 +243,17 @@ impl ProcessChange {
 impl fmt::Display for ClientCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (program, args): (&str, Vec<String>) = match self {
-            Self::Produce { partition, key, values } => {
-                let key = key.iter().flat_map(|key| ["--key", key]);
-                let rest = key.chain(values.iter().map(|value| value.as_deref().unwrap_or(NULL)));
-                let args = [partition.to_string()].into_iter().chain(rest.map(str::to_owned));
-                (".produce", args.collect())
+            Self::Produce(produce) => return produce.words().fmt(f),
+            Self::Consume(partition, isolation) => {
+                let level = (*isolation == Isolation::ReadCommitted).then(|| "read_committed".to_owned());
+                (".consume", [partition.to_string()].into_iter().chain(level).collect())
             }
             Self::Join {
                 name,
                 topics,
                 properties,
             } => {
-                let properties = properties.iter().map(|(name, value)| format!("{name}={value}"));
-                let args = [name.clone(), topics.join(",")].into_iter().chain(properties);
+                let args = [name.clone(), topics.join(",")].into_iter().chain(texts(properties));
                 (".join", args.collect())
             }
             Self::Change(change, name) => {
@@ -171,7 +266,15 @@ impl fmt::Display for ClientCommand {
                 ("kill", vec![signal.to_owned(), format!("%{name}")])
             }
             Self::Jobs => ("jobs", Vec::new()),
-            Self::Transact(name, does) => (".transaction", [vec![name.clone()], words_of(does)].concat()),
+            Self::Poll(name, count) => {
+                let count = count.map_or_else(|| "all".to_owned(), |count| count.to_string());
+                (".poll", vec![name.clone(), count])
+            }
+            Self::Begin(name) => (".transaction", vec![name.clone(), "begin".to_owned()]),
+            Self::Transact(name, does, properties) => {
+                let args = [name.clone()].into_iter().chain(words_of(does));
+                (".transaction", args.chain(texts(properties)).collect())
+            }
         };
         Words::new(program, args).fmt(f)
     }

@@ -18,6 +18,7 @@ mod hints;
 pub mod ids;
 mod names;
 pub mod process;
+mod produced;
 pub mod tools;
 mod words;
 
@@ -34,6 +35,7 @@ use process::ProcessCommand;
 use tools::ToolCall;
 
 pub use names::Nodes;
+pub use produced::ProduceResult;
 pub(crate) use words::program_name;
 pub use words::{Input, Words};
 
@@ -125,10 +127,10 @@ impl Command {
         Ok(command)
     }
 
-    /// Returns the lines for a real shell: they write the files of the command, and send its input through a pipe.
-    pub fn script(&self) -> String {
+    /// Returns the lines for a real shell. See [`Words::script`].
+    pub fn script(&self, servers: &str) -> String {
         match self {
-            Self::Tool(call) => call.words.script(),
+            Self::Tool(call) => call.words.script(servers),
             other => other.to_string(),
         }
     }

@@ -6,7 +6,7 @@ use super::tools::Tool;
 use super::*;
 
 /// One line of each kind, as `Display` writes it.
-const LINES: [&str; 30] = [
+const LINES: [&str; 37] = [
     "docker stop kafka1 broker-2",
     "docker compose start kafka3",
     "docker compose unpause zookeeper zookeeper2",
@@ -24,6 +24,13 @@ const LINES: [&str; 30] = [
     ".snapshot kafka1",
     ".produce t-0 --key k 'two words' '(null)'",
     ".join c1 t,u group.id=g isolation.level=read_committed",
+    ".produce t-0 --client old --batches-of 2 --with acks=1 a b c",
+    ".produce orders --key k a",
+    ".consume t-0 read_committed",
+    ".poll c1 3",
+    ".poll c1 all",
+    ".transaction p begin",
+    ".transaction p commit max.block.ms=500",
     ".transaction p init orders 10s",
     ".transaction p offset g t-1 7",
     "kill -STOP %c1",
@@ -54,14 +61,14 @@ fn a_command_prints_the_line_that_it_was_read_from() {
 
 #[test]
 fn a_script_writes_the_files_and_the_input_of_its_command() {
-    let script = |line: &str| line.parse::<Command>().expect("the line is modelled").script();
+    let script = |line: &str| line.parse::<Command>().expect("the line is modelled").script("$B");
     assert_eq!(
         script("kafka-console-producer --topic t\na b\nc"),
-        r"printf '%s\n' 'a b' c | kafka-console-producer --topic t"
+        r"printf '%s\n' 'a b' c | kafka-console-producer.sh --bootstrap-server $B --topic t"
     );
     assert_eq!(
         script("kafka-delete-records --offset-json-file d.json\nd.json: {\"partitions\":[]}"),
-        "echo '{\"partitions\":[]}' > d.json\nkafka-delete-records --offset-json-file d.json"
+        "echo '{\"partitions\":[]}' > d.json\nkafka-delete-records.sh --bootstrap-server $B --offset-json-file d.json"
     );
 }
 

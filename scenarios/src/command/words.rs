@@ -127,15 +127,21 @@ impl Words {
         words.join(" ")
     }
 
-    /// Returns the lines for a real shell.
-    pub(super) fn script(&self) -> String {
+    /// Returns the lines for a real shell: they write the files of a tool, and send its input through a pipe.
+    /// `servers` is a word of that shell, such as `"$BOOT"`.
+    pub fn script(&self, servers: &str) -> String {
         let files = self.inputs.iter().filter_map(|input| match input {
             Input::File { name, content } => Some(format!("echo {} > {}\n", quoted(content), quoted(name))),
             Input::Line(_) => None,
         });
         let lines: Vec<String> = self.lines().map(quoted).collect();
         let pipe = (!lines.is_empty()).then(|| format!("printf '%s\\n' {} | ", lines.join(" ")));
-        files.chain(pipe).chain([self.line()]).collect()
+        let line = self.line().replacen(
+            &self.program,
+            &format!("{}.sh --bootstrap-server {servers}", self.program),
+            1,
+        );
+        files.chain(pipe).chain([line]).collect()
     }
 }
 

@@ -13,11 +13,12 @@ use sim_core::Span;
 use super::cells::Thing;
 use super::history::{History, history, records};
 use super::output_rows::{Output, output_rows};
+use crate::command::client::{ClientCommand, Produce};
 use crate::command::ids::PartitionIndex;
 use crate::command::process::{ProcessChange, ProcessCommand};
 use crate::recording::{
-    Act, Block, Content, Disk, Leader, LeaderEpoch, LogRecord, MetadataRecord, Mode, NodeId, Observed, Offset,
-    PartitionState, Process, Produce, ProduceResult, Recording, ToolRun, TopicPartition,
+    Block, ClientRun, Content, Disk, Leader, LeaderEpoch, LogRecord, MetadataRecord, Mode, NodeId, Observed, Offset,
+    PartitionState, Process, ProduceResult, Recording, ToolRun, TopicPartition, shorten,
 };
 use crate::tools::reassign::Row as Target;
 
@@ -100,8 +101,8 @@ impl Hints {
                     hints.settings.insert(block.line, listed(command));
                     hints.ends.extend(ends(command));
                 }
-                Content::Act(Act::Produce(produce)) => {
-                    let told = leader_in_metadata(recording, i, produce, &[&history, &seen]);
+                Content::Client(run) => {
+                    let told = leader_in_metadata(recording, i, run, &[&history, &seen]);
                     hints
                         .leaders_in_metadata
                         .extend(told.map(|leader| (block.line, leader)));
@@ -409,42 +410,42 @@ fn seen(recording: &Recording) -> History {
 }
 
 /// Returns the leader of the epoch in which a later dump of the log has this record.
-fn leader_in_metadata(recording: &Recording, block: usize, produce: &Produce, known: &[&History]) -> Option<NodeId> {
-    if produce.client.is_some() {
+fn leader_in_metadata(recording: &Recording, block: usize, run: &ClientRun, known: &[&History]) -> Option<NodeId> {
+    let Some(ClientCommand::Produce(produce @ Produce { client: None, .. })) = run.action() else {
         return None;
-    }
+    };
+    let answer: ProduceResult = run.result.first()?.parse().ok()?;
+    let name = produce.named_partition()?;
+    let shown = produce.values[0].as_deref().map(shorten);
     let is_it = |record: &LogRecord| match record {
         LogRecord::Marker(_) => false,
         LogRecord::Data { offset, key, value } => {
-            let at = !matches!(&produce.answer, ProduceResult::At(_, at) if at != offset);
-            at && *key == produce.key && *value == produce.value
+            let at = !matches!(&answer, ProduceResult::At(_, at) if at != offset);
+            at && *key == produce.key && *value == shown
         }
     };
     let stored = recording.blocks[block..].iter().find_map(|later| match &later.content {
-        Content::Disk(Disk::Log { partition, batches, .. }) if *partition == produce.partition => batches
+        Content::Disk(Disk::Log { partition, batches, .. }) if *partition == name => batches
             .iter()
             .find(|batch| batch.records.iter().any(is_it))
             .map(|batch| batch.epoch),
         _ => None,
     });
     let Some(epoch) = stored else {
-        return replaced_leader(&recording.blocks[..block], produce);
+        return replaced_leader(&recording.blocks[..block], &name, &answer);
     };
-    let states = known
-        .iter()
-        .filter_map(|history| history.get(&produce.partition))
-        .flatten();
+    let states = known.iter().filter_map(|history| history.get(&name)).flatten();
     let mut in_epoch = states.filter(|state| state.epoch == epoch);
     in_epoch.find_map(|state| state.leader.0)
 }
 
 /// Returns the leader before the last change of leader, for a record that timed out and is in no log.
-fn replaced_leader(before: &[Block], produce: &Produce) -> Option<NodeId> {
-    let ProduceResult::Error(error) = &produce.answer else {
+fn replaced_leader(before: &[Block], name: &TopicPartition, answer: &ProduceResult) -> Option<NodeId> {
+    let ProduceResult::Error(error) = answer else {
         return None;
     };
     let mut changes = before.iter().rev().filter_map(|block| match &block.content {
-        Content::Observed(Observed::Change { partition, old, new }) if *partition == produce.partition => {
+        Content::Observed(Observed::Change { partition, old, new }) if partition == name => {
             Some((old.leader, new.leader))
         }
         _ => None,

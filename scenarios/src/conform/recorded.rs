@@ -8,11 +8,12 @@ use super::history::{history, records};
 use super::output_rows::{Output, output_rows};
 use super::request;
 use super::state_rows::{
-    assignment_rows, call_row, consume_rows, epoch_rows, file_rows, log_rows, metadata_row, order_row, other_row,
-    placement_rows, produce_many_row, produce_row, quorum_row, read_rows, truncation_of, truncation_row, znode_row,
+    assignment_rows, call_row, epoch_rows, file_rows, log_rows, metadata_row, placement_rows, quorum_row, read_rows,
+    truncation_of, truncation_row, znode_row,
 };
 use crate::recording::{
-    Act, Block, Content, Disk, MetadataRecord, Observed, PartitionState, Process, Recording, ToolRun, TopicPartition,
+    Block, ClientRun, Content, Disk, MetadataRecord, Observed, PartitionState, Process, Recording, ToolRun,
+    TopicPartition,
 };
 
 /// The type of a record with a setting.
@@ -43,20 +44,14 @@ pub(crate) fn command_rows(line: usize, command: &ToolRun) -> Vec<Row> {
         stderr: command.stderr.clone(),
         exit: command.exit,
     };
-    output_rows(line, command, &output, &request::named(command))
+    output_rows(line, command, &output, &request::named(&command.words))
 }
 
-/// The cells of an act as recorded.
-pub(crate) fn act_rows(line: usize, act: &Act) -> Vec<Row> {
-    match act {
-        Act::Produce(produce) => vec![produce_row(line, &produce.partition, &produce.answer)],
-        Act::ProduceMany(many) => vec![produce_many_row(line, &many.partition, many.acknowledged)],
-        Act::Sent(_) => Vec::new(),
-        Act::Answered(record, answer) => vec![produce_row(line, &record.partition, answer)],
-        Act::Order { order, answer } => answer.iter().map(|a| order_row(line, order, a)).collect(),
-        Act::Consume(consume) => consume_rows(line, &consume.partition, &consume.got),
-        Act::Other { client, answer, .. } => answer.iter().map(|a| other_row(line, client, a)).collect(),
-    }
+/// Returns a cell for each of these results of a client's action.
+pub(crate) fn client_rows(line: usize, run: &ClientRun, results: &[String]) -> Vec<Row> {
+    let about = request::named_by_client(run);
+    let row = |text| Row::new(line, Kind::Answer, &run.name, &about[..about.len().min(1)]).with("", text);
+    results.iter().map(row).collect()
 }
 
 /// The cells of a block as recorded.
@@ -65,7 +60,7 @@ pub(crate) fn block_rows(block: &Block) -> Vec<Row> {
     match &block.content {
         Content::Process(_) | Content::Relabel { .. } | Content::End | Content::Remark(_) => Vec::new(),
         Content::Command(command) => command_rows(line, command),
-        Content::Act(act) => act_rows(line, act),
+        Content::Client(run) => client_rows(line, run, &run.result),
         Content::Observed(Observed::Member { member, call }) => vec![call_row(line, member, call)],
         Content::Observed(_) => change_row(block)
             .into_iter()

@@ -1,16 +1,14 @@
-//! Converts the commands and client requests of a recording to requests to the simulated cluster.
+//! Finds the nodes, topics, groups and clients that the commands of a recording name.
 
 use serde_json::Value;
 
-use sim_core::Span;
-
 use super::cells::Thing;
 use super::tally::Touched;
-use crate::cluster::request::{ManyRecords, ProduceRequest};
+use crate::command::client::ClientCommand;
 use crate::command::tools::ToolCall;
-use crate::recording::{
-    Act, Background, Head, Input, NodeId, Produce, ProduceMany, Retries, ToolRun, TopicPartition, expand,
-};
+use crate::command::{Command, Words};
+use crate::recording::{ClientRun, Head, Input, NodeId, ToolRun};
+use crate::scenario::event::Transacting;
 
 /// Parses a recorded tool. Its addresses mean the nodes of the recording.
 ///
@@ -29,80 +27,22 @@ pub(crate) fn call(command: &ToolRun, head: &Head) -> Result<ToolCall, String> {
     Ok(call)
 }
 
-/// Converts a recorded produce request.
-pub(crate) fn produce(produce: &Produce) -> ProduceRequest {
-    ProduceRequest {
-        partition: produce.partition.clone(),
-        key: produce.key.clone(),
-        value: produce.value.as_deref().map(expand),
-        acks: produce.acks,
-        client: produce.client.clone(),
-        timeout: produce.timeout,
-        request_timeout: produce.request_timeout(),
-        retries: produce.retries,
-    }
-}
-
-/// The delivery timeout and the request timeout of a producer in the background.
-const BACKGROUND_PATIENCE: Span = Span::from_s(60);
-const BACKGROUND_REQUEST: Span = Span::from_s(30);
-/// `batch.size` of librdkafka.
-const BATCH_BYTES: u32 = 1_000_000;
-
-/// Converts a record that is sent in the background by a producer of its own.
-pub(crate) fn background(record: &Background) -> ProduceRequest {
-    ProduceRequest {
-        partition: record.partition.clone(),
-        key: None,
-        value: Some(expand(&record.value)),
-        acks: record.acks,
-        client: Some(format!("background {}", record.value)),
-        timeout: BACKGROUND_PATIENCE,
-        request_timeout: BACKGROUND_REQUEST,
-        retries: Retries::UntilTimeout,
-    }
-}
-
-/// Converts many records of one producer, in batches of the size that librdkafka sends.
-pub(crate) fn many(many: &ProduceMany) -> ManyRecords {
-    ManyRecords {
-        producer: ProduceRequest {
-            partition: many.partition.clone(),
-            key: None,
-            value: None,
-            acks: many.acks,
-            client: Some("many records".to_owned()),
-            timeout: BACKGROUND_PATIENCE,
-            request_timeout: BACKGROUND_REQUEST,
-            retries: Retries::UntilTimeout,
-        },
-        records: many.records,
-        in_batch: (BATCH_BYTES / many.bytes.max(1)).saturating_sub(1).max(1),
-    }
-}
-
 /// Returns the node whose configuration file `kafka-storage format` reads.
-pub(crate) fn formatted_node(command: &ToolRun) -> Option<NodeId> {
-    let folder = command.words.flag("-c")?.strip_prefix("node-")?;
+pub(crate) fn formatted_node(words: &Words) -> Option<NodeId> {
+    let folder = words.flag("-c")?.strip_prefix("node-")?;
     folder.strip_suffix("/server.properties")?.parse().ok()
 }
 
 /// Returns the topics, groups and nodes that a command names.
-pub(crate) fn named(command: &ToolRun) -> Vec<Thing> {
+pub(crate) fn named(words: &Words) -> Vec<Thing> {
     let mut things = Vec::new();
     let topic = |name: &str| Thing::Topic(name.split(':').next().unwrap_or(name).to_owned());
-    things.extend(command.words.flags("--topic").into_iter().map(topic));
-    things.extend(
-        command
-            .words
-            .flags("--group")
-            .into_iter()
-            .map(|g| Thing::Group(g.to_owned())),
-    );
-    if command.words.flag("--entity-type") == Some("topics") {
-        things.extend(command.words.flag("--entity-name").map(topic));
+    things.extend(words.flags("--topic").into_iter().map(topic));
+    things.extend(words.flags("--group").into_iter().map(|g| Thing::Group(g.to_owned())));
+    if words.flag("--entity-type") == Some("topics") {
+        things.extend(words.flag("--entity-name").map(topic));
     }
-    for input in &command.words.inputs {
+    for input in &words.inputs {
         let Input::File { content, .. } = input else { continue };
         let json: Option<Value> = serde_json::from_str(content).ok();
         let lists = json
@@ -111,7 +51,7 @@ pub(crate) fn named(command: &ToolRun) -> Vec<Thing> {
         let items = lists.flatten().filter_map(Value::as_array).flatten();
         things.extend(items.filter_map(|item| item.get("topic")?.as_str()).map(topic));
     }
-    things.extend(formatted_node(command).map(Thing::Node));
+    things.extend(formatted_node(words).map(Thing::Node));
     things.sort();
     things.dedup();
     things
@@ -132,34 +72,30 @@ pub(crate) fn touched(command: &ToolRun) -> Touched {
     if READERS.contains(&command.words.program.as_str()) || READS.iter().any(|word| command.words.has(word)) {
         return Touched::Nothing;
     }
-    things_or_everything(named(command))
+    things_or_everything(named(&command.words))
 }
 
-/// Returns the parts of the cluster that a client request changes.
-pub(crate) fn touched_by_act(act: &Act) -> Touched {
-    match act {
-        Act::Produce(produce) => Touched::Things(vec![Thing::Topic(produce.partition.topic.clone())]),
-        Act::ProduceMany(many) => Touched::Things(vec![Thing::Topic(many.partition.topic.clone())]),
-        Act::Sent(record) | Act::Answered(record, _) => {
-            Touched::Things(vec![Thing::Topic(record.partition.topic.clone())])
+/// Returns the client or the topic of an action, and then the other things that it changes.
+pub(crate) fn named_by_client(run: &ClientRun) -> Vec<Thing> {
+    let client = Thing::Client(run.name.clone());
+    let action = match &run.commands[0] {
+        Command::Tool(call) => return named(&call.words),
+        Command::Client(action) => action,
+        _ => return Vec::new(),
+    };
+    match action {
+        ClientCommand::Produce(produce) => vec![Thing::Topic(produce.topic.clone())],
+        ClientCommand::Consume(partition, _) => vec![Thing::Topic(partition.topic.clone())],
+        ClientCommand::Transact(_, Transacting::Write { topic, .. }, _) => vec![client, Thing::Topic(topic.clone())],
+        ClientCommand::Transact(_, Transacting::Offset { group, .. }, _) => vec![client, Thing::Group(group.clone())],
+        ClientCommand::Join { properties, .. } => {
+            let groups = properties.iter().filter(|(name, _)| name == "group.id");
+            [client]
+                .into_iter()
+                .chain(groups.map(|(_, id)| Thing::Group(id.clone())))
+                .collect()
         }
-        Act::Order { order, .. } => Touched::Things(vec![Thing::Topic(order.topic.clone())]),
-        Act::Consume(_) => Touched::Nothing,
-        Act::Other { client, words, .. } => {
-            let mut things = vec![Thing::Client(client.clone())];
-            things.extend(
-                words
-                    .iter()
-                    .filter_map(|w| w.strip_prefix("group="))
-                    .map(|g| Thing::Group(g.to_owned())),
-            );
-            let partition = words
-                .iter()
-                .position(|w| w == "produce")
-                .and_then(|i| words.get(i + 1)?.parse().ok());
-            things.extend(partition.map(|p: TopicPartition| Thing::Topic(p.topic)));
-            Touched::Things(things)
-        }
+        _ => vec![client],
     }
 }
 

@@ -3,35 +3,31 @@
 //! Each step waits for the response to the last request, as the script of the experiment did. If a response is later than in the
 //! recording, all later steps are delayed by the same time.
 
+mod clients;
 pub(crate) mod members;
 mod readings;
 mod tools;
-mod transactions;
 
 use std::collections::BTreeMap;
 
-pub(super) use transactions::is_transactional;
-
 use sim_core::Span;
 
-use super::cells::{Kind, Kinds, Row, Thing};
+use super::cells::{Kind, Kinds, Thing};
 use super::preset::Preset;
-use super::recorded::{act_rows, all_rows, outlast_next_step};
+use super::recorded::{all_rows, outlast_next_step};
 use super::report::{Difference, FileReport};
-use super::request;
 use super::simulated::{SimulatedCluster, Until};
-use super::state_rows::{consume_rows, order_row, other_row, produce_many_row, produce_row};
 use super::tally::{Tally, Touched};
 use crate::cluster::request::{NotModelled, Reply, Ticket};
+use crate::cluster::sending::Producing;
 use crate::command::process::{ProcessChange, ProcessCommand};
 use crate::recording::{
-    Act, Background, Block, Consume, Content, Disk, Exit, Head, Isolation, Observed, Order, Process, Produce,
-    ProduceMany, ProduceResult, Recording, ToolRun, TopicPartition,
+    Block, ClientRun, Content, Disk, Exit, Head, Observed, Process, ProduceResult, Recording, ToolRun,
 };
 
 /// The time after which a tool is killed.
 const TOOL_PATIENCE: Span = Span::from_s(90);
-/// The time to wait for a producer after its delivery timeout.
+/// The time to wait for the response to an order, or to a record that the recording shows as answered.
 const CLIENT_PATIENCE: Span = Span::from_s(5);
 /// The maximum time to wait for the end of a stopped process.
 const STOP_PATIENCE: Span = Span::from_s(60);
@@ -133,32 +129,8 @@ struct Pending<'a> {
 
 /// A request in progress, or processes that start or stop.
 enum Awaited<'a> {
-    Command {
-        command: &'a ToolRun,
-        ticket: Ticket,
-    },
-    Produce {
-        produce: &'a Produce,
-        ticket: Ticket,
-    },
-    ProduceMany {
-        many: &'a ProduceMany,
-        ticket: Ticket,
-    },
-    Background {
-        record: &'a Background,
-        answer: &'a ProduceResult,
-        ticket: Ticket,
-    },
-    Order {
-        order: &'a Order,
-        answer: Option<&'a str>,
-        ticket: Ticket,
-    },
-    Consume {
-        consume: &'a Consume,
-        ticket: Ticket,
-    },
+    Command { command: &'a ToolRun, ticket: Ticket },
+    Client { run: &'a ClientRun, sent: Producing },
     Up(Vec<Process>),
     Ended(Vec<Process>),
 }
@@ -172,7 +144,7 @@ struct Run<'a, 'c, 'b> {
     late: Span,
     pending: Option<Pending<'a>>,
     /// Records in the background. Their responses are compared later.
-    background: Vec<(&'a Background, Ticket)>,
+    background: Vec<(&'a ClientRun, Ticket)>,
     /// Stopped processes that ended only after the next step in the recording.
     lingering: Vec<Process>,
     /// Tools in the background with their lines, by the numbers of their jobs. Their output is compared when they end.
@@ -197,7 +169,7 @@ impl<'a> Run<'a, '_, '_> {
             Content::Process(command) => self.change(block, command),
             Content::Relabel { node, from, to } => self.cluster.relabel(*node, from, to),
             Content::Command(command) => self.command(block, command),
-            Content::Act(act) => self.act(block, act),
+            Content::Client(run) => self.client(block, run),
             Content::Disk(disk) => self.reading(group, disk),
             Content::LogLine { node, .. } => self.truncations(group, *node),
             Content::End | Content::Remark(_) | Content::Observed(_) | Content::Unparsed { .. } => {}
@@ -226,44 +198,9 @@ impl<'a> Run<'a, '_, '_> {
                     let reply = self.reply(ticket, patience);
                     self.compare_command(line, command, reply);
                 }
-                Awaited::Produce { produce, ticket } => {
-                    let none = produce.answer == ProduceResult::NoAnswer;
-                    let patience = if none {
-                        due
-                    } else {
-                        begun + produce.timeout + CLIENT_PATIENCE
-                    };
-                    let reply = self.reply(ticket, patience);
-                    let expected = produce_row(line, &produce.partition, &produce.answer);
-                    let got = self.answer_rows(&produce.partition, reply);
-                    self.tally.compare(vec![expected], got);
-                }
-                Awaited::ProduceMany { many, ticket } => {
-                    let reply = self.reply(ticket, begun + TOOL_PATIENCE);
-                    let expected = produce_many_row(line, &many.partition, many.acknowledged);
-                    let got = self.answer_rows(&many.partition, reply);
-                    self.tally.compare(vec![expected], got);
-                }
-                Awaited::Background { record, answer, ticket } => {
-                    let reply = self.reply(ticket, begun + CLIENT_PATIENCE);
-                    let expected = produce_row(line, &record.partition, answer);
-                    let got = self.answer_rows(&record.partition, reply);
-                    self.tally.compare(vec![expected], got);
-                }
-                Awaited::Order { order, answer, ticket } => {
-                    let reply = self.reply(ticket, begun + CLIENT_PATIENCE);
-                    if let Some(answer) = answer {
-                        let got = match reply {
-                            Some(Reply::Ordered(answer)) => answer,
-                            _ => "no answer",
-                        };
-                        let got = order_row(0, order, got);
-                        self.tally.compare(vec![order_row(line, order, answer)], vec![got]);
-                    }
-                }
-                Awaited::Consume { consume, ticket } => {
-                    let reply = self.reply(ticket, begun + CLIENT_PATIENCE + CLIENT_PATIENCE);
-                    self.consumed(line, consume, reply);
+                Awaited::Client { run, sent } => {
+                    let has_none = run.result == [ProduceResult::NoAnswer.to_string()];
+                    self.compare_replies(line, run, &sent, if has_none { due } else { begun + sent.patience });
                 }
             }
         }
@@ -271,34 +208,10 @@ impl<'a> Run<'a, '_, '_> {
         self.late = self.cluster.time().saturating_sub(at);
     }
 
-    /// Compares the records of a consumer.
-    fn consumed(&mut self, line: usize, consume: &Consume, reply: Option<Reply>) {
-        // A consumer without a leader reads nothing.
-        let mut reply = reply.or_else(|| Some(Reply::Consumed(Vec::new())));
-        if let (Some(Reply::Consumed(got)), Isolation::ReadCommitted) = (&mut reply, consume.isolation) {
-            let visible = self.cluster.committed_offsets(&consume.partition);
-            got.retain(|(offset, _)| visible.contains(&offset.0));
-        }
-        let got = self.answer_rows(&consume.partition, reply);
-        self.tally
-            .compare(consume_rows(line, &consume.partition, &consume.got), got);
-    }
-
     /// Waits for a response, at most until `limit`.
     fn reply(&mut self, ticket: Ticket, limit: Span) -> Option<Reply> {
         self.cluster.run_until(&Until::Answered(ticket), limit);
         self.cluster.reply(ticket).cloned()
-    }
-
-    /// Converts the response to a client to rows.
-    fn answer_rows(&self, partition: &TopicPartition, reply: Option<Reply>) -> Vec<Row> {
-        match reply {
-            Some(Reply::Produced(answer)) => vec![produce_row(0, partition, &answer)],
-            Some(Reply::ProducedMany(acknowledged)) => vec![produce_many_row(0, partition, acknowledged)],
-            Some(Reply::Consumed(got)) => consume_rows(0, partition, &got),
-            Some(Reply::Tool(_) | Reply::Ordered(_)) => unreachable!("this is the response to a tool"),
-            None => vec![produce_row(0, partition, &ProduceResult::NoAnswer)],
-        }
     }
 
     fn change(&mut self, block: &Block, command: &ProcessCommand) {
@@ -317,74 +230,6 @@ impl<'a> Run<'a, '_, '_> {
             ProcessChange::Pause | ProcessChange::Resume | ProcessChange::Wipe => return,
         };
         self.wait_for(block, what);
-    }
-
-    fn act(&mut self, block: &Block, act: &'a Act) {
-        let ticket = match act {
-            Act::Produce(produce) => self.cluster.send(block.line, &request::produce(produce)),
-            Act::ProduceMany(many) => self.cluster.send_many(&request::many(many)),
-            Act::Sent(record) => self.cluster.send(block.line, &request::background(record)),
-            Act::Answered(record, answer) => return self.answered(block, act, record, answer),
-            Act::Order { order, .. } => self.cluster.order_at_once(block.line, &order.call),
-            Act::Consume(consume) => self.cluster.read(&consume.partition),
-            Act::Other { client, words, .. }
-                if !["join", "leave", "kill", "pause", "resume"].contains(&words[0].as_str()) =>
-            {
-                let touched = request::touched_by_act(act);
-                match self.transaction(client, words) {
-                    Ok(result) => {
-                        let got = result.map(|result| other_row(0, client, result));
-                        self.tally.compare(act_rows(block.line, act), got.into_iter().collect());
-                    }
-                    Err(NotModelled(why)) => self.tally.refuse(block.line, why, act_rows(block.line, act), &touched),
-                }
-                return;
-            }
-            Act::Other { words, .. } => {
-                let why = match self.member(words) {
-                    Ok(true) => return,
-                    Ok(false) => format!("`{}` is not modelled", words.join(" ")),
-                    Err(NotModelled(why)) => why,
-                };
-                return self.tally.refuse(
-                    block.line,
-                    why,
-                    act_rows(block.line, act),
-                    &request::touched_by_act(act),
-                );
-            }
-        };
-        match (act, ticket) {
-            (_, Err(NotModelled(why))) => {
-                self.tally.refuse(
-                    block.line,
-                    why,
-                    act_rows(block.line, act),
-                    &request::touched_by_act(act),
-                );
-            }
-            (Act::Produce(produce), Ok(ticket)) => self.wait_for(block, Awaited::Produce { produce, ticket }),
-            (Act::ProduceMany(many), Ok(ticket)) => self.wait_for(block, Awaited::ProduceMany { many, ticket }),
-            (Act::Sent(record), Ok(ticket)) => self.background.push((record, ticket)),
-            (Act::Order { order, answer }, Ok(ticket)) => {
-                let answer = answer.as_deref();
-                self.wait_for(block, Awaited::Order { order, answer, ticket });
-            }
-            (Act::Consume(consume), Ok(ticket)) => self.wait_for(block, Awaited::Consume { consume, ticket }),
-            (Act::Answered(..) | Act::Other { .. }, Ok(_)) => {}
-        }
-    }
-
-    /// Waits for the response to a record in the background.
-    fn answered(&mut self, block: &Block, act: &Act, record: &'a Background, answer: &'a ProduceResult) {
-        let Some(at) = self.background.iter().position(|(sent, _)| *sent == record) else {
-            let why = "this record was not sent";
-            return self
-                .tally
-                .refuse(block.line, why, act_rows(block.line, act), &Touched::Nothing);
-        };
-        let (_, ticket) = self.background.remove(at);
-        self.wait_for(block, Awaited::Background { record, answer, ticket });
     }
 
     fn wait_for(&mut self, block: &Block, what: Awaited<'a>) {

@@ -5,9 +5,7 @@ use serde_json::Value;
 use super::cells::{Kind, Row, Thing};
 use super::output_rows::scalar;
 use super::plain::MASK;
-use crate::recording::{
-    Batch, EpochEntry, Fields, MetadataRecord, NodeId, Offset, Order, ProduceResult, RecordKey, TopicPartition, shorten,
-};
+use crate::recording::{Batch, EpochEntry, Fields, MetadataRecord, NodeId, Offset, RecordKey, TopicPartition};
 use crate::tools::DirectoryId;
 
 /// The value of a read without records.
@@ -16,44 +14,6 @@ pub(crate) const EMPTY: &str = "(empty)";
 /// A topic and a node.
 fn replica(node: NodeId, partition: &TopicPartition) -> [Thing; 2] {
     [Thing::Topic(partition.topic.clone()), Thing::Node(node)]
-}
-
-fn topic(partition: &TopicPartition) -> [Thing; 1] {
-    [Thing::Topic(partition.topic.clone())]
-}
-
-/// The answer to a produce: one cell.
-pub(crate) fn produce_row(line: usize, partition: &TopicPartition, answer: &ProduceResult) -> Row {
-    Row::new(line, Kind::Answer, format!("{partition} produce"), &topic(partition)).with("", answer)
-}
-
-/// How many of many records were acknowledged: one cell.
-pub(crate) fn produce_many_row(line: usize, partition: &TopicPartition, acknowledged: u32) -> Row {
-    let text = format!("{acknowledged} acknowledged");
-    Row::new(line, Kind::Answer, format!("{partition} produce"), &topic(partition)).with("", text)
-}
-
-/// The answer to an order that was sent as a request: one cell.
-pub(crate) fn order_row(line: usize, order: &Order, answer: &str) -> Row {
-    let (name, topic) = (order.name.clone(), Thing::Topic(order.topic.clone()));
-    Row::new(line, Kind::Answer, name, &[topic]).with("", answer)
-}
-
-/// Returns a cell for each record that a consumer read, or one cell for an empty result.
-pub(crate) fn consume_rows(line: usize, partition: &TopicPartition, got: &[(Offset, String)]) -> Vec<Row> {
-    let row =
-        |text: String| Row::new(line, Kind::Answer, format!("{partition} consume"), &topic(partition)).with("", text);
-    if got.is_empty() {
-        return vec![row("(nothing)".to_owned())];
-    }
-    got.iter()
-        .map(|(offset, value)| row(format!("{offset}:{}", shorten(value))))
-        .collect()
-}
-
-/// The answer to another act of a client: one cell.
-pub(crate) fn other_row(line: usize, client: &str, answer: &str) -> Row {
-    Row::new(line, Kind::Answer, client, &[Thing::Client(client.to_owned())]).with("", answer)
 }
 
 /// Batches of a segment: a cell for each.

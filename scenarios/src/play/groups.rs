@@ -46,7 +46,7 @@ impl Player<'_, '_> {
             Transacting::Abort => format!("{client} aborts its transaction"),
         };
         self.cluster.add_event_line(sentence);
-        let command = Command::Client(ClientCommand::Transact(client.to_owned(), does.clone()));
+        let command = Command::Client(ClientCommand::Transact(client.to_owned(), does.clone(), Vec::new()));
         let result = self.cluster.apply(&command, Origin::default());
         self.show(result);
     }

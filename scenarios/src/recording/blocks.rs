@@ -7,7 +7,7 @@ use sim_core::Span;
 use crate::encoding;
 
 use super::error::{Problem, RecordingError};
-use super::{Block, Content, Recording, act, command, disk, head, observed, verb};
+use super::{Block, Content, Recording, client, command, disk, head, observed, verb};
 use crate::command::ids::NodeId;
 
 /// Parses a whole recording.
@@ -18,6 +18,11 @@ pub(super) fn parse(text: &str) -> Result<Recording, Box<RecordingError>> {
     let mut blocks: Vec<Block> = Vec::new();
     for (index, line) in lines.iter().enumerate().skip(head_lines) {
         take_line(&mut blocks, index + 1, line)?;
+    }
+    for block in blocks.iter_mut().filter(|_| head.name.contains("-java-")) {
+        if let Content::Client(run) = &mut block.content {
+            run.use_java();
+        }
     }
     let ended = blocks.iter().rev().find(|b| !matches!(b.content, Content::Remark(_)));
     if !ended.is_some_and(|b| b.content == Content::End) {
@@ -156,7 +161,7 @@ fn content(text: &str) -> Result<Content, String> {
     match sign {
         "==" => verb::parse(rest),
         "$" => command::parse(rest).map(Content::Command),
-        ">" => act::parse(rest).map(Content::Act),
+        ">" => client::parse(rest).map(Content::Client),
         "~" => observed::parse(rest).map(Content::Observed),
         "@" => disk::parse(rest).map(Content::Disk),
         "|" => log_line(rest).ok_or_else(|| "a log line names its node first: `| node 1 ...`".to_owned()),

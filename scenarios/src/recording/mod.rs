@@ -1,8 +1,8 @@
 //! Recordings of experiments on real clusters, as typed data. This module does not depend on the model.
 
-mod act;
 mod batch;
 mod blocks;
+mod client;
 mod command;
 mod disk;
 mod error;
@@ -11,11 +11,8 @@ mod observed;
 mod value;
 mod verb;
 
-#[allow(deprecated)]
-#[doc(hidden)]
-pub use act::Answer;
-pub use act::{Act, Background, Consume, Order, Produce, ProduceMany, ProduceResult, Retries};
 pub use batch::{Batch, BatchKind, LogRecord};
+pub use client::{ClientRun, Part};
 #[doc(hidden)]
 pub use command::ToolRun as Command;
 pub use command::{Exit, ToolRun};
@@ -29,10 +26,12 @@ use sim_core::Span;
 #[doc(hidden)]
 pub use sim_core::Span as Micros;
 
-pub use crate::command::Input;
+#[doc(hidden)]
+pub use crate::command::ProduceResult as Answer;
 pub use crate::command::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};
 pub use crate::command::process::Process;
 use crate::command::process::ProcessCommand;
+pub use crate::command::{Input, ProduceResult};
 pub use crate::scenario::event::Isolation;
 pub use models::message::Acks;
 
@@ -95,7 +94,7 @@ pub enum Content {
     /// `$`: a command of Kafka's tools.
     Command(ToolRun),
     /// `>`: an action of a client, with its result.
-    Act(Act),
+    Client(ClientRun),
     /// `~`: an observation from outside.
     Observed(Observed),
     /// `@`: data from a disk or from ZooKeeper.

@@ -2,6 +2,7 @@
 
 mod admin;
 mod commands;
+mod of_trace;
 
 use std::collections::BTreeMap;
 

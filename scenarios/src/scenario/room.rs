@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::time_span::TimeSpan;
 
 /// An addition to the configuration of a running cluster. It is unused until a command uses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,6 +36,9 @@ pub enum Room {
         /// `enable.idempotence`
         #[serde(default)]
         idempotent: bool,
+        /// `delivery.timeout.ms` and `request.timeout.ms`, if they differ from those of the scenario.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        timeouts: Option<(TimeSpan, TimeSpan)>,
     },
     /// A broker that has not started yet. Its id is greater than those of all other brokers.
     Broker(NodeId),

@@ -6,9 +6,16 @@ use crate::segments::{MARKER, Segment, StoredBatch, StoredRecord};
 /// The beginning of the virtual time in milliseconds since 1970. Only its form matters.
 pub const TIME: i64 = 1_600_000_000_000;
 
+/// Returns id, epoch and first sequence number of the producer, if it has an id.
+fn producer(batch: &StoredBatch) -> Option<(u32, u16, u32)> {
+    batch
+        .producer
+        .or(batch.idempotent.map(|(id, sequence)| (id, 0, sequence)))
+}
+
 /// Returns the sequence number of the first record, or -1.
 fn first_sequence(batch: &StoredBatch) -> i64 {
-    let numbered = batch.producer.filter(|_| batch.ends.is_none());
+    let numbered = producer(batch).filter(|_| batch.ends.is_none());
     numbered.map_or(-1, |(_, _, sequence)| i64::from(sequence))
 }
 
@@ -24,9 +31,7 @@ pub fn without_horizons(mut dump: ToolOutput) -> ToolOutput {
 
 fn batch_line(batch: &StoredBatch, position: u64) -> String {
     let count = if batch.ends.is_some() { 1 } else { batch.records.len() };
-    let (id, epoch) = batch
-        .producer
-        .map_or((-1, -1), |(id, epoch, _)| (i64::from(id), i64::from(epoch)));
+    let (id, epoch) = producer(batch).map_or((-1, -1), |(id, epoch, _)| (i64::from(id), i64::from(epoch)));
     let first = first_sequence(batch);
     let last = if first < 0 { -1 } else { first + batch.last - batch.base };
     let horizon = batch.horizon.map_or_else(

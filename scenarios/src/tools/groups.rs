@@ -399,6 +399,8 @@ pub fn list(groups: &[GroupView], state: bool, kind: bool) -> ToolOutput {
         let protocol = if group.is_classic { "Classic" } else { "Consumer" };
         (group.name.as_str(), protocol, group.state.name())
     }));
+    // Kafka: `ConsumerGroupCommand.printGroupInfo`.
+    let width = rows.iter().map(|(name, ..)| name.len()).fold(15, usize::max) + 10;
     let line = |(name, protocol, phase): (&str, &str, &str)| {
         let protocol = if kind {
             format!(" {protocol:<20}")
@@ -406,7 +408,7 @@ pub fn list(groups: &[GroupView], state: bool, kind: bool) -> ToolOutput {
             String::new()
         };
         let phase = if state { format!(" {phase:<20}") } else { String::new() };
-        format!("{name:<25}{protocol}{phase}")
+        format!("{name:<width$}{protocol}{phase}")
     };
     ToolOutput::success(rows.into_iter().map(line).collect())
 }

@@ -1,11 +1,9 @@
 //! The output of `kafka-transactions`, as recorded in `transactions-combined-4.3` and `transactions-failover-combined-4.4`.
 
-use std::cmp::Reverse;
-
 pub use models::coordinator::Outcome;
 pub use models::coordinator::txn::TransactionState;
 
-use super::java_hash::{InitialTable, hash_map_order, string_hash, topic_partition_hash};
+use super::java_hash::{InitialTable, bucket, hash_map_order, string_hash, topic_partition_hash};
 use super::{ToolOutput, TopicPartition};
 
 /// The response to a transactional producer.
@@ -102,8 +100,8 @@ fn table(head: &[&str], rows: Vec<Vec<String>>) -> ToolOutput {
 
 /// Returns the output of `list`.
 pub fn list(mut transactions: Vec<Listed>) -> ToolOutput {
-    // The order in the recordings. Kafka has it from hash tables.
-    transactions.sort_by_key(|one| (one.coordinator, Reverse(one.partition), string_hash(&one.id)));
+    // Kafka: `TransactionStateManager.listTransactionStates` reads a hash table of ids for each of its partitions.
+    transactions.sort_by_key(|one| (one.coordinator, one.partition, bucket(string_hash(&one.id), 16)));
     let row = |one: Listed| {
         let numbers = [one.coordinator.to_string(), one.producer.to_string()];
         let [coordinator, producer] = numbers;

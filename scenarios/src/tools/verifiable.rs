@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{ToolOutput, TopicPartition};
-use crate::recording::{Offset, ProduceResult};
+use crate::command::ProduceResult;
+use crate::command::ids::Offset;
 
 /// The events of a verifiable client, a line each. Times are in milliseconds.
 #[derive(Debug, Default)]

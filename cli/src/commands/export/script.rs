@@ -1,20 +1,22 @@
 //! A shell script that repeats a trace on a real cluster in containers, as far as commands can do it.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
+use std::fmt::{Display, Write};
 
 use checker::narrate::{Step, Tale, metadata_change, short};
 use models::actions::{Event, Timer};
 use models::fact::Fact;
 use models::ids::{BrokerId, Node, Partition, RecordId};
-use models::message::{Acks, Command, Msg};
+use models::message::{Command as Order, Msg};
 use models::slots::{Slot, Value};
-use models::terms::Election;
-use scenarios::scenario::shell::quoted;
+use scenarios::command::{Command, Input, Words};
 use sim_core::Action;
 
 use crate::commands::replay::Opened;
 use crate::exit::Refusal;
+
+/// The addresses of all brokers, as a word of the script.
+const SERVERS: &str = "\"$BOOT\"";
 
 const HEAD: &str = r#"set -eu
 : "${SIM_EXPORT_CLUSTER:?set it to disposable, because this script stops brokers and loses records}"
@@ -94,35 +96,10 @@ pub fn text(opened: &Opened) -> Result<String, Refusal> {
 
 /// Returns the commands that create the topics with the replicas and settings of the scenario.
 fn topics(opened: &Opened) -> String {
-    let (config, mut text) = (&opened.built.config, String::from("\n# the topics of the scenario\n"));
-    for topic in &opened.trace.scenario.topics {
-        let index = config.topics.iter().position(|known| known.name == topic.name);
-        let placed = config
-            .partitions
-            .iter()
-            .filter(|one| Some(usize::from(one.topic.0)) == index);
-        let rows: Vec<String> = placed
-            .map(|one| {
-                one.assignment
-                    .iter()
-                    .map(ToString::to_string)
-                    .collect::<Vec<_>>()
-                    .join(":")
-            })
-            .collect();
-        let settings = topic
-            .config
-            .iter()
-            .map(|(name, value)| format!(" --config {}", quoted(&format!("{name}={value}"))));
-        let _ = writeln!(
-            text,
-            "kafka-topics.sh --bootstrap-server \"$BOOT\" --create --topic {} --replica-assignment {}{}",
-            topic.name,
-            rows.join(","),
-            settings.collect::<String>()
-        );
-    }
-    text
+    let topics = opened.trace.scenario.topics.iter();
+    let created = topics.filter_map(|topic| Command::creating(&opened.built.config, topic));
+    let lines: String = created.map(|command| command.script(SERVERS) + "\n").collect();
+    format!("\n# the topics of the scenario\n{lines}")
 }
 
 /// Returns the commands that compare the acknowledged records with those that consumers read.
@@ -142,9 +119,11 @@ fn records(tale: &Tale<'_>) -> String {
         names.join(" ")
     );
     for topic in topics {
+        let words = Words::new("kafka-console-consumer", ["--topic", &topic, "--from-beginning"]);
         let _ = writeln!(
             text,
-            "kafka-console-consumer.sh --bootstrap-server \"$BOOT\" --topic {topic} --from-beginning --timeout-ms 10000 2>/dev/null || :"
+            "{} 2>/dev/null || :",
+            words.with("--timeout-ms", 10_000).script(SERVERS)
         );
     }
     text
@@ -162,8 +141,12 @@ impl Script<'_, '_> {
 
     fn step(&mut self, step: &Step) {
         match &step.action {
-            Action::Command(_, command) => self.order(step, command),
-            Action::Environment(event) => self.event(step, event),
+            // The messages of clients count, and the cluster makes its own snapshots.
+            Action::Command(Node::Client(_), _) | Action::Command(_, Order::Relay(..)) => {}
+            Action::Environment(Event::Merge(_) | Event::Snapshot(_)) => {}
+            Action::Environment(Event::AddReplica(..) | Event::AddClient(_) | Event::AddBroker(_)) => {}
+            Action::Command(_, order) => self.cause(step, order),
+            Action::Environment(event) => self.cause(step, event),
             Action::Fire(_, Timer::Session(id)) => self.expire(step, *id),
             Action::Deliver(_) | Action::DeliverOverdue(_) | Action::Fire(..) => {}
         }
@@ -173,32 +156,28 @@ impl Script<'_, '_> {
         self.await_responses(step);
     }
 
-    fn event(&mut self, step: &Step, event: &Event) {
-        let container = |verb: &str, id: &BrokerId| format!("docker {verb} kafka{id}");
-        let commands = match event {
-            Event::Kill(id) | Event::Stop(id) => {
-                let verb = if matches!(event, Event::Kill(_)) {
-                    "kill"
-                } else {
-                    "stop"
-                };
-                let wake = self.suspended.remove(id).then(|| container("unpause", id) + "\n");
-                wake.unwrap_or_default() + &container(verb, id)
-            }
-            Event::Start(id) => container("start", id),
-            Event::Pause(id) => container("pause", id),
-            Event::Resume(id) => container("unpause", id),
-            Event::Merge(_)
-            | Event::Snapshot(_)
-            | Event::AddReplica(..)
-            | Event::AddClient(_)
-            | Event::AddBroker(_) => return,
-            other => {
-                let command = format!("echo \"now: {other}, then press Enter\"; read -r _");
-                return self.add(step, Fidelity::Manual, command);
-            }
+    /// Adds the command that causes an order or a fault. Without one, the script asks its user to cause it.
+    fn cause(&mut self, step: &Step, what: &dyn Display) {
+        let Some(command) = Command::of_action(self.tale.config(), &step.action) else {
+            return self.add(
+                step,
+                Fidelity::Manual,
+                format!("echo \"now: {what}, then press Enter\"; read -r _"),
+            );
         };
-        self.add(step, Fidelity::Exact, commands);
+        let wake = match step.action {
+            Action::Environment(Event::Kill(id) | Event::Stop(id)) if self.suspended.remove(&id) => {
+                self.line(Event::Resume(id)) + "\n"
+            }
+            _ => String::new(),
+        };
+        self.add(step, Fidelity::Exact, wake + &command.script(SERVERS));
+    }
+
+    /// Returns the line that changes a process.
+    fn line(&self, event: Event) -> String {
+        let command = Command::of_action(self.tale.config(), &Action::Environment(event));
+        command.expect("each change of a process has a command").script(SERVERS)
     }
 
     /// Ends the session of a broker. A broker that runs is suspended until the cluster accepts it again.
@@ -206,7 +185,7 @@ impl Script<'_, '_> {
         let life = self.tale.value(Slot::Life(id), step.number - 1);
         let runs = matches!(life, Some(Value::Life(life)) if life.is_up() && !life.timers.is_frozen());
         if runs && self.suspended.insert(id) {
-            self.add(step, Fidelity::Likely, format!("docker pause kafka{id}"));
+            self.add(step, Fidelity::Likely, self.line(Event::Pause(id)));
         }
     }
 
@@ -219,7 +198,7 @@ impl Script<'_, '_> {
         let returned: Vec<BrokerId> = self.suspended.iter().copied().filter(returns).collect();
         for id in returned {
             self.suspended.remove(&id);
-            self.add(step, Fidelity::Likely, format!("docker unpause kafka{id}"));
+            self.add(step, Fidelity::Likely, self.line(Event::Resume(id)));
         }
     }
 
@@ -241,19 +220,14 @@ impl Script<'_, '_> {
         let Some(first) = records.first().filter(|first| is_appended && self.sent.insert(**first)) else {
             return;
         };
-        let acks = match acks {
-            Acks::All => "all",
-            Acks::Leader => "1",
-            Acks::None => "0",
-        };
-        let values: Vec<String> = records.iter().map(ToString::to_string).collect();
         let topic = &self.tale.config().topic_of(*partition).name;
-        let command = format!(
-            "printf '%s\\n' {} | kafka-console-producer.sh --bootstrap-server \"$BOOT\" --topic {topic} \
-             --producer-property acks={acks} &\np{}=$!",
-            values.join(" "),
-            first.0
-        );
+        let words = Words::new("kafka-console-producer", ["--topic", topic]);
+        let words = Words {
+            inputs: records.iter().map(|record| Input::Line(record.to_string())).collect(),
+            is_background: true,
+            ..words.with("--producer-property", format!("acks={}", acks.text()))
+        };
+        let command = format!("{}\np{}=$!", words.script(SERVERS), first.0);
         self.add(step, Fidelity::Exact, command);
     }
 
@@ -285,8 +259,8 @@ impl Script<'_, '_> {
                 title: format!("broker {leader} leads {topic}-{number}"),
                 fidelity: Fidelity::Likely,
                 commands: format!(
-                    "until_seen 'Partition: {number}[[:space:]]+Leader: {leader}' kafka-topics.sh --bootstrap-server \"$BOOT\" \
-                     --describe --topic {topic}"
+                    "until_seen 'Partition: {number}[[:space:]]+Leader: {leader}' {}",
+                    Words::new("kafka-topics", ["--describe", "--topic", &topic]).script(SERVERS)
                 ),
             });
         }
@@ -296,45 +270,5 @@ impl Script<'_, '_> {
     fn place(&self, partition: Partition) -> (String, u32) {
         let config = self.tale.config();
         (config.topic_of(partition).name.clone(), config.placed(partition).number)
-    }
-
-    fn order(&mut self, step: &Step, command: &Command) {
-        let tool = |name: &str, rest: String| format!("{name}.sh --bootstrap-server \"$BOOT\" {rest}");
-        let commands = match command {
-            // Their messages count.
-            Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh | Command::Relay(..) => return,
-            Command::Elect(partition, kind) => {
-                let (topic, number) = self.place(*partition);
-                let kind = match kind {
-                    Election::Preferred => "preferred",
-                    _ => "unclean",
-                };
-                tool(
-                    "kafka-leader-election",
-                    format!("--election-type {kind} --topic {topic} --partition {number}"),
-                )
-            }
-            Command::Reassign(partition, to) => {
-                let (topic, number) = self.place(*partition);
-                let to: Vec<String> = to.iter().map(ToString::to_string).collect();
-                let plan = format!(
-                    "echo '{{\"version\":1,\"partitions\":[{{\"topic\":\"{topic}\",\"partition\":{number},\"replicas\":[{}]}}]}}' > plan.json\n",
-                    to.join(",")
-                );
-                plan + &tool(
-                    "kafka-reassign-partitions",
-                    "--reassignment-json-file plan.json --execute".to_owned(),
-                )
-            }
-            Command::DeleteTopic(topic) => {
-                let name = &self.tale.config().topics[usize::from(topic.0)].name;
-                tool("kafka-topics", format!("--delete --topic {name}"))
-            }
-            other => {
-                let command = format!("echo \"now: {other}, then press Enter\"; read -r _");
-                return self.add(step, Fidelity::Manual, command);
-            }
-        };
-        self.add(step, Fidelity::Exact, commands);
     }
 }

@@ -41,7 +41,6 @@ const NOTES_BYTES_MAX: u64 = 1 << 20;
 pub fn run(call: &mut Call<'_>, args: &Shell) -> Ended {
     call.text_only("sim shell")?;
     let scenario = cluster::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
-    let pause = if args.no_wait { Pause::No } else { Pause::UntilSettled };
     let source = if std::io::stdin().is_terminal() {
         call.out
             .hint("`.help` lists the commands of the simulator, Ctrl-D ends it");
@@ -49,7 +48,11 @@ pub fn run(call: &mut Call<'_>, args: &Shell) -> Ended {
     } else {
         Source::notes(commands(&input::text("-", Kind::Io, NOTES_BYTES_MAX)?, false))
     };
-    Session::new(scenario, args.seed, pause)?.run(call.out, source)
+    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, source)
+}
+
+fn pause(no_wait: bool) -> Pause {
+    if no_wait { Pause::No } else { Pause::UntilSettled }
 }
 
 /// Returns true if `sim run` gets a file with commands.
@@ -84,7 +87,7 @@ pub fn then(call: &mut Call<'_>, args: &Run) -> Ended {
     }
     let entered = commands(&args.then.join("\n"), false);
     let scenario = input::scenario(&args.scenario, &call.settings, |_| Ok(()), call.out)?;
-    Session::new(scenario, args.seed, Pause::UntilSettled)?.run(call.out, Source::notes(entered))
+    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, Source::notes(entered))
 }
 
 /// Returns the flags that concern the tables and the properties of a scenario, and whether they are set.
@@ -116,5 +119,5 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> Ended {
         return Err(refusal.help("a .md file needs a code block with commands, such as ```sh"));
     }
     let scenario = cluster::scenario(call, None, args.brokers.as_ref())?;
-    Session::new(scenario, args.seed, Pause::UntilSettled)?.run(call.out, Source::notes(entered))
+    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, Source::notes(entered))
 }

@@ -2,6 +2,7 @@
 
 use models::config::{
     Birth, BrokerConfig, ClientConfig, ClientKind, Config, Flush, PartitionConfig, Placement, ProducerConfig,
+    ProducerTimes,
 };
 use models::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
 use models::kraft::quorum::roster::MEMBERS_MAX;
@@ -9,6 +10,7 @@ use models::message::Acks;
 
 use super::topics::{self, Placed};
 use super::{Built, Refusal, names, refuse};
+use crate::cluster::meanwhile::span;
 use crate::scenario::diagnostic::Severity;
 use crate::scenario::event::Event;
 use crate::scenario::load::check;
@@ -37,7 +39,19 @@ impl Built {
                 partition,
                 brokers,
             } => self.add_hosts(topic, *partition, brokers),
-            Room::Producer { id, idempotent } => self.add_producer(id, *idempotent),
+            Room::Producer {
+                id,
+                idempotent,
+                timeouts,
+            } => {
+                let client = self.add_producer(id, *idempotent)?;
+                let times = timeouts.map(|(delivery, request)| ProducerTimes {
+                    delivery: span(delivery),
+                    request: span(request),
+                });
+                self.config.times.producers.extend(times.map(|times| (client, times)));
+                Ok(())
+            }
             Room::Broker(id) => self.add_broker(scenario, *id),
         }
     }
@@ -129,7 +143,7 @@ impl Built {
         Ok(())
     }
 
-    fn add_producer(&mut self, name: &str, is_idempotent: bool) -> Result<(), Refusal> {
+    fn add_producer(&mut self, name: &str, is_idempotent: bool) -> Result<ClientId, Refusal> {
         if self.config.partitions.is_empty() {
             return Err(refuse(FIELD, format!("the producer `{name}` needs a topic")));
         }
@@ -148,7 +162,7 @@ impl Built {
         self.roster.add(client.clone());
         self.config.clients.push(client);
         self.config.idempotent.extend(is_idempotent.then_some(id));
-        Ok(())
+        Ok(id)
     }
 
     fn add_broker(&mut self, scenario: &Scenario, id: BrokerId) -> Result<(), Refusal> {

@@ -146,7 +146,9 @@ fn uses_groups(scenario: &Scenario) -> bool {
     has_group
         || scenario.events().any(|event| match event {
             Event::Consume { .. } => true,
-            Event::Run { command, .. } => command.contains("kafka-consumer-groups") || command.contains("--group"),
+            Event::Run { command, .. } => ["kafka-consumer-groups", "--group", ".join "]
+                .iter()
+                .any(|word| command.contains(word)),
             Event::Transaction { does, .. } => matches!(does, Transacting::Offset { .. }),
             _ => false,
         })

@@ -21,7 +21,7 @@ mod upkeep;
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::ids::{BrokerId, ClientId, LeaderEpoch, Offset, Partition, RecordId};
+use models::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
 use models::log::Batch;
 use models::slots::Value;
 use sim_core::{Instant, Timed};
@@ -29,7 +29,6 @@ use sim_core::{Instant, Timed};
 use super::Cluster;
 use super::driver::Guide;
 use super::names::{name, topic};
-use super::request::Reply;
 use super::view::{controlled, log};
 use crate::segments::{BATCH_BYTES, LogFiles, LogSettings, Segment, record_bytes};
 use crate::tools::TopicPartition;
@@ -277,20 +276,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let records = log.records(log.start().max(from), log.high_watermark());
         let left = records.filter(|(offset, ..)| !self.files.is_removed(leader, partition, *offset));
         left.map(|(offset, record, _)| (offset, record)).collect()
-    }
-
-    /// Removes the records from the response to a consumer that its leader does not have any more.
-    pub(super) fn without_compacted(&self, client: ClientId, reply: Reply) -> Reply {
-        let partition = self.timed.world.config().target(client);
-        let leader = self.leader(partition);
-        match (reply, leader) {
-            (Reply::Consumed(mut records), Some(leader)) => {
-                let is_removed = |at: i64| self.files.is_removed(leader, partition, Offset(at as u32));
-                records.retain(|(offset, _)| !is_removed(offset.0));
-                Reply::Consumed(records)
-            }
-            (reply, _) => reply,
-        }
     }
 
     /// Returns the error with which a leader refuses a batch because of its size or a missing key.

@@ -38,7 +38,6 @@ use crate::tools::TopicPartition;
 pub use crate::scenario::event::ConsumerChange;
 pub use settings::ConsumerSettings;
 
-pub(crate) use storage::OFFSETS_PARTITIONS;
 use storage::Write;
 
 /// The name of the producer that writes for the coordinators.

@@ -4,7 +4,7 @@ use sim_core::Span;
 
 use super::ConsumerSettings;
 use crate::command::client::Properties;
-use crate::groups::{Assignor, Protocol};
+use crate::groups::{Assignor, Library, Protocol};
 use crate::scenario::event::Isolation;
 
 /// The default of `auto.commit.interval.ms`.
@@ -77,6 +77,12 @@ impl ConsumerSettings {
             ("heartbeat.interval.ms", _) => self.times.heartbeat = time()?,
             ("max.poll.interval.ms", _) => self.times.rebalance = time()?,
             ("metadata.max.age.ms", _) => self.metadata_age = time()?,
+            // `library` and `commit` are no properties of Kafka. They describe the program around the consumer.
+            ("library", "java") => self.library = Library::Java,
+            ("library", "librdkafka") => self.library = Library::Librdkafka,
+            ("library", _) => return Err("java or librdkafka"),
+            ("commit", "each") => (self.commits_records, self.auto_commit) = (true, None),
+            ("commit", _) => return Err("each"),
             ("bootstrap.servers", _) => {}
             _ => return Ok(false),
         }

@@ -10,7 +10,7 @@ use crate::cluster::driver::Guide;
 use crate::cluster::operator::GROUP_OFFSETS;
 use crate::cluster::request::{NotModelled, Reply};
 use crate::cluster::writers::write;
-use crate::recording::ProduceResult;
+use crate::command::ProduceResult;
 
 /// The settings of `__consumer_offsets`. Kafka: `GroupCoordinatorService.groupMetadataTopicConfigs`.
 const SETTINGS: [(&str, &str); 3] = [
@@ -18,9 +18,6 @@ const SETTINGS: [(&str, &str); 3] = [
     ("cleanup.policy", "compact"),
     ("segment.bytes", "104857600"),
 ];
-
-/// `offsets.topic.num.partitions`
-pub(crate) const OFFSETS_PARTITIONS: u32 = 50;
 
 /// Entries of one group, written as one batch.
 #[derive(Clone, Debug)]
@@ -96,6 +93,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             let text = format!(
                 "{GROUP_OFFSETS} gets fewer than {wanted} replicas; on a real cluster groups wait until offsets.topic.replication.factor is lower"
             );
+            if self.guide.plan().is_some() {
+                self.jobs.note(&text);
+            }
             self.guide.noted(self.timed.now(), text);
         }
     }

@@ -25,7 +25,7 @@ use crate::command::tools::{Tool, ToolCall};
 use crate::tools::topics::{AdminCall, Failure, Timeout, Waited, failed};
 use crate::tools::{Edition, ToolOutput};
 
-pub(crate) use configs::{FLUSH, check as check_settings, topic_settings};
+pub(crate) use configs::{FLUSH, check as check_settings};
 pub(crate) use records::GROUP_OFFSETS;
 pub(crate) use topics::Undone;
 

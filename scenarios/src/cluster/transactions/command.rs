@@ -4,6 +4,8 @@ use sim_core::Span;
 
 use crate::cluster::driver::Guide;
 use crate::cluster::{Cluster, NotModelled};
+use crate::command::client::Properties;
+use crate::groups::Library;
 use crate::scenario::event::Transacting;
 use crate::tools::transactions::{Answer, Outcome};
 use crate::tools::{ToolOutput, TopicPartition};
@@ -12,12 +14,29 @@ use crate::tools::{ToolOutput, TopicPartition};
 const TRANSACTION_TIMEOUT: Span = Span::from_s(60);
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Lets a transactional producer do something. Prints only an error.
-    pub(in crate::cluster) fn transact(&mut self, client: &str, does: &Transacting) -> Result<ToolOutput, NotModelled> {
-        let result = match does {
+    /// Lets a transactional producer do something.
+    pub(crate) fn transact(
+        &mut self,
+        client: &str,
+        does: &Transacting,
+        set: &Properties,
+    ) -> Result<Answer, NotModelled> {
+        let (mut library, mut limit) = (Library::Java, TRANSACTION_TIMEOUT);
+        for (name, value) in set {
+            match (name.as_str(), value.as_str(), value.parse::<u32>()) {
+                ("library", "java", _) => library = Library::Java,
+                ("library", "librdkafka", _) => library = Library::Librdkafka,
+                ("max.block.ms", _, Ok(ms)) => limit = Span::from_ms(ms.into()),
+                _ => {
+                    let valid = "library=java, library=librdkafka and max.block.ms=MILLISECONDS are";
+                    return Err(NotModelled(format!("{name}={value} is not modelled: {valid}")));
+                }
+            }
+        }
+        match does {
             Transacting::Init { id, timeout } => {
                 let timeout = timeout.map_or(TRANSACTION_TIMEOUT, |time| Span::from_us(time.micros()));
-                self.init_transactions(client, id, timeout)
+                self.init_transactions_of(library, client, id, timeout)
             }
             Transacting::Write {
                 topic,
@@ -36,27 +55,31 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 let place = TopicPartition::new(topic, *partition);
                 self.add_offset(client, group, place, i64::from(*offset))
             }
-            Transacting::Commit => self.end_transaction(client, Outcome::Commit, TRANSACTION_TIMEOUT),
-            Transacting::Abort => self.end_transaction(client, Outcome::Abort, TRANSACTION_TIMEOUT),
-        };
-        let problem = match result? {
-            Answer::Done => return Ok(ToolOutput::default()),
-            Answer::Fenced => {
-                format!("{client} is fenced: its transaction has expired, or a newer client has its transactional.id")
-            }
-            Answer::TimedOut => format!("{client} got no response in time: its coordinator does not work"),
-            Answer::NoTransaction => format!("{client} has no open transaction"),
-            Answer::Unfinished => format!("{client} must first repeat the end of its last transaction"),
-            Answer::Unknown => format!(
-                "{client} is refused with INVALID_PRODUCER_ID_MAPPING: the coordinator does not know its transactional.id"
-            ),
-            Answer::MustAbort => format!(
-                "{client} is refused with INVALID_PRODUCER_EPOCH, and must abort: its transaction has expired, or a newer client has its transactional.id"
-            ),
-            Answer::InvalidTimeout => {
-                format!("{client} is refused with INVALID_TRANSACTION_TIMEOUT: transaction.max.timeout.ms is shorter")
-            }
-        };
-        Ok(ToolOutput::failure(Vec::new(), vec![problem]))
+            Transacting::Commit => self.end_transaction(client, Outcome::Commit, limit),
+            Transacting::Abort => self.end_transaction(client, Outcome::Abort, limit),
+        }
     }
+}
+
+/// Returns the output of `.transaction`, which prints only an error.
+pub(in crate::cluster) fn problem(client: &str, answer: Answer) -> ToolOutput {
+    let problem = match answer {
+        Answer::Done => return ToolOutput::default(),
+        Answer::Fenced => {
+            format!("{client} is fenced: its transaction has expired, or a newer client has its transactional.id")
+        }
+        Answer::TimedOut => format!("{client} got no response in time: its coordinator does not work"),
+        Answer::NoTransaction => format!("{client} has no open transaction"),
+        Answer::Unfinished => format!("{client} must first repeat the end of its last transaction"),
+        Answer::Unknown => format!(
+            "{client} is refused with INVALID_PRODUCER_ID_MAPPING: the coordinator does not know its transactional.id"
+        ),
+        Answer::MustAbort => format!(
+            "{client} is refused with INVALID_PRODUCER_EPOCH, and must abort: its transaction has expired, or a newer client has its transactional.id"
+        ),
+        Answer::InvalidTimeout => {
+            format!("{client} is refused with INVALID_TRANSACTION_TIMEOUT: transaction.max.timeout.ms is shorter")
+        }
+    };
+    ToolOutput::failure(Vec::new(), vec![problem])
 }

@@ -27,10 +27,12 @@ impl Transactions {
         known.filter(|id| id % BLOCK != 0).unwrap_or(self.blocks * BLOCK)
     }
 
-    fn take_id(&mut self, broker: BrokerId) {
+    /// Returns the next producer id of a broker, and uses it up.
+    pub(in crate::cluster) fn take_id(&mut self, broker: BrokerId) -> i64 {
         let id = self.next_id(broker);
         self.blocks += i64::from(id % BLOCK == 0);
         self.next_ids.insert(broker, id + 1);
+        id
     }
 }
 
@@ -93,7 +95,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                     task: Task::Store(entry),
                 }),
                 Effect::WriteMarker(partition, marker) => self.write_marker(id, partition, marker),
-                Effect::TakeProducerId => broker.into_iter().for_each(|broker| self.transactions.take_id(broker)),
+                Effect::TakeProducerId => drop(broker.map(|broker| self.transactions.take_id(broker))),
             }
         }
     }

@@ -26,6 +26,7 @@ use sim_core::{Instant, Span};
 use super::request::Ticket;
 use super::writers::writer;
 
+pub(super) use command::problem;
 pub(crate) use models::coordinator::txn::Producer;
 use producer::Client;
 use storage::Write;

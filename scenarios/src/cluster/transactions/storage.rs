@@ -12,7 +12,7 @@ use crate::cluster::groups::requested;
 use crate::cluster::names::{name, topic};
 use crate::cluster::request::Reply;
 use crate::cluster::writers::write;
-use crate::recording::ProduceResult;
+use crate::command::ProduceResult;
 
 /// The topic with the states of all transactions.
 pub(crate) const TRANSACTION_STATE: &str = "__transaction_state";

@@ -187,6 +187,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         for (offset, record) in self.records_of(partition) {
             if let Some(mark) = self.clients.marked(record) {
                 apply(&mut entries, mark, offset);
+            } else if let Some(own) = self.clients.numbered(record) {
+                let entry = ProducerEntry {
+                    last_sequence: Some(own.sequence.cast_signed()),
+                    ..ProducerEntry::default()
+                };
+                entries.insert(own.producer, (entry, own.time));
             }
         }
         entries

@@ -6,7 +6,7 @@ use crate::command::ids::PartitionIndex;
 use crate::conform::run::members::joining;
 use crate::groups::Assignor;
 use crate::groups::coordinator::Protocol;
-use crate::recording::{Act, Block, Content, Disk};
+use crate::recording::{Block, Content, Disk};
 
 /// The place of each member among all members of its group, by group and client.
 pub(super) type Ranks = BTreeMap<(String, String), u32>;
@@ -15,10 +15,8 @@ pub(super) type Ranks = BTreeMap<(String, String), u32>;
 pub(super) fn ranks(blocks: &[Block]) -> Ranks {
     let mut orders: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (at, block) in blocks.iter().enumerate() {
-        let Content::Act(Act::Other { words, .. }) = &block.content else {
-            continue;
-        };
-        let joined = joining(words);
+        let Content::Client(run) = &block.content else { continue };
+        let joined = run.action().and_then(joining);
         let joined = joined.filter(|(_, with)| (with.protocol, with.assignor) == (Protocol::Consumer, Assignor::Range));
         let Some((member, settings)) = joined else { continue };
         let order = orders.entry(settings.group).or_default();

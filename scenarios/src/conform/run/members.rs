@@ -1,55 +1,21 @@
-//! Lets the consumers of a recording join and leave their groups, and compares their partitions, reads and rebalances.
+//! Compares the partitions, reads and rebalances of the consumers of a recording.
 
 use std::collections::BTreeMap;
 
-use sim_core::Span;
-
 use super::Run;
 use crate::cluster::groups::{ConsumerChange, ConsumerSettings};
-use crate::cluster::request::NotModelled;
+use crate::command::client::ClientCommand;
 use crate::conform::cells::Row;
 use crate::conform::state_rows::{assignment_rows, call_row, read_rows};
-use crate::groups::{Library, Times};
 use crate::recording::{Block, Content, Observed, TopicPartition};
 
-/// Returns the value of `key=value` among the words of a line.
-fn value<'w>(words: &'w [String], key: &str) -> Option<&'w str> {
-    words.iter().find_map(|word| word.strip_prefix(key)?.strip_prefix('='))
-}
-
-/// Converts `join c1 group=g assignor=range topics=t,u`. Words with a dot are properties of the client.
-///
-/// Without `library=java`, the member is a librdkafka client with short timeouts that commits on request.
-pub(crate) fn joining(words: &[String]) -> Option<(&str, ConsumerSettings)> {
-    let [verb, name, rest @ ..] = words else { return None };
-    let mut settings = ConsumerSettings::new(name, value(rest, "group").filter(|_| verb == "join")?, "");
-    settings.topics = value(rest, "topics")?.split(',').map(str::to_owned).collect();
-    if value(rest, "library") != Some("java") {
-        (settings.library, settings.from_beginning) = (Library::Librdkafka, true);
-        settings.times = Times {
-            session: Span::from_s(6),
-            heartbeat: Span::from_s(1),
-            ..settings.times
-        };
-    }
-    let protocol = value(rest, "protocol").unwrap_or("classic");
-    let strategy = if protocol == "consumer" {
-        "group.remote.assignor"
-    } else {
-        "partition.assignment.strategy"
+/// Returns the name and the settings of a consumer that joins a group. `None` if one of its properties has no effect here.
+pub(crate) fn joining(action: &ClientCommand) -> Option<(&str, ConsumerSettings)> {
+    let ClientCommand::Join { name, properties, .. } = action else {
+        return None;
     };
-    let properties = rest
-        .iter()
-        .filter_map(|word| word.split_once('='))
-        .filter(|(name, _)| name.contains('.'));
-    let properties = properties.chain([("group.protocol", protocol), (strategy, value(rest, "assignor")?)]);
-    let properties: Vec<_> = properties
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect();
-    // A property without an effect would be missing in the comparison.
-    settings.set_all(&properties).ok().filter(Vec::is_empty)?;
-    settings.auto_commit = settings.auto_commit.filter(|_| value(rest, "commit") == Some("auto"));
-    settings.commits_records = value(rest, "commit") == Some("each");
+    let mut settings = ConsumerSettings::new(name, "", "");
+    settings.set_all(properties).ok().filter(Vec::is_empty)?;
     Some((name, settings))
 }
 
@@ -64,28 +30,8 @@ fn ranges(offsets: &[i64]) -> String {
 }
 
 impl Run<'_, '_, '_> {
-    /// Lets a consumer join, leave, or stop and continue its polls. Returns false if the words mean something else.
-    pub(super) fn member(&mut self, words: &[String]) -> Result<bool, NotModelled> {
-        let records = value(words, "records").and_then(|records| records.parse().ok());
-        if let Some((name, settings)) = joining(words) {
-            if settings.library == Library::Librdkafka {
-                self.close_strangers(&settings.group);
-            }
-            self.cluster.start_consumer(name, settings)?;
-            return Ok(self.cluster.limit_consumer(name, records));
-        }
-        let [verb, name, ..] = words else { return Ok(false) };
-        Ok(match verb.as_str() {
-            "leave" => self.cluster.change_consumer(name, ConsumerChange::Close),
-            "kill" => self.cluster.change_consumer(name, ConsumerChange::Kill),
-            "pause" => self.cluster.limit_consumer(name, Some(0)),
-            "resume" => self.cluster.limit_consumer(name, records),
-            _ => false,
-        })
-    }
-
     /// Closes the consumers of other groups, as each experiment with librdkafka does without a line in the recording.
-    fn close_strangers(&mut self, group: &str) {
+    pub(super) fn close_strangers(&mut self, group: &str) {
         let strangers = self
             .cluster
             .consumers()

@@ -53,7 +53,7 @@ impl<'a> Run<'a, '_, '_> {
             None => Output::timeout(),
             Some(other) => unreachable!("this is the response to a client: {other:?}"),
         };
-        let got = output_rows(0, command, &output, &request::named(command));
+        let got = output_rows(0, command, &output, &request::named(&command.words));
         self.tally.compare(command_rows(line, command), got);
     }
 }

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use models::config::Config;
 use models::features::{Features, Switch, Truncation};
 
-use crate::cluster::build::build_session;
+use crate::cluster::build::{Built, build_session};
 use crate::cluster::request::NotModelled;
 use crate::conform::preset::{INTER_BROKER_PROTOCOL, Preset, TurnedBack};
 use crate::conform::request;
@@ -14,29 +13,37 @@ use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{Control, Scenario};
 use crate::tools::configs::MESSAGE_FORMAT;
 
-/// Returns the configuration of a recorded cluster, without topics and clients.
-///
-/// # Errors
-/// If the cluster is not modelled.
-pub(super) fn configuration(recording: &Recording) -> Result<Config, NotModelled> {
+/// The settings that the recorder gives each broker, unless the head of a recording has other values.
+const OF_RECORDER: [(&str, &str); 3] = [
+    ("offsets.topic.num.partitions", "3"),
+    ("transaction.state.log.num.partitions", "3"),
+    ("transaction.state.log.min.isr", "1"),
+];
+
+fn preset(head: &Head) -> Result<Preset, NotModelled> {
+    Preset::of(head).ok_or_else(|| NotModelled(format!("Kafka {} with {} is not modelled", head.version, head.mode)))
+}
+
+/// Returns the scenario of a recorded cluster, without topics and clients.
+pub(super) fn scenario(recording: &Recording) -> Result<Scenario, NotModelled> {
     let head = &recording.head;
-    let none = || NotModelled(format!("Kafka {} with {} is not modelled", head.version, head.mode));
-    let preset = Preset::of(head).ok_or_else(none)?;
-    let scenario = Scenario {
-        preset: preset.name.to_owned(),
+    Ok(Scenario {
+        preset: preset(head)?.name.to_owned(),
         settings: settings(head)?,
         initial_controllers: first_voters(recording),
         ..Scenario::new("recording", control(head), head.brokers.iter().map(|id| id.0))
-    };
-    let built = build_session(&scenario).map_err(|problem| NotModelled(problem.message.to_string()))?;
-    let mut config = built.config;
-    // Recorded fetches are limited by bytes, which only the longest logs reach.
-    config.fetch_batches = u8::MAX;
+    })
+}
+
+/// Builds a scenario, with the rules of the release in this head.
+pub(super) fn built(scenario: &Scenario, head: &Head) -> Result<Built, NotModelled> {
+    let mut built = build_session(scenario).map_err(|problem| NotModelled(problem.message.to_string()))?;
+    let (config, preset) = (&mut built.config, preset(head)?);
     let brokers = config.brokers.iter_mut().map(|broker| &mut broker.features);
     for rules in brokers.chain([&mut config.controller]) {
         preset.turned_back.iter().for_each(|later| turn_back(rules, *later));
     }
-    Ok(config)
+    Ok(built)
 }
 
 fn control(head: &Head) -> Control {
@@ -56,6 +63,7 @@ fn control(head: &Head) -> Control {
 fn settings(head: &Head) -> Result<BTreeMap<String, ConfigValue>, NotModelled> {
     let mut settings = BTreeMap::new();
     let mut set = |name: &str, value: &str| drop(settings.insert(name.to_owned(), ConfigValue::of_text(value)));
+    OF_RECORDER.iter().for_each(|(name, value)| set(name, value));
     // KIP-537 raised both timeouts with 2.5, and 2.4 has no preset of its own.
     if head.version.line() < (2, 5) {
         set("replica.lag.time.max.ms", "10000");
@@ -69,6 +77,11 @@ fn settings(head: &Head) -> Result<BTreeMap<String, ConfigValue>, NotModelled> {
             | "controlled.shutdown.retry.backoff.ms"
             | "replica.lag.time.max.ms"
             | "replica.fetch.wait.max.ms"
+            | "offsets.topic.num.partitions"
+            | "offsets.topic.replication.factor"
+            | "transaction.state.log.num.partitions"
+            | "transaction.state.log.replication.factor"
+            | "transaction.state.log.min.isr"
                 if value.parse::<u64>().is_ok() =>
             {
                 set(name, value);
@@ -83,7 +96,6 @@ fn settings(head: &Head) -> Result<BTreeMap<String, ConfigValue>, NotModelled> {
             "group.initial.rebalance.delay.ms"
             | "offsets.retention.minutes"
             | "offsets.retention.check.interval.ms" => {}
-            // Commands create the topics of coordinators, and place their replicas.
             name if name.starts_with("offsets.topic.") || name.starts_with("transaction.state.log.") => {}
             _ => {
                 return Err(NotModelled(format!(
@@ -98,7 +110,7 @@ fn settings(head: &Head) -> Result<BTreeMap<String, ConfigValue>, NotModelled> {
 /// Returns the voters that `kafka-storage format` sets. Without any, the configuration file lists the voters.
 fn first_voters(recording: &Recording) -> Vec<NodeId> {
     let formatted = recording.blocks.iter().filter_map(|block| match &block.content {
-        Content::Command(command) if command.words.has("--standalone") => request::formatted_node(command),
+        Content::Command(command) if command.words.has("--standalone") => request::formatted_node(&command.words),
         _ => None,
     });
     formatted.collect()

@@ -112,7 +112,7 @@ impl Delays {
                 self.lags_later(at, *leader, *partition, *follower)
             }
             Action::Fire(Node::Broker(leader), Timer::IsrCheck) => {
-                let hosted = at.blueprint.config.hosted(*leader);
+                let hosted = at.blueprint.config().hosted(*leader);
                 hosted
                     .into_iter()
                     .any(|partition| self.leave_later(at, *leader, partition))
@@ -128,7 +128,7 @@ impl Delays {
         }
         let next_check = match action {
             Action::Fire(Node::Voter(_), Timer::Election(_) | Timer::FetchTimeout) => Span::ZERO,
-            _ => Span::from_us(at.blueprint.config.times.lag.as_us() / 2),
+            _ => Span::from_us(at.blueprint.config().times.lag.as_us() / 2),
         };
         (at.timed.now() < self.waiting[action] + PATIENCE.max(next_check)).then_some(CHECK_AGAIN)
     }
@@ -162,7 +162,7 @@ impl Delays {
     /// The order depends on the phases of the heartbeats. 4.x checks sessions four times per session timeout, in the order of a
     /// hash table.
     fn expires_later(&self, at: &Moment<'_, '_>, id: BrokerId) -> bool {
-        let times = &at.blueprint.config.times;
+        let times = &at.blueprint.config().times;
         let window = times.heartbeat + Span::from_us(times.session.as_us() / 4);
         let Some((keeper, Controller { cluster, timers, .. })) = controller(at.world()) else {
             return false;
@@ -172,7 +172,7 @@ impl Delays {
             let session = Timer::Session(*id);
             alive(id) && timers.is_armed(session) && at.is_due(keeper, session, window)
         };
-        let among: Vec<NodeId> = at.blueprint.config.broker_ids().filter(soon).collect();
+        let among: Vec<NodeId> = at.blueprint.config().broker_ids().filter(soon).collect();
         among.contains(&id) && self.hints.next_to_expire(&among).is_some_and(|first| first != id)
     }
 
@@ -186,7 +186,7 @@ impl Delays {
     ///
     /// With pre-votes the last candidate is elected, because the others grant their votes only after their own fetch timeout.
     fn stands_later(&self, at: &Moment<'_, '_>, id: ControllerId) -> bool {
-        let roster = at.blueprint.config.roster();
+        let roster = at.blueprint.config().roster();
         let manager = |member: Member| match at.world().get(Slot::RaftManager(member)) {
             Value::RaftManager(manager) => manager,
             other => panic!("the slot of a member holds {other:?}"),
@@ -287,7 +287,7 @@ impl Delays {
         }
         let all = at
             .blueprint
-            .config
+            .config()
             .broker_ids()
             .filter(|id| waits_for_unfencing(at.world(), *id));
         let among: Vec<NodeId> = all.collect();
@@ -372,7 +372,7 @@ impl Delays {
         };
         let lags = |id: &BrokerId| leading.peer(*id).is_some_and(|peer| peer.lagging);
         let leaving = self.leaving(at, leading, partition);
-        let next_check = Span::from_us(at.blueprint.config.times.lag.as_us() / 2);
+        let next_check = Span::from_us(at.blueprint.config().times.lag.as_us() / 2);
         let soon = |id: &BrokerId| {
             let lag = Timer::Lag(partition, *id);
             replica.timers.is_armed(lag) && at.is_due(Node::Broker(leader), lag, next_check)

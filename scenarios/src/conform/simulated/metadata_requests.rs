@@ -38,7 +38,7 @@ impl Chooser for Answers {
 /// metadata has the recorded leader, then the newest metadata.
 pub(super) fn broker_to_ask(at: &Moment<'_, '_>, partition: Partition, recorded: Option<NodeId>) -> u32 {
     let mut best: Option<((bool, u16, bool), usize)> = None;
-    for (position, config) in at.blueprint.config.brokers.iter().enumerate() {
+    for (position, config) in at.blueprint.config().brokers.iter().enumerate() {
         if !is_working(at.world(), config.id) {
             continue;
         }
@@ -59,7 +59,7 @@ pub(super) fn broker_to_ask(at: &Moment<'_, '_>, partition: Partition, recorded:
 
 /// Returns true if working brokers name different leaders of this partition.
 pub(super) fn leaders_differ(world: &World<'_>, blueprint: &Blueprint, partition: Partition) -> bool {
-    let working = blueprint.config.broker_ids().filter(|id| is_working(world, *id));
+    let working = blueprint.config().broker_ids().filter(|id| is_working(world, *id));
     let mut leaders: Vec<_> = working
         .map(|id| image(world, id).partition(partition).map(|state| state.leader))
         .collect();

@@ -26,10 +26,13 @@ use self::metadata_requests::{Answers, Asking, broker_to_ask};
 use self::observations::Observations;
 use self::quorum::Votes;
 use super::preset::edition;
+use crate::cluster::build::Built;
 use crate::cluster::driver::{Goal, Guide, Patience, Settings};
-use crate::cluster::request::Ticket;
+use crate::cluster::request::{NotModelled, Ticket};
 use crate::cluster::{Cluster, Parts};
 use crate::recording::{NodeId, PartitionState, Process, TopicPartition};
+use crate::scenario::room::Room;
+use crate::scenario::schema::Scenario;
 use crate::tools::configs::Given;
 
 pub use build::Blueprint;
@@ -38,7 +41,7 @@ pub use build::Blueprint;
 const COMMIT_TIMEOUT: Span = Span::from_s(5);
 
 /// A cluster that does what a recording did.
-pub type SimulatedCluster<'b> = Cluster<'b, RecordingGuide<'b>>;
+pub type SimulatedCluster<'b> = Cluster<'b, RecordingGuide>;
 
 /// A new state of a partition, as brokers report it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,14 +64,15 @@ pub(super) enum Until {
 }
 
 /// Makes the random choices as a recording shows them, and notes everything that is compared with it.
-pub struct RecordingGuide<'b> {
-    blueprint: &'b Blueprint,
+pub struct RecordingGuide {
+    /// The cluster with all room that it has got.
+    blueprint: Blueprint,
     delays: Delays,
     observations: Observations,
     /// The client that may ask for the leader of a partition.
     asking: Option<Asking>,
-    /// The number of used consumers of each partition.
-    consumers: BTreeMap<TopicPartition, usize>,
+    /// The partition in the recorded result of the current record.
+    recorded_partition: Option<u32>,
     /// The id of the cluster: the first one that a node was formatted with.
     cluster_id: Option<String>,
     /// Nodes that were formatted with another id. They run, but join nothing.
@@ -78,11 +82,11 @@ pub struct RecordingGuide<'b> {
     servers_ended: BTreeMap<u32, usize>,
 }
 
-impl<'b> RecordingGuide<'b> {
-    fn answers(&self, timed: &Timed<'b, Kafka>) -> Answers {
+impl RecordingGuide {
+    fn answers(&self, timed: &Timed<'_, Kafka>) -> Answers {
         let at = Moment {
             timed,
-            blueprint: self.blueprint,
+            blueprint: &self.blueprint,
         };
         let asking = self.asking.as_ref();
         Answers {
@@ -91,7 +95,7 @@ impl<'b> RecordingGuide<'b> {
     }
 }
 
-impl<'b> Guide<'b> for RecordingGuide<'b> {
+impl<'b> Guide<'b> for RecordingGuide {
     fn perform(&mut self, timed: &mut Timed<'b, Kafka>, offer: &Offer<Kafka>) {
         let mut answers = self.answers(timed);
         clock::perform(timed, offer, &mut answers);
@@ -99,14 +103,14 @@ impl<'b> Guide<'b> for RecordingGuide<'b> {
 
     fn advance(&mut self, timed: &mut Timed<'b, Kafka>, limit: Instant) -> Option<Action<Kafka>> {
         let mut answers = self.answers(timed);
-        let (delays, blueprint) = (&mut self.delays, self.blueprint);
+        let (delays, blueprint) = (&mut self.delays, &self.blueprint);
         let mut delay =
             |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| delays.delay(&Moment { timed, blueprint }, action);
         clock::advance(timed, limit, &mut answers, &mut delay)
     }
 
     fn observe(&mut self, timed: &Timed<'b, Kafka>, _action: &Action<Kafka>) {
-        let (blueprint, delays) = (self.blueprint, &mut self.delays);
+        let (blueprint, delays) = (&self.blueprint, &mut self.delays);
         for (_, op) in &timed.scratch.ops {
             if let Op::Record(node, fact) = op
                 && !matches!(node, Node::Client(_))
@@ -114,14 +118,26 @@ impl<'b> Guide<'b> for RecordingGuide<'b> {
                 self.observations.note(blueprint, delays, *node, fact);
             }
         }
-        if blueprint.config.has_quorum() {
+        if blueprint.config().has_quorum() {
             self.observations.committed(blueprint, delays, &timed.world);
             self.votes.note(&timed.world);
         }
-        if blueprint.config.has_zookeeper() {
+        if blueprint.config().has_zookeeper() {
             self.observations.updated(blueprint, delays, timed);
             delays.elected(&timed.world);
         }
+    }
+
+    fn plan(&self) -> Option<(&Built, &Scenario)> {
+        Some((&self.blueprint.built, &self.blueprint.scenario))
+    }
+
+    fn grow(&mut self, timed: &mut Timed<'b, Kafka>, room: Room) -> Result<(), NotModelled> {
+        self.append(timed, room)
+    }
+
+    fn has_workload(&self) -> bool {
+        false
     }
 
     fn configured(&mut self, topic: Option<&str>, set: &[(String, String)]) {
@@ -157,6 +173,10 @@ impl<'b> Guide<'b> for RecordingGuide<'b> {
         address.trim_start_matches('/').to_owned()
     }
 
+    fn drawn_partition(&mut self) -> Option<u32> {
+        self.recorded_partition.take().inspect(|_| self.delays.hints.count())
+    }
+
     fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
         self.delays.hints.member_rank(group, client)
     }
@@ -175,11 +195,11 @@ impl<'b> SimulatedCluster<'b> {
     /// Returns the cluster before the first step of its recording.
     pub fn new(blueprint: &'b Blueprint) -> Self {
         let guide = RecordingGuide {
-            blueprint,
+            blueprint: blueprint.clone(),
             delays: Delays::new(blueprint.hints.clone()),
             observations: Observations::new(blueprint),
             asking: None,
-            consumers: BTreeMap::new(),
+            recorded_partition: None,
             cluster_id: None,
             foreign_nodes: BTreeSet::new(),
             votes: Votes::default(),
@@ -196,7 +216,7 @@ impl<'b> SimulatedCluster<'b> {
             edition,
             folder,
             patience: Patience {
-                timeout: match blueprint.config.has_quorum() {
+                timeout: match blueprint.config().has_quorum() {
                     true => COMMIT_TIMEOUT,
                     false => Span::ZERO,
                 },
@@ -204,7 +224,7 @@ impl<'b> SimulatedCluster<'b> {
                 settings: Settings::Committed,
             },
         };
-        let timed = Timed::new(World::new(&blueprint.config), 0, latency);
+        let timed = Timed::new(World::new(blueprint.config()), 0, latency);
         let mut cluster = Self::assemble(timed, guide, parts);
         cluster.add_folders(&blueprint.folders);
         cluster

@@ -45,7 +45,7 @@ impl Observations {
     /// Returns the observations of a new cluster.
     pub(super) fn new(blueprint: &Blueprint) -> Self {
         let mut metadata = metadata_records::features(Edition::of(ControlPlane::Kraft, blueprint.head.version.line()));
-        if blueprint.config.controller_rules().elr().is_on() {
+        if blueprint.config().controller_rules().elr().is_on() {
             // Kafka: a new cluster with ELR has a cluster-wide value, which overrides the files of the brokers.
             metadata.push(metadata_records::config(None, MIN_ISR, "1"));
         }
@@ -81,7 +81,7 @@ impl Observations {
     /// Notes a fact about a broker or the controller.
     pub(super) fn note(&mut self, blueprint: &Blueprint, delays: &mut Delays, at: Node, fact: &Fact) {
         match (at, fact) {
-            (_, Fact::Wrote(_)) if blueprint.config.has_quorum() => {}
+            (_, Fact::Wrote(_)) if blueprint.config().has_quorum() => {}
             // The epoch of a controller that never fails is 1.
             (_, Fact::Wrote(record)) => self.written(blueprint, delays, record, 1),
             (Node::Broker(id), Fact::Truncated { partition, to, .. }) => {
@@ -103,7 +103,7 @@ impl Observations {
             let epoch = i32::from(committed.entry.epoch.0);
             match &committed.entry.content {
                 Content::LeaderChange(leader) => {
-                    if let Node::Voter(id) = blueprint.config.roster().node(*leader) {
+                    if let Node::Voter(id) = blueprint.config().roster().node(*leader) {
                         delays.leads(NodeId(id.0));
                     }
                 }

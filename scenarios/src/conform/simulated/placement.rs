@@ -1,11 +1,19 @@
 //! Automatic placement with the random choices of a recording.
 
+use models::config::PartitionConfig;
 use models::controller::placement::{cached, shifted, striped};
 use models::ids::{BrokerId, Brokers};
+use models::{Kafka, World};
+use sim_core::{Shared, Timed};
 
-use super::SimulatedCluster;
+use super::{Blueprint, RecordingGuide, SimulatedCluster};
+use crate::cluster::names;
 use crate::cluster::request::NotModelled;
+use crate::cluster::view::controlled;
 use crate::recording::NodeId;
+use crate::scenario::room::Room;
+use crate::scenario::schema::Topic;
+use crate::scenario::validate::PARTITIONS_MAX;
 use crate::tools::edition::{Edition, Release};
 
 impl SimulatedCluster<'_> {
@@ -18,7 +26,7 @@ impl SimulatedCluster<'_> {
         let registered = cluster.brokers().iter().map(|(id, _)| *id);
         let brokers: Vec<BrokerId> = registered.filter(|id| cluster.is_active(*id)).collect();
         let copies = recorded.first().map_or(0, Vec::len);
-        if self.guide.blueprint.config.has_zookeeper() {
+        if self.guide.blueprint.config().has_zookeeper() {
             return Ok(nodes(&with_zookeeper(&brokers, &recorded, copies)));
         }
         let mut answers = answers(&brokers, &recorded).into_iter();
@@ -29,8 +37,93 @@ impl SimulatedCluster<'_> {
     }
 }
 
+impl RecordingGuide {
+    /// Appends room to the cluster. New partitions get the replicas that the recording shows; without those the controller chooses.
+    pub(super) fn append(&mut self, timed: &mut Timed<'_, Kafka>, mut room: Room) -> Result<(), NotModelled> {
+        let known = self.blueprint.config().partitions.len();
+        let mut added = Vec::new();
+        match &mut room {
+            Room::Topic(topic) if topic.assignment.is_none() => {
+                let rows = self.first_replicas(topic);
+                if !rows.is_empty() && rows.iter().flatten().all(|id| self.blueprint.head.brokers.contains(id)) {
+                    (topic.assignment, topic.partitions, topic.replication) = (Some(rows), None, None);
+                }
+            }
+            Room::Partitions { topic, partitions, .. } => added = self.later_replicas(&timed.world, topic, *partitions),
+            _ => {}
+        }
+        let Blueprint { built, scenario, .. } = &mut self.blueprint;
+        let grown = built.grow(scenario, &room);
+        grown.map_err(|problem| NotModelled(problem.message.to_string()))?;
+        for (placed, row) in built.config.partitions[known..].iter_mut().zip(added) {
+            *placed = PartitionConfig {
+                birth: placed.birth,
+                ..PartitionConfig::new(placed.topic, placed.number, row)
+            };
+        }
+        timed.grow(Shared::new(built.config.clone()));
+        Ok(())
+    }
+
+    /// Returns the recorded replicas of a new topic. Further recorded rows are partitions that were added later.
+    fn first_replicas(&mut self, topic: &Topic) -> Vec<Vec<NodeId>> {
+        let count = topic.partitions.map(|count| count as usize);
+        match (self.delays.hints.placement(&topic.name), count) {
+            (Some(rows), _) if topic.name.starts_with("__") => rows,
+            (Some(rows), _) => rows.into_iter().take(count.unwrap_or(usize::MAX)).collect(),
+            (None, Some(count)) if topic.replication == Some(1) => self.single_copies(&topic.name, count),
+            (None, _) => Vec::new(),
+        }
+    }
+
+    /// Returns a placement with one replica per partition that fits all recorded states of the topic. Only for ZooKeeper.
+    fn single_copies(&self, name: &str, count: usize) -> Vec<Vec<NodeId>> {
+        let (known, config) = (self.delays.hints.single_copies(name), self.blueprint.config());
+        if !config.has_zookeeper() || known.is_empty() || count as u64 > PARTITIONS_MAX {
+            return Vec::new();
+        }
+        let order = cached(&config.broker_ids().collect::<Vec<_>>());
+        let fits = |rows: &Vec<Vec<NodeId>>| {
+            let has = |number: u32, id| rows.get(number as usize).is_none_or(|row| row[..] == [id]);
+            known.iter().all(|(number, id)| has(number.0, *id))
+        };
+        let mut placed = (0..order.len()).map(|start| nodes(&shifted(&order, 0, count, 1, &mut |_, _| start)));
+        placed.find(fits).unwrap_or_default()
+    }
+
+    /// Returns the replicas of the partitions that a topic gets. With ZooKeeper they continue from the first replica of partition 0.
+    ///
+    /// Kafka: `AdminZkClient.addPartitions`.
+    fn later_replicas(&mut self, world: &World<'_>, name: &str, count: u32) -> Vec<Brokers> {
+        let config = world.config();
+        let have: Vec<_> = names::topic(config, name)
+            .into_iter()
+            .flat_map(|topic| config.partitions_of(topic))
+            .collect();
+        let first = have.first().and_then(|first| controlled(world).partition(*first));
+        let brokers: Vec<BrokerId> = config.broker_ids().collect();
+        let Some(first) = first.filter(|_| config.has_zookeeper() && u64::from(count) <= PARTITIONS_MAX) else {
+            let rows = self
+                .delays
+                .hints
+                .placement(name)
+                .unwrap_or_default()
+                .into_iter()
+                .skip(have.len());
+            let known = rows.take_while(|row| !row.is_empty() && row.iter().all(|id| brokers.contains(id)));
+            return known.map(Brokers::from_iter).collect();
+        };
+        let start = brokers
+            .iter()
+            .position(|id| Some(id) >= first.replicas.first())
+            .unwrap_or(0);
+        let further = (count as usize).saturating_sub(have.len());
+        shifted(&brokers, have.len(), further, first.replicas.len(), &mut |_, _| start)
+    }
+}
+
 /// Converts replicas to those of a recording.
-pub(super) fn nodes(rows: &[Brokers]) -> Vec<Vec<NodeId>> {
+fn nodes(rows: &[Brokers]) -> Vec<Vec<NodeId>> {
     let row = |row: &Brokers| row.iter().copied().collect();
     rows.iter().map(row).collect()
 }

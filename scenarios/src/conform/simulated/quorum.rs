@@ -42,7 +42,7 @@ impl Votes {
 
 /// Returns the fields of the quorum-state file of a controller.
 pub(super) fn state(blueprint: &Blueprint, world: &World<'_>, votes: &Votes, node: NodeId) -> Option<Fields> {
-    let roster = blueprint.config.quorum.as_ref()?;
+    let roster = blueprint.config().quorum.as_ref()?;
     let id = models::ids::ControllerId(node.0);
     let (me, _) = roster.controllers().find(|(_, other)| *other == id)?;
     let Value::RaftManager(manager) = world.get(Slot::RaftManager(me)) else {

@@ -79,13 +79,13 @@ impl SimulatedCluster<'_> {
 
     /// Returns version and content of a znode, or `None` if it does not exist.
     pub(in crate::conform) fn znode(&self, path: &str) -> Result<Option<(u32, serde_json::Value)>, NotModelled> {
-        zookeeper::znode(&self.timed.world, self.guide.blueprint, path)
+        zookeeper::znode(&self.timed.world, &self.guide.blueprint, path)
     }
 
     /// Returns the fields of a controller's quorum-state.
     pub(in crate::conform) fn quorum_state(&self, node: NodeId) -> Result<Fields, NotModelled> {
         let guide = &self.guide;
-        let state = quorum::state(guide.blueprint, &self.timed.world, &guide.votes, node);
+        let state = quorum::state(&guide.blueprint, &self.timed.world, &guide.votes, node);
         state.ok_or_else(|| NotModelled(format!("the quorum-state of node {node} is not modelled")))
     }
 

@@ -72,7 +72,7 @@ impl SimulatedCluster<'_> {
                 self.environment(Event::StartServer(down - 1))?;
             }
         }
-        let has_quorum = self.guide.blueprint.config.has_quorum();
+        let has_quorum = self.guide.blueprint.config().has_quorum();
         // The single controller of the model exists from the beginning. It has nothing to do before the brokers start.
         let is_the_controller = |process: &Process| matches!(process, Process::Node(id) if !self.is_broker(*id) && self.is_controller(*id) && !has_quorum);
         let has_begun = |process: &Process| is_the_controller(process) || matches!(process, Process::ZooKeeper(_));
@@ -100,7 +100,7 @@ impl SimulatedCluster<'_> {
     /// Changes a link.
     fn change_link(&mut self, change: LinkChange, from: NodeId, to: NodeId) -> Result<(), NotModelled> {
         let is_known =
-            |id| self.is_broker(id) || self.is_controller(id) || zookeeper::is_server(self.guide.blueprint, id);
+            |id| self.is_broker(id) || self.is_controller(id) || zookeeper::is_server(&self.guide.blueprint, id);
         if let Some(id) = [from, to].into_iter().find(|id| !is_known(*id)) {
             return Err(NotModelled(format!("links of node {id} are not modelled")));
         }
@@ -125,7 +125,7 @@ impl SimulatedCluster<'_> {
         match command {
             ProcessCommand::Change(ProcessChange::Start, processes, _) => {
                 // With ZooKeeper, a broker that finds another cluster id there ends by itself.
-                let members = self.members(processes, usize::from(self.guide.blueprint.config.has_zookeeper()));
+                let members = self.members(processes, usize::from(self.guide.blueprint.config().has_zookeeper()));
                 self.start(&members)
             }
             ProcessCommand::Change(change @ (ProcessChange::Stop | ProcessChange::Kill), processes, _) => {
@@ -148,7 +148,7 @@ impl SimulatedCluster<'_> {
     }
 }
 
-impl RecordingGuide<'_> {
+impl RecordingGuide {
     /// Notes the cluster id on the disk of a node. The first id is the id of the cluster.
     pub(super) fn label(&mut self, node: NodeId, cluster_id: &str) {
         if self.cluster_id.get_or_insert_with(|| cluster_id.to_owned()) == cluster_id {

@@ -13,11 +13,11 @@ use crate::tools::configs::Given;
 use crate::tools::output::comma_list;
 use crate::tools::topics::connection_warning;
 
-impl RecordingGuide<'_> {
+impl RecordingGuide {
     /// Returns the broker whose metadata a table shows. The tool may choose any broker that `asked` considers alive, even one
     /// with old metadata. The recorded table shows which.
     pub(super) fn choose_metadata_source(&mut self, world: &World<'_>, line: usize, asked: BrokerId) -> BrokerId {
-        let blueprint = self.blueprint;
+        let blueprint = &self.blueprint;
         let matching_rows = |id: BrokerId| {
             let view = View::of_broker(world, id);
             let shows = |name: &TopicPartition| {
@@ -30,7 +30,7 @@ impl RecordingGuide<'_> {
             self.delays.hints.matching_rows(line, shows)
         };
         let known = image(world, asked);
-        let others = blueprint.config.broker_ids();
+        let others = blueprint.config().broker_ids();
         let others = others.filter(|id| known.is_live(*id) && is_working(world, *id));
         let (mut best, mut most) = (asked, matching_rows(asked));
         for id in others {
@@ -66,7 +66,7 @@ impl RecordingGuide<'_> {
             };
             self.delays.hints.has_settings(line, shows)
         };
-        let working = self.blueprint.config.broker_ids().filter(|id| is_working(world, *id));
+        let working = self.blueprint.config().broker_ids().filter(|id| is_working(world, *id));
         let told = [asked].into_iter().chain(working).find(fits).unwrap_or(asked);
         if told != asked {
             self.delays.hints.count();

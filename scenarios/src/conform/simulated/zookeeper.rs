@@ -27,7 +27,7 @@ pub(super) fn candidates(world: &World<'_>, blueprint: &Blueprint) -> Vec<NodeId
         let life = life(world, *id);
         tree.is_session(*id, life.epoch) && life.stage != Stage::Down && !life.timers.is_frozen()
     };
-    blueprint.config.broker_ids().filter(can).collect()
+    blueprint.config().broker_ids().filter(can).collect()
 }
 
 /// Returns true if the next request of this broker makes it the controller.

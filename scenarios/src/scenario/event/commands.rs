@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use sim_core::Span;
 
 use super::{Disk, ElectionKind, Event, Moves, StopKind};
-use crate::command::client::ClientCommand;
+use crate::command::client::{ClientCommand, Produce};
 use crate::command::process::{DiskChange, LinkChange, Process, ProcessChange, ProcessCommand};
 use crate::command::{Command, Words};
 use crate::scenario::config_value::ConfigValue;
@@ -246,7 +246,7 @@ impl Event {
             .collect();
         let key = key.clone();
         Some((
-            Command::Client(ClientCommand::Produce { partition, key, values }),
+            Command::Client(ClientCommand::Produce(Produce::new(partition, key, values))),
             sentence,
         ))
     }
