@@ -106,6 +106,9 @@ pub trait Guide<'c>: Sized {
     /// Observes the last action.
     fn observe(&mut self, timed: &Timed<'c, Kafka>, action: &Action<Kafka>);
 
+    /// Observes the whole cluster after an action.
+    fn stepped(_cluster: &mut Cluster<'c, Self>, _action: &Action<Kafka>) {}
+
     /// Returns the plan of the cluster, if the cluster can grow.
     fn plan(&self) -> Option<(&Built, &Scenario)> {
         None
@@ -362,6 +365,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         self.guide.observe(&self.timed, action);
         self.schedule_clients();
+        G::stepped(self, action);
     }
 
     /// Gives the controller an order and waits for its response. A quorum responds after the commit. Returns `None` if no

@@ -13,6 +13,7 @@
 //! | `clients` | the workload of a scenario, and single requests of clients |
 //! | `client_state` | checks the properties of groups and transactions |
 //! | `files` | the files of the logs, with retention and compaction |
+//! | [`film`], `offer` | a run as plain data over time, and writes in the background, for a page |
 //! | [`groups`] | consumers in groups, and the coordinators of these groups |
 //! | [`outside`], [`admin`] | requests of clients outside the simulation |
 //! | `grow` | makes room for the topics, partitions, clients and brokers that commands need |
@@ -31,6 +32,7 @@ mod consumers;
 pub(crate) mod driver;
 pub(crate) mod execute;
 mod files;
+pub mod film;
 pub mod groups;
 mod grow;
 mod idle;
@@ -38,6 +40,7 @@ mod jobs;
 pub(crate) mod journal;
 pub(crate) mod meanwhile;
 pub(crate) mod names;
+mod offer;
 pub(crate) mod operator;
 pub mod outside;
 pub(crate) mod processes;

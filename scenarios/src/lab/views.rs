@@ -78,6 +78,15 @@ impl Plays {
         Ok(Self { played: plays })
     }
 
+    /// Returns the scenario of each play of a lab, by its id.
+    ///
+    /// # Errors
+    /// Fails if a scenario does not exist.
+    pub fn scenarios(shelf: &OnShelf) -> Result<BTreeMap<String, Scenario>, Unplayable> {
+        let one = |playing: &Playing| Ok((playing.id.clone(), scenario(playing, Some(shelf.folder))?));
+        shelf.lab().plays.iter().map(one).collect()
+    }
+
     /// Renders a table.
     ///
     /// # Errors

@@ -23,6 +23,7 @@ use super::Cluster;
 use super::TRANSACTION_STATE;
 use super::build::{Built, NEVER};
 use super::driver::{Goal, Guide};
+use super::film::Recorder;
 use super::operator::GROUP_OFFSETS;
 use super::request::NotModelled;
 use crate::scenario::event::Event;
@@ -200,6 +201,8 @@ pub struct Journal<'c, 'w> {
     /// The part that a shell has described.
     pub(crate) told: Told,
     pub(crate) ended: Option<Ended>,
+    /// The film of the run, if a caller has asked for it.
+    pub(crate) recorder: Option<Box<Recorder>>,
     choices: Choices,
     sessions: SessionOrder,
     changes: Changes,
@@ -258,6 +261,7 @@ impl<'c, 'w> Journal<'c, 'w> {
             failed_writes: Vec::new(),
             told: Told::default(),
             ended: None,
+            recorder: None,
             choices: Choices {
                 stream: Stream::new(seed, Purpose::Choices),
                 power_loss: bounds.power_loss,
@@ -385,6 +389,10 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
         if self.decisions.len() >= self.steps_end && self.ended.is_none() {
             self.ended = Some(self.ends_as);
         }
+    }
+
+    fn stepped(cluster: &mut Cluster<'c, Self>, action: &Action<Kafka>) {
+        cluster.record_step(action);
     }
 
     fn plan(&self) -> Option<(&Built, &Scenario)> {

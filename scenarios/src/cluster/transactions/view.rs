@@ -144,7 +144,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// Returns the transactions whose coordinators work, for `list`.
-    fn listed_transactions(&self) -> Vec<Listed> {
+    pub(in crate::cluster) fn listed_transactions(&self) -> Vec<Listed> {
         let ids = self.transactions.transactions.iter();
         let config = self.timed.world.config();
         let listed = ids.filter_map(|(id, known)| {
