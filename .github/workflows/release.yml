@@ -10,7 +10,21 @@ permissions:
   contents: read
 
 jobs:
+  page:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - run: rustup target add wasm32-unknown-unknown
+      - run: cargo run --locked --release -- page --out kafka.html && cp target/wasm32-unknown-unknown/page/page.wasm .
+      - uses: actions/upload-artifact@v4
+        with:
+          name: page
+          path: |
+            kafka.html
+            page.wasm
+
   build:
+    needs: page
     strategy:
       fail-fast: false
       matrix:
@@ -26,7 +40,13 @@ jobs:
       # Embedded files must keep their line ends.
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v4
-      - run: cargo build --locked --release --package sim-cli
+      - uses: actions/download-artifact@v4
+        with:
+          name: page
+      # With the simulator of the page inside, `sim page` needs no toolchain.
+      - run: cargo build --locked --release --package sim-cli --features embedded-page
+        env:
+          PAGE_WASM: ${{ github.workspace }}/page.wasm
       - run: target/release/sim selfcheck --seeds 5
       - run: tar -czf sim-${{ matrix.name }}.tar.gz LICENSE -C target/release sim${{ matrix.suffix }}
       - uses: actions/upload-artifact@v4
@@ -44,6 +64,6 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           merge-multiple: true
-      - run: gh release create "$GITHUB_REF_NAME" --draft --repo "$GITHUB_REPOSITORY" --notes "See CHANGELOG.md." sim-*.tar.gz
+      - run: gh release create "$GITHUB_REF_NAME" --draft --repo "$GITHUB_REPOSITORY" --notes "See CHANGELOG.md." sim-*.tar.gz kafka.html
         env:
           GH_TOKEN: ${{ github.token }}

@@ -46,6 +46,7 @@ pub fn adopt_release(verb: &Verb, settings: &mut Settings) {
         Verb::Audit(args) => vec![&args.layout],
         Verb::Whence(args) => vec![&args.before],
         Verb::New(args) => args.from.iter().collect(),
+        Verb::Page(args) => args.scenario.iter().collect(),
         Verb::Serve(args) => args.scenario.iter().collect(),
         _ => return,
     };

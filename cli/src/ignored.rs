@@ -47,7 +47,7 @@ pub fn warn(verb: &Verb, call: &mut Call<'_>) {
 pub fn english_only(verb: &Verb, call: &mut Call<'_>) {
     let has_korean = match verb {
         Verb::Report(args) => args.lab.is_some(),
-        _ => matches!(verb, Verb::Lab(_) | Verb::List(_) | Verb::Serve(_)),
+        _ => matches!(verb, Verb::Lab(_) | Verb::List(_) | Verb::Serve(_) | Verb::Page(_)),
     };
     let asked = *call.settings.source("lang") == Source::Flag && call.settings.lang() == Lang::Ko;
     if asked && !has_korean {
@@ -64,6 +64,7 @@ fn unused(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
             Verb::Run(_)
             | Verb::Shell(_)
             | Verb::Serve(_)
+            | Verb::Page(_)
             | Verb::Audit(_)
             | Verb::Plan(_)
             | Verb::Whence(_)

@@ -7,7 +7,7 @@ use crate::exit::Exit;
 
 /// Commands by purpose.
 const GROUPS: [(&str, &[&str]); 6] = [
-    ("Start here", &["explore", "check", "lab", "list"]),
+    ("Start here", &["explore", "check", "page", "lab", "list"]),
     (
         "Look at a trace",
         &["replay", "explain", "report", "shrink", "branch", "compare", "export"],

@@ -2,13 +2,14 @@
 
 use crate::repository::{contains_word, files, read};
 
-const CRATES: [&str; 8] = [
+const CRATES: [&str; 9] = [
     "autopsy",
     "sim-core",
     "models",
     "checker",
     "scenarios",
     "wire",
+    "page",
     "cli",
     "benches",
 ];

@@ -34,46 +34,37 @@ fn colors(style: &str) -> BTreeMap<&str, &str> {
         .collect()
 }
 
-#[test]
-fn a_report_can_be_read_in_both_schemes() {
-    let style = include_str!("../assets/report/style.css");
+/// Returns the colours of the light and of the dark scheme of a style.
+fn schemes(style: &str) -> [BTreeMap<&str, &str>; 2] {
     let (light, rest) = style
         .split_once("@media (prefers-color-scheme: dark)")
         .expect("it has two schemes");
     let (dark, _) = rest.split_once("\n}").expect("the scheme ends");
+    [light, dark].map(colors)
+}
+
+#[test]
+fn all_pages_can_be_read_in_both_schemes() {
+    let report = schemes(include_str!("../assets/report/style.css"));
     let epochs = ["e0", "e1", "e2", "e3", "e4", "e5"].map(|epoch| ("ink", epoch));
-    let texts = ["ink", "faint", "good", "bad", "leader"].map(|text| (text, "paper"));
+    let brokers = ["b0", "b1", "b2", "b3", "b4", "b5"].map(|broker| ("on-broker", broker));
+    let texts = ["ink", "faint", "good", "warn", "bad", "leader"];
+    let texts = ["paper", "ground", "soft"].map(|ground| texts.map(|text| (text, ground)));
     let others = [
-        ("ink", "soft"),
-        ("faint", "soft"),
         ("ink", "now"),
         ("bad", "now"),
         ("ink", "changed"),
         ("paper", "leader"),
+        ("paper", "bad"),
+        ("good", "good-soft"),
+        ("warn", "warn-soft"),
+        ("bad", "bad-soft"),
     ];
-    for scheme in [light, dark] {
-        let colors = colors(scheme);
-        for (text, ground) in epochs.iter().chain(&texts).chain(&others) {
+    for (mut colors, own) in schemes(page::document::THEME).into_iter().zip(report) {
+        colors.extend(own);
+        for (text, ground) in epochs.iter().chain(&brokers).chain(texts.as_flattened()).chain(&others) {
             let contrast = contrast(colors[text], colors[ground]);
             assert!(contrast >= CONTRAST_MIN, "{text} on {ground}: {contrast:.1}");
-        }
-    }
-}
-
-#[test]
-fn labs_and_the_served_page_can_be_read_in_both_schemes() {
-    let styles = [
-        include_str!("../assets/lab/style.css"),
-        include_str!("../assets/serve/style.css"),
-    ];
-    for colors in styles.map(colors) {
-        for (at, ground) in ["#ffffff", "#1e2329"].into_iter().enumerate() {
-            for name in ["good", "bad"] {
-                let both = colors[name].trim_start_matches("light-dark(").trim_end_matches(')');
-                let color = both.split(", ").nth(at).expect("a colour for each scheme");
-                let contrast = contrast(color, ground);
-                assert!(contrast >= CONTRAST_MIN, "{name} on {ground}: {contrast:.1}");
-            }
         }
     }
 }

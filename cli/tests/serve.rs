@@ -4,6 +4,8 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
+use serde_json::{Value, json};
+
 use crate::folder::Folder;
 
 /// A running server.
@@ -70,33 +72,75 @@ impl Drop for Served {
 }
 
 #[test]
-fn a_page_runs_commands_and_shows_the_cluster() {
+fn a_form_runs_commands_and_shows_the_cluster() {
     let served = Served::start(&[]);
     let first = served.ask("GET", &format!("Host: {}\r\n", served.address), "");
-    assert!(first.starts_with("HTTP/1.1 200"), "{first}");
-    let create = "lines=kafka-topics+--create+--topic+t+--replica-assignment+1:2:3&add=docker+stop+broker-1";
-    let stopped = served.submit(create);
+    assert!(first.starts_with("HTTP/1.1 200") && first.contains("All is well."));
+    let create = "lines=kafka-topics+--create+--topic+t+--replica-assignment+1:2:3";
+    let stopped = served.submit(&format!("{create}&add=docker+stop+broker-1"));
     for part in [
         "Created topic t.",
-        "<td class=\"bad\">down</td>",
-        "<th scope=\"row\">t</th><td>0</td><td>2</td><td>1, 2, 3</td><td class=\"bad\">2, 3</td>",
-        "value=\"docker start broker-1\"",
+        "<th>t-0</th><td>2</td><td>1, 2, 3</td><td class=\"bad\">2, 3</td>",
     ] {
-        assert!(stopped.contains(part), "{part}\n{stopped}");
+        assert!(stopped.contains(part), "{part}");
     }
-    // The head of a response has the time.
-    let page = |response: &str| response.split_once("\r\n\r\n").map(|(_, page)| page.to_owned());
-    assert!(stopped.contains("action=\"/?page=2\""), "{stopped}");
-    let host = format!("Host: {}\r\n", served.address);
-    for (method, body) in [("GET", ""), ("POST", create)] {
-        let again = served.ask_at(method, "/?page=2", &host, body);
-        assert_eq!(page(&stopped), page(&again), "a reload finds the same page");
+    let undone = served.submit(&format!("{create}%0Adocker+stop+broker-1&undo=1"));
+    assert!(undone.contains("<th>t-0</th><td>1</td><td>1, 2, 3</td><td>1, 2, 3</td>"));
+}
+
+#[test]
+fn a_session_has_the_same_tables_in_the_server_in_its_file_and_as_notes() {
+    let (served, folder) = (Served::start(&[]), Folder::new());
+    let ask = |request: Value| {
+        let response = served.ask_at(
+            "POST",
+            "/api",
+            &format!("Host: {}\r\n", served.address),
+            &request.to_string(),
+        );
+        let (_, body) = response.split_once("\r\n\r\n").expect("it has a body");
+        serde_json::from_str::<Value>(body).expect("it is JSON")["ok"].take()
+    };
+    let notes = "kafka-topics --create --topic t --partitions 2 --replication-factor 3\ndocker kill kafka1\n\
+                 kafka-topics --describe --topic t\n";
+    let scenario = "(name: \"shell\", control: Kraft(controllers: [103]), brokers: [1, 2, 3])";
+    let session = json!({"scenario": scenario, "seed": "0", "steps": [{"line": notes}]});
+    let show = ask(json!({"play": session}));
+    let lines = show["outcomes"][0]["transcript"][2][1]
+        .as_array()
+        .expect("it has output");
+    let table: String = lines.iter().flat_map(|line| [line.as_str().unwrap(), "\n"]).collect();
+    assert!(table.contains("Leader: 2\tReplicas: 1,2,3\tIsr: 2,3"), "{table}");
+    folder.write("session.json", session.to_string());
+    folder.write("notes.sh", notes);
+    for file in ["session.json", "notes.sh"] {
+        let ran = folder.sim(&["run", file]);
+        assert!(
+            ran.code == 0 && ran.stdout.contains(&table),
+            "{}{}",
+            ran.stdout,
+            ran.stderr
+        );
     }
-    let other = served.ask_at("GET", "/?page=1", &host, "");
-    assert_eq!(page(&first), page(&other), "each page has its own cluster");
-    let undone =
-        served.submit(&format!("{create}&undo=1").replace("&add=docker+stop+broker-1", "%0Adocker+stop+broker-1"));
-    assert!(!undone.contains("class=\"bad\""), "{undone}");
+    assert_eq!(folder.sim(&["run", "kafka.html#s=cut-off"]).code, 4);
+}
+
+#[test]
+fn a_page_takes_only_the_module_of_the_simulator_and_replaces_only_a_page() {
+    let folder = Folder::new();
+    folder.write("other.wasm", b"\0asm\x01\0\0\0");
+    folder.write("page.wasm", b"\0asm\x06answer\x07reserve");
+    folder.write("mine.html", "<p>mine</p>");
+    for (line, code) in [
+        ("page --wasm other.wasm", 4),
+        ("page --wasm page.wasm --out mine.html", 4),
+        ("page --wasm page.wasm", 0),
+        ("page --wasm page.wasm --set min.insync.replicas=3", 0),
+    ] {
+        let ran = folder.line(line);
+        assert_eq!(ran.code, code, "{line}: {}", ran.stderr);
+    }
+    assert!(folder.read("kafka.html").contains(r#""minIsr":3,"isWritable":true"#));
 }
 
 #[test]
@@ -157,7 +201,7 @@ fn false_lengths_and_silent_connections_delay_no_other_browser() {
 }
 
 #[test]
-fn a_cluster_for_real_clients_takes_faults_from_ctl_and_its_page_but_not_from_other_sites() {
+fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
     let folder = Folder::new();
     let session = folder.path().join("run.session");
     let mut served = Served::start(&[
@@ -188,11 +232,13 @@ fn a_cluster_for_real_clients_takes_faults_from_ctl_and_its_page_but_not_from_ot
             .ask_at("GET", "/status", "Host: other.example\r\n", "")
             .starts_with("HTTP/1.1 403")
     );
-    let page = served.submit("run=docker+pause+kafka2");
+    assert_eq!(ctl("docker pause kafka2").code, 0);
+    let film = served.ask_at("POST", "/live", &host, "");
     assert!(
-        page.contains("value=\"docker start kafka1\"") && page.contains("value=\"docker unpause kafka2\""),
-        "{page}"
+        film.contains(r#""process":"paused""#) && film.contains("orders-0"),
+        "{film}"
     );
+    assert!(served.ask("GET", &host, "").contains(r#""live":"127.0.0.1:"#));
     assert!(
         served
             .ask_at("GET", "/status", &host, "")

@@ -4,6 +4,7 @@ use std::sync::mpsc::channel;
 use std::sync::{Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 
+use scenarios::cluster::film::Film;
 use scenarios::losses::Loss;
 
 use crate::Error;
@@ -95,6 +96,14 @@ impl Cluster {
     /// If the cluster has ended.
     pub fn status(&self) -> Result<Status, Error> {
         self.control.call(Status::of)
+    }
+
+    /// Returns the last two minutes, for a page. The first call starts the recording.
+    ///
+    /// # Errors
+    /// If the cluster has ended.
+    pub fn film(&self) -> Result<Film, Error> {
+        self.control.call(crate::film::of)
     }
 
     /// Replaces the cluster by a new one at the same ports, and closes all connections.

@@ -19,7 +19,7 @@
 //! | module | job |
 //! |---|---|
 //! | `cluster`, `options` | starts a server, and ends it with a test |
-//! | `control`, `status` | commands, conditions, plans and random faults; the state in plain data |
+//! | `control`, `status`, `film` | commands, conditions, plans and random faults; the state in plain data |
 //! | `server`, `clock`, `memory` | the thread that owns the simulation |
 //! | `net`, `listeners`, `connection` | ports, advertised addresses, and the progress of a request |
 //! | `api`, `decode` | one file for each family of requests |
@@ -36,6 +36,7 @@ mod control;
 mod coordinator;
 mod decode;
 mod edge;
+mod film;
 mod listeners;
 mod memory;
 mod net;

@@ -14,6 +14,7 @@ use models::metadata::Cluster as Metadata;
 use models::replication::{Replica, Role};
 use models::slots::{Slot, Value};
 use scenarios::cluster::admin::{Admin, AdminError};
+use scenarios::cluster::film::Film;
 use scenarios::cluster::outside::{OFFSETS_TOPIC, RELAY};
 use scenarios::cluster::{Cluster, Entry};
 use scenarios::scenario::schema::Scenario;
@@ -45,6 +46,8 @@ pub(crate) struct Simulation {
     topics: BTreeMap<String, (TopicIndex, BTreeMap<u32, Partition>)>,
     /// The number of partitions in the configuration when `topics` was made.
     indexed: usize,
+    /// The time at which the cluster stops recording its film, unless a page asks for it again.
+    film_ends: Instant,
 }
 
 impl Simulation {
@@ -59,6 +62,7 @@ impl Simulation {
             tickets: BTreeMap::new(),
             topics: BTreeMap::new(),
             indexed: 0,
+            film_ends: Instant::ZERO,
         };
         simulation.follow();
         Ok(simulation)
@@ -67,7 +71,16 @@ impl Simulation {
     /// Lets the time pass.
     pub(crate) fn advance(&mut self, to: Instant) {
         self.cluster.wait(to.saturating_since(self.cluster.now()));
+        if to > self.film_ends {
+            self.cluster.stop_film();
+        }
         self.follow();
+    }
+
+    /// Returns the film of the cluster, and records it for the next ten minutes.
+    pub(crate) fn film(&mut self) -> &mut Film {
+        self.film_ends = self.cluster.now() + Span::from_s(600);
+        self.cluster.film()
     }
 
     /// Passes a request to a broker. The ticket gets its response, unless the broker ends before.

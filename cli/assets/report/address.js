@@ -10,7 +10,7 @@ export function readAddress(fragment, traces) {
     return value >= 0 && value <= most ? value : otherwise;
   };
   const trace = Math.max(1, number("trace", traces.length, 1));
-  const { steps, branches, violated } = traces[trace - 1];
+  const { steps, branches } = traces[trace - 1];
   const chosen = number("branch", branches.length, 0);
   const branch = branches[chosen - 1]?.course ? chosen : 0;
   const { fork, steps: own } = branches[branch - 1]?.course ?? { fork: steps.length, steps: [] };
@@ -18,7 +18,7 @@ export function readAddress(fragment, traces) {
     trace,
     beside: number("beside", traces.length, 0),
     branch,
-    step: number("step", fork + own.length, branch ? fork : (violated?.step ?? steps.length)),
+    step: number("step", fork + own.length, branch ? fork : Math.min(1, steps.length)),
     tab: given.get("tab") ?? DEFAULTS.tab,
     only: given.get("only") ?? DEFAULTS.only,
     lang: given.get("lang") ?? DEFAULTS.lang,

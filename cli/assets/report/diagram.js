@@ -1,11 +1,17 @@
 // The space-time diagram: a column for each node, time downwards, arrows for messages.
 
-import { element, shape } from "./dom.js";
+import { element, shape } from "../../../page/assets/shared/dom.js";
 import { nodeName, sentence, word } from "./words.js";
 import { criticalSteps, rolesOf } from "./trace.js";
 
 const ROW = 26;
-const LANE = 112;
+/** The widths of a column, and the room behind the last one. On a phone, all columns fit the screen. */
+const LANE_MIN = 44;
+const LANE_MAX = 112;
+const MARGIN = 24;
+
+let laneWidth = LANE_MAX;
+let laneCount = 0;
 
 /** Returns the vertical position of each step. Hidden steps have the position of their common row. */
 function heights(rows) {
@@ -16,8 +22,8 @@ function heights(rows) {
   return places;
 }
 
-function middle(lane) {
-  return lane * LANE + 18;
+function middle(number) {
+  return number * laneWidth + 18;
 }
 
 /** Draws the roles of the nodes as vertical lines. */
@@ -72,9 +78,12 @@ function violation({ violated, lost }) {
 function marks(steps, end, places) {
   return steps.flatMap((step, at) => {
     const moments = [...(end?.step === at + 1 ? [end] : []), ...(step.marks ?? [])];
-    return [...byLane(moments)].map(([lane, all]) => {
+    return [...byLane(moments)].map(([number, all]) => {
       const text = all.map(({ kind, what }) => word(`mark-${kind}`, what)).join(", ");
-      const style = `left:${middle(lane) + 7}px;top:${places[at + 1]}px`;
+      // A label that would end behind narrow columns stands before its line.
+      const isBefore = laneWidth < LANE_MAX && number >= laneCount / 2;
+      const side = isBefore ? `right:${laneCount * laneWidth - middle(number) + 7}` : `left:${middle(number) + 7}`;
+      const style = `${side}px;top:${places[at + 1]}px`;
       return element("span", { class: `mark ${all[0].kind}`, style, title: text }, text);
     });
   });
@@ -108,9 +117,11 @@ function entry(row, course, critical, go) {
 /** Returns the column names, the drawing with its marks, and the list of steps. `go` opens a step. */
 export function diagram(trace, course, rows, partition, go) {
   const places = heights(rows);
-  const [width, height] = [trace.lanes.length * LANE, rows.length * ROW];
+  laneCount = trace.lanes.length;
+  laneWidth = Math.min(Math.max(Math.floor(((globalThis.innerWidth ?? Infinity) - MARGIN) / laneCount), LANE_MIN), LANE_MAX);
+  const [width, height] = [laneCount * laneWidth, rows.length * ROW];
   const names = trace.lanes.map(({ name, kind }) =>
-    element("span", { class: `lane ${kind}`, style: `width:${LANE}px` }, nodeName(name)),
+    element("span", { class: `lane ${kind}`, style: `width:${laneWidth}px` }, nodeName(name)),
   );
   const arrows = visible(course.arrows, rows).map((message) => arrow(message, places));
   const drawing = shape(
@@ -130,14 +141,13 @@ export function diagram(trace, course, rows, partition, go) {
 
 /** Highlights a step: its row and its messages. */
 export function highlight(root, number) {
-  const left = root.scrollLeft;
   for (const button of root.querySelectorAll("button[data-from]")) {
     const isHere = number >= Number(button.dataset.from) && number <= Number(button.dataset.to);
     if (isHere) button.setAttribute("aria-current", "step");
     else button.removeAttribute("aria-current");
-    if (isHere) button.scrollIntoView({ block: "nearest" });
+    // Only the diagram scrolls, so that the cards above it stay in sight.
+    if (isHere) root.scrollTop = Math.min(Math.max(root.scrollTop, button.parentNode?.offsetTop + 3 * ROW - root.clientHeight), button.parentNode?.offsetTop - ROW);
   }
-  root.scrollLeft = left;
   for (const drawn of root.querySelectorAll("[data-steps]")) {
     drawn.classList.toggle("now", drawn.dataset.steps.split(" ").includes(String(number)));
   }

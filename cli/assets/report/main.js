@@ -1,17 +1,20 @@
 // Shows the current view, and changes it by keys, buttons and the address.
 
-import { element, show } from "./dom.js";
+import { element, show } from "../../../page/assets/shared/dom.js";
 import { sentence, speak, spoken, told, word } from "./words.js";
 import { courseOf, rowsOf, stateAfter } from "./trace.js";
 import { readAddress, writeAddress } from "./address.js";
 import { diagram, highlight } from "./diagram.js";
-import { panel, story } from "./panel.js";
+import { otherRules, panel, story } from "./panel.js";
+import { brokers } from "./brokers.js";
 import { table, tabsOf } from "./tables.js";
 
 /** Number of steps from which quiet steps are hidden at first. */
 const MANY_STEPS = 30;
 /** Delay before the address changes, because browsers limit its changes per second. */
 const ADDRESS_MS = 200;
+/** The time for which a played step stays. */
+const STEP_MS = 900;
 
 const data = JSON.parse(document.getElementById("data").textContent);
 let view;
@@ -19,6 +22,8 @@ let course;
 let rows;
 let quietHidden = data.traces.some(({ steps }) => steps.length > MANY_STEPS);
 let timer;
+/** The timer of the next step, while the trace plays. */
+let playing;
 
 function currentTrace() {
   return data.traces[view.trace - 1];
@@ -47,6 +52,38 @@ function move(direction) {
   while (rows[next]?.hidden) next += direction;
   if (rows[next]) go(rows[next].from);
   else if (direction < 0) go(0);
+}
+
+function stop() {
+  clearInterval(playing);
+  playing = undefined;
+}
+
+/** Plays the steps from here to the end, or holds them. At the end, it begins again. */
+function togglePlay() {
+  const next = () => {
+    const before = view.step;
+    move(1);
+    if (view.step === before || view.step === course.steps.length) togglePlay();
+  };
+  if (playing) stop();
+  else {
+    if (view.step === course.steps.length) go(1);
+    playing = setInterval(next, STEP_MS);
+  }
+  show("play", word(playing ? "hold" : "play"));
+}
+
+function renderPlayer() {
+  stop();
+  const { violated } = currentTrace();
+  const input = (event) => go(Number(event.target.value));
+  show(
+    "player",
+    element("button", { type: "button", id: "play", click: togglePlay }, word("play")),
+    element("input", { type: "range", id: "scrub", min: 0, max: course.steps.length, "aria-label": word("steps"), input }),
+    violated && course.fork < 0 && element("button", { type: "button", click: () => go(violated.step) }, word("to-violation")),
+  );
 }
 
 function openBranch(branch) {
@@ -132,6 +169,9 @@ function renderStep() {
   const trace = currentTrace();
   const [state, before] = [stateAfter(course, view.step), stateAfter(course, Math.max(view.step - 1, 0))];
   highlight(document.getElementById("course"), view.step);
+  document.getElementById("scrub").value = view.step;
+  const isLost = course.fork < 0 && view.step >= trace.violated?.step;
+  show("brokers", !course.steps[view.step - 1]?.recorded && brokers(trace, state, isLost ? trace.lost : undefined));
   show("step", panel(trace, course, view.step, go, openBranch));
   const tabs = tabsOf(state);
   const current = tabs.includes(view.tab) ? view.tab : tabs[0];
@@ -168,9 +208,11 @@ function render() {
   renderHead();
   renderControls();
   renderNotices();
+  renderPlayer();
+  show("rules", otherRules(trace, openBranch));
   show("lanes", names);
   show("rows", drawing, list);
-  show("story", story(trace, go, openBranch));
+  show("story", story(trace, go));
   show("help", word("keys-help"));
   renderStep();
 }
@@ -182,6 +224,7 @@ const KEYS = {
   ArrowUp: () => move(-1),
   Home: () => go(0),
   End: () => go(course.steps.length),
+  p: togglePlay,
   t: nextTab,
   l: switchLanguage,
 };

@@ -1,6 +1,6 @@
 // The panel of a step, and the explanation of the violation.
 
-import { element } from "./dom.js";
+import { element } from "../../../page/assets/shared/dom.js";
 import { nodeName, sentence, told, word } from "./words.js";
 
 function link(step, go) {
@@ -72,18 +72,22 @@ export function panel(trace, course, number, go, open) {
   ];
 }
 
-/** Returns the explanation of the violation, and the outcome under other rules. */
-export function story(trace, go, open) {
+/** Returns the explanation of the violation. */
+export function story(trace, go) {
   const paragraphs = (trace.story?.paragraphs ?? []).map(({ label, step, words }) => {
     const where = step ? link(step, go) : "";
     return element("tr", {}, element("th", { scope: "row" }, label), element("td", {}, where), element("td", {}, words));
   });
-  const others = trace.branches.filter(({ at }) => at === null);
   const about = told(trace.about);
-  const headline = trace.story && element("p", { class: "headline" }, trace.story.headline);
+  const headline = trace.story && element("p", { class: "headline", lang: "en" }, trace.story.headline);
   return [
     about && element("p", { class: "about" }, about),
-    trace.story && section(word("story"), headline, element("table", { class: "story" }, element("tbody", {}, paragraphs))),
-    others.length > 0 && section(word("other-rules"), branchList(trace, others, open)),
+    trace.story && section(word("story"), headline, element("table", { class: "story", lang: "en" }, element("tbody", {}, paragraphs))),
   ];
+}
+
+/** Returns the outcome of the same steps under other rules. */
+export function otherRules(trace, open) {
+  const others = trace.branches.filter(({ at }) => at === null);
+  return others.length > 0 && [element("h2", {}, word("other-rules")), branchList(trace, others, open)];
 }

@@ -1,6 +1,6 @@
 // The tables below the diagram: topics, logs, and metadata after the current step. Changed cells are marked.
 
-import { element } from "./dom.js";
+import { element } from "../../../page/assets/shared/dom.js";
 import { nodeName, word } from "./words.js";
 import { linesOf } from "./trace.js";
 

@@ -4,6 +4,7 @@ mod autopsy;
 mod bugs;
 mod kafka;
 mod layout;
+mod page;
 mod plan;
 mod search;
 mod serve;
@@ -17,6 +18,7 @@ pub use autopsy::Autopsy;
 pub use bugs::{Matrix, Mutants, New, Thing};
 pub use kafka::Ctl;
 pub use layout::{Audit, Lag, Whence};
+pub use page::Page;
 pub use plan::{Plan, PlanVerb, Recover, Restart};
 pub use search::{Check, Expect, Explore, Graph, Merge, Order, Reduce, ReduceQuorum, Spec, To};
 pub use serve::Serve;
@@ -59,7 +61,7 @@ pub struct Global {
     /// Use ASCII characters instead of box drawing and arrows.
     #[arg(long, global = true, hide_short_help = true)]
     pub ascii: bool,
-    /// Language of `sim lab` and `sim list`. All other commands print English only.
+    /// Language of pages, `sim lab` and `sim list`. All other commands print English only.
     #[arg(long, global = true, hide_short_help = true, value_enum)]
     pub lang: Option<Lang>,
     /// Preset to use instead of the scenario's own.
@@ -119,6 +121,8 @@ pub enum Verb {
     Run(Run),
     /// Run the commands of Kafka's tools on a simulated cluster.
     Shell(Shell),
+    /// Write one HTML file with a cluster that visitors can break.
+    Page(Page),
     /// Open a simulated cluster as a page, or for real clients.
     Serve(Serve),
     /// Cause a fault in a cluster with real clients, or wait.

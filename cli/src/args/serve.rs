@@ -8,8 +8,8 @@ use crate::parse;
 /// `sim serve`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-Opens a page with brokers, topics, partitions and consumer groups of a simulated cluster. Buttons stop and start brokers; a \
-line takes the commands of Kafka's tools. Ctrl-C ends it.
+Opens a page with a running cluster: break its brokers and links, move faults in time, type the commands of Kafka's tools, or \
+take a lesson. `sim page` writes the same page as a file. Ctrl-C ends it.
 
 Examples:
   $ sim serve
@@ -21,7 +21,7 @@ Only browsers on this machine can open the page. It reads and writes no files.
 
 With --kafka, the time follows the wall clock, Kafka's clients can connect on 127.0.0.1, and `sim ctl` causes faults.")]
 pub struct Serve {
-    /// Scenario file, or name of a built-in scenario. Default: a cluster without topics.
+    /// Scenario file, or name of a built-in scenario. Default: a cluster with the topic orders, or without topics with --kafka.
     pub scenario: Option<String>,
     /// Brokers of the cluster: a number, or ids such as 0,1,2. Default: 3.
     #[arg(long, value_name = "N", value_parser = parse::brokers, conflicts_with = "scenario")]

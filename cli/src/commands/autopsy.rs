@@ -31,6 +31,9 @@ struct Json<'a, T> {
     content: &'a T,
     #[serde(skip_serializing_if = "Option::is_none")]
     saved: Option<&'a Saved>,
+    /// The incident as the text of a scenario, for the page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    scenario: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     exit: Option<u8>,
 }
@@ -86,6 +89,8 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> Ended {
             schema: "sim.autopsy/1",
             content: &answer,
             saved: saved.as_ref(),
+            scenario: (Incident::of(&history, &answer, args.partition.as_deref()).ok())
+                .map(|incident| to_ron(&incident.scenario)),
             exit: Some(exit.code()),
         }),
     }
@@ -171,6 +176,7 @@ fn print_danger(call: &mut Call<'_>, danger: &Danger) {
             schema: "sim.autopsy.danger/1",
             content: danger,
             saved: None,
+            scenario: None,
             exit: None,
         }),
     }

@@ -23,6 +23,7 @@ mod matrix;
 mod merge;
 mod mutants;
 mod new;
+mod page;
 mod plan;
 mod replay;
 mod report;
@@ -104,6 +105,7 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Ended {
         Some(Verb::Merge(args)) => merge::run(&mut call, &args),
         Some(Verb::Run(args)) => run::run(&mut call, &args),
         Some(Verb::Shell(args)) => shell::run(&mut call, &args),
+        Some(Verb::Page(args)) => page::run(&mut call, &args),
         Some(Verb::Serve(args)) => serve::run(&mut call, &args),
         Some(Verb::Ctl(args)) => ctl::run(&mut call, &args),
         Some(Verb::Replay(args)) => replay::run(&mut call, &args),

@@ -22,7 +22,7 @@ use sim_core::Span;
 
 use super::Call;
 use super::history::{self, History, JsonHistory};
-use super::shell;
+use super::{page, shell};
 use crate::args::Run;
 use crate::exit::{Ended, Exit, Refusal};
 use crate::expected::Expected;
@@ -33,6 +33,10 @@ use crate::{crash, input, overrides, pasted, traces};
 
 /// Plays a scenario.
 pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
+    if let Some(session) = page::session::read(&args.scenario)? {
+        shell::refuse_for_session(call, args)?;
+        return page::session::play(call, session);
+    }
     if shell::is_notes(&args.scenario) {
         return shell::play(call, args);
     }

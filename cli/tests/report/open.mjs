@@ -87,7 +87,7 @@ for (const key of ["t", "t", "t", "t", "l"]) {
   walk(() => {});
 }
 press("l");
-const branches = byId("step").all().concat(byId("story").all());
+const branches = byId("step").all().concat(byId("rules").all());
 for (const button of branches.filter((node) => node.tagName === "BUTTON" && node.textContent === "show")) {
   button.listeners.click();
   walk(() => {});

@@ -10,6 +10,7 @@
 //! | `filters` | text tools such as `grep` |
 //! | `programs` | the names of programs that notes contain |
 //! | `stdin` | the unread input of a command |
+//! | [`terminal`] | executes the commands on a simulated cluster |
 
 mod arithmetic;
 mod builtins;
@@ -21,6 +22,7 @@ mod programs;
 mod rewrite;
 mod script;
 mod stdin;
+pub mod terminal;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,38 +1,36 @@
 //! A lab as one HTML page, in which the learner predicts each result.
 
-use scenarios::lab::{OnShelf, Plays};
+use page::document::{DOM, Document, INERT, LAB, THEME};
+use page::lesson::Lesson;
+use scenarios::lab::OnShelf;
 use serde::Serialize;
 
-use super::page::{Object, object};
-use super::{orders, said, unplayable};
+use super::{said, unplayable};
 use crate::args::Lang;
-use crate::commands::report::document;
 use crate::exit::Refusal;
 
-const STYLE: &str = include_str!("../../../assets/lab/style.css");
-const BODY: &str = "<body>\n<main id=\"lab\"></main>\n";
-const MODULES: [&str; 2] = [
-    include_str!("../../../assets/report/dom.js"),
-    include_str!("../../../assets/lab/lab.js"),
-];
-
 #[derive(Serialize)]
-struct Data<'l> {
+struct Data {
     lang: &'static str,
-    lab: Object<'l>,
+    lab: Lesson,
 }
 
 /// Returns the page of a lab, and its number of steps.
 pub fn html(shelf: &OnShelf, lang: Lang) -> Result<(String, usize), Refusal> {
     let lab = shelf.lab();
-    let (orders, plays) = (orders(shelf), Plays::of_shelf(shelf).map_err(unplayable)?);
     let data = Data {
         lang: match lang {
             Lang::Ko => "ko",
             Lang::En | Lang::Auto => "en",
         },
-        lab: object(&lab, &orders, &plays).map_err(unplayable)?,
+        lab: Lesson::of(shelf).map_err(unplayable)?,
     };
-    let title = format!("{} · {}", lab.number, said(&lab.title, lang));
-    Ok((document(&title, STYLE, BODY, &data, &MODULES), lab.steps.len()))
+    let document = Document {
+        title: &format!("{} · {}", lab.number, said(&lab.title, lang)),
+        policy: INERT,
+        styles: &[THEME, LAB[0]],
+        body: "<main id=\"lab\" class=\"lab\"></main>\n",
+        modules: &[DOM, LAB[1], include_str!("../../../assets/lab/main.js")],
+    };
+    Ok((document.html(&data), lab.steps.len()))
 }

@@ -8,6 +8,7 @@ mod progress;
 
 use std::path::Path;
 
+use ::page::lesson::{self, Course};
 use scenarios::lab::{ALL, Lab as Lesson, LabReport, Level, OnShelf, Plays, Unplayable, Words, begin, check, find};
 use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::shell::quoted;
@@ -89,22 +90,15 @@ fn said(words: &Words, lang: Lang) -> &str {
 }
 
 /// Returns the name of a level.
-fn level(level: Level, lang: Lang) -> &'static str {
-    match (level, lang) {
-        (Level::FirstSteps, Lang::Ko) => "기초",
-        (Level::Operator, Lang::Ko) => "운영",
-        (Level::Protocol, Lang::Ko) => "심화",
-        (Level::FirstSteps, Lang::En | Lang::Auto) => "first steps",
-        (Level::Operator, Lang::En | Lang::Auto) => "operator",
-        (Level::Protocol, Lang::En | Lang::Auto) => "protocol",
-    }
+fn level(level: Level, lang: Lang) -> String {
+    said(&lesson::level(level), lang).to_owned()
 }
 
 #[derive(Serialize)]
 struct Item<'l> {
     number: u16,
     title: &'l str,
-    level: &'static str,
+    level: String,
     minutes: u16,
 }
 
@@ -143,7 +137,7 @@ fn list(call: &mut Call<'_>) -> Ended {
         let mut row = vec![
             lab.number.to_string(),
             said(&lab.title, lang).to_owned(),
-            level(lab.level, lang).to_owned(),
+            level(lab.level, lang),
             lab.minutes.to_string(),
         ];
         if !progress.is_empty() {
@@ -172,14 +166,9 @@ pub fn on_shelf(given: &str) -> Result<&'static OnShelf, Refusal> {
     )))
 }
 
-/// Returns the order of the options of each question, as indexes into those of `lab.ron`.
-fn orders(shelf: &OnShelf) -> Vec<Vec<Vec<usize>>> {
-    let lab = shelf.lab();
-    let mut orders = lab.option_orders();
-    if !is_built_in(shelf) {
-        orders.iter_mut().flatten().for_each(|order| order.sort_unstable());
-    }
-    orders
+/// Returns the lab with this number or in this folder, with the clusters of its plays.
+pub fn course(given: &str) -> Result<Course, Refusal> {
+    Course::of(on_shelf(given)?).map_err(unplayable)
 }
 
 /// Begins a lab, and plays it for the first time.
@@ -214,17 +203,14 @@ fn write_tables(labs: &[String]) -> Result<(), Refusal> {
 fn show(call: &mut Call<'_>, given: &str) -> Ended {
     let shelf = on_shelf(given)?;
     crash::working_on(format!("lab {given}"));
-    let plays = Plays::of_shelf(shelf).map_err(unplayable)?;
     match call.out.format {
         Format::Human => {
+            let plays = Plays::of_shelf(shelf).map_err(unplayable)?;
             let lab = shown(shelf, Numbers::Shuffled);
             let page = page::page(&lab, &plays, call.settings.lang()).map_err(unplayable)?;
             call.out.text(page);
         }
-        Format::Json | Format::Jsonl => {
-            let (lab, orders) = (shelf.lab(), orders(shelf));
-            call.out.json(&page::object(&lab, &orders, &plays).map_err(unplayable)?);
-        }
+        Format::Json | Format::Jsonl => call.out.json(&lesson::Lesson::of(shelf).map_err(unplayable)?),
     }
     Ok(Exit::Expected)
 }

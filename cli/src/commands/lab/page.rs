@@ -2,8 +2,7 @@
 
 use std::fmt::Write;
 
-use scenarios::lab::{Lab, Plays, Question, See, Step, Unplayable, Words};
-use serde::Serialize;
+use scenarios::lab::{Lab, Plays, Question, See, Step, Unplayable};
 use unicode_width::UnicodeWidthStr;
 
 use super::{level, said};
@@ -205,83 +204,6 @@ pub(super) fn prose(out: &mut String, head: &str, text: &str) {
         out.push_str(line.trim_end());
         out.push('\n');
     }
-}
-
-/// A lab in JSON output.
-#[derive(Serialize)]
-pub(super) struct Object<'l> {
-    schema: &'static str,
-    number: u16,
-    title: &'l Words,
-    level: &'static str,
-    minutes: u16,
-    story: &'l Words,
-    steps: Vec<StepObject<'l>>,
-    what_if: &'l Words,
-    property: &'l scenarios::lab::Claim,
-    recorded: &'l [String],
-}
-
-#[derive(Serialize)]
-struct StepObject<'l> {
-    #[serde(rename = "do")]
-    action: &'l Words,
-    commands: &'l [String],
-    predict: &'l [Question],
-    see: Vec<TableObject>,
-    why: &'l Words,
-    /// Tables to show before the questions.
-    given: Vec<TableObject>,
-    /// For each question the order in which its options are shown, as indexes into its options.
-    order: &'l [Vec<usize>],
-}
-
-#[derive(Serialize)]
-struct TableObject {
-    title: String,
-    text: String,
-}
-
-/// Returns the lab with its tables and the order of its options for JSON output.
-///
-/// # Errors
-/// If the lab names a table that its plays do not have.
-pub(super) fn object<'l>(lab: &'l Lab, orders: &'l [Vec<Vec<usize>>], plays: &Plays) -> Result<Object<'l>, Unplayable> {
-    let table = |see: &See| {
-        Ok(TableObject {
-            title: see.to_string(),
-            text: plays.show(see)?,
-        })
-    };
-    let tables = |tables: &[See]| tables.iter().map(table).collect::<Result<Vec<_>, Unplayable>>();
-    let step = |(step, order): (&'l Step, &'l Vec<Vec<usize>>)| {
-        Ok(StepObject {
-            action: &step.action,
-            commands: &step.commands,
-            predict: &step.predict,
-            see: tables(&step.see)?,
-            why: &step.why,
-            given: tables(&step.given)?,
-            order,
-        })
-    };
-    Ok(Object {
-        schema: "sim.lab/1",
-        number: lab.number,
-        title: &lab.title,
-        level: level(lab.level, Lang::En),
-        minutes: lab.minutes,
-        story: &lab.story,
-        steps: lab
-            .steps
-            .iter()
-            .zip(orders)
-            .map(step)
-            .collect::<Result<_, Unplayable>>()?,
-        what_if: &lab.what_if,
-        property: &lab.property,
-        recorded: &lab.recorded,
-    })
 }
 
 #[cfg(test)]

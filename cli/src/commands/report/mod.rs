@@ -10,7 +10,6 @@ mod marks;
 mod page;
 mod trace;
 
-pub use page::{document, escaped};
 pub use trace::diagram;
 
 use std::fs::{self, File, OpenOptions};
@@ -113,13 +112,13 @@ fn beside(given: &str) -> String {
 }
 
 /// Refuses a path that cannot be written, and a file that is not a page of this command.
-fn can_write(path: &str) -> Result<(), Refusal> {
+pub fn can_write(path: &str) -> Result<(), Refusal> {
     traces::has_folder(path)?;
     let is_new = !Path::new(path).exists();
     if Path::new(path).is_file() {
         let mut head = Vec::new();
         let read = File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
-        if read.is_ok() && !head.is_empty() && !page::is_page(&String::from_utf8_lossy(&head)) {
+        if read.is_ok() && !head.is_empty() && !::page::document::is_page(&String::from_utf8_lossy(&head)) {
             let refusal = Refusal::io(format!("{path} already exists with different content"));
             return Err(refusal.help("choose another name with --out"));
         }
@@ -133,7 +132,8 @@ fn can_write(path: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-fn refused(path: &str, why: &std::io::Error) -> Refusal {
+/// Describes a page that cannot be written.
+pub fn refused(path: &str, why: &std::io::Error) -> Refusal {
     let refusal = Refusal::io(format!("cannot write {path}: {}", input::reason(why)));
     refusal.help("choose another place with --out")
 }

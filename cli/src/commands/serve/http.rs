@@ -21,6 +21,8 @@ const LINGER: Duration = Duration::from_millis(500);
 
 /// The type of a page.
 pub const HTML: &str = "text/html; charset=utf-8";
+/// The type of data.
+pub const JSON: &str = "application/json";
 
 /// A complete request.
 pub struct Request {
@@ -57,7 +59,12 @@ pub struct Waiting {
 impl Waiting {
     /// Sends a page. A browser that is gone needs none.
     pub fn answer(self, answer: Answer) {
-        let _ = self.answer.send((HTML, answer));
+        self.answer_as(HTML, answer);
+    }
+
+    /// Sends an answer of this type.
+    pub fn answer_as(self, kind: &'static str, answer: Answer) {
+        let _ = self.answer.send((kind, answer));
     }
 
     /// Sends an answer of this type, and waits until it is written.

@@ -1,31 +1,31 @@
 //! `sim serve`: a page on this machine that shows a simulated cluster, and runs commands on it.
-//!
-//! A page contains all commands of its session. The server keeps its cluster, and runs only the commands that are new.
 
-mod clusters;
 mod form;
 mod http;
 mod kafka;
-mod page;
+mod plain;
+mod simulated;
 
 use std::net::TcpListener;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
 
+use page::{Session, Simulator};
+
+use super::page::{first_session, language};
 use super::{Call, shell};
-use crate::args::{Lang, Serve};
+use crate::args::Serve;
 use crate::exit::{Ended, Exit, Refusal};
 use crate::interrupt;
-use clusters::Clusters;
-use form::Form;
 use http::{Answer, Request};
+use simulated::Simulated;
 
 /// The interval at which the server looks for Ctrl-C.
 const PATIENCE: Duration = Duration::from_millis(100);
-/// The headers of each answer. The page loads nothing, and sends its form only to this server.
+/// The headers of each answer. The page loads nothing, and asks only this server.
 const HEADERS: &str = "\
-Content-Security-Policy: default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; \
-    frame-ancestors 'none'\r
+Content-Security-Policy: default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'; \
+form-action 'self'; base-uri 'none';     frame-ancestors 'none'\r
 X-Content-Type-Options: nosniff\r
 Cache-Control: no-store\r
 ";
@@ -37,6 +37,16 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
     if let Some(listeners) = &args.kafka.listeners {
         return kafka::run(call, args, listeners, scenario);
     }
+    let mut simulated = Simulated {
+        simulator: Simulator::default(),
+        bare: Session {
+            orders: None,
+            until: 0,
+            ..Session::new(&scenario, args.seed)
+        },
+        first: first_session(call, scenario, args.scenario.is_none(), args.seed)?,
+        lang: language(call),
+    };
     let refused = |why: std::io::Error| {
         let refusal = Refusal::io(format!("cannot open port {}: {why}", args.port));
         refusal.help("choose another one with --port")
@@ -49,14 +59,13 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
         return Ok(Exit::Unusable);
     }
     call.out.hint("open this address in a browser; Ctrl-C ends it");
-    let mut clusters = Clusters::new(scenario, args.seed);
     let requests = http::listen(listener, HEADERS);
     while !interrupt::asked() {
         match requests.recv_timeout(PATIENCE) {
-            Ok(waiting) => {
-                let answer = answer(&mut clusters, &waiting.request, port, call.settings.lang());
-                waiting.answer(answer);
-            }
+            Ok(waiting) => match foreign(&waiting.request, port) {
+                Some(refusal) => waiting.answer(refusal),
+                None => simulated.answer(waiting),
+            },
             Err(RecvTimeoutError::Timeout) => {}
             Err(RecvTimeoutError::Disconnected) => return Err(Refusal::io("the server has ended")),
         }
@@ -67,7 +76,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
 fn refused(status: u16, why: &str) -> Answer {
     Answer {
         status,
-        body: page::message(why),
+        body: plain::message(why),
     }
 }
 
@@ -81,23 +90,4 @@ fn foreign(request: &Request, port: u16) -> Option<Answer> {
     let origin = request.header("Origin");
     let is_foreign = origin.is_some_and(|origin| !origin.strip_prefix("http://").is_some_and(is_own));
     is_foreign.then(|| refused(403, "Another site has sent this request."))
-}
-
-fn answer(clusters: &mut Clusters, request: &Request, port: u16, lang: Lang) -> Answer {
-    if let Some(refusal) = foreign(request, port) {
-        return refusal;
-    }
-    let id = request.path.strip_prefix(page::ADDRESS).and_then(|id| id.parse().ok());
-    if request.path != "/" && id.is_none() {
-        return refused(404, "There is no such page.");
-    }
-    let form = match &*request.method {
-        "GET" => None,
-        "POST" => Some(Form::read(&request.body)),
-        _ => return refused(405, "This page knows only GET and POST."),
-    };
-    Answer {
-        status: 200,
-        body: page::html(&clusters.content(id, form), lang),
-    }
 }

@@ -7,7 +7,7 @@ use rustyline::validate::Validator;
 use rustyline::{Context, Helper};
 use scenarios::command::tools;
 
-use super::terminal::examples;
+use scenarios::shell::terminal::examples;
 
 /// The commands of Docker.
 const DOCKER: [&str; 7] = ["exec", "kill", "pause", "restart", "start", "stop", "unpause"];

@@ -3,10 +3,9 @@
 use std::collections::VecDeque;
 
 use scenarios::scenario::schema::Scenario;
+use scenarios::shell::terminal::{Pause, Saved, Terminal};
 use scenarios::shell::{Entered, Shell, Shown};
 
-use super::session::Pause;
-use super::terminal::{Saved, Terminal};
 use crate::exit::Refusal;
 
 /// The number of commands that can be undone in a row.
@@ -46,7 +45,7 @@ impl History {
     ) -> Result<Self, Refusal> {
         Ok(Self {
             shell: Shell::new(&scenario, read_file),
-            terminal: Terminal::open(scenario, seed, pause)?,
+            terminal: Terminal::open(scenario, seed, pause).map_err(|problem| Refusal::from(*problem))?,
             done: Vec::new(),
             before: VecDeque::new(),
         })

@@ -6,28 +6,24 @@
 //! | `completion` | completes words with the tab key |
 //! | `history` | runs lines on one cluster, and undoes them |
 //! | `lines` | reads lines from a terminal or a file |
-//! | `played` | runs commands for a page that shows the result |
 //! | `session` | reads lines, and prints their output |
-//! | `terminal` | executes commands on the cluster |
 
 mod cluster;
 mod completion;
 mod history;
 mod lines;
-mod played;
 mod session;
-mod terminal;
 
 use std::io::IsTerminal;
 use std::path::Path;
 
 use scenarios::scenario::diagnostic::Kind;
 use scenarios::shell::commands;
+use scenarios::shell::terminal::Pause;
 
 pub use self::cluster::scenario;
 use self::lines::{Prompt, Source};
-pub use self::played::{Played, Playing};
-use self::session::{Pause, Session};
+use self::session::Session;
 use super::Call;
 use crate::args::{Run, Shell};
 use crate::exit::{Ended, Refusal};
@@ -101,6 +97,22 @@ fn unused(args: &Run) -> [(&'static str, bool); 7] {
         ("--history", args.history),
         ("--show", !args.show.is_empty()),
     ]
+}
+
+/// Refuses the flags that a session of the page has no use for.
+pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), Refusal> {
+    let own = [
+        ("--then", !args.then.is_empty()),
+        ("--seed", args.seed != 0),
+        ("--brokers", args.brokers.is_some()),
+        ("--set", !call.settings.overrides.is_empty()),
+    ];
+    match unused(args).iter().chain(&own).find(|(_, is_set)| *is_set) {
+        Some((flag, _)) => Err(Refusal::usage(format!(
+            "{flag} needs a scenario, not a session of the page"
+        ))),
+        None => Ok(()),
+    }
 }
 
 /// Runs the commands of a file, and prints the transcript.

@@ -6,6 +6,7 @@ use std::path::Path;
 use scenarios::scenario::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
 use scenarios::shell::Entered;
+use scenarios::shell::terminal::Pause;
 use scenarios::whole_file;
 
 use super::history::{History, Undo};
@@ -14,13 +15,6 @@ use crate::exit::{Ended, Exit, Refusal};
 use crate::input::{self, reason};
 use crate::interrupt;
 use crate::output::{Output, counted};
-
-/// Whether the session waits after each command until the cluster has settled.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Pause {
-    No,
-    UntilSettled,
-}
 
 /// A cluster, and the lines that are left for it.
 pub struct Session {

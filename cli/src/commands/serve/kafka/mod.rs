@@ -1,23 +1,27 @@
 //! `sim serve --kafka`: a cluster for real clients, with a page and an HTTP interface for its faults.
 
-mod page;
+mod live;
 
 use std::net::TcpListener;
 use std::sync::Arc;
-use std::sync::mpsc::{RecvTimeoutError, SyncSender, sync_channel};
+use std::sync::mpsc::{RecvTimeoutError, Sender, SyncSender, channel, sync_channel};
 use std::thread;
 
+use page::Simulator;
 use scenarios::scenario::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
 use serde::Serialize;
 use wire::{Cluster, Listener, Options};
 
-use super::http::{self, Answer, Request, Waiting};
+use super::http::{self, Answer, JSON, Request, Waiting};
+use super::simulated::{API, answer_api};
 use super::{HEADERS, PATIENCE, foreign};
 use crate::args::Serve;
 use crate::commands::Call;
+use crate::commands::page::language;
 use crate::exit::{Ended, Exit, Refusal};
 use crate::{input, interrupt};
+use live::Live;
 
 /// Maximum number of lines that wait for standard output. The cluster drops further ones, and so never waits for a reader.
 const LINES_MAX: usize = 10_000;
@@ -25,7 +29,6 @@ const LINES_MAX: usize = 10_000;
 const PLAN_BYTES_MAX: u64 = 1 << 20;
 
 const TEXT: &str = "text/plain; charset=utf-8";
-const JSON: &str = "application/json";
 
 /// A message to the thread that prints.
 enum Printed {
@@ -37,6 +40,7 @@ enum Printed {
 /// Serves clients until Ctrl-C or `.exit`. Ends with 1 after a violation.
 pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenario) -> Ended {
     let (printer, printed) = sync_channel(LINES_MAX);
+    let live = Arc::new(Live::new(scenario.clone(), language(call)));
     let options = options(args, listeners, scenario, printer.clone())?;
     // Without --port, the page has the port below that of the first broker.
     let wanted = if args.port == 0 {
@@ -58,11 +62,17 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     ));
     let (requests, shared) = (http::listen(listener, HEADERS), Arc::downgrade(&cluster));
     thread::spawn(move || {
+        let simulator = simulator();
         for waiting in requests {
             let (Some(cluster), printer) = (shared.upgrade(), printer.clone()) else {
                 return;
             };
-            thread::spawn(move || answer(&cluster, waiting, port, &printer));
+            let live = Arc::clone(&live);
+            match foreign(&waiting.request, port) {
+                Some(refusal) => waiting.answer(refusal),
+                None if waiting.request.path == API => drop(simulator.send(waiting)),
+                None => drop(thread::spawn(move || answer(&cluster, &live, waiting, &printer))),
+            }
         }
     });
     let mut exit = Exit::Expected;
@@ -117,11 +127,18 @@ fn options(
     })
 }
 
+/// Starts the thread that simulates copies of the cluster for pages.
+fn simulator() -> Sender<Waiting> {
+    let (requests, received) = channel();
+    thread::spawn(move || {
+        let mut simulator = Simulator::default();
+        received.iter().for_each(|waiting| answer_api(&mut simulator, waiting));
+    });
+    requests
+}
+
 /// Answers a request. A command that waits keeps only its own thread.
-fn answer(cluster: &Cluster, waiting: Waiting, port: u16, printer: &SyncSender<Printed>) {
-    if let Some(refusal) = foreign(&waiting.request, port) {
-        return waiting.answer(refusal);
-    }
+fn answer(cluster: &Cluster, live: &Live, waiting: Waiting, printer: &SyncSender<Printed>) {
     let Request { method, path, body, .. } = &waiting.request;
     let (kind, result) = match (method.as_str(), path.as_str()) {
         ("POST", "/ctl") if body.trim() == ".exit" => {
@@ -138,7 +155,8 @@ fn answer(cluster: &Cluster, waiting: Waiting, port: u16, printer: &SyncSender<P
         ("POST", "/ctl") => (TEXT, cluster.run(body)),
         ("GET", "/status") => (JSON, cluster.status().map(json)),
         ("GET", "/lost") => (JSON, cluster.lost().map(json)),
-        ("GET" | "POST", "/") => (http::HTML, page::html(cluster, body)),
+        ("GET", "/") => (http::HTML, live.html(cluster)),
+        ("POST", "/live") => (JSON, live.show(cluster).map(json)),
         _ => {
             let body = "There are GET /, GET /status, GET /lost and POST /ctl.\n".to_owned();
             return waiting.answer_and_wait(TEXT, Answer { status: 404, body });

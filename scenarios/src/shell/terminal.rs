@@ -2,21 +2,20 @@
 
 use checker::causality::{Causality, why};
 use checker::narrate::Tale;
-use scenarios::cluster::{After, Cluster};
-use scenarios::command::Command;
-use scenarios::command::client::{ACTIONS, ClientCommand};
-use scenarios::command::process::FAULTS;
-use scenarios::command::tools::Tool;
-use scenarios::losses::{Loss, State};
-use scenarios::player::event_lines;
-use scenarios::scenario::schema::{NodeId, Scenario};
-use scenarios::shell::Machine;
-use scenarios::tools::ToolOutput;
-use scenarios::tools::logs::logs;
-use scenarios::view::Seen;
 
-use super::session::Pause;
-use crate::exit::Refusal;
+use crate::build::Refusal;
+use crate::cluster::{After, Cluster};
+use crate::command::Command;
+use crate::command::client::{ACTIONS, ClientCommand};
+use crate::command::process::FAULTS;
+use crate::command::tools::Tool;
+use crate::losses::{Loss, State};
+use crate::player::event_lines;
+use crate::scenario::schema::{NodeId, Scenario};
+use crate::shell::Machine;
+use crate::tools::ToolOutput;
+use crate::tools::logs::logs;
+use crate::view::Seen;
 
 /// The commands of a session, each with an example and its effect.
 const OWN: [(&str, &str); 10] = [
@@ -56,7 +55,28 @@ fn help() -> Vec<String> {
     .concat()
 }
 
+/// Whether a terminal waits after each command until the cluster has settled.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Pause {
+    /// It does not wait.
+    No,
+    /// It waits, unless the command [is quick](is_quick).
+    UntilSettled,
+}
+
+/// Returns true if a command starts nothing that is worth waiting for.
+pub fn is_quick(command: &Command) -> bool {
+    match command {
+        Command::Tool(call) => matches!(call.tool, Tool::DumpLog(_) | Tool::Help(_)) || call.words.has("random-uuid"),
+        other => matches!(
+            other,
+            Command::Wait(_) | Command::Ls(_) | Command::Client(ClientCommand::Jobs)
+        ),
+    }
+}
+
 /// A terminal of a cluster.
+#[derive(Clone)]
 pub struct Terminal {
     cluster: Cluster<'static>,
     pause: Pause,
@@ -65,21 +85,26 @@ pub struct Terminal {
 }
 
 /// A terminal between two commands.
-pub type Saved = scenarios::cluster::Saved<'static>;
+pub type Saved = crate::cluster::Saved<'static>;
 
 impl Terminal {
     /// Opens a terminal of a new cluster, after the script of its scenario.
+    ///
+    /// # Errors
+    /// If the scenario cannot be simulated.
     pub fn open(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, Refusal> {
         let events = scenario.script.len();
-        let cluster = Cluster::owning(scenario, seed).map_err(|problem| Refusal::from(*problem))?;
-        let mut cluster = cluster.after_script(events);
-        // The terminal only describes what follows the script.
+        Ok(Self::of(Cluster::owning(scenario, seed)?.after_script(events), pause))
+    }
+
+    /// Opens a terminal of a cluster. It describes only what happens from now on.
+    pub fn of(mut cluster: Cluster<'static>, pause: Pause) -> Self {
         cluster.news(After::Other);
-        Ok(Self {
+        Self {
             after: After::Other,
             cluster,
             pause,
-        })
+        }
     }
 
     /// Returns the current state.
@@ -102,6 +127,11 @@ impl Terminal {
     /// Returns the cluster.
     pub fn cluster(&self) -> &Cluster<'static> {
         &self.cluster
+    }
+
+    /// Returns the cluster, for a caller that lets the time pass.
+    pub fn cluster_mut(&mut self) -> &mut Cluster<'static> {
+        &mut self.cluster
     }
 
     /// Returns the prompt, which shows the virtual time.
@@ -130,16 +160,7 @@ impl Terminal {
 impl Machine for Terminal {
     fn execute(&mut self, command: &Command) -> Result<ToolOutput, String> {
         let output = self.cluster.execute(command).map_err(|why| why.0)?;
-        let is_quick = match command {
-            Command::Tool(call) => {
-                matches!(call.tool, Tool::DumpLog(_) | Tool::Help(_)) || call.words.has("random-uuid")
-            }
-            other => matches!(
-                other,
-                Command::Wait(_) | Command::Ls(_) | Command::Client(ClientCommand::Jobs)
-            ),
-        };
-        if self.pause == Pause::UntilSettled && !is_quick {
+        if self.pause == Pause::UntilSettled && !is_quick(command) {
             self.cluster.settle();
         }
         if matches!(command, Command::Process(_)) && output.exit_code == 0 {

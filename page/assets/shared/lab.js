@@ -6,31 +6,35 @@ const TEXTS = {
     other: "한국어", step: "Step {n} of {all}", check: "Check", right: "Right.", wrong: "Not quite. The answer is {answer}.",
     reveal: "Show the result", see: "Result", why: "Why", whatIf: "What if", property: "Check it yourself", again: "Begin again",
     score: "{right} of {all} predictions were right.", numbers: "The numbers in the right order, such as 2 1 3", answer: "Your answer",
+    visit: "Show in the cluster", run: "Run in the cluster", close: "Close",
   },
   ko: {
     other: "English", step: "{all}단계 중 {n}단계", check: "확인", right: "맞았습니다.", wrong: "아쉽네요. 정답은 {answer}입니다.",
     reveal: "결과 보기", see: "결과", why: "이유", whatIf: "만약에", property: "직접 확인하기", again: "처음부터",
     score: "예측 {all}개 중 {right}개를 맞혔습니다.", numbers: "올바른 순서의 번호, 예: 2 1 3", answer: "답",
+    visit: "클러스터에서 보기", run: "클러스터에서 실행", close: "닫기",
   },
 };
 
-const { lang, lab } = JSON.parse(document.getElementById("data").textContent);
-const place = `sim-lab-${lab.number}`;
+let lab;
 /** The language, the number of steps with visible results, and the answers by step and question. */
-let state = { lang, done: 0, answers: {} };
+let state;
+/** The options of `openLab`. */
+let host;
 
-function restore() {
+function stored() {
   try {
-    state = { ...state, ...JSON.parse(localStorage.getItem(place)) };
+    return JSON.parse(localStorage.getItem(`sim-lab-${lab.number}`));
   } catch {
     // Without storage, each visit begins anew.
+    return {};
   }
 }
 
 function change(next, focus) {
   state = { ...state, ...next };
   try {
-    localStorage.setItem(place, JSON.stringify(state));
+    localStorage.setItem(`sim-lab-${lab.number}`, JSON.stringify(state));
   } catch {
     // As above.
   }
@@ -140,7 +144,10 @@ function prediction(entry, name, order) {
 }
 
 function shown(tables) {
-  return tables.map((table) => element("pre", { tabindex: "0", "aria-label": table.title }, table.text));
+  const visit = ({ moment }) =>
+    host.visit && moment && element("button", { class: "link", click: () => host.visit(...moment) }, say("visit"));
+  return tables.map((table) =>
+    element("figure", {}, element("figcaption", {}, said(table.heading), visit(table)), element("pre", { tabindex: "0" }, table.text)));
 }
 
 function results(step, at) {
@@ -156,7 +163,8 @@ function section(step, at) {
   return element("section", {},
     element("h2", {}, say("step", { n: at + 1, all: lab.steps.length })),
     paragraphs(step.do),
-    step.commands.length > 0 && element("pre", { tabindex: "0" }, step.commands.map((command) => `$ ${command}\n`).join("")),
+    step.commands.length > 0 && element("pre", { class: "commands" }, step.commands.map((command) => `$ ${command}\n`).join("")),
+    step.commands.length > 0 && host.run && element("p", {}, element("button", { click: () => host.run(step.commands.join("\n")) }, say("run"))),
     shown(step.given),
     step.predict.map((entry, number) => prediction(entry, names[number], step.order[number])),
     isOpen && results(step, at),
@@ -180,19 +188,35 @@ function ending() {
     element("button", { click: () => change({ done: 0, answers: {} }, "title") }, say("again")));
 }
 
-function draw() {
+/** Names a page that has only the lab, and returns its heading with the button for the language. */
+function ownHeader(title) {
   document.documentElement.lang = state.lang;
-  document.title = `${lab.number} · ${said(lab.title)}`;
+  document.title = title;
   const other = state.lang === "ko" ? "en" : "ko";
+  return [
+    element("h1", { id: "title", tabindex: "-1" }, title),
+    element("button", { id: "language", lang: other, click: () => change({ lang: other }, "language") }, say("other")),
+  ];
+}
+
+function draw() {
+  const title = `${lab.number} · ${said(lab.title)}`;
   const visible = lab.steps.slice(0, state.done + 1);
   show("lab",
-    element("header", {},
-      element("h1", { id: "title", tabindex: "-1" }, `${lab.number} · ${said(lab.title)}`),
-      element("button", { id: "language", lang: other, click: () => change({ lang: other }, "language") }, say("other"))),
+    element("header", {}, host.close
+      ? [element("h2", { id: "title", tabindex: "-1" }, title), element("button", { click: host.close }, say("close"))]
+      : ownHeader(title)),
     paragraphs(lab.story),
     visible.map(section),
     state.done >= lab.steps.length && ending());
 }
 
-restore();
-draw();
+/**
+ * Shows a lab in the element `lab`. A page with a cluster passes `close`, `run` for commands, and `visit` for a moment of a play.
+ * Such a page also decides the language.
+ */
+export function openLab(opened, lang, options = {}) {
+  [lab, host] = [opened, options];
+  state = { lang, done: 0, answers: {}, ...stored(), ...(host.close && { lang }) };
+  draw();
+}

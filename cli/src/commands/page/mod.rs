@@ -1,0 +1,74 @@
+//! `sim page`: writes one HTML file with a cluster that visitors can break, and with the simulator inside.
+
+mod module;
+pub mod session;
+
+use std::io::Write;
+use std::path::Path;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use page::document::Page;
+use page::{Session, Simulator, orders_topic};
+use scenarios::scenario::schema::Scenario;
+use scenarios::whole_file;
+
+use super::report::{can_write, refused};
+use super::{Call, lab, shell};
+use crate::args::{self, Lang};
+use crate::exit::{Ended, Exit, Refusal};
+use crate::input;
+use crate::output::grouped;
+use crate::settings::Source;
+
+/// Writes the page.
+pub fn run(call: &mut Call<'_>, args: &args::Page) -> Ended {
+    call.text_only("sim page")?;
+    can_write(&args.out)?;
+    let course = args.lab.as_deref().map(lab::course).transpose()?;
+    let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
+    let session = first_session(call, scenario, args.scenario.is_none(), args.seed)?;
+    let show = Simulator::default().play(&session).map_err(Refusal::io)?;
+    let mut packed = GzEncoder::new(Vec::new(), Compression::default());
+    let written = packed.write_all(&module::find(call.out, args.wasm.as_deref())?);
+    let packed = written.and_then(|()| packed.finish()).expect("memory takes all bytes");
+    let page = Page {
+        lang: language(call),
+        session: Some(&session),
+        show: Some(&show),
+        course: course.as_ref(),
+        module: Some(&STANDARD.encode(packed)),
+        plain: "This page needs JavaScript. It loads nothing from the network.",
+        live: None,
+    };
+    let html = page.html();
+    let kilobytes = grouped(html.len() as u64 / 1_000);
+    whole_file::write(Path::new(&args.out), html).map_err(|why| refused(&args.out, &why))?;
+    call.out.line(format_args!("{}   {kilobytes} kB", args.out));
+    call.out.hint("open the file in a browser, or put it on any web server");
+    Ok(Exit::Expected)
+}
+
+/// Returns the session that a page begins with. The default cluster gets the topic `orders`.
+pub fn first_session(
+    call: &mut Call<'_>,
+    mut scenario: Scenario,
+    is_default: bool,
+    seed: u64,
+) -> Result<Session, Refusal> {
+    if is_default {
+        scenario.topics.push(orders_topic(&scenario));
+        scenario = input::changed(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)?;
+    }
+    Ok(Session::new(&scenario, seed))
+}
+
+/// Returns the language that the user has chosen. Without one, the browser decides.
+pub fn language(call: &Call<'_>) -> Option<&'static str> {
+    match call.settings.lang() {
+        Lang::Ko => Some("ko"),
+        Lang::En | Lang::Auto => (*call.settings.source("lang") == Source::Flag).then_some("en"),
+    }
+}

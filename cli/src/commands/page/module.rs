@@ -1,0 +1,82 @@
+//! Finds the simulator as WebAssembly: in a file, in this program, or by compiling the sources of this program.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use scenarios::scenario::diagnostic::Kind;
+
+use crate::exit::Refusal;
+use crate::input;
+use crate::output::Output;
+
+const TARGET: &str = "wasm32-unknown-unknown";
+/// The arguments of `cargo`.
+const BUILD: &str = "rustc --locked --package page --lib --crate-type cdylib --profile page";
+/// The stack of a native thread in place of 1 MiB, and no names of functions, which are a fifth of the page.
+const LINK: [&str; 2] = ["-Clink-arg=-zstack-size=8388608", "-Clink-arg=--strip-all"];
+/// Maximum size of a module in bytes.
+const BYTES_MAX: u64 = 64 << 20;
+
+#[cfg(feature = "embedded-page")]
+const EMBEDDED: Option<&[u8]> = Some(include_bytes!(env!("PAGE_WASM")));
+#[cfg(not(feature = "embedded-page"))]
+const EMBEDDED: Option<&[u8]> = None;
+
+/// Returns the bytes of the module.
+pub fn find(out: &mut Output, given: Option<&str>) -> Result<Vec<u8>, Refusal> {
+    match (given, EMBEDDED) {
+        (Some(file), _) => read(file),
+        (None, Some(bytes)) => Ok(bytes.to_vec()),
+        (None, None) => read(&compile(out)?.to_string_lossy()),
+    }
+}
+
+fn read(file: &str) -> Result<Vec<u8>, Refusal> {
+    let bytes = input::bytes(file, Kind::Io, BYTES_MAX)?;
+    let has = |name: &[u8]| bytes.windows(name.len()).any(|window| window == name);
+    // The name of an export stands behind its length.
+    match bytes.starts_with(b"\0asm") && has(b"\x06answer") && has(b"\x07reserve") {
+        true => Ok(bytes),
+        false => Err(Refusal::io(format!("{file} is not the simulator as WebAssembly"))
+            .help("without --wasm, `sim page` compiles it")),
+    }
+}
+
+/// Runs `cargo`, which shows its progress. Returns the path of the module.
+fn compile(out: &mut Output) -> Result<PathBuf, Refusal> {
+    let other_ways = "pass the module with --wasm, or open the same page with `sim serve`";
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent();
+    let Some(root) = root.filter(|root| root.join("page/Cargo.toml").is_file()) else {
+        return Err(Refusal::io("the sources that `sim` was built from are gone").help(other_ways));
+    };
+    if lacks_target(root) {
+        let refusal = Refusal::io("this Rust toolchain cannot compile to WebAssembly yet");
+        return Err(refusal.help(format!("run `rustup target add {TARGET}`, then this command again")));
+    }
+    let folder = env::var_os("CARGO_TARGET_DIR").and_then(|folder| std::path::absolute(folder).ok());
+    let folder = folder.unwrap_or_else(|| root.join("target"));
+    let module = folder.join(TARGET).join("page/page.wasm");
+    if !module.exists() {
+        out.hint("compiling the simulator to WebAssembly, once: about 4 minutes on two cores");
+    }
+    out.flush();
+    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    cargo.args(BUILD.split(' ')).args(["--target", TARGET, "--target-dir"]);
+    cargo.arg(&folder).arg("--").args(LINK).current_dir(root);
+    match cargo.stdin(Stdio::null()).stdout(Stdio::null()).status() {
+        Ok(status) if status.success() => Ok(module),
+        Ok(_) => Err(Refusal::io("cargo has not compiled the simulator to WebAssembly").help(other_ways)),
+        Err(why) => Err(Refusal::io(format!("cannot run cargo: {}", input::reason(&why))).help(other_ways)),
+    }
+}
+
+/// Returns true if the compiler of these sources has no standard library for WebAssembly.
+fn lacks_target(root: &Path) -> bool {
+    let mut rustc = Command::new(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    let printed = rustc
+        .args(["--print", "target-libdir", "--target", TARGET])
+        .current_dir(root)
+        .output();
+    printed.is_ok_and(|printed| !Path::new(String::from_utf8_lossy(&printed.stdout).trim()).is_dir())
+}

@@ -1,0 +1,50 @@
+//! The page of a cluster with real clients. It asks for the film of the last minutes, and sends its commands to `/ctl`.
+
+use std::sync::{Mutex, PoisonError};
+
+use page::Show;
+use page::document::Page;
+use scenarios::cluster::film::{Group, Track};
+use scenarios::scenario::schema::Scenario;
+use wire::{Cluster, Error};
+
+/// The state that the requests of pages share.
+pub struct Live {
+    scenario: Scenario,
+    lang: Option<&'static str>,
+    /// The groups of real clients, as earlier requests have seen them.
+    groups: Mutex<Track<Vec<Group>>>,
+}
+
+impl Live {
+    pub fn new(scenario: Scenario, lang: Option<&'static str>) -> Self {
+        let groups = Mutex::default();
+        Self { scenario, lang, groups }
+    }
+
+    /// Returns the page.
+    pub fn html(&self, cluster: &Cluster) -> Result<String, Error> {
+        let page = Page {
+            lang: self.lang,
+            live: Some(cluster.bootstrap()),
+            show: Some(&self.show(cluster)?),
+            plain: "This page needs JavaScript. <a href=\"/status\">/status</a> has the state as JSON.",
+            ..Page::default()
+        };
+        Ok(page.html())
+    }
+
+    /// Returns the last minutes of the cluster.
+    pub fn show(&self, cluster: &Cluster) -> Result<Show, Error> {
+        let mut groups = self.groups.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut film = cluster.film()?;
+        // The time of a new cluster begins at 0 again.
+        if groups.changes().last().is_some_and(|(at, _)| *at > film.end) {
+            *groups = Track::default();
+        }
+        groups.set(film.end, film.groups.last().cloned().unwrap_or_default());
+        groups.forget_before(film.begin);
+        film.groups = groups.clone();
+        Ok(Show::of_film(film, &self.scenario))
+    }
+}

@@ -1,0 +1,81 @@
+// The dialogs: another cluster, the link of the session, and the list of labs.
+import { element, show } from "../shared/dom.js";
+import { fragmentOf } from "./address.js";
+import { openLesson } from "./lessons.js";
+import { begin, currentView, fail } from "./session.js";
+import { simulator } from "./source.js";
+import { state } from "./state.js";
+import { label, worded } from "./texts.js";
+
+const dialog = document.getElementById("dialog");
+dialog.addEventListener("mousedown", ({ target, clientX, clientY }) => {
+  const { left, right, top, bottom } = dialog.getBoundingClientRect();
+  if (target === dialog && (clientX < left || clientX > right || clientY < top || clientY > bottom)) dialog.close();
+});
+
+function open(title, ...content) {
+  const close = element("button", { click: () => dialog.close() }, label("close"));
+  show("dialog", element("div", { class: "row head" }, element("h2", { id: "dialog-title" }, title), close), ...content);
+  if (!dialog.open) dialog.showModal();
+}
+
+export function openClusterDialog() {
+  const placeholder = "Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3";
+  const text = element("textarea", { rows: 8, wrap: "off", spellcheck: "false", placeholder, autofocus: true });
+  const problem = element("pre", { role: "alert" });
+  const paste = () => simulator.ask({ paste: text.value }).then(({ session, notes }) => {
+    dialog.close();
+    begin(session, notes);
+  }, (failure) => (problem.textContent = worded(failure) ?? ""));
+  const fresh = (count) => {
+    const click = () => simulator.ask({ brokers: count }).then(begin, fail).then(() => dialog.close());
+    return element("button", { click }, label(count === 1 ? "one-broker" : "brokers", count));
+  };
+  open(label("cluster-title"),
+    element("label", {}, label("paste"), text),
+    problem,
+    element("div", { class: "row" }, element("button", { class: "primary", click: paste }, label("open")), element("span", { class: "faint" }, label("private"))),
+    element("h3", {}, label("new-cluster")),
+    element("div", { class: "row" }, [1, 2, 3, 5].map(fresh)));
+}
+
+export async function openShareDialog() {
+  const view = { ...currentView(), isPlaying: false };
+  const question = element("input", { value: state.session.question ?? "", maxlength: 500, input: () => write() });
+  const link = element("input", { id: "link", readonly: true, focus: () => link.select() });
+  const done = element("span", { role: "status" });
+  const session = () => ({ ...view.session, question: question.value.trim() });
+  const write = async () => {
+    link.value = location.href.split("#")[0] + (await fragmentOf({ ...view, session: session() }));
+    done.textContent = "";
+  };
+  const copy = async () => {
+    link.focus();
+    const hasCopied = await navigator.clipboard?.writeText(link.value).then(() => true, () => false);
+    done.textContent = label(hasCopied ? "has-copied" : "copy-by-hand");
+  };
+  const save = () => {
+    const file = new Blob([`${JSON.stringify(session(), null, 2)}\n`], { type: "application/json" });
+    element("a", { href: URL.createObjectURL(file), download: "session.json" }).click();
+  };
+  const isLocal = ["", "localhost", "127.0.0.1"].includes(location.hostname);
+  await write();
+  open(label("share"),
+    element("p", {}, label("share-about")),
+    element("label", {}, label("ask"), question),
+    element("label", {}, label("link"), link),
+    element("div", { class: "row" }, element("button", { class: "primary", click: copy, autofocus: true }, label("copy")), element("button", { click: save }, label("save")), done),
+    isLocal && element("p", { class: "faint" }, label("share-local")));
+}
+
+export async function openLessonsDialog() {
+  const labs = await simulator.ask({ labs: null }).catch(fail);
+  const button = ({ number, title, level, minutes }) => {
+    const click = () => {
+      dialog.close();
+      openLesson(number);
+    };
+    return element("button", { click }, `${number} · ${worded(title)}`, element("small", {}, `${worded(level)} · ${label("minutes", minutes)}`));
+  };
+  if (labs) open(label("lessons"), element("div", { class: "labs" }, labs.map(button)));
+}

@@ -1,0 +1,64 @@
+// Reads a film. A track is a list of changes, each `[time, value]`.
+import { state } from "./state.js";
+
+/** Number of partitions that the page shows at first, and at most. */
+const PARTITIONS_FEW = 6;
+const PARTITIONS_MAX = 200;
+
+/** Returns the last change of a track up to a time. */
+export function changeAt(track, time) {
+  return track?.findLast(([at]) => at <= time);
+}
+
+/** Returns the value of a track at the time of the page. */
+export function current(track) {
+  return changeAt(track, state.time)?.[1];
+}
+
+/** Returns the periods in which `key` has the same value for a track: `{ from, to, value }`. */
+export function periodsOf(track, begin, end, key) {
+  const periods = [];
+  for (const [at, changed] of track) {
+    const [from, value, last] = [Math.max(at, begin), key(changed), periods.at(-1)];
+    if (from > end) break;
+    if (last && last.value === value) continue;
+    if (last) last.to = from;
+    periods.push({ from, to: end, value });
+  }
+  return periods.filter(({ from, to }) => to > from);
+}
+
+/** Returns the ids of the brokers, or of the separate controllers. */
+export function nodeIds(isBroker = true) {
+  const nodes = Object.entries(state.show.film.nodes);
+  return nodes.filter(([, track]) => track[0][1].isBroker === isBroker).map(([id]) => Number(id));
+}
+
+/** Returns the partitions to show, and the number that can be shown. Of many, those with trouble come first. */
+export function shownPartitions() {
+  const { partitions, losses } = state.show.film;
+  const all = partitions.slice(0, PARTITIONS_MAX);
+  if (state.showsAll || all.length <= PARTITIONS_FEW) return { shown: all, count: all.length };
+  const lost = new Set(losses.flatMap(([, gone]) => gone.map(({ partition }) => partition)));
+  const interest = ({ name, state: track, logs }) =>
+    4 * lost.has(name) + 2 * (track[0][1]?.isWritable === false) + Object.values(logs).some((log) => log.at(-1)[1].records.length > 0);
+  const first = new Set([...all].sort((one, other) => interest(other) - interest(one)).slice(0, PARTITIONS_FEW));
+  return { shown: all.filter((partition) => first.has(partition)), count: all.length };
+}
+
+/** Returns the name of the first partition that exists now. */
+export function firstPartition() {
+  return state.show.film.partitions.find((partition) => current(partition.state))?.name;
+}
+
+/** Returns the topic of a partition. */
+export function topicOf(name) {
+  return name.slice(0, name.lastIndexOf("-"));
+}
+
+/** Returns the time of the first loss from a time on. */
+export function firstLoss({ film }, from) {
+  const count = (gone) => (gone ?? []).reduce((sum, one) => sum + one.count, 0);
+  const before = count(changeAt(film.losses, from)?.[1]);
+  return film.losses.find(([at, gone]) => at >= from && count(gone) > before)?.[0];
+}

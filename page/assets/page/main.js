@@ -1,0 +1,85 @@
+// Opens the view of the address, and draws the page after each change.
+import { viewOf } from "./address.js";
+import { drawClients } from "./clients.js";
+import { seekEvent, startClock, togglePlay } from "./clock.js";
+import { drawCluster, operate } from "./cluster.js";
+import { courseOf, drawLesson, firstSession } from "./lessons.js";
+import { fill, tag } from "./patch.js";
+import { compute, fail } from "./session.js";
+import { simulator } from "./source.js";
+import { data, drawNow, onChange, state, update } from "./state.js";
+import { drawTerminal } from "./terminal.js";
+import { bothLabels, label } from "./texts.js";
+import { drawTimeline } from "./timeline.js";
+import { drawNotices, drawToolbar } from "./toolbar.js";
+import { drawVerdict } from "./verdict.js";
+
+/** The time at which a new page begins, so that its logs have records. */
+const FIRST_TIME_MS = 5_000;
+
+function draw() {
+  document.documentElement.lang = state.lang;
+  document.title = `${label("title")} · sim`;
+  for (const id of ["picture", "lower"]) document.getElementById(id).hidden = !state.show;
+  drawToolbar();
+  drawNotices();
+  drawLesson();
+  if (!state.show) return fill("verdict", tag("h1", {}, label("loading")));
+  return [drawVerdict, drawCluster, drawTimeline, drawTerminal, drawClients].forEach((part) => part());
+}
+
+/** Shows the cluster that the page was made for. Its first run is part of the page. */
+function openFirst(time, isPlaying) {
+  const { session = null, show = null } = data;
+  const first = show?.outcomes.at(-1)?.end ?? (show?.scriptEnd > 0 ? 0 : FIRST_TIME_MS);
+  update({ session, shown: session, show, time: Math.min(time ?? first, show?.film.end ?? 0), isPlaying: isPlaying || !session });
+  if (session) compute();
+}
+
+async function openFragment(fragment) {
+  const view = await viewOf(fragment);
+  const browser = navigator.language?.startsWith("ko") ? "ko" : "en";
+  const notice = view.isDamaged ? { texts: [bothLabels("bad-link")], isError: true } : null;
+  update({ lang: view.lang ?? (state.show ? state.lang : (data.lang ?? browser)), notice, rushTo: null, searched: null });
+  const lab = view.lab ?? (fragment === "" ? data.course?.lab.number : undefined);
+  const course = lab === undefined ? null : ((await courseOf(lab).catch(fail)) ?? null);
+  if (fragment !== location.hash) return;
+  const session = view.session ?? (course && firstSession(course));
+  const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const isPlaying = view.time === undefined || view.isDamaged ? !isStill : view.isPlaying;
+  update({ course, session: session ?? state.session });
+  if (session && (await compute())) update({ time: Math.min(view.time ?? 0, state.show.film.end), isPlaying });
+  else openFirst(view.isDamaged ? undefined : view.time, isPlaying);
+}
+
+async function openAddress() {
+  const fragment = location.hash;
+  update({ isOpening: true, isPlaying: false });
+  await openFragment(fragment);
+  if (fragment === location.hash) update({ isOpening: false });
+}
+
+const KEYS = {
+  " ": togglePlay,
+  ArrowRight: () => seekEvent(1),
+  ArrowLeft: () => seekEvent(-1),
+  k: () => document.querySelectorAll(".card:hover").forEach((card) => operate(card.dataset.node, "kill")),
+};
+
+addEventListener("keydown", (event) => {
+  const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+  const isOwn = event.target.closest?.(event.key === " " ? "button, summary, select, textarea, dialog, #lab" : "input, select, textarea, dialog, #lab, .transcript");
+  if (!action || isOwn || !state.show || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+  event.preventDefault();
+  action();
+});
+addEventListener("popstate", openAddress);
+addEventListener("resize", () => update());
+onChange(draw);
+await openAddress();
+drawNow();
+// The second picture knows the widths of the first one.
+update();
+startClock(Boolean(data.live));
+// The simulator of the file starts before the first click needs it.
+if (data.worker && state.session) simulator.ask({ play: state.session }).catch(fail);

@@ -1,0 +1,107 @@
+// Brings the page into each of its states, on a desktop and a phone, light and dark, in English and Korean. Checks each
+// with axe-core, and saves a screenshot.
+//
+//     node states.mjs PAGE FOLDER [LOOK...]      a look is such as 390-dark-ko; default: all eight
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { problems, type, withBrowser } from "./open.mjs";
+
+const [file, folder, ...given] = process.argv.slice(2);
+const LOOKS = [1280, 390].flatMap((width) => ["light", "dark"].flatMap((scheme) => ["en", "ko"].map((lang) => `${width}-${scheme}-${lang}`)));
+const TABLE = "Topic: pay\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: 2\nTopic: pay\tPartition: 1\tLeader: 3\tReplicas: 3,4,1\tIsr: 3,4";
+
+const tool = (tab, at) => tab.locator("#toolbar button").nth(at).click();
+const level = (tab, name) => tab.locator(`h1.${name}`).waitFor();
+const wait = (tab, seconds) => tab.locator("#scrub").evaluate(async (scrub, ms) => {
+  await new Promise(requestAnimationFrame);
+  scrub.value = Number(scrub.value) + ms;
+  scrub.dispatchEvent(new Event("input"));
+}, seconds * 1_000);
+
+/** Each state begins where the one before it ends. */
+const STATES = {
+  well: (tab) => level(tab, "well"),
+  async offline(tab) {
+    await tab.locator("[data-node='1'] .actions button").nth(1).click();
+    await level(tab, "offline");
+    await wait(tab, 8);
+  },
+  async clients(tab) {
+    await wait(tab, 4);
+    for (const line of [".join reader1 orders group.id=shop auto.offset.reset=earliest", "sleep 12", "kill -9 %reader1", "docker start kafka1", "sleep 6"]) await type(tab, line);
+    await type(tab, ".transaction p init payments; .transaction p write orders-0 paid");
+    await type(tab, ".cut kafka2 kafka3");
+    await type(tab, "kafka-topics --describe --topic orders");
+    await level(tab, "degraded");
+  },
+  async lost(tab) {
+    await tab.locator(".time-foot button").last().click();
+    await level(tab, "well");
+    await tab.click("#break");
+    await tab.locator("#why ul").waitFor();
+    await tab.locator("#play", { hasText: "▶" }).waitFor();
+  },
+  async refused(tab) {
+    await tab.locator("#why ol button").nth(1).click();
+    await wait(tab, 1);
+    await level(tab, "refused");
+  },
+  async share(tab) {
+    await tool(tab, 3);
+    await tab.locator("#link").waitFor();
+  },
+  async question(tab) {
+    const before = await tab.inputValue("#link");
+    await tab.locator("dialog input").first().fill("Which broker should have started first?");
+    while ((await tab.inputValue("#link")) === before) await tab.waitForTimeout(20);
+    const link = await tab.inputValue("#link");
+    await tab.keyboard.press("Escape");
+    await tab.goto(link);
+    await tab.locator(".notice.question").waitFor();
+    await level(tab, "refused");
+  },
+  async paste(tab) {
+    await tool(tab, 0);
+    await tab.fill("dialog textarea", "hello");
+    await tab.click("dialog .primary");
+    await tab.locator("dialog pre:not(:empty)").waitFor();
+  },
+  async pasted(tab) {
+    await tab.fill("dialog textarea", TABLE);
+    await tab.click("dialog .primary");
+    await level(tab, "offline");
+  },
+  async lessons(tab) {
+    await tool(tab, 2);
+    await tab.locator(".labs").waitFor();
+  },
+  async lesson(tab) {
+    await tab.locator(".labs button").nth(6).click();
+    await tab.locator("#lab section").first().waitFor();
+    while ((await tab.locator("#lab form").count()) > 0) {
+      const field = tab.locator("#lab form input").first();
+      await ((await field.getAttribute("type")) === "radio" ? field.check() : field.fill("1"));
+      await tab.locator("#lab form button").first().click();
+    }
+    await tab.click("#lab .reveal");
+    await tab.locator("#lab .result figcaption button").last().click();
+    await tab.locator(".marks > div").first().waitFor();
+  },
+};
+
+const found = [];
+await withBrowser(file, async (open, address) => {
+  for (const look of given.length > 0 ? given : LOOKS) {
+    const [width, colorScheme, locale] = look.split("-");
+    const tab = await open(address, { viewport: { width: Number(width), height: 800 }, colorScheme, locale });
+    for (const [name, reach] of Object.entries(STATES)) {
+      await reach(tab);
+      const isDialog = await tab.locator("dialog[open]").count();
+      await tab.evaluate(() => scrollTo(0, 0));
+      await tab.screenshot({ path: join(folder, `${name}-${look}.png`), fullPage: !isDialog });
+      found.push(...(await problems(tab)).map((problem) => `${name}-${look}: ${problem}`));
+    }
+    await tab.close();
+  }
+});
+assert.deepEqual(found, []);

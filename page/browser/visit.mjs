@@ -1,0 +1,72 @@
+// A visit of the page: loses a record, lets the search lose one, drags a fault, shares the link. Prints the times.
+//
+//     node visit.mjs PAGE SIM [--timed]      with --timed, the times must keep their limits
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { statSync } from "node:fs";
+import { pathToFileURL } from "node:url";
+import { press, problems, sentence, type, withBrowser } from "./open.mjs";
+
+const [file, sim, timed] = process.argv.slice(2);
+
+function measured(name, value, isGood) {
+  console.log(`${name}: ${Math.round(value)}`);
+  assert.ok(isGood || !timed, `${name} is beyond its limit`);
+}
+
+/** Drags the first fault for two seconds, and returns the number of different bands in each second. */
+async function drag(tab) {
+  const { x, y } = await tab.locator("[data-step='0']").boundingBox();
+  await tab.evaluate(() => {
+    globalThis.pictures = 0;
+    new MutationObserver(() => (globalThis.pictures += 1)).observe(document.querySelector(".band"), { attributes: true, subtree: true });
+  });
+  await tab.mouse.move(x + 10, y + 10);
+  await tab.mouse.down();
+  const begin = performance.now();
+  while (performance.now() < begin + 2_000) await tab.mouse.move(x + 10 + (performance.now() - begin) / 8, y + 10);
+  const pictures = await tab.evaluate(() => globalThis.pictures);
+  await tab.mouse.up();
+  return pictures / 2;
+}
+
+assert.ok(statSync(file).size <= 4_000_000, "the page has more than 4 MB");
+await withBrowser(file, async (open) => {
+  const tab = await open();
+  await sentence(tab, "All is well");
+  const first = await tab.evaluate(() => performance.now());
+  measured("first picture, ms", first, first <= 1_000);
+
+  for (const id of [1, 2, 3]) await press(tab, `power off broker ${id}`);
+  await sentence(tab, /acknowledged records? (is|are) gone/);
+  await tab.locator(".record.lost").first().waitFor();
+
+  await press(tab, "Start over");
+  await sentence(tab, "All is well");
+  const begin = performance.now();
+  await press(tab, "Break it for me");
+  await tab.getByText("3 faults lose a record here").waitFor();
+  measured("Break it for me, ms", performance.now() - begin, performance.now() - begin <= 2_000);
+  await sentence(tab, "gone");
+  await tab.getByText("nothing is lost").first().waitFor();
+  assert.deepEqual(await problems(tab), []);
+
+  const place = () => tab.getByRole("slider", { name: "kill 1" }).getAttribute("aria-valuenow");
+  const [before, address] = [await place(), tab.url()];
+  const pictures = await drag(tab);
+  measured("pictures in a second of dragging", pictures, pictures >= 10);
+  await tab.waitForURL((url) => url.href.split("&")[0] !== address.split("&")[0]);
+  assert.notEqual(await place(), before);
+  await tab.goBack();
+  await tab.locator(`[aria-label="kill 1"][aria-valuenow="${before}"]`).waitFor();
+
+  const table = await type(tab, "kafka-topics --describe");
+  assert.match(table, /Partition: 2\tLeader/);
+  await press(tab, "Share link");
+  const link = await tab.inputValue("#link");
+  assert.ok(execFileSync(sim, ["run", link], { encoding: "utf8" }).includes(`${table}\n`), "`sim run` prints another table");
+  const other = await open(pathToFileURL(file) + link.slice(link.indexOf("#")));
+  await sentence(other, "gone");
+  assert.equal(await other.textContent("#cluster"), await tab.textContent("#cluster"));
+  assert.equal(await other.textContent("#detail"), await tab.textContent("#detail"));
+});

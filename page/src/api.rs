@@ -1,0 +1,77 @@
+//! The requests of a page and their responses, in JSON.
+
+use scenarios::lab::find;
+use serde::{Deserialize, Serialize};
+
+use crate::lesson::{self, Course};
+use crate::paste::paste;
+use crate::player::Player;
+use crate::remedies::remedies;
+use crate::search::search;
+use crate::session::Session;
+use crate::show::Show;
+use crate::words::{Words, say, verbatim};
+
+/// A request, such as `{"play": SESSION}`.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum Request {
+    Play(Session),
+    /// Searches faults from a time on.
+    Break(Session, u64),
+    Remedies(Session),
+    Paste(String),
+    /// Returns the session of a new cluster with so many brokers.
+    Brokers(u32),
+    Labs(()),
+    Lab(u16),
+}
+
+/// `{"ok": ...}`, or `{"error": {"en": ..., "ko": ...}}`.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+enum Response<T> {
+    Ok(T),
+    Error(Words),
+}
+
+/// Answers requests. A response depends only on its request; earlier requests only make it faster.
+#[derive(Default)]
+pub struct Simulator {
+    player: Player,
+}
+
+impl Simulator {
+    /// Returns the response to a request.
+    pub fn answer(&mut self, request: &str) -> String {
+        match serde_json::from_str(request) {
+            Ok(Request::Play(session)) => json(self.player.play(&session).map(Show::of_run)),
+            Ok(Request::Break(session, time)) => json(search(&mut self.player, &session, time.min(u64::MAX / 2))),
+            Ok(Request::Remedies(session)) => json(remedies(&mut self.player, &session)),
+            Ok(Request::Paste(text)) => json(paste(&text)),
+            Ok(Request::Brokers(count)) => json(Ok(Session::of_brokers(count))),
+            Ok(Request::Labs(())) => json(Ok(lesson::list())),
+            Ok(Request::Lab(number)) => json(match find(number) {
+                Some(shelf) => Course::of(shelf).map_err(verbatim),
+                None => Err(say!("There is no lab {number}.", "{number}번 실습은 없습니다.")),
+            }),
+            Err(why) => json::<()>(Err(say!(
+                "The simulator cannot read this session: {why}",
+                "시뮬레이터가 이 세션을 읽을 수 없습니다: {why}"
+            ))),
+        }
+    }
+
+    /// Plays a session.
+    ///
+    /// # Errors
+    /// If the session cannot be simulated, with the reason in English.
+    pub fn play(&mut self, session: &Session) -> Result<Show, String> {
+        self.player.play(session).map(Show::of_run).map_err(|why| why.en)
+    }
+}
+
+fn json<T: Serialize>(result: Result<T, Words>) -> String {
+    let response = result.map_or_else(Response::Error, Response::Ok);
+    serde_json::to_string(&response).expect("numbers, texts and lists are always JSON")
+}

@@ -1,0 +1,234 @@
+//! Puts pages together: each is one HTML file with its style, its program and its data.
+
+use models::features::PRESETS;
+use serde::Serialize;
+
+use crate::lesson::Course;
+use crate::session::Session;
+use crate::show::Show;
+use crate::words::release;
+
+/// Marks a file as a page of this program.
+const GENERATOR: &str = r#"<meta name="generator" content="sim report">"#;
+
+/// The policy of a page that only runs its own program.
+pub const INERT: &str = "script-src 'unsafe-inline'; form-action 'none'";
+/// The policy of a page with a simulator. It makes no request either.
+const OFFLINE: &str = "script-src 'unsafe-inline' 'wasm-unsafe-eval'; worker-src blob:; form-action 'none'";
+/// The policy of a page that asks its server.
+pub const SERVED: &str = "script-src 'unsafe-inline'; connect-src 'self'; form-action 'self'";
+
+/// The colours and controls of all pages.
+pub const THEME: &str = include_str!("../assets/shared/theme.css");
+/// The module that creates elements.
+pub const DOM: &str = include_str!("../assets/shared/dom.js");
+/// The style and the module of brokers as cards.
+pub const CARDS: [&str; 2] = [
+    include_str!("../assets/shared/cards.css"),
+    include_str!("../assets/shared/cards.js"),
+];
+/// The style and the module of a lab.
+pub const LAB: [&str; 2] = [
+    include_str!("../assets/shared/lab.css"),
+    include_str!("../assets/shared/lab.js"),
+];
+
+macro_rules! assets {
+    ($($name:literal),*) => {
+        [$(include_str!(concat!("../assets/page/", $name))),*]
+    };
+}
+
+/// The parts of a file.
+#[derive(Clone, Copy)]
+pub struct Document<'d> {
+    /// The title.
+    pub title: &'d str,
+    /// The directives of the content security policy for programs, forms and requests.
+    pub policy: &'d str,
+    /// The style sheets.
+    pub styles: &'d [&'d str],
+    /// The content of `body`.
+    pub body: &'d str,
+    /// The modules of the program. Each one imports only earlier ones, and exported names are unique.
+    pub modules: &'d [&'d str],
+}
+
+impl Document<'_> {
+    /// Returns the file. Its program finds the data in the element `data`.
+    pub fn html(&self, data: &impl Serialize) -> String {
+        let data = serde_json::to_string(data).expect("numbers, texts and lists are always JSON");
+        [
+            "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n",
+            "<meta http-equiv=\"Content-Security-Policy\" content=\"",
+            "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; ",
+            self.policy,
+            "\">\n",
+            GENERATOR,
+            "\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>",
+            &escaped(self.title),
+            "</title>\n<style>\n",
+            &self.styles.concat(),
+            "</style>\n</head>\n<body>\n",
+            self.body,
+            "<script type=\"application/json\" id=\"data\">",
+            &inert(&data),
+            "</script>\n<script type=\"module\">\n",
+            &program(self.modules),
+            "</script>\n</body>\n</html>\n",
+        ]
+        .concat()
+    }
+}
+
+/// The content of the page with a cluster.
+#[derive(Clone, Copy, Default, Serialize)]
+pub struct Page<'p> {
+    /// `en` or `ko`. Default: the language of the browser.
+    pub lang: Option<&'p str>,
+    /// The first session.
+    pub session: Option<&'p Session>,
+    /// Its run, so that the first picture needs no simulator.
+    pub show: Option<&'p Show>,
+    /// The lab that the page opens with.
+    pub course: Option<&'p Course>,
+    /// `bootstrap.servers` of a live cluster, which the page shows in place of a session.
+    pub live: Option<&'p str>,
+    /// The simulator as WebAssembly, gzipped, in base64. Without it, the page asks its server.
+    #[serde(skip)]
+    pub module: Option<&'p str>,
+    /// The HTML for a browser without JavaScript.
+    #[serde(skip)]
+    pub plain: &'p str,
+}
+
+impl Page<'_> {
+    /// Returns the file.
+    pub fn html(&self) -> String {
+        #[derive(Serialize)]
+        struct Data<'d> {
+            #[serde(flatten)]
+            page: &'d Page<'d>,
+            /// Each preset with its name for people, the newest first.
+            presets: Vec<(&'static str, String)>,
+            worker: Option<&'static str>,
+        }
+        let [body, worker] = assets!["body.html", "worker.js"];
+        let (policy, module) = match self.module {
+            Some(module) => (
+                OFFLINE,
+                format!("<script type=\"application/gzip\" id=\"module\">{module}</script>\n"),
+            ),
+            None => (SERVED, String::new()),
+        };
+        let modules = assets![
+            "patch.js",
+            "state.js",
+            "texts.js",
+            "address.js",
+            "source.js",
+            "film.js",
+            "session.js",
+            "clock.js",
+            "cluster.js",
+            "marks.js",
+            "timeline.js",
+            "verdict.js",
+            "terminal.js",
+            "clients.js",
+            "lessons.js",
+            "dialogs.js",
+            "toolbar.js",
+            "main.js"
+        ];
+        let document = Document {
+            title: "Break Kafka · sim",
+            policy,
+            styles: &[&[THEME, CARDS[0], LAB[0]][..], &assets!["page.css", "timeline.css"]].concat(),
+            body: &format!("<noscript>{}</noscript>\n{body}{module}", self.plain),
+            modules: &[&[DOM, CARDS[1], LAB[1]][..], &modules].concat(),
+        };
+        let presets = PRESETS.iter().rev().map(|preset| (preset.name, release(preset.name)));
+        document.html(&Data {
+            page: self,
+            presets: presets.collect(),
+            worker: self.module.map(|_| worker),
+        })
+    }
+}
+
+/// Returns true if a file is a page of this program, which may be replaced.
+pub fn is_page(text: &str) -> bool {
+    text.contains(GENERATOR)
+}
+
+/// Joins modules. Each one keeps its own scope, and its exports become constants of the program.
+fn program(modules: &[&str]) -> String {
+    let mut program = String::new();
+    for module in modules {
+        let exports = module.lines().filter_map(|line| line.strip_prefix("export "));
+        let names = exports.filter_map(|line| line.trim_start_matches("async ").split([' ', '(']).nth(1));
+        let names = names.collect::<Vec<_>>().join(", ");
+        let lines = module.lines().filter(|line| !line.starts_with("import "));
+        let text: String = lines
+            .flat_map(|line| [line.trim_start_matches("export "), "\n"])
+            .collect();
+        program += &match names.is_empty() {
+            true => format!("{{\n{text}}}\n"),
+            false => format!("const {{ {names} }} = (() => {{\n{text}return {{ {names} }};\n}})();\n"),
+        };
+    }
+    program
+}
+
+/// Escapes a text for HTML.
+pub fn escaped(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for letter in text.chars() {
+        match letter {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            letter => out.push(letter),
+        }
+    }
+    out
+}
+
+/// Replaces the characters with which JSON could end its `script` element or begin a comment.
+fn inert(json: &str) -> String {
+    let mut out = String::with_capacity(json.len());
+    for letter in json.chars() {
+        match letter {
+            '<' => out.push_str("\\u003c"),
+            '>' => out.push_str("\\u003e"),
+            '&' => out.push_str("\\u0026"),
+            '\u{2028}' => out.push_str("\\u2028"),
+            '\u{2029}' => out.push_str("\\u2029"),
+            letter => out.push(letter),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_text_ends_the_data_of_a_page() {
+        let text = "</script><!-- & \u{2028}";
+        assert_eq!(inert(text), r"\u003c/script\u003e\u003c!-- \u0026 \u2028");
+        assert_eq!(escaped("<b title=\"&\">"), "&lt;b title=&quot;&amp;&quot;&gt;");
+    }
+
+    #[test]
+    fn modules_share_only_their_exports() {
+        let first = "const own = 1;\nexport async function one() {}\nexport const TWO = 2;\n";
+        let joined = program(&[first, "import { one } from \"./first.js\";\nconst own = one();\n"]);
+        let expected = "const { one, TWO } = (() => {\nconst own = 1;\nasync function one() {}\nconst TWO = 2;\n\
+                        return { one, TWO };\n})();\n{\nconst own = one();\n}\n";
+        assert_eq!(joined, expected);
+    }
+}

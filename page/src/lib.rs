@@ -1,0 +1,40 @@
+//! The page that shows a simulated cluster, and the simulator behind it. The same code answers in `sim serve` and, as
+//! WebAssembly, in a browser. It decides and words everything; the JavaScript in `assets/` only draws.
+//!
+//! | module | job |
+//! |---|---|
+//! | `api`, `wasm` | requests and responses in JSON, and their way into WebAssembly |
+//! | `session` | a cluster, a seed, and commands with their times |
+//! | `run`, `orders`, `player` | plays a session, from the latest state that an earlier one has in common with it |
+//! | `show`, `marks` | a film with the results of the commands |
+//! | `verdict`, `history`, `loss` | the sentence on top, and its causes |
+//! | `search` | finds the fewest faults that lose a record |
+//! | `remedies` | tries changes that may save the lost records |
+//! | `paste` | makes a session from a table, a scenario or an autopsy |
+//! | [`lesson`] | labs with their tables |
+//! | `words` | sentences in English and Korean |
+//! | [`document`] | puts HTML files together |
+
+mod api;
+pub mod document;
+mod history;
+pub mod lesson;
+mod loss;
+mod marks;
+mod orders;
+mod paste;
+mod player;
+mod remedies;
+mod run;
+mod search;
+mod session;
+mod show;
+mod verdict;
+#[cfg(target_arch = "wasm32")]
+mod wasm;
+mod words;
+
+pub use api::Simulator;
+pub use run::Outcome;
+pub use session::{Session, Step, orders_topic};
+pub use show::Show;

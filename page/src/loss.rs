@@ -1,0 +1,154 @@
+//! Describes in at most four sentences how records were lost.
+
+use scenarios::cluster::film::{Election, Film, Gone, LogEnd, PartitionFilm, Process, Track};
+
+use crate::history::{self, Cause};
+use crate::words::{Words, brokers, plural, say, subject};
+
+/// Returns the values of lost records: `c1, c2, c3`.
+pub fn values(gone: &Gone) -> String {
+    let values: Vec<&str> = gone.records.iter().map(|(_, value)| value.as_str()).collect();
+    match &values[..] {
+        _ if gone.count <= 3 => values.join(", "),
+        [first, .., last] if gone.count == values.len() => format!("{first} … {last}"),
+        _ => format!("… {}", values.last().unwrap_or(&"")),
+    }
+}
+
+/// The stay of a record in the log of a broker.
+struct Stay {
+    broker: u32,
+    from: u64,
+    /// The time at which the log ceased to have it.
+    to: Option<u64>,
+}
+
+impl Stay {
+    fn of(broker: u32, log: &Track<LogEnd>, record: &(u32, String), until: u64) -> Option<Self> {
+        let changes = log.until(until);
+        let first = changes.iter().position(|(_, log)| log.records.contains(record))?;
+        // A film has only the end of a log. The record is still there if that end begins behind it.
+        let has = |log: &LogEnd| {
+            let is_behind = log.records.first().is_some_and(|(offset, _)| *offset > record.0);
+            is_behind || log.records.contains(record)
+        };
+        Some(Self {
+            broker,
+            from: changes[first].0,
+            to: changes[first..].iter().find(|(_, log)| !has(log)).map(|(at, _)| *at),
+        })
+    }
+}
+
+/// Returns the causes of a loss that happened at this time.
+pub fn causes(film: &Film, gone: &Gone, time: u64) -> Vec<Cause> {
+    let partition = film
+        .partitions
+        .iter()
+        .rfind(|partition| partition.name == gone.partition);
+    let Some((partition, record)) = partition.zip(gone.records.last()) else {
+        return Vec::new();
+    };
+    let logs = partition.logs.iter();
+    let stays: Vec<Stay> = logs.filter_map(|(id, log)| Stay::of(*id, log, record, time)).collect();
+    let written = stays.iter().map(|stay| stay.from).max();
+    let fault = lost_on_disks(film, &stays, &record.1).or_else(|| last_fault(film, &stays, time));
+    let turning = fault.as_ref().and_then(|cause| cause.at).unwrap_or(time);
+    let mut causes: Vec<Cause> = [
+        written.map(|at| Cause::new(at, held(&stays, partition, &record.1))),
+        alone(partition, turning),
+        fault,
+        Some(Cause::new(time, ending(partition, &record.1, time))),
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
+    causes.sort_by_key(|cause| cause.at);
+    causes
+}
+
+fn held(stays: &[Stay], partition: &PartitionFilm, value: &str) -> Words {
+    let ids: Vec<u32> = stays.iter().map(|stay| stay.broker).collect();
+    let (Words { en, ko }, have) = (brokers(&ids), plural(ids.len(), "has", "have"));
+    match ids.len() < partition.logs.len() {
+        true => say!("only {en} {have} {value}", "레코드 {value}: {ko}에만 기록됩니다"),
+        false => say!("{en} {have} {value}", "레코드 {value}: {ko}에 기록됩니다"),
+    }
+}
+
+/// Returns the moment from which one replica was alone in the ISR, if it was so just before this time.
+fn alone(partition: &PartitionFilm, time: u64) -> Option<Cause> {
+    let states = partition.state.until(time.saturating_sub(1)).iter().rev();
+    let states = states.map_while(|(at, state)| Some((*at, state.as_ref()?)));
+    let mut states = states.skip_while(|(_, state)| state.isr.is_empty()).peekable();
+    let (_, latest) = *states.peek()?;
+    let (&[id], true) = (&latest.isr[..], latest.replicas.len() > 1) else {
+        return None;
+    };
+    let (at, _) = states.take_while(|(_, state)| state.isr == [id]).last()?;
+    let text = say!("broker {id} is alone in the ISR", "ISR에 브로커 {id}만 남습니다");
+    Some(Cause::new(at, text))
+}
+
+/// Returns the faults of disks that have destroyed copies of the record.
+fn lost_on_disks(film: &Film, stays: &[Stay], value: &str) -> Option<Cause> {
+    let by = |process: Process| -> Vec<(u64, u32)> {
+        let is_by = |(at, id): &(u64, u32)| {
+            let state = film.nodes.get(id).and_then(|node| node.at(*at));
+            state.is_some_and(|state| state.process == process)
+        };
+        let ends = stays.iter().filter_map(|stay| Some((stay.to?, stay.broker)));
+        ends.filter(is_by).collect()
+    };
+    let (power, wiped) = (by(Process::PoweredOff), by(Process::Wiped));
+    let (at, _) = *power.iter().chain(&wiped).max()?;
+    let ids: Vec<u32> = power.iter().chain(&wiped).map(|(_, id)| *id).collect();
+    let (Words { en, ko }, ending) = (brokers(&ids), plural(ids.len(), "s", ""));
+    let text = match (power.is_empty(), wiped.is_empty()) {
+        (false, true) => say!(
+            "{en} lose{ending} power before {value} is flushed to disk",
+            "디스크에 쓰기 전에 {ko}의 전원이 나갑니다"
+        ),
+        (true, _) => say!("the disk of {en} is wiped", "{ko}의 디스크가 비워집니다"),
+        (false, false) => say!(
+            "{en} lose {value} with the power or the disk",
+            "정전과 디스크 삭제로 {ko}의 사본이 사라집니다"
+        ),
+    };
+    Some(Cause::new(at, text))
+}
+
+/// Returns the last change of a broker that had the record, or of a link.
+fn last_fault(film: &Film, stays: &[Stay], time: u64) -> Option<Cause> {
+    let of_nodes = stays.iter().flat_map(|stay| history::of_node(film, stay.broker));
+    let causes = of_nodes.chain(history::of_links(film));
+    causes
+        .filter(|cause| cause.at < Some(time))
+        .max_by_key(|cause| cause.at)
+}
+
+/// Describes the moment of the loss.
+fn ending(partition: &PartitionFilm, value: &str, time: u64) -> Words {
+    let state = partition.state.at(time).and_then(Option::as_ref);
+    let Some((leader, election)) = state.and_then(|state| Some((state.leader?, state.election))) else {
+        return say!(
+            "no replica has {value} any more",
+            "이제 어느 복제본에도 {value} 레코드가 없습니다"
+        );
+    };
+    let ko = subject(leader);
+    match election {
+        Election::Clean => say!(
+            "broker {leader} leads, and does not have {value}",
+            "{value} 레코드가 없는 브로커 {ko} 리더가 됩니다"
+        ),
+        Election::LastKnown => say!(
+            "no replica is eligible, so the last leader, broker {leader}, is elected without {value}",
+            "자격 있는 복제본이 없어, {value} 레코드를 잃은 마지막 리더 브로커 {ko} 선출됩니다"
+        ),
+        Election::Unclean => say!(
+            "an unclean election chooses broker {leader}, which does not have {value}",
+            "언클린 선출로 {value} 레코드가 없는 브로커 {ko} 리더가 됩니다"
+        ),
+    }
+}

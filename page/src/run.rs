@@ -1,0 +1,219 @@
+//! A session while it runs: lets the time pass, and executes steps.
+
+use models::message::Acks;
+use scenarios::build::build_session;
+use scenarios::cluster::Cluster;
+use scenarios::command::Command;
+use scenarios::command::process::ProcessCommand;
+use scenarios::losses;
+use scenarios::scenario::schema::NodeId;
+use scenarios::shell::terminal::{Pause, Terminal, is_quick};
+use scenarios::shell::{Machine, Shell, commands};
+use scenarios::tools::ToolOutput;
+use serde::Serialize;
+use sim_core::{Instant, Span};
+
+use crate::marks::Mark;
+use crate::orders::Orders;
+use crate::session::{Session, Step};
+use crate::words::{Words, verbatim};
+
+/// A second in milliseconds.
+pub const SECOND: u64 = 1_000;
+/// Maximum number of lines of output that a step keeps.
+const LINES_MAX: usize = 5_000;
+
+/// The result of a step.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Outcome {
+    /// The time at which it began.
+    pub at: u64,
+    /// The time at which it ended.
+    pub end: u64,
+    /// Each command with its output.
+    pub transcript: Vec<(String, Vec<String>)>,
+    /// Whether all commands were modelled and possible.
+    pub is_understood: bool,
+    pub(crate) mark: Mark,
+}
+
+/// A cluster with its shell, and the steps so far.
+#[derive(Clone)]
+pub struct Run {
+    shell: Shell,
+    pub(crate) stage: Stage,
+    pub(crate) steps: Vec<Step>,
+    pub(crate) outcomes: Vec<Outcome>,
+    /// The time at which the script of the scenario has ended.
+    pub(crate) script_end: u64,
+}
+
+/// A cluster in which orders arrive.
+#[derive(Clone)]
+pub struct Stage {
+    terminal: Terminal,
+    begin: Instant,
+    pub(crate) orders: Orders,
+    /// The time from which orders arrive.
+    orders_begin: Option<u64>,
+    /// The next whole second. Time passes from one to the next, so that a copy at any of them continues like its original.
+    next_second: u64,
+}
+
+impl Run {
+    /// Opens the cluster of a session, and plays the script of its scenario.
+    pub fn open(session: &Session) -> Result<Self, Words> {
+        let scenario = session.changed_scenario()?;
+        let mut built = build_session(&scenario).map_err(|problem| verbatim(&problem.message))?;
+        built.properties.clear();
+        built.step_properties.clear();
+        let events = scenario.script.len().min(session.events.unwrap_or(usize::MAX));
+        let shell = Shell::new(&scenario, |_| None);
+        let mut cluster = Cluster::owning_built(built, scenario, session.seed()?);
+        cluster.film();
+        let stage = Stage {
+            begin: cluster.now(),
+            terminal: Terminal::of(cluster.after_script(events), Pause::No),
+            orders: Orders::new(if session.acks_one { Acks::Leader } else { Acks::All }),
+            orders_begin: session.orders,
+            next_second: 0,
+        };
+        Ok(Self {
+            shell,
+            script_end: stage.now(),
+            stage,
+            steps: Vec::new(),
+            outcomes: Vec::new(),
+        })
+    }
+
+    /// Waits for the time of a step, and executes it.
+    pub fn step(&mut self, step: &Step) {
+        self.stage.advance(step.at);
+        let at = self.stage.now();
+        let mut executing = Executing {
+            stage: &mut self.stage,
+            commands: Vec::new(),
+            is_unsettled: false,
+        };
+        let (mut transcript, mut is_understood) = (Vec::new(), true);
+        for entered in commands(&step.line, step.line.contains("```")) {
+            let mut shown = self.shell.run(&entered, &mut executing);
+            if shown.lines.len() > LINES_MAX {
+                let more = shown.lines.split_off(LINES_MAX).len();
+                shown.lines.push(format!("... {more} more lines"));
+            }
+            is_understood &= shown.is_understood;
+            transcript.push((entered.lines.join("\n"), shown.lines));
+        }
+        let mark = Mark::of_step(&executing.commands, &step.line);
+        self.steps.push(step.clone());
+        self.outcomes.push(Outcome {
+            at,
+            end: self.stage.now(),
+            transcript,
+            is_understood,
+            mark,
+        });
+    }
+}
+
+impl Stage {
+    pub fn cluster(&self) -> &Cluster<'static> {
+        self.terminal.cluster()
+    }
+
+    pub fn cluster_mut(&mut self) -> &mut Cluster<'static> {
+        self.terminal.cluster_mut()
+    }
+
+    /// Returns the time in milliseconds.
+    pub fn now(&self) -> u64 {
+        self.cluster().now().saturating_since(self.begin).as_us() / 1_000
+    }
+
+    /// Returns the number of acknowledged records that are gone.
+    pub fn gone(&self) -> usize {
+        losses::gone(&self.cluster().losses())
+    }
+
+    /// Returns the first time at which orders arrive from now on, if they do.
+    pub fn next_orders(&self) -> Option<u64> {
+        let begin = self.orders_begin.filter(|_| !self.orders.is_over());
+        begin.map(|begin| begin.max(self.next_second).next_multiple_of(SECOND))
+    }
+
+    /// Lets the time pass up to a moment.
+    pub fn advance(&mut self, to: u64) {
+        self.next_second = self.next_second.max(self.now().next_multiple_of(SECOND));
+        while let Some(second) = self.next_orders().filter(|second| *second <= to) {
+            self.wait_until(second);
+            self.orders.send(self.terminal.cluster_mut());
+            self.next_second = second + SECOND;
+        }
+        self.wait_until(to);
+    }
+
+    fn wait_until(&mut self, time: u64) {
+        let left = (self.begin + Span::from_ms(time)).saturating_since(self.cluster().now());
+        if left > Span::ZERO {
+            self.cluster_mut().wait(left);
+        }
+    }
+}
+
+/// Executes the commands of one step. The cluster settles between two of them, but not after the last one.
+struct Executing<'s> {
+    stage: &'s mut Stage,
+    commands: Vec<Command>,
+    is_unsettled: bool,
+}
+
+impl Executing<'_> {
+    fn settle(&mut self) {
+        if std::mem::take(&mut self.is_unsettled) {
+            self.stage.cluster_mut().settle();
+        }
+    }
+}
+
+impl Machine for Executing<'_> {
+    fn execute(&mut self, command: &Command) -> Result<ToolOutput, String> {
+        // Several cuts in a row are one partition of the network.
+        let is_link = |command: &Command| matches!(command, Command::Process(ProcessCommand::Link(..)));
+        if !(is_link(command) && self.commands.last().is_some_and(is_link)) {
+            self.settle();
+        }
+        self.commands.push(command.clone());
+        if let (Command::Wait(span), Some(_)) = (command, self.stage.next_orders()) {
+            self.stage.advance(self.stage.now() + span.as_us() / 1_000);
+            return Ok(ToolOutput::default());
+        }
+        let output = self.stage.terminal.execute(command)?;
+        self.is_unsettled = !is_quick(command);
+        Ok(output)
+    }
+
+    fn own(&mut self, words: &[String]) -> Result<ToolOutput, String> {
+        if let [first, ..] = words
+            && [".back", ".save", ".exit"].contains(&first.as_str())
+        {
+            return Err(format!("{first} needs `sim shell`: here, use Undo and Share link"));
+        }
+        self.settle();
+        self.stage.terminal.own(words)
+    }
+
+    fn runs(&self, node: NodeId) -> bool {
+        self.stage.terminal.runs(node)
+    }
+
+    fn time(&self) -> i64 {
+        self.stage.terminal.time()
+    }
+
+    fn background(&mut self) -> Vec<String> {
+        self.stage.terminal.background()
+    }
+}

@@ -1,0 +1,180 @@
+//! A cluster, a seed, and commands with their times. The address of a page holds this value, and nothing else reaches a run.
+
+use scenarios::bugs::releases::plane;
+use scenarios::build::names;
+use scenarios::compare::{Plane, under_preset};
+use scenarios::scenario::config_value::ConfigValue;
+use scenarios::scenario::diagnostic::{Diagnostic, Severity};
+use scenarios::scenario::load;
+use scenarios::scenario::render::{Color, render_all};
+use scenarios::scenario::schema::{Control, Scenario, Topic};
+use serde::{Deserialize, Serialize};
+
+use crate::words::{Words, say, verbatim};
+
+pub(crate) const MIN_ISR: &str = "min.insync.replicas";
+pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
+/// The length of a new session in milliseconds.
+const FIRST_LENGTH: u64 = 60_000;
+/// Maximum number of steps.
+const STEPS_MAX: usize = 500;
+/// The latest time of a step in milliseconds: ten years.
+const TIME_MAX: u64 = 10 * 365 * 24 * 3_600_000;
+
+/// Everything that determines a run. Times are virtual milliseconds.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct Session {
+    /// The text of a scenario file.
+    pub scenario: String,
+    /// The seed, as text: a number of JavaScript has only 53 bits.
+    pub seed: String,
+    /// The number of events of the scenario's script that happen. Default: all.
+    pub events: Option<usize>,
+    /// The preset, if it is not that of the scenario.
+    pub preset: Option<String>,
+    /// `min.insync.replicas` of all topics of the scenario, if it is not their own.
+    pub min_isr: Option<u16>,
+    /// `unclean.leader.election.enable` of these topics, if it is not their own.
+    pub unclean: Option<bool>,
+    /// Whether orders are written with `acks=1`, and not with `acks=all`.
+    pub acks_one: bool,
+    /// The time from which orders arrive, if they do.
+    pub orders: Option<u64>,
+    /// The commands, in the order of their times.
+    pub steps: Vec<Step>,
+    /// The earliest end of the run.
+    pub until: u64,
+    /// The question of a teacher.
+    pub question: String,
+}
+
+/// Lines of a shell with their time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct Step {
+    /// The step begins at this time, or when the one before it has ended.
+    pub at: u64,
+    /// The commands. The cluster settles between two of them, as in `sim run`.
+    pub line: String,
+    /// Whether the search has added it. The next search replaces such steps.
+    pub is_found: bool,
+}
+
+impl Step {
+    /// Returns the step of a person.
+    pub fn new(at: u64, line: impl Into<String>) -> Self {
+        Self {
+            at,
+            line: line.into(),
+            is_found: false,
+        }
+    }
+}
+
+/// Returns a topic `orders` with three partitions on these brokers. It has three replicas, if there are enough brokers.
+pub fn orders_topic(scenario: &Scenario) -> Topic {
+    let ids = || scenario.brokers.iter().map(|id| id.0);
+    let copies = scenario.brokers.len().min(3);
+    let topic = Topic::new("orders", (0..3).map(|first| ids().cycle().skip(first).take(copies)));
+    topic.with(MIN_ISR, if copies == 3 { 2 } else { 1 })
+}
+
+impl Session {
+    /// Returns a session without commands in which orders arrive.
+    pub fn new(scenario: &Scenario, seed: u64) -> Self {
+        Self {
+            scenario: load::to_ron(scenario),
+            seed: seed.to_string(),
+            orders: Some(0),
+            until: FIRST_LENGTH,
+            ..Self::default()
+        }
+    }
+
+    /// Returns the session of a new cluster with the topic `orders`, which has this number of replicas on as many brokers.
+    pub(crate) fn of_brokers(count: u32) -> Self {
+        let ids = 1..=count.clamp(1, 9);
+        let mut scenario = Scenario::new("orders", Control::kraft([101]), ids.clone());
+        let rows = (0..3).map(|first| ids.clone().cycle().skip(first).take(scenario.brokers.len()));
+        let min_isr = i64::from(*ids.end() / 2 + 1);
+        scenario.topics = vec![Topic::new("orders", rows).with(MIN_ISR, min_isr)];
+        Self::new(&scenario, 0)
+    }
+
+    /// Returns true if both sessions run the same cluster up to their first steps.
+    pub(crate) fn begins_like(&self, other: &Self) -> bool {
+        let beginning = |session: &Self| Self {
+            steps: Vec::new(),
+            until: 0,
+            question: String::new(),
+            ..session.clone()
+        };
+        beginning(self) == beginning(other)
+    }
+
+    pub(crate) fn seed(&self) -> Result<u64, Words> {
+        let seed = &self.seed;
+        let refusal = || say!("The seed `{seed}` is no number.", "시드 `{seed}`: 숫자가 아닙니다.");
+        seed.parse().map_err(|_| refusal())
+    }
+
+    /// Refuses a session beyond the limits.
+    pub(crate) fn check(&self) -> Result<(), Words> {
+        let mut times = self
+            .steps
+            .iter()
+            .map(|step| step.at)
+            .chain([self.until])
+            .chain(self.orders);
+        match self.steps.len() > STEPS_MAX || times.any(|time| time > TIME_MAX) {
+            true => Err(say!(
+                "A session has at most {STEPS_MAX} commands and ten years.",
+                "세션은 명령 {STEPS_MAX}개와 10년을 넘을 수 없습니다."
+            )),
+            false => Ok(()),
+        }
+    }
+
+    /// Returns the scenario with the changes of this session.
+    pub(crate) fn changed_scenario(&self) -> Result<Scenario, Words> {
+        let mut scenario = parsed(&self.scenario)?;
+        if let Some(preset) = self.preset.as_ref().filter(|preset| **preset != scenario.preset) {
+            match (plane(preset), &scenario.control) {
+                (Some("zk"), _) => Plane::ZooKeeper.apply(&mut scenario),
+                (Some(_), Control::ZooKeeper { .. }) => Plane::Kraft.apply(&mut scenario),
+                _ => {}
+            }
+            scenario = under_preset(&scenario, preset);
+        }
+        for topic in scenario.topics.iter_mut().filter(|topic| !topic.name.starts_with("__")) {
+            let min_isr = self.min_isr.map(|count| (MIN_ISR, ConfigValue::Int(count.into())));
+            let unclean = self.unclean.map(|is_on| (UNCLEAN, ConfigValue::Bool(is_on)));
+            let settings = min_isr.into_iter().chain(unclean);
+            topic
+                .config
+                .extend(settings.map(|(name, value)| (name.to_owned(), value)));
+        }
+        // The page checks no properties, and some of them do not apply under other rules.
+        (scenario.properties, scenario.witnesses) = (Vec::new(), Vec::new());
+        let mut problems = load::check(&scenario, &names());
+        problems.retain(|problem| problem.severity == Severity::Error);
+        match problems.first() {
+            Some(problem) => Err(verbatim(&problem.message)),
+            None => Ok(scenario),
+        }
+    }
+}
+
+/// Parses the text of a scenario file.
+pub(crate) fn parsed(text: &str) -> Result<Scenario, Words> {
+    let loaded = load::load("scenario", text.as_bytes(), &names());
+    loaded
+        .map(|loaded| loaded.scenario)
+        .map_err(|problems| refusal(&problems))
+}
+
+/// Returns the first errors of a file with their lines.
+pub(crate) fn refusal(problems: &[Diagnostic]) -> Words {
+    verbatim(render_all(&problems[..problems.len().min(2)], Color::Plain).trim_end())
+}

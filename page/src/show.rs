@@ -1,0 +1,117 @@
+//! Everything that a page draws of a run.
+
+use scenarios::cluster::film::{Film, Track};
+use scenarios::cluster::{About, Entry};
+use scenarios::scenario::schema::{Control, Scenario};
+use serde::Serialize;
+
+use crate::marks::Mark;
+use crate::run::{Outcome, Run};
+use crate::session::{MIN_ISR, UNCLEAN};
+use crate::verdict::{Verdict, verdicts};
+
+/// A film with its sentences, and with the results of its steps.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Show {
+    /// The states of the cluster.
+    pub film: Film,
+    /// The result of each step.
+    pub outcomes: Vec<Outcome>,
+    pub(crate) verdicts: Track<Verdict>,
+    /// Faults that are no steps, and so cannot be moved.
+    marks: Vec<(u64, Mark)>,
+    pub(crate) setup: Setup,
+    /// The time at which each event of the script began.
+    events: Vec<u64>,
+    /// The time at which the script has ended.
+    script_end: u64,
+    /// The moments that the script names.
+    labels: Vec<(String, u64)>,
+}
+
+/// The parts of a scenario that the page shows.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Setup {
+    name: String,
+    pub preset: String,
+    /// The settings of the first topic.
+    pub min_isr: u16,
+    pub unclean: bool,
+    /// The id of the only controller, by which commands name it.
+    controller: Option<u32>,
+}
+
+impl Setup {
+    pub fn of(scenario: &Scenario) -> Self {
+        let setting = |name: &str| {
+            let own = scenario.topics.first().and_then(|topic| topic.config.get(name));
+            own.or(scenario.settings.get(name)).map(ToString::to_string)
+        };
+        let unclean_by_default = ["zk-0.8.1", "zk-0.10"].contains(&scenario.preset.as_str());
+        Self {
+            name: scenario.name.clone(),
+            preset: scenario.preset.clone(),
+            min_isr: setting(MIN_ISR).and_then(|text| text.parse().ok()).unwrap_or(1),
+            unclean: setting(UNCLEAN).map_or(unclean_by_default, |text| text == "true"),
+            controller: match &scenario.control {
+                Control::Kraft { controllers } if controllers.len() == 1 => Some(controllers[0].0),
+                Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => None,
+            },
+        }
+    }
+}
+
+impl Show {
+    /// Returns the show of a cluster that runs elsewhere.
+    pub fn of_film(film: Film, scenario: &Scenario) -> Self {
+        Self {
+            outcomes: Vec::new(),
+            verdicts: verdicts(&film),
+            marks: Mark::of_film(&film, film.end),
+            setup: Setup::of(scenario),
+            events: Vec::new(),
+            script_end: 0,
+            labels: Vec::new(),
+            film,
+        }
+    }
+
+    pub(crate) fn of_run(mut run: Run) -> Self {
+        let film = std::mem::take(run.stage.cluster_mut().film());
+        let mut show = Self::of_film(film, run.stage.cluster().scenario());
+        show.marks.retain(|(at, _)| *at < run.script_end);
+        for entry in run.stage.cluster().entries() {
+            match entry {
+                Entry::Line {
+                    time,
+                    about: About::Act(event),
+                    ..
+                } if *event >= show.events.len() => show.events.resize(event + 1, time.as_us() / 1_000),
+                Entry::Label { time, name, .. } => show.labels.push((name.clone(), time.as_us() / 1_000)),
+                Entry::Line { .. } => {}
+            }
+        }
+        Self {
+            outcomes: run.outcomes,
+            script_end: run.script_end,
+            ..show
+        }
+    }
+
+    /// Returns the sentence about the last moment, in English.
+    pub fn last_words(&self) -> String {
+        let sentence = |verdict: &Verdict| {
+            let seconds = (self.film.end - verdict.since.unwrap_or(0)) / 1_000;
+            let headline = verdict.headline.en.replace("{time}", &format!("{seconds} s"));
+            format!("{headline} {}", verdict.detail.en)
+        };
+        self.verdicts.last().map(sentence).unwrap_or_default()
+    }
+
+    /// Returns the name of the preset.
+    pub fn preset(&self) -> &str {
+        &self.setup.preset
+    }
+}

@@ -1,0 +1,333 @@
+//! The sentence on top of the page for each moment of a film, with its causes.
+
+use std::collections::BTreeSet;
+
+use scenarios::cluster::film::{Film, Gone, NodeState, PartitionState, Process, Track};
+use serde::Serialize;
+
+use crate::history::{self, Cause, link_name, node_name};
+use crate::loss;
+use crate::words::{Words, brokers, listed, plural, say, subject};
+
+/// Maximum number of causes.
+const CAUSES_MAX: usize = 4;
+
+/// The worst thing that is true.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Level {
+    Well,
+    /// A node, a link or a replica is missing, and all partitions accept writes.
+    Degraded,
+    /// A partition refuses writes with `acks=all`.
+    Refused,
+    /// A partition has no working leader.
+    Offline,
+    Lost,
+}
+
+/// The state of a cluster in words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Verdict {
+    pub level: Level,
+    /// The page replaces `{time}` by the time since `since`.
+    pub headline: Words,
+    pub since: Option<u64>,
+    pub detail: Words,
+    pub why: Vec<Cause>,
+}
+
+/// Returns the verdict for each moment.
+pub fn verdicts(film: &Film) -> Track<Verdict> {
+    fn times<T: PartialEq>(track: &Track<T>) -> impl Iterator<Item = u64> + '_ {
+        track.changes().iter().map(|(at, _)| *at)
+    }
+    let mut all: BTreeSet<u64> = times(&film.cuts).chain(times(&film.losses)).collect();
+    all.extend(film.nodes.values().flat_map(times));
+    all.extend(film.partitions.iter().flat_map(|partition| times(&partition.state)));
+    let of_nodes = film.nodes.keys().flat_map(|id| history::of_node(film, *id));
+    let faults: Vec<Cause> = of_nodes.chain(history::of_links(film)).collect();
+    let (mut verdicts, mut trouble) = (Track::<Verdict>::default(), 0);
+    for time in all {
+        if verdicts.last().is_some_and(|last| last.level == Level::Well) {
+            trouble = time;
+        }
+        let faults = &faults;
+        verdicts.set(
+            time,
+            Moment {
+                film,
+                faults,
+                time,
+                trouble,
+            }
+            .verdict(),
+        );
+    }
+    verdicts
+}
+
+/// A partition by its place in the film, with its state.
+type Placed<'f> = (usize, &'f PartitionState);
+
+struct Moment<'f> {
+    film: &'f Film,
+    /// The changes of all nodes and links.
+    faults: &'f [Cause],
+    time: u64,
+    /// The end of the last time in which all was well. Earlier changes are no causes.
+    trouble: u64,
+}
+
+impl<'f> Moment<'f> {
+    fn verdict(&self) -> Verdict {
+        let outage = self.offline().or_else(|| self.refused());
+        match self.film.losses.at(self.time).map(Vec::as_slice) {
+            Some(all @ [_, ..]) => self.lost(all, outage.map(|outage| outage.level)),
+            _ => outage.or_else(|| self.degraded()).unwrap_or_else(|| self.well()),
+        }
+    }
+
+    fn partitions(&self) -> impl Iterator<Item = Placed<'f>> + '_ {
+        let all = self.film.partitions.iter().enumerate();
+        all.filter_map(|(place, partition)| Some((place, partition.state.at(self.time)?.as_ref()?)))
+    }
+
+    fn names(&self, partitions: &[Placed<'_>]) -> Words {
+        let names = partitions.iter().map(|(place, _)| &self.film.partitions[*place].name);
+        let count = partitions.len();
+        match count {
+            ..=3 => listed(&names.collect::<Vec<_>>()),
+            _ => say!("{count} partitions", "파티션 {count}개"),
+        }
+    }
+
+    /// Returns the partitions in a bad state, and the time from which all of them are in it.
+    fn troubled(&self, is_bad: impl Fn(&PartitionState) -> bool) -> Option<(Vec<Placed<'f>>, u64)> {
+        let bad: Vec<Placed<'f>> = self.partitions().filter(|(_, state)| is_bad(state)).collect();
+        let since = bad.iter().filter_map(|(place, _)| {
+            let states = self.film.partitions[*place].state.until(self.time).iter().rev();
+            let states = states.take_while(|(_, state)| state.as_ref().is_some_and(&is_bad));
+            states.last().map(|(at, _)| *at)
+        });
+        let since = since.max()?;
+        Some((bad, since))
+    }
+
+    /// Returns the latest changes of nodes, of links and of one partition, then the sentence about the present.
+    fn why(&self, partition: Option<usize>, present: Option<Words>) -> Vec<Cause> {
+        let own = partition.map(|place| history::of_partition(&self.film.partitions[place]));
+        let all = self.faults.iter().chain(own.iter().flatten());
+        let mut causes: Vec<Cause> = all
+            .filter(|cause| (Some(self.trouble)..=Some(self.time)).contains(&cause.at))
+            .cloned()
+            .collect();
+        causes.sort_by_key(|cause| cause.at);
+        causes.extend(present.map(|text| Cause { at: None, text }));
+        causes.split_off(causes.len().saturating_sub(CAUSES_MAX))
+    }
+
+    /// Returns the partition that has changed last.
+    fn latest_changed(&self) -> Option<usize> {
+        let changed = |(place, _): &Placed<'_>| self.film.partitions[*place].state.until(self.time).len();
+        self.partitions().max_by_key(changed).map(|(place, _)| place)
+    }
+
+    fn node(&self, id: u32) -> Option<&'f NodeState> {
+        self.film.nodes.get(&id)?.at(self.time)
+    }
+
+    fn lost(&self, all: &[Gone], outage: Option<Level>) -> Verdict {
+        let count: usize = all.iter().map(|gone| gone.count).sum();
+        let records = plural(count, "record is", "records are");
+        let parts = all
+            .iter()
+            .map(|gone| format!("{} ({})", loss::values(gone), gone.partition));
+        let Words { en, ko } = listed(&parts.collect::<Vec<_>>());
+        let promise = match all.iter().any(|gone| gone.is_promised) {
+            true => say!(
+                "The settings promised to keep them.",
+                "설정대로라면 보존되어야 했습니다."
+            ),
+            false => say!("Kafka allows this loss.", "Kafka가 허용하는 유실입니다."),
+        };
+        let now = match outage {
+            Some(Level::Offline) => say!(
+                " A partition has no leader now.",
+                " 지금 리더가 없는 파티션이 있습니다."
+            ),
+            Some(_) => say!(
+                " A partition refuses writes now.",
+                " 지금 쓰기를 거부하는 파티션이 있습니다."
+            ),
+            None => say!("", ""),
+        };
+        // The causes are those of the partition that lost its last record first.
+        let begin = |gone: &Gone| {
+            let has = |other: &Gone| other.partition == gone.partition && other.records.last() == gone.records.last();
+            let changes = self.film.losses.until(self.time).iter().rev();
+            let changes = changes.take_while(|(_, all)| all.iter().any(has));
+            changes.last().map_or(self.time, |(at, _)| *at)
+        };
+        let first = all.iter().min_by_key(|gone| begin(gone));
+        Verdict {
+            level: Level::Lost,
+            headline: say!(
+                "{count} acknowledged {records} gone.",
+                "확인 응답을 받은 레코드 {count}개가 사라졌습니다."
+            ),
+            since: None,
+            detail: Words {
+                en: format!("{en}. {}{}", promise.en, now.en),
+                ko: format!("{ko}. {}{}", promise.ko, now.ko),
+            },
+            why: first.map_or_else(Vec::new, |gone| loss::causes(self.film, gone, begin(gone))),
+        }
+    }
+
+    fn offline(&self) -> Option<Verdict> {
+        let (bad, since) = self.troubled(|state| state.leader.is_none())?;
+        let (Words { en, ko }, have) = (self.names(&bad), plural(bad.len(), "has", "have"));
+        Some(Verdict {
+            level: Level::Offline,
+            headline: say!(
+                "{en} {have} had no leader for {{time}}.",
+                "{ko}에 {{time}}째 리더가 없습니다."
+            ),
+            since: Some(since),
+            detail: say!(
+                "Without a working leader, a partition takes no writes and no reads.",
+                "동작하는 리더가 없는 파티션은 쓸 수도 읽을 수도 없습니다."
+            ),
+            why: self.why(Some(bad[0].0), Some(self.waits_for(bad[0]))),
+        })
+    }
+
+    /// Says what a partition without a working leader waits for.
+    fn waits_for(&self, (place, state): Placed<'_>) -> Words {
+        let name = &self.film.partitions[place].name;
+        let process = |id: u32| self.node(id).map_or(Process::Down, |node| node.process);
+        let candidates: Vec<u32> = state.isr.iter().chain(&state.elr).copied().collect();
+        let needed = if candidates.is_empty() {
+            &state.replicas
+        } else {
+            &candidates
+        };
+        let down: Vec<u32> = needed.iter().copied().filter(|id| process(*id).has_ended()).collect();
+        let Words { en, ko } = brokers(&down);
+        match state.elected {
+            Some(id) if matches!(process(id), Process::Up | Process::Stopping) => say!(
+                "Broker {id} is elected for {name}, and does not lead yet.",
+                "{name}의 리더로 선출된 브로커 {id}에 아직 소식이 닿지 않았습니다."
+            ),
+            Some(id) => say!(
+                "Broker {id} stays the leader on paper until the controller ends its session.",
+                "컨트롤러가 세션을 끝낼 때까지 브로커 {id}의 리더 자리는 그대로입니다."
+            ),
+            None if down.len() == needed.len() => say!(
+                "{name} waits for a replica that may lead. Start {en}.",
+                "{name}: 리더가 될 수 있는 복제본을 기다립니다. 시작할 대상은 {ko}입니다."
+            ),
+            None => {
+                let Words { en, ko } = brokers(needed);
+                say!(
+                    "{name} waits until the controller can elect one of these: {en}.",
+                    "{name}: 컨트롤러가 {ko} 가운데서 리더를 뽑을 수 있을 때까지 기다립니다."
+                )
+            }
+        }
+    }
+
+    fn refused(&self) -> Option<Verdict> {
+        let (bad, since) = self.troubled(|state| !state.is_writable)?;
+        let (Words { en, ko }, have) = (self.names(&bad), plural(bad.len(), "has", "have"));
+        let (ko, in_sync, needed) = (subject(ko), bad[0].1.isr.len(), bad[0].1.min_isr);
+        let (name, replicas) = (
+            &self.film.partitions[bad[0].0].name,
+            plural(in_sync, "replica", "replicas"),
+        );
+        Some(Verdict {
+            level: Level::Refused,
+            headline: say!(
+                "{en} {have} refused writes with acks=all for {{time}}.",
+                "{ko} {{time}}째 acks=all 쓰기를 거부하고 있습니다."
+            ),
+            since: Some(since),
+            detail: say!(
+                "{name} has {in_sync} {replicas} in sync, and min.insync.replicas is {needed}.",
+                "{name}의 동기화된 복제본은 {in_sync}개이고, min.insync.replicas는 {needed}입니다."
+            ),
+            why: self.why(Some(bad[0].0), None),
+        })
+    }
+
+    /// Describes a node that does not serve.
+    fn missing_node(&self, id: u32) -> Option<Words> {
+        let (node, Words { en, ko }) = (self.node(id)?, node_name(self.film, id));
+        let (en, ko) = (en[..1].to_uppercase() + &en[1..], subject(ko));
+        Some(match node.process {
+            Process::Up if node.is_stalled => say!("{en} has a stalled disk.", "{ko} 멈춘 디스크를 기다립니다."),
+            Process::Up if node.is_live => return None,
+            Process::Up => say!("{en} is fenced.", "{ko} 펜싱되었습니다."),
+            Process::Starting => say!("{en} is starting.", "{ko} 시작하는 중입니다."),
+            Process::Stopping => say!("{en} is shutting down.", "{ko} 종료하는 중입니다."),
+            Process::Paused => say!("{en} is paused.", "{ko} 일시 정지되었습니다."),
+            _ => say!("{en} is down.", "{ko} 꺼져 있습니다."),
+        })
+    }
+
+    fn degraded(&self) -> Option<Verdict> {
+        let behind: Vec<Placed<'f>> = (self.partitions())
+            .filter(|(_, state)| state.isr.len() < state.replicas.len())
+            .collect();
+        let (Words { en, ko }, lack) = (self.names(&behind), plural(behind.len(), "lacks", "lack"));
+        let lacking = say!(
+            "{en} {lack} a replica in sync.",
+            "{ko}에 동기화되지 않은 복제본이 있습니다."
+        );
+        let cut = self.film.cuts.at(self.time).and_then(|cuts| cuts.first()).map(|link| {
+            let Words { en, ko } = link_name(self.film, *link);
+            say!("The link between {en} is cut.", "{ko} 연결이 끊겼습니다.")
+        });
+        let node = self.film.nodes.keys().find_map(|id| self.missing_node(*id));
+        let (headline, detail) = match (cut.or(node), behind.is_empty()) {
+            (None, true) => return None,
+            (Some(fault), false) => (fault, lacking),
+            (Some(fault), true) => (
+                fault,
+                say!(
+                    "All replicas are still in the ISR.",
+                    "아직은 모든 복제본이 ISR에 있습니다."
+                ),
+            ),
+            (None, false) => (
+                lacking,
+                say!("Each partition has a leader.", "모든 파티션에 리더가 있습니다."),
+            ),
+        };
+        Some(Verdict {
+            level: Level::Degraded,
+            headline,
+            since: None,
+            detail,
+            why: self.why(self.latest_changed(), None),
+        })
+    }
+
+    fn well(&self) -> Verdict {
+        let detail = match self.partitions().next() {
+            Some(_) => say!(
+                "Each partition has a leader, all replicas are in sync, and no acknowledged record is lost.",
+                "모든 파티션에 리더가 있고, 모든 복제본이 동기화되어 있으며, 잃어버린 레코드가 없습니다."
+            ),
+            None => say!("The cluster has no topics.", "클러스터에 토픽이 없습니다."),
+        };
+        Verdict {
+            level: Level::Well,
+            headline: say!("All is well.", "모두 정상입니다."),
+            since: None,
+            detail,
+            why: Self { trouble: 0, ..*self }.why(self.latest_changed(), None),
+        }
+    }
+}

@@ -1,0 +1,68 @@
+//! Sentences in English and Korean.
+
+use std::fmt::Display;
+
+pub use scenarios::lab::Words;
+
+/// Formats a text in both languages.
+macro_rules! say {
+    ($en:literal, $ko:literal) => {
+        $crate::words::Words {
+            en: format!($en),
+            ko: format!($ko),
+        }
+    };
+}
+pub(crate) use say;
+
+/// Number of items that a list names.
+const NAMES_MAX: usize = 4;
+
+/// Returns a text that is the same in both languages, such as a command or a message of the simulator.
+pub fn verbatim(text: impl Display) -> Words {
+    say!("{text}", "{text}")
+}
+
+/// Lists items: `1, 2 and 3`. A long list ends with the number of the others.
+pub fn listed(items: &[impl Display]) -> Words {
+    let names: Vec<String> = items.iter().take(NAMES_MAX).map(ToString::to_string).collect();
+    let (all, more) = (names.join(", "), items.len() - names.len());
+    match &names[..] {
+        _ if more > 0 => say!("{all} and {more} more", "{all} 외 {more}개"),
+        [first @ .., last] if !first.is_empty() => {
+            let first = first.join(", ");
+            say!("{first} and {last}", "{all}")
+        }
+        _ => verbatim(all),
+    }
+}
+
+/// Returns `broker 3` or `brokers 1 and 2`.
+pub fn brokers(ids: &[u32]) -> Words {
+    let (Words { en, ko }, ending) = (listed(ids), plural(ids.len(), "", "s"));
+    say!("broker{ending} {en}", "브로커 {ko}")
+}
+
+/// Returns the English form for this number of things.
+pub fn plural(count: usize, one: &'static str, several: &'static str) -> &'static str {
+    if count == 1 { one } else { several }
+}
+
+/// Adds the Korean particle of a subject. It depends on the last sound, which is that of a digit after most names.
+pub fn subject(noun: impl Display) -> String {
+    let noun = noun.to_string();
+    let has_consonant = match noun.chars().last() {
+        Some(syllable @ '가'..='힣') => (u32::from(syllable) - u32::from('가')) % 28 != 0,
+        last => last.is_some_and(|digit| "013678".contains(digit)),
+    };
+    noun + if has_consonant { "이" } else { "가" }
+}
+
+/// Returns the name of a preset for people: `Kafka 3.9 (ZooKeeper)`.
+pub fn release(preset: &str) -> String {
+    match preset.split_once('-') {
+        Some(("kraft", version)) => format!("Kafka {version}"),
+        Some(("zk", version)) => format!("Kafka {version} (ZooKeeper)"),
+        _ => preset.to_owned(),
+    }
+}

@@ -1,0 +1,185 @@
+//! Tests the simulator of the page through its requests.
+
+use page::Simulator;
+use serde_json::{Value, json};
+
+/// Returns the response to a request, or its error in English.
+fn try_ask(simulator: &mut Simulator, request: Value) -> Result<Value, String> {
+    let mut response: Value = serde_json::from_str(&simulator.answer(&request.to_string())).unwrap();
+    match response["error"]["en"].as_str() {
+        Some(why) => Err(why.to_owned()),
+        None => Ok(response["ok"].take()),
+    }
+}
+
+fn ask(request: Value) -> Value {
+    try_ask(&mut Simulator::default(), request).unwrap()
+}
+
+/// Returns the first session of the page with these steps.
+fn session(steps: &[(u64, &str)]) -> Value {
+    let mut session = ask(json!({"brokers": 3}));
+    session["steps"] = steps.iter().map(|(at, line)| json!({"at": at, "line": line})).collect();
+    session["until"] = json!(0);
+    session
+}
+
+fn verdict(show: &Value, time: u64) -> &Value {
+    let all = show["verdicts"].as_array().unwrap();
+    &all.iter().rfind(|change| change[0].as_u64().unwrap() <= time).unwrap()[1]
+}
+
+fn headline(show: &Value, time: u64) -> &str {
+    verdict(show, time)["headline"]["en"].as_str().unwrap()
+}
+
+#[test]
+fn the_sentence_changes_in_the_millisecond_of_a_fault() {
+    let steps = [
+        (3_000, "docker kill kafka1"),
+        (15_000, "docker stop kafka2"),
+        (20_000, "docker start kafka1 kafka2"),
+    ];
+    let show = ask(json!({"play": session(&steps)}));
+    for (time, expected) in [
+        (2_999, "All is well."),
+        (3_000, "orders-0 has had no leader for {time}."),
+        (14_000, "Broker 1 is down."),
+        (
+            19_000,
+            "orders-0, orders-1 and orders-2 have refused writes with acks=all for {time}.",
+        ),
+        (40_000, "All is well."),
+    ] {
+        assert_eq!(headline(&show, time), expected, "at {time}");
+    }
+    assert_eq!(verdict(&show, 5_000)["since"], 3_000);
+}
+
+#[test]
+fn a_response_does_not_depend_on_earlier_requests() {
+    let mut simulator = Simulator::default();
+    for at in [12_300, 5_000, 10_000, 4_900] {
+        let request = json!({"play": session(&[(2_000, "docker kill kafka1"), (at, ".power kafka2 kafka3")])});
+        assert!(
+            try_ask(&mut simulator, request.clone()).unwrap() == ask(request),
+            "{at}"
+        );
+    }
+}
+
+#[test]
+fn the_search_finds_fewer_faults_under_weaker_rules_and_its_session_loses_records() {
+    for (change, value, faults, remedy) in [
+        ("preset", json!("kraft-4.4"), 3, "stop broker 3 cleanly"),
+        ("preset", json!("kraft-3.9"), 2, "Kafka 4.4"),
+        ("acksOne", json!(true), 1, "acks=all"),
+    ] {
+        let mut session = session(&[]);
+        session[change] = value;
+        let found = ask(json!({"break": [session, 6_000]}));
+        assert_eq!(found["faults"], faults, "{}", found["session"]["steps"]);
+        let show = ask(json!({"play": found["session"]}));
+        let last = verdict(&show, u64::MAX);
+        assert_eq!(last["level"], "lost");
+        assert!((2..=4).contains(&last["why"].as_array().unwrap().len()), "{last}");
+        let remedies = ask(json!({"remedies": found["session"]}));
+        let first = remedies[0]["text"]["en"].as_str().unwrap();
+        assert_eq!(first, format!("{remedy}: nothing is lost"));
+    }
+}
+
+#[test]
+fn a_search_without_a_loss_says_what_it_tried() {
+    let table = "Topic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3,4,5\tIsr: 1,2,3,4,5";
+    let found = ask(json!({"break": [ask(json!({"paste": table}))["session"], 0]}));
+    let text = found["text"]["en"].as_str().unwrap();
+    assert!(text.contains("runs on t-0: a kill"), "{text}");
+}
+
+#[test]
+fn a_pasted_outage_is_shown_as_one() {
+    let table = "\u{feff}\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: 2\r\n\
+                 \tTopic: t\tPartition: 1\tLeader: 3\tReplicas: 3,1\tIsr: 3\r\n";
+    let show = ask(json!({"play": ask(json!({"paste": table}))["session"]}));
+    assert_eq!(headline(&show, 0), "t-0 has had no leader for {time}.");
+    let advice = verdict(&show, 0)["why"][0]["text"]["en"].as_str().unwrap();
+    assert!(advice.ends_with("Start broker 2."), "{advice}");
+}
+
+#[test]
+fn a_large_table_keeps_its_worst_partition() {
+    let row = |number| {
+        let isr = if number == 150 { "1" } else { "1,2" };
+        format!("Topic: t\tPartition: {number}\tLeader: 1\tReplicas: 1,2\tIsr: {isr}\n")
+    };
+    let pasted = ask(json!({"paste": (0..300).map(row).collect::<String>()}));
+    assert!(pasted["notes"][0]["en"].as_str().unwrap().contains("60 of the 300"));
+    let mut session = pasted["session"].clone();
+    session["until"] = json!(0);
+    let worst = &ask(json!({"play": session}))["film"]["partitions"][0];
+    assert_eq!(
+        (&worst["name"], &worst["state"][0][1]["isr"]),
+        (&json!("t-150"), &json!([1]))
+    );
+}
+
+#[test]
+fn groups_lag_and_transactions_are_in_the_film() {
+    let steps = [
+        (1_000, ".join reader orders group.id=shop auto.offset.reset=earliest"),
+        (12_000, "kill -9 %reader"),
+        (
+            13_000,
+            ".transaction p init payments; .transaction p write orders-0 paid",
+        ),
+    ];
+    let film = &ask(json!({"play": session(&steps)}))["film"];
+    let last = |track: &str| film[track].as_array().unwrap().last().unwrap()[1][0].clone();
+    assert!(
+        last("groups")["partitions"][1][2].as_i64().unwrap() > 5,
+        "{}",
+        last("groups")
+    );
+    assert_eq!(last("transactions")["state"], "Ongoing");
+}
+
+#[test]
+fn bad_requests_get_a_sentence() {
+    let with = |key: &str, value: Value| {
+        let mut session = session(&[]);
+        session[key] = value;
+        json!({"play": session})
+    };
+    for (request, part) in [
+        (json!({"play": 1}), "cannot read this session"),
+        (with("seed", json!("x")), "is no number"),
+        (with("until", json!(u64::MAX)), "at most"),
+        (with("preset", json!("kraft-9")), "kraft-9"),
+        (with("scenario", json!("(")), "error"),
+        (json!({"paste": "hello"}), "names no broker"),
+        (json!({"lab": 999}), "no lab 999"),
+    ] {
+        let why = try_ask(&mut Simulator::default(), request).unwrap_err();
+        assert!(why.contains(part), "{why}");
+    }
+}
+
+#[test]
+fn a_lab_has_titles_on_its_tables_and_its_moments_in_the_cluster() {
+    let course = ask(json!({"lab": 7}));
+    let table = &course["lab"]["steps"][4]["see"][1];
+    assert!(
+        table["heading"]["en"]
+            .as_str()
+            .unwrap()
+            .ends_with("shop-4.3, Kafka 4.3"),
+        "{table}"
+    );
+    let show = ask(json!({"play": course["plays"]["college"]}));
+    assert_eq!(show["labels"][1][0], "after-stop");
+    assert_eq!(
+        headline(&show, show["labels"][1][1].as_u64().unwrap()),
+        "Broker 2 is down."
+    );
+}
