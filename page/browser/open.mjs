@@ -49,7 +49,7 @@ export async function type(tab, line) {
   await tab.fill("#command", line);
   await tab.press("#command", "Enter");
   await tab.locator(".transcript > div").nth(count).waitFor();
-  return (await tab.locator(".transcript > div:not(.later)").last().locator(".output").allTextContents()).join("\n");
+  return (await tab.locator(`.transcript > [data-line="${line}"]`).last().locator(".output").allTextContents()).join("\n");
 }
 
 /** Returns what axe-core finds, and whether the page is wider than the screen. */

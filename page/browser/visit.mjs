@@ -31,12 +31,15 @@ async function drag(tab) {
 }
 
 assert.ok(statSync(file).size <= 4_000_000, "the page has more than 4 MB");
-await withBrowser(file, async (open) => {
+await withBrowser(file, async (open, start) => {
   const tab = await open();
   await sentence(tab, "All is well");
   const first = await tab.evaluate(() => performance.now());
   measured("first picture, ms", first, first <= 1_000);
 
+  // The seed decides how much a power loss takes, so the clicks happen at a fixed time.
+  await tab.goto(`${start}#t=20000`);
+  await tab.locator("#detail", { hasText: "20.0 s" }).waitFor();
   for (const id of [1, 2, 3]) await press(tab, `power off broker ${id}`);
   await sentence(tab, /acknowledged records? (is|are) gone/);
   await tab.locator(".record.lost").first().waitFor();

@@ -4,7 +4,7 @@ import { post } from "./source.js";
 import { state, update } from "./state.js";
 
 /** The interval between two pictures, two addresses, and two requests to a live cluster. */
-const PICTURE_MS = 60;
+const PICTURE_MS = 80;
 const ADDRESS_MS = 1_000;
 const LIVE_MS = 300;
 /** The speed at which found faults are played. */

@@ -85,15 +85,14 @@ function card(id, color, next, partitions) {
 }
 
 /** Returns the ids of the brokers that have their successor beside or below them. */
-function withNeighbours(ids) {
-  const places = [...document.querySelectorAll("#cluster .cards:first-child > .card")].map((node) => [node.offsetLeft, node.offsetTop]);
+function withNeighbours(ids, places) {
   const isNear = (one, other) => !one || !other || one[0] === other[0] || one[1] === other[1];
   return ids.filter((_, at) => at + 1 < ids.length && isNear(places[at], places[at + 1]));
 }
 
-export function drawCluster() {
+export function drawCluster({ places }) {
   const [ids, controllers, { shown, count }] = [nodeIds(), nodeIds(false), shownPartitions()];
-  const near = withNeighbours(ids);
+  const near = withNeighbours(ids, places);
   const next = (id) => (near.includes(id) ? ids[ids.indexOf(id) + 1] : undefined);
   const all = [...ids, ...controllers];
   const pairs = all.flatMap((one, at) => all.slice(at + 1).filter((other) => other !== next(one)).map((other) => [one, other]));

@@ -40,6 +40,11 @@ function visit(play, name) {
   if (!matchMedia("(min-width: 1000px)").matches) document.getElementById("main").scrollIntoView();
 }
 
+async function runCommands(lines) {
+  await run(lines);
+  document.getElementById("terminal").scrollIntoView({ block: "nearest" });
+}
+
 function close() {
   update({ course: null });
   writeAddress(true);
@@ -52,7 +57,7 @@ export function drawLesson() {
   const panel = document.getElementById("lab");
   panel.hidden = !course;
   panel.setAttribute("aria-label", label("lessons"));
-  if (course) openLab(course.lab, lang, { visit, run, close });
+  if (course) openLab(course.lab, lang, { visit, run: runCommands, close });
   // The width of the picture has changed.
   update();
 }

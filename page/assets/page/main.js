@@ -18,14 +18,18 @@ import { drawVerdict } from "./verdict.js";
 const FIRST_TIME_MS = 5_000;
 
 function draw() {
-  document.documentElement.lang = state.lang;
-  document.title = `${label("title")} · sim`;
+  // Sizes are read before anything changes, so that the browser computes the layout only once.
+  const places = [...document.querySelectorAll("#cluster .cards:first-child > .card")].map((card) => [card.offsetLeft, card.offsetTop]);
+  const sizes = { places, axis: document.querySelector(".axis")?.clientWidth || 800, marks: document.querySelector(".marks")?.offsetHeight };
+  const title = `${label("title")} · sim`;
+  if (document.documentElement.lang !== state.lang) document.documentElement.lang = state.lang;
+  if (document.title !== title) document.title = title;
   for (const id of ["picture", "lower"]) document.getElementById(id).hidden = !state.show;
   drawToolbar();
   drawNotices();
   drawLesson();
   if (!state.show) return fill("verdict", tag("h1", {}, label("loading")));
-  return [drawVerdict, drawCluster, drawTimeline, drawTerminal, drawClients].forEach((part) => part());
+  return [drawVerdict, drawCluster, drawTimeline, drawTerminal, drawClients].forEach((part) => part(sizes));
 }
 
 /** Shows the cluster that the page was made for. Its first run is part of the page. */

@@ -83,6 +83,6 @@ export function marksOf(axis) {
     return tag("div", attributes, isFlipped ? `${text} ${SIGNS[mark.kind]}` : `${SIGNS[mark.kind]} ${text}`);
   });
   // The axis keeps its height during a drag, so that it does not move away from the pointer.
-  const height = drag ? document.querySelector(".marks").offsetHeight : rows.length * ROW;
+  const height = drag ? axis.marksHeight : rows.length * ROW;
   return tag("div", { class: "marks", style: `height:${height}px` }, drawn);
 }

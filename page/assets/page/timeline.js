@@ -14,12 +14,11 @@ const LIVE_MS = 60_000;
 const TICKS = [5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400];
 
 /** Returns the bounds of the axis. Under the question of a teacher, nothing after the time of the page is known. */
-function axisOf() {
+function axisOf({ axis: width, marks: marksHeight }) {
   const { film } = state.show;
   const end = state.drag?.end ?? (state.shown ? film.end : Math.max(film.end, film.begin + LIVE_MS));
   const share = (time) => Math.min((time - film.begin) / (end - film.begin || 1), 1);
-  const width = document.querySelector(".axis")?.clientWidth ?? 1_000;
-  return { begin: film.begin, end, known: state.shown?.question ? state.time : Math.min(film.end, end), share, width };
+  return { begin: film.begin, end, known: state.shown?.question ? state.time : Math.min(film.end, end), share, width, marksHeight };
 }
 
 function ticks(axis) {
@@ -68,8 +67,8 @@ function footer() {
       tag("button", { click: () => begin({ ...session, steps: [], until: 60_000 }) }, label("again"))));
 }
 
-export function drawTimeline() {
-  const [axis, ids] = [axisOf(), nodeIds()];
+export function drawTimeline(sizes) {
+  const [axis, ids] = [axisOf(sizes), nodeIds()];
   const point = (event) => {
     const { left, width } = event.currentTarget.getBoundingClientRect();
     if (event.type === "pointerdown") event.currentTarget.setPointerCapture(event.pointerId);
