@@ -127,10 +127,12 @@ impl<'c> Cluster<'c, Journal<'c, '_>> {
         for place in &scratch.touched {
             match world.slots()[*place] {
                 Slot::Log(id, partition) => self.record_log(&mut recorder, id, partition),
-                slot if slot == authority || matches!(slot, Slot::Life(_)) => {
-                    if self.record_nodes(&mut recorder) || slot == authority {
-                        has_changed |= self.record_partitions(&mut recorder);
-                    }
+                Slot::Life(_) => {
+                    has_changed |= self.record_nodes(&mut recorder) && self.record_partitions(&mut recorder);
+                }
+                slot if slot == authority => {
+                    self.record_nodes(&mut recorder);
+                    has_changed |= self.record_partitions(&mut recorder);
                 }
                 _ => {}
             }
