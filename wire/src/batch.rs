@@ -3,8 +3,12 @@
 use bytes::{Buf, Bytes, BytesMut};
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
+use models::coordinator::Outcome;
+use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
 use scenarios::cluster::outside::BATCH_RECORDS_MAX;
+
+use crate::clock::milliseconds;
 
 /// The bytes before the first record.
 const HEADER_BYTES: usize = 61;
@@ -13,7 +17,7 @@ const COMPRESSED: i16 = 0b111;
 const TRANSACTIONAL: i16 = 1 << 4;
 const CONTROL: i16 = 1 << 5;
 
-/// A batch as its producer has sent it.
+/// A batch as its producer has sent it, or as a broker has written it.
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {
     bytes: Bytes,
@@ -23,6 +27,8 @@ pub(crate) struct Batch {
     pub(crate) count: u32,
     /// The id and the numbers of an idempotent producer.
     pub(crate) producer: Option<(i64, Numbered)>,
+    /// The end of a transaction, with the epoch of its coordinator.
+    pub(crate) marker: Option<(Outcome, i32)>,
 }
 
 /// A record of a batch without compression.
@@ -35,6 +41,17 @@ pub(crate) struct Content<'b> {
 impl Batch {
     /// Checks the records of a `Produce` request for one partition. Kafka: `ProduceRequest.validateRecords`, `LogValidator`.
     pub(crate) fn parse(bytes: &[u8]) -> Result<Self, ResponseError> {
+        let batch = Self::read(bytes)?;
+        let is_numbered = batch
+            .producer
+            .map_or(!batch.is_transactional(), |(_, numbered)| numbered.first >= 0);
+        match is_numbered && batch.attributes & CONTROL == 0 {
+            true => Ok(batch),
+            false => Err(ResponseError::InvalidRecord),
+        }
+    }
+
+    fn read(bytes: &[u8]) -> Result<Self, ResponseError> {
         if bytes.len() < HEADER_BYTES {
             return Err(ResponseError::CorruptMessage);
         }
@@ -50,7 +67,7 @@ impl Batch {
         let (attributes, last_delta) = (header.get_i16(), header.get_i32());
         let (first_timestamp, max_timestamp) = (header.get_i64(), header.get_i64());
         let (id, epoch, first, count) = (header.get_i64(), header.get_i16(), header.get_i32(), header.get_i32());
-        if count < 1 || last_delta != count - 1 || attributes & CONTROL != 0 || (id >= 0 && first < 0) {
+        if count < 1 || last_delta != count - 1 {
             return Err(ResponseError::InvalidRecord);
         }
         if count.unsigned_abs() > BATCH_RECORDS_MAX {
@@ -65,6 +82,7 @@ impl Batch {
             max_timestamp,
             count: count.unsigned_abs(),
             producer: (id >= 0).then_some((id, Numbered { epoch, first, last })),
+            marker: None,
         };
         if !batch.is_compressed() {
             let timestamps: Vec<i64> = batch.records().map(|record| record.timestamp).collect();
@@ -77,31 +95,46 @@ impl Batch {
         Ok(batch)
     }
 
-    /// Returns a batch of records that a client of the simulation has written. They have no timestamps.
-    pub(crate) fn of_texts(texts: impl Iterator<Item = (Option<String>, String)>) -> Self {
-        let record = |(at, (key, value)): (i32, (Option<String>, String))| Record {
-            transactional: false,
-            control: false,
-            delete_horizon: false,
-            partition_leader_epoch: 0,
-            producer_id: -1,
-            producer_epoch: -1,
-            timestamp_type: TimestampType::Creation,
-            offset: i64::from(at),
-            sequence: at - 1,
-            timestamp: -1,
-            key: key.map(Bytes::from),
-            value: Some(Bytes::from(value)),
-            headers: Default::default(),
+    /// Returns a batch with these keys and values. They have no timestamps.
+    pub(crate) fn of_records(records: impl Iterator<Item = (Option<Bytes>, Option<Bytes>)>) -> Self {
+        let records: Vec<Record> = (0..)
+            .zip(records)
+            .map(|(at, (key, value))| record(at, key, value))
+            .collect();
+        Self::encoded(&records)
+    }
+
+    /// Returns the control batch that ends a transaction. Kafka: `EndTransactionMarker`.
+    pub(crate) fn of_marker(
+        Marker { producer, outcome }: Marker,
+        coordinator_epoch: i32,
+        time: sim_core::Instant,
+    ) -> Self {
+        // Key and value begin with version 0.
+        let key = vec![0, 0, 0, u8::from(outcome == Outcome::Commit)];
+        let value = [&[0, 0][..], &coordinator_epoch.to_be_bytes()].concat();
+        let record = Record {
+            transactional: true,
+            control: true,
+            producer_id: producer.id,
+            producer_epoch: producer.epoch,
+            timestamp: milliseconds(time),
+            ..record(0, Some(key.into()), Some(value.into()))
         };
-        let records: Vec<Record> = (0..).zip(texts).map(record).collect();
+        Self {
+            marker: Some((outcome, coordinator_epoch)),
+            ..Self::encoded(&[record])
+        }
+    }
+
+    fn encoded(records: &[Record]) -> Self {
         let options = RecordEncodeOptions {
             version: 2,
             compression: Compression::None,
         };
         let mut bytes = BytesMut::new();
-        RecordBatchEncoder::encode(&mut bytes, &records, &options).expect("texts can be encoded");
-        Self::parse(&bytes).expect("the encoder writes one valid batch")
+        RecordBatchEncoder::encode(&mut bytes, records, &options).expect("records can be encoded");
+        Self::read(&bytes).expect("the encoder writes one valid batch")
     }
 
     pub(crate) fn size(&self) -> usize {
@@ -138,6 +171,25 @@ impl Batch {
             let (key, value) = (field(&mut record)?, field(&mut record)?);
             Some(Content { timestamp, key, value })
         })
+    }
+}
+
+/// Returns a record without a producer, at a place in its batch.
+fn record(at: i32, key: Option<Bytes>, value: Option<Bytes>) -> Record {
+    Record {
+        transactional: false,
+        control: false,
+        delete_horizon: false,
+        partition_leader_epoch: 0,
+        producer_id: -1,
+        producer_epoch: -1,
+        timestamp_type: TimestampType::Creation,
+        offset: i64::from(at),
+        sequence: at - 1,
+        timestamp: -1,
+        key,
+        value,
+        headers: Default::default(),
     }
 }
 

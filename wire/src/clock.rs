@@ -1,6 +1,6 @@
 //! Ties virtual time to the wall clock. No other module converts between them.
 
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use sim_core::Span;
 
@@ -47,6 +47,30 @@ impl Clock {
     pub(crate) fn real(&self, span: Span) -> Duration {
         Duration::from_micros(span.as_us().div_ceil(u64::from(self.speed)))
     }
+}
+
+/// The time of day, which coordinators store and clients read. It counts from 1970, and never goes back.
+pub(crate) struct Calendar {
+    anchor: (Instant, Duration),
+}
+
+impl Calendar {
+    pub(crate) fn new() -> Self {
+        let today = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        Self {
+            anchor: (Instant::now(), today),
+        }
+    }
+
+    pub(crate) fn at(&self, now: Instant) -> sim_core::Instant {
+        let passed = self.anchor.1 + now.saturating_duration_since(self.anchor.0);
+        sim_core::Instant::ZERO + Span::from_us(passed.as_micros() as u64)
+    }
+}
+
+/// Converts a time of the [`Calendar`] to a timestamp of the protocol.
+pub(crate) fn milliseconds(time: sim_core::Instant) -> i64 {
+    (time.as_us() / 1_000).cast_signed()
 }
 
 #[cfg(test)]

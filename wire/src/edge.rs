@@ -1,9 +1,12 @@
 //! The state behind the ports: the simulated cluster, and everything about real clients that its model has no room for.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::coordinator::Coordinators;
+use crate::api::Patterns;
+use crate::clock::Calendar;
+use crate::coordinator::{Coordinators, Place, Transactions};
 use crate::listeners::Endpoint;
+use crate::producers::Producers;
 use crate::simulation::Simulation;
 use crate::store::Store;
 
@@ -15,6 +18,10 @@ pub(crate) struct Edge {
     pub(crate) simulation: Simulation,
     pub(crate) store: Store,
     pub(crate) coordinators: Coordinators,
+    pub(crate) transactions: Transactions,
+    pub(crate) producers: BTreeMap<Place, Producers>,
+    pub(crate) patterns: Patterns,
+    pub(crate) calendar: Calendar,
     pub(crate) endpoints: Vec<Endpoint>,
     /// The number of clusters that these ports had before. Ids differ between them.
     pub(crate) generation: u64,
@@ -29,6 +36,10 @@ impl Edge {
         Self {
             store: Store::new(simulation.first_record()),
             coordinators: Coordinators::new(&simulation),
+            transactions: Transactions::new(&simulation, (generation << 32).cast_signed()),
+            producers: BTreeMap::new(),
+            patterns: Patterns::default(),
+            calendar: Calendar::new(),
             simulation,
             endpoints,
             generation,
@@ -45,7 +56,7 @@ impl Edge {
         }
     }
 
-    /// Returns a number that no producer or member has had.
+    /// Returns a number that no request or member has had.
     pub(crate) fn new_id(&mut self) -> u64 {
         self.ids += 1;
         self.ids

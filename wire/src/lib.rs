@@ -23,8 +23,8 @@
 //! | `server`, `clock`, `memory` | the thread that owns the simulation |
 //! | `net`, `listeners`, `connection` | ports, advertised addresses, and the progress of a request |
 //! | `api`, `decode` | one file for each family of requests |
-//! | `coordinator` | hosts the handlers of groups |
-//! | `edge`, `store`, `batch` | the state beside the model, such as the bytes of records |
+//! | `coordinator` | hosts the handlers of groups and transactions |
+//! | `edge`, `store`, `batch`, `producers`, `offsets_topic` | the state beside the model, such as the bytes of records |
 //! | `simulation`, `session` | the simulated cluster, and the record of its inputs |
 
 mod api;
@@ -40,7 +40,9 @@ mod film;
 mod listeners;
 mod memory;
 mod net;
+mod offsets_topic;
 mod options;
+mod producers;
 mod server;
 mod session;
 mod simulation;

@@ -6,7 +6,7 @@ use models::ids::{BrokerId, Offset, Partition, RecordId};
 use models::log::Log;
 use models::message::Relayed;
 use scenarios::cluster::admin::Admin;
-use scenarios::cluster::outside::OFFSETS_TOPIC;
+use scenarios::cluster::outside::is_internal;
 
 use crate::edge::Edge;
 use crate::store::Stored;
@@ -99,7 +99,7 @@ fn weights(edge: &Edge) -> Vec<(BrokerId, Partition, usize)> {
         let log = simulation.log(leader, partition)?;
         let readable = log.batches().iter().filter(|batch| batch.end() > log.start());
         let weight = readable.filter_map(|batch| edge.store.get(batch)).map(Stored::weight);
-        (simulation.config().topic_of(partition).name != OFFSETS_TOPIC).then(|| (leader, partition, weight.sum()))
+        (!is_internal(&simulation.config().topic_of(partition).name)).then(|| (leader, partition, weight.sum()))
     });
     weighed.collect()
 }

@@ -58,6 +58,7 @@ impl Options {
         let defaults = [
             ("default.replication.factor", scenario.brokers.len().min(3)),
             ("offsets.topic.num.partitions", 3),
+            ("transaction.state.log.num.partitions", 3),
             ("group.initial.rebalance.delay.ms", 0),
         ];
         for (name, value) in defaults {

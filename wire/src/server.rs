@@ -183,7 +183,7 @@ impl Server {
         } = self;
         let link =
             |edge: &Edge, connection: &Connection| links.get(&edge.endpoints[connection.endpoint].broker).copied();
-        edge.advance_groups(now);
+        edge.advance_coordinators(now);
         connections.retain(|_, connection| {
             let link = link(edge, connection).unwrap_or_default();
             connection.begin(edge, link, now)
@@ -238,7 +238,7 @@ impl Server {
         }
         let result = self.edge.simulation.execute(command);
         self.follow_brokers();
-        self.edge.advance_groups(Instant::now());
+        self.edge.advance_coordinators(Instant::now());
         result
     }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use models::World;
 use models::broker::{Life, Stage};
 use models::config::Config;
-use models::ids::{BrokerId, Partition, RecordId, TopicIndex};
+use models::ids::{BrokerId, Node, Partition, RecordId, TopicIndex};
 use models::log::Log;
 use models::message::{Acks, Code, Msg, Relayed};
 use models::metadata::Cluster as Metadata;
@@ -226,6 +226,12 @@ impl Simulation {
         works(self.life(id))
     }
 
+    /// Returns true if the link between two brokers is cut in some direction.
+    pub(crate) fn is_cut(&self, one: BrokerId, other: BrokerId) -> bool {
+        let (one, other) = (Node::Broker(one), Node::Broker(other));
+        matches!(self.slot(Slot::Links), Some(Value::Links(links)) if links.is_cut(one, other) || links.is_cut(other, one))
+    }
+
     /// Returns the metadata that a broker has applied.
     pub(crate) fn image(&self, id: BrokerId) -> &Metadata {
         match self.slot(Slot::Image(id)) {
@@ -318,7 +324,7 @@ pub(crate) fn works(life: &Life) -> bool {
     listens(life) && !life.timers.is_frozen()
 }
 
-fn as_log(value: &Value) -> Option<&Log> {
+pub(crate) fn as_log(value: &Value) -> Option<&Log> {
     if let Value::Log(log) = value { Some(log) } else { None }
 }
 

@@ -5,10 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use models::coordinator::group::Entry;
+use models::coordinator::txn::{Marker, Metadata, Producer};
 use models::ids::RecordId;
-use scenarios::cluster::outside::RECORDS_END;
+use scenarios::cluster::outside::{BATCH_RECORDS_MAX, RECORDS_END};
 
 use crate::batch::Batch;
+use crate::offsets_topic;
 use crate::simulation::Simulation;
 
 /// The memory that the model needs for a record: its place in three logs, and the promises about it.
@@ -21,15 +23,19 @@ const NAME_MAX: usize = 24;
 /// The content of one batch of a log.
 pub(crate) enum Stored {
     Batch(Batch),
-    /// The entries of a group in `__consumer_offsets`. They count as one record.
+    /// The entries of groups in `__consumer_offsets`.
     Entries(Vec<(String, Entry)>),
+    /// The states of transactions in `__transaction_state`. `None` deletes a `transactional.id`.
+    States(Vec<(String, Option<Metadata>)>),
 }
 
 impl Stored {
-    fn count(&self) -> u32 {
+    /// Returns the number of records. A batch has at least one.
+    pub(crate) fn count(&self) -> u32 {
         match self {
             Self::Batch(batch) => batch.count,
-            Self::Entries(_) => 1,
+            Self::Entries(entries) => (entries.len() as u32).clamp(1, BATCH_RECORDS_MAX),
+            Self::States(_) => 1,
         }
     }
 
@@ -38,7 +44,8 @@ impl Stored {
         BATCH_BYTES
             + match self {
                 Self::Batch(batch) => batch.size() + RECORD_BYTES * batch.count as usize,
-                Self::Entries(entries) => RECORD_BYTES * (1 + entries.len()),
+                Self::Entries(entries) => 2 * RECORD_BYTES * entries.len(),
+                Self::States(states) => 2 * RECORD_BYTES * states.len(),
             }
     }
 }
@@ -81,9 +88,21 @@ impl Store {
     pub(crate) fn bytes(&self, simulation: &Simulation, batch: &models::log::Batch) -> Cow<'_, Batch> {
         match self.get(batch) {
             Some(Stored::Batch(stored)) => Cow::Borrowed(stored),
-            Some(Stored::Entries(_)) | None => {
+            Some(Stored::Entries(entries)) if !entries.is_empty() => Cow::Owned(match entries[..] {
+                [(_, Entry::Marker(id, outcome))] => {
+                    let producer = Producer { id, epoch: 0 };
+                    Batch::of_marker(Marker { producer, outcome }, 0, sim_core::Instant::ZERO)
+                }
+                _ => {
+                    let counted = entries.iter().take(batch.records.len());
+                    Batch::of_records(counted.map(|(group, entry)| offsets_topic::record(group, entry)))
+                }
+            }),
+            Some(Stored::Entries(_) | Stored::States(_)) | None => {
                 let texts = batch.records.iter().map(|record| simulation.cluster().content(*record));
-                Cow::Owned(Batch::of_texts(texts))
+                Cow::Owned(Batch::of_records(
+                    texts.map(|(key, value)| (key.map(Into::into), Some(value.into()))),
+                ))
             }
         }
     }
@@ -104,6 +123,9 @@ impl Store {
         let (first, Stored::Batch(batch)) = self.batches.range(..=record).next_back()? else {
             return None;
         };
+        if let Some((outcome, _)) = batch.marker.filter(|_| *first == record) {
+            return Some(outcome.marker().as_bytes());
+        }
         batch.records().nth((record.0 - first.0) as usize)?.value
     }
 

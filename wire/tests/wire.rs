@@ -14,3 +14,5 @@ mod protocol;
 mod records;
 #[path = "wire/sessions.rs"]
 mod sessions;
+#[path = "wire/transactions.rs"]
+mod transactions;

@@ -5,13 +5,13 @@ use models::message::{Code, Command, Election};
 use serde::{Deserialize, Serialize};
 use sim_core::Action;
 
-use super::Cluster;
 use super::build::{MIN_ISR, UNCLEAN};
 use super::names;
 use super::operator::{FLUSH, GROUP_OFFSETS, Undone, check_settings};
 use super::request::NotModelled;
 use super::session::configs;
 use super::view::controlled;
+use super::{Cluster, TRANSACTION_STATE};
 use crate::scenario::schema::Topic;
 use crate::scenario::validate::is_topic_name;
 use crate::tools::configs::{ConfigRefusal, Entity, is_topic_setting};
@@ -29,6 +29,8 @@ pub enum Admin {
     CreateTopic(Topic),
     /// Creates `__consumer_offsets`, as the first `FindCoordinator` does.
     CreateOffsetsTopic,
+    /// The same for `__transaction_state`.
+    CreateTransactionsTopic,
     /// `CreatePartitions`, with the new number of partitions, and maybe the replicas of each new one.
     AddPartitions(String, u32, Vec<Vec<BrokerId>>),
     /// `DeleteTopics`
@@ -89,7 +91,10 @@ impl Admin {
             Self::Elect(partition, _) | Self::Reassign(partition, _) | Self::DeleteRecords(_, partition, _) => {
                 Some(*partition)
             }
-            Self::CreateTopic(_) | Self::CreateOffsetsTopic | Self::AddPartitions(..) => None,
+            Self::CreateTopic(_)
+            | Self::CreateOffsetsTopic
+            | Self::CreateTransactionsTopic
+            | Self::AddPartitions(..) => None,
             Self::DeleteTopic(_) | Self::AlterConfigs { .. } => None,
         }
     }
@@ -118,6 +123,13 @@ impl Cluster<'_> {
             Admin::CreateOffsetsTopic => {
                 self.create_offsets_topic()?;
                 let exists = self.has_topic(GROUP_OFFSETS);
+                exists
+                    .then_some(())
+                    .ok_or(Undone::Failed(Code::InvalidReplicationFactor))
+            }
+            Admin::CreateTransactionsTopic => {
+                self.room_for_internal_topic(TRANSACTION_STATE)?;
+                let exists = self.create_state_topic() && self.has_topic(TRANSACTION_STATE);
                 exists
                     .then_some(())
                     .ok_or(Undone::Failed(Code::InvalidReplicationFactor))

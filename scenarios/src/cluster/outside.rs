@@ -5,10 +5,11 @@
 use checker::watch::Violation;
 use models::World;
 use models::client::Work;
+use models::coordinator::txn::Version;
 use models::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use models::message::{Command, Lane, Msg, Relayed};
 use models::slots::Slot;
-use sim_core::{Action, Instant};
+use sim_core::{Action, Instant, Span};
 
 use super::build::internal_topic;
 use super::clients::Clients;
@@ -23,6 +24,8 @@ use crate::tools::configs::Given;
 pub const RELAY: &str = "outside";
 /// The topic with the offsets of consumer groups.
 pub const OFFSETS_TOPIC: &str = GROUP_OFFSETS;
+/// The topic with the states of transactions.
+pub const TRANSACTIONS_TOPIC: &str = super::TRANSACTION_STATE;
 /// The ids of records of outside clients are below this one. Commands of the shell number their records from here on.
 pub const RECORDS_END: RecordId = RecordId(1 << 30);
 /// Maximum number of records in a batch of an outside client.
@@ -34,6 +37,22 @@ pub(super) struct Outside {
     relay: Option<ClientId>,
     /// Responses that have arrived, each with its broker.
     responses: Vec<(BrokerId, Msg)>,
+}
+
+/// The rules of a cluster's leaders and coordinators for transactions of outside clients.
+#[derive(Clone, Copy, Debug)]
+pub struct TransactionRules {
+    /// The feature `transaction.version`.
+    pub version: Version,
+    /// Whether a leader asks the coordinator before the first batch of a transaction (KIP-890).
+    pub verifies: bool,
+    /// `transaction.abort.timed.out.transaction.cleanup.interval.ms`
+    pub check_interval: Span,
+}
+
+/// Returns true for the topics of coordinators.
+pub fn is_internal(topic: &str) -> bool {
+    [OFFSETS_TOPIC, TRANSACTIONS_TOPIC].contains(&topic)
 }
 
 /// Returns the scenario with a relay, and without a script. The first group creates its topic of offsets.
@@ -123,6 +142,19 @@ impl<'c> Cluster<'c> {
     /// Returns the settings of topics and brokers.
     pub fn settings(&self) -> &Given {
         &self.given
+    }
+
+    /// Returns the rules for transactions.
+    pub fn transaction_rules(&self) -> TransactionRules {
+        TransactionRules {
+            version: if self.version() >= (4, 0) {
+                Version::Two
+            } else {
+                Version::One
+            },
+            verifies: self.version() >= (3, 6),
+            check_interval: self.timeout_check_interval(),
+        }
     }
 
     /// Returns true if a controller can take orders.

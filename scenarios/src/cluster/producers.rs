@@ -28,7 +28,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Creates a topic because a client asks for it (`auto.create.topics.enable`). Returns the warning of the client, or none if
     /// the topic exists or no broker responds.
     pub fn create_for_client(&mut self, client: &str, topic: &str) -> Option<String> {
-        if self.has_topic(topic) {
+        if self.has_topic(topic) || self.given.of_file("auto.create.topics.enable") == Some("false") {
             return None;
         }
         let command = Words::new("kafka-topics", ["--create", "--topic", topic])

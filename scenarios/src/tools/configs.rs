@@ -14,7 +14,7 @@ use crate::tools::view::MIN_INSYNC_REPLICAS;
 
 pub(crate) use given::MESSAGE_FORMAT;
 pub use given::{Given, Move, Settings};
-pub use names::{is_dynamic, is_topic_setting};
+pub use names::{is_dynamic, is_topic_setting, type_number};
 
 /// The entity whose settings a command describes or changes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

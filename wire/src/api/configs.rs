@@ -1,26 +1,30 @@
-//! `DescribeConfigs`, `IncrementalAlterConfigs` and `AlterConfigs`, for topics and brokers.
+//! `DescribeConfigs`, `ListConfigResources`, `IncrementalAlterConfigs` and `AlterConfigs`, for topics and brokers.
 
 use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
 use kafka_protocol::messages::describe_configs_response::{
     DescribeConfigsResourceResult, DescribeConfigsResult, DescribeConfigsSynonym,
 };
 use kafka_protocol::messages::incremental_alter_configs_request::AlterableConfig;
+use kafka_protocol::messages::list_config_resources_response::ConfigResource;
 use kafka_protocol::messages::{
     AlterConfigsRequest, AlterConfigsResponse, DescribeConfigsRequest, DescribeConfigsResponse,
-    IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse, alter_configs_response,
-    incremental_alter_configs_response,
+    IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse, ListConfigResourcesRequest,
+    ListConfigResourcesResponse, alter_configs_response, incremental_alter_configs_response,
 };
 use kafka_protocol::protocol::StrBytes;
 use models::ids::BrokerId;
 use models::message::Code;
 use scenarios::cluster::admin::{Admin, AdminError, NOT_MODELLED};
-use scenarios::tools::configs::{ConfigSource, DescribedConfig, Entity, is_dynamic};
+use scenarios::tools::configs::{ConfigSource, DescribedConfig, Entity, Synonym, is_dynamic, type_number};
 
 use super::{Call, Header, Reply, outcome, text};
+use crate::listeners::{Endpoint, HOST};
 
 /// The types of resources.
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
+/// The type of a setting with several values.
+const LIST: i8 = 7;
 /// The operations of `IncrementalAlterConfigs`.
 const SET: i8 = 0;
 const DELETE: i8 = 1;
@@ -58,7 +62,51 @@ fn source(source: ConfigSource) -> i8 {
 }
 
 fn described(call: &Call<'_>, entity: &Entity) -> Vec<DescribedConfig> {
-    call.edge.simulation.cluster().settings().all(entity, call.broker())
+    let mut configs = call.edge.simulation.cluster().settings().all(entity, call.broker());
+    for config in &mut configs {
+        let address: fn(&Endpoint) -> (&str, u16) = match config.name.as_str() {
+            "listeners" => |one| (HOST, one.port),
+            "advertised.listeners" => |one| (&one.advertised.0, one.advertised.1),
+            _ => continue,
+        };
+        let own = call
+            .edge
+            .endpoints
+            .iter()
+            .filter(|one| *entity == Entity::Broker(one.broker));
+        let listed = own.map(|one| format!("{}://{}:{}", one.listener, address(one).0, address(one).1));
+        config.value = listed.collect::<Vec<_>>().join(",");
+        config.synonyms = vec![Synonym {
+            source: ConfigSource::StaticBrokerConfig,
+            name: config.name.clone(),
+            value: config.value.clone(),
+        }];
+    }
+    configs
+}
+
+/// Version 0 lists only subscriptions to the metrics of clients, of which there are none.
+pub(super) fn list(
+    call: &mut Call<'_>,
+    header: &Header,
+    request: ListConfigResourcesRequest,
+) -> Reply<ListConfigResourcesResponse> {
+    let topics = call
+        .edge
+        .simulation
+        .topic_names(call.image())
+        .map(|name| (TOPIC, name.to_owned()));
+    let brokers = call.image().brokers().iter().map(|(id, _)| (BROKER, id.to_string()));
+    let is_wanted = |kind: &i8| request.resource_types.is_empty() || request.resource_types.contains(kind);
+    let wanted = topics
+        .chain(brokers)
+        .filter(|(kind, _)| header.version > 0 && is_wanted(kind));
+    let rows = wanted.map(|(kind, name)| {
+        ConfigResource::default()
+            .with_resource_type(kind)
+            .with_resource_name(text(&name))
+    });
+    Reply::Now(ListConfigResourcesResponse::default().with_config_resources(rows.collect()))
 }
 
 /// Returns name, value and source of a setting.
@@ -118,6 +166,11 @@ fn rows(
         });
         DescribeConfigsResourceResult::default()
             .with_read_only(resource.resource_type == BROKER && !is_dynamic(&name))
+            .with_config_type(if name.ends_with("listeners") {
+                LIST
+            } else {
+                type_number(&name)
+            })
             .with_name(name)
             .with_value(value)
             .with_config_source(origin)

@@ -1,5 +1,7 @@
 //! The requests of the consumer protocol (KIP-848). They name topics by their ids.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::consumer_group_describe_response::{self as described, DescribedGroup, Member};
 use kafka_protocol::messages::consumer_group_heartbeat_response::{Assignment, TopicPartitions};
@@ -9,11 +11,54 @@ use kafka_protocol::messages::{
 };
 use models::coordinator::Partitions;
 use models::coordinator::group::{ConsumerGroup, ConsumerHeartbeat, Membership, Reconciled, Request, Response};
+use regex_lite::Regex;
 use uuid::Uuid;
 
 use super::group_admin::state_name;
 use super::groups::{by_topic, client, numbered, span};
 use super::{Call, Header, Reply, text};
+
+/// Maximum number of patterns, including those of members that have failed. A member without its pattern keeps its topics.
+const PATTERNS_MAX: usize = 10_000;
+
+/// The members that subscribe by a pattern, by group and id, each with the topics that it also names.
+///
+/// Differs from Kafka: the coordinator stores only the matching topics, and each heartbeat of a member renews them.
+#[derive(Default)]
+pub(crate) struct Patterns(BTreeMap<(String, String), (Regex, BTreeSet<String>)>);
+
+/// Returns the topics that a member subscribes to, or `None` if they are unchanged.
+fn subscribed(
+    call: &mut Call<'_>,
+    request: &ConsumerGroupHeartbeatRequest,
+    member: &str,
+) -> Result<Option<BTreeSet<String>>, regex_lite::Error> {
+    let key = (request.group_id.to_string(), member.to_owned());
+    let names = request.subscribed_topic_names.as_ref();
+    let names = names.map(|names| names.iter().map(|name| name.to_string()).collect());
+    let (known, known_names) = call.edge.patterns.0.remove(&key).unzip();
+    let pattern = match request.subscribed_topic_regex.as_deref() {
+        None => known,
+        Some("") => None,
+        Some(pattern) => Some(Regex::new(&format!("^(?:{pattern})$"))?),
+    };
+    let names: Option<BTreeSet<String>> = names.or(known_names);
+    let Some(pattern) = pattern.filter(|_| request.member_epoch >= 0) else {
+        return Ok(names);
+    };
+    let names = names.unwrap_or_default();
+    let matching = call
+        .edge
+        .simulation
+        .topic_names(call.image())
+        .filter(|name| pattern.is_match(name));
+    let topics = matching.map(str::to_owned).chain(names.iter().cloned()).collect();
+    if call.edge.patterns.0.len() >= PATTERNS_MAX {
+        call.edge.patterns.0.pop_first();
+    }
+    call.edge.patterns.0.insert(key, (pattern, names));
+    Ok(Some(topics))
+}
 
 /// Returns id, name and partitions of each topic in this broker's metadata.
 fn with_ids<'p>(call: &Call<'_>, partitions: &'p Partitions) -> impl Iterator<Item = (Uuid, &'p str, Vec<i32>)> {
@@ -26,15 +71,8 @@ pub(super) fn heartbeat(
     header: &Header,
     request: ConsumerGroupHeartbeatRequest,
 ) -> Reply<ConsumerGroupHeartbeatResponse> {
-    let has_pattern = request
-        .subscribed_topic_regex
-        .as_ref()
-        .is_some_and(|pattern| !pattern.is_empty());
-    if has_pattern || !call.edge.coordinators.has_consumer_groups() {
-        let why = match has_pattern {
-            true => "a client subscribes to a pattern with group.protocol=consumer, which is not modelled",
-            false => "a client uses group.protocol=consumer, which needs the rules of 4.0 or later",
-        };
+    if !call.edge.coordinators.has_consumer_groups() {
+        let why = "a client uses group.protocol=consumer, which needs the rules of 4.0 or later";
         call.edge.warn(why.to_owned());
         let refused = ConsumerGroupHeartbeatResponse::default().with_error_message(Some(text(why)));
         return Reply::Now(refused.with_error_code(ResponseError::UnsupportedVersion.code()));
@@ -49,18 +87,20 @@ pub(super) fn heartbeat(
         owned
     });
     let needs_id = header.version == 0 && request.member_id.is_empty() && request.member_epoch == 0;
+    let member = match needs_id {
+        true => call.member_uuid(),
+        false => request.member_id.to_string(),
+    };
+    let Ok(topics) = subscribed(call, &request, &member) else {
+        let refused = ConsumerGroupHeartbeatResponse::default();
+        return Reply::Now(refused.with_error_code(ResponseError::InvalidRegularExpression.code()));
+    };
     let heartbeat = ConsumerHeartbeat {
-        member: if needs_id {
-            call.member_uuid()
-        } else {
-            request.member_id.to_string()
-        },
+        member,
         epoch: request.member_epoch,
         client: client(header, request.instance_id.as_ref()),
         rebalance: (request.rebalance_timeout_ms >= 0).then(|| span(request.rebalance_timeout_ms)),
-        topics: request
-            .subscribed_topic_names
-            .map(|names| names.iter().map(|name| name.to_string()).collect()),
+        topics,
         assignor: request.server_assignor.as_ref().map(ToString::to_string),
         owned,
     };

@@ -5,17 +5,23 @@ use std::collections::BTreeSet;
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::fetch_request::FetchPartition;
-use kafka_protocol::messages::fetch_response::{FetchableTopicResponse, PartitionData};
+use kafka_protocol::messages::fetch_response::{
+    AbortedTransaction, FetchableTopicResponse, NodeEndpoint, PartitionData,
+};
 use kafka_protocol::messages::{FetchRequest, FetchResponse};
-use models::ids::{LeaderEpoch, Offset, Partition};
+use models::ids::{BrokerId, LeaderEpoch, Offset, Partition};
 use models::log::Log;
 use models::message::{Code, Msg, Relayed};
 
 use super::{Call, Header, Reply, leader_epoch, node, number};
+use crate::producers::Ended;
 use crate::simulation::Ticket;
 
 /// `fetch.max.bytes` of a broker
 const RESPONSE_BYTES_MAX: usize = 16 << 20;
+
+/// The `isolation_level` of a consumer that reads only up to the last stable offset.
+pub(super) const READ_COMMITTED: i8 = 1;
 
 /// The state of a replica that the response to a read depends on.
 type Seen = (Offset, Offset, LeaderEpoch, bool);
@@ -26,14 +32,21 @@ struct Read {
     seen: Seen,
     /// The batches that the broker returns if it accepts the read.
     records: Bytes,
+    last_stable: Offset,
+    /// `None` for a consumer that also reads aborted records.
+    aborted: Option<Vec<AbortedTransaction>>,
     ticket: Ticket,
 }
 
-pub(super) fn fetch(call: &mut Call<'_>, _: &Header, request: FetchRequest) -> Reply<FetchResponse> {
+pub(super) fn fetch(call: &mut Call<'_>, header: &Header, mut request: FetchRequest) -> Reply<FetchResponse> {
     // After session 0 in a response, a client sends full requests (KIP-227).
     if request.session_id != 0 && request.session_epoch > 0 {
         return Reply::Now(FetchResponse::default().with_error_code(ResponseError::FetchSessionIdNotFound.code()));
     }
+    for topic in &mut request.topics {
+        call.fill_name(&mut topic.topic, topic.topic_id);
+    }
+    let has_ids = header.version >= 13;
     let deadline = call.after(request.max_wait_ms);
     let mut reads = read_all(call, &request);
     Reply::later(Some(deadline), move |call| {
@@ -48,7 +61,7 @@ pub(super) fn fetch(call: &mut Call<'_>, _: &Header, request: FetchRequest) -> R
             }
         }
         if has_error || bytes >= usize::try_from(request.min_bytes).unwrap_or(0) || call.now >= deadline {
-            return Some(response(&request, &reads));
+            return Some(response(call, &request, &reads, has_ids));
         }
         if reads
             .iter()
@@ -90,7 +103,8 @@ fn read_all(call: &mut Call<'_>, request: &FetchRequest) -> Vec<Result<Read, Cod
                 .hosted(call.broker(), &topic.topic, wanted.partition);
             let first =
                 hosted.and_then(|partition| asked.insert(partition).then_some(partition).ok_or(Code::InvalidRequest));
-            let read = first.and_then(|partition| read(call, partition, wanted, (used, limit)));
+            let read =
+                first.and_then(|partition| read(call, partition, wanted, request.isolation_level, (used, limit)));
             used += read.as_ref().map_or(0, |read| read.records.len());
             reads.push(read);
         }
@@ -103,6 +117,7 @@ fn read(
     call: &mut Call<'_>,
     partition: Partition,
     wanted: &FetchPartition,
+    isolation: i8,
     (used, limit): (usize, usize),
 ) -> Result<Read, Code> {
     let broker = call.broker();
@@ -110,6 +125,8 @@ fn read(
     let room = usize::try_from(wanted.partition_max_bytes)
         .unwrap_or(0)
         .min(limit.saturating_sub(used));
+    let last_stable = call.edge.producers_of((broker, partition)).last_stable();
+    let is_visible = |batch: &&models::log::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
     let log = call
         .edge
         .simulation
@@ -117,7 +134,7 @@ fn read(
         .ok_or(Code::NotLeaderOrFollower)?;
     let mut records = BytesMut::new();
     let mut until = from;
-    for batch in committed(log, from) {
+    for batch in committed(log, from).take_while(is_visible) {
         let stored = call.edge.store.bytes(&call.edge.simulation, batch);
         // The first batch of a response may be larger than the limits (KIP-74).
         if records.len() + stored.size() > room && used + records.len() > 0 {
@@ -131,7 +148,18 @@ fn read(
         from,
         records_max: until.0 - from.0,
     };
+    let aborted = (isolation == READ_COMMITTED).then(|| {
+        let aborted = call.edge.producers_of((broker, partition)).aborted(from..until);
+        let row = |one: &Ended| {
+            AbortedTransaction::default()
+                .with_producer_id(one.producer.into())
+                .with_first_offset(one.first)
+        };
+        aborted.map(row).collect()
+    });
     Ok(Read {
+        last_stable,
+        aborted,
         partition,
         seen: seen(call, partition),
         records: records.freeze(),
@@ -148,16 +176,34 @@ pub(super) fn committed(log: &Log, from: Offset) -> impl Iterator<Item = &models
         .take_while(|batch| batch.end() <= log.high_watermark())
 }
 
-fn response(request: &FetchRequest, reads: &[Result<Read, Code>]) -> FetchResponse {
+fn response(call: &Call<'_>, request: &FetchRequest, reads: &[Result<Read, Code>], has_ids: bool) -> FetchResponse {
     let mut reads = reads.iter();
     let topics = request.topics.iter().map(|topic| {
-        let rows = topic.partitions.iter().zip(&mut reads);
-        let rows = rows.map(|(wanted, read)| row(read).with_partition_index(wanted.partition));
+        let rows = topic.partitions.iter().zip(&mut reads).map(|(wanted, read)| {
+            let row = row(read).with_partition_index(wanted.partition);
+            match has_ids && topic.topic.is_empty() {
+                true => row.with_error_code(ResponseError::UnknownTopicId.code()),
+                false => row,
+            }
+        });
         FetchableTopicResponse::default()
             .with_topic(topic.topic.clone())
+            .with_topic_id(topic.topic_id)
             .with_partitions(rows.collect())
     });
-    FetchResponse::default().with_responses(topics.collect())
+    let response = FetchResponse::default().with_responses(topics.collect());
+    let rows = response.responses.iter().flat_map(|topic| &topic.partitions);
+    let leaders: BTreeSet<u32> = rows
+        .filter_map(|row| row.current_leader.leader_id.0.try_into().ok())
+        .collect();
+    let endpoints = leaders.into_iter().map(BrokerId).map(|id| {
+        let (host, port) = call.address(id);
+        NodeEndpoint::default()
+            .with_node_id(node(id))
+            .with_host(host)
+            .with_port(port)
+    });
+    response.with_node_endpoints(endpoints.collect())
 }
 
 fn row(read: &Result<Read, Code>) -> PartitionData {
@@ -174,7 +220,8 @@ fn row(read: &Result<Read, Code>) -> PartitionData {
     match result {
         Ok(visible) => {
             row.high_watermark = visible.end.0.into();
-            row.last_stable_offset = row.high_watermark;
+            row.last_stable_offset = read.last_stable.0.into();
+            row.aborted_transactions.clone_from(&read.aborted);
             row.log_start_offset = visible.start.0.into();
             row.records = Some(read.records.clone());
         }

@@ -13,6 +13,7 @@ use kafka_protocol::messages::{
     OffsetCommitRequest, OffsetCommitResponse, OffsetDeleteRequest, OffsetDeleteResponse, OffsetFetchRequest,
     OffsetFetchResponse,
 };
+use kafka_protocol::protocol::StrBytes;
 use models::coordinator::group::{Commit, Committed, Request, Response};
 use models::coordinator::{Partitions, TopicPartition};
 
@@ -23,7 +24,7 @@ use super::{Call, Header, Reply, number, text};
 const METADATA_BYTES_MAX: usize = 4_096;
 
 /// Returns the error for a partition that is missing in this broker's metadata.
-fn unknown(call: &Call<'_>, topic: &str, index: i32) -> Option<i16> {
+pub(super) fn unknown(call: &Call<'_>, topic: &str, index: i32) -> Option<i16> {
     call.edge
         .simulation
         .partition(call.image(), topic, index)
@@ -31,21 +32,38 @@ fn unknown(call: &Call<'_>, topic: &str, index: i32) -> Option<i16> {
         .map(number)
 }
 
+/// Checks the offset, the leader epoch and the metadata that a client commits for a partition.
+pub(super) fn offered(
+    call: &Call<'_>,
+    partition: TopicPartition,
+    (offset, leader_epoch, metadata): (i64, i32, &Option<StrBytes>),
+) -> Result<(TopicPartition, Committed), i16> {
+    let metadata = metadata.as_deref().unwrap_or_default();
+    let too_large = (metadata.len() > METADATA_BYTES_MAX).then(|| ResponseError::OffsetMetadataTooLarge.code());
+    if let Some(code) = unknown(call, &partition.topic, partition.partition).or(too_large) {
+        return Err(code);
+    }
+    let committed = Committed {
+        leader_epoch: Some(leader_epoch).filter(|epoch| *epoch >= 0),
+        metadata: metadata.to_owned(),
+        ..Committed::at(offset)
+    };
+    Ok((partition, committed))
+}
+
 pub(super) fn commit(call: &mut Call<'_>, _: &Header, request: OffsetCommitRequest) -> Reply<OffsetCommitResponse> {
     let (mut offsets, mut topics) = (Vec::new(), Vec::new());
     for topic in &request.topics {
         let rows = topic.partitions.iter().map(|one| {
-            let metadata = one.committed_metadata.as_deref().unwrap_or_default();
-            let too_large = (metadata.len() > METADATA_BYTES_MAX).then(|| ResponseError::OffsetMetadataTooLarge.code());
-            let error = unknown(call, &topic.name, one.partition_index).or(too_large);
-            if error.is_none() {
-                let committed = Committed {
-                    leader_epoch: Some(one.committed_leader_epoch).filter(|epoch| *epoch >= 0),
-                    metadata: metadata.to_owned(),
-                    ..Committed::at(one.committed_offset)
-                };
-                offsets.push((TopicPartition::new(topic.name.as_str(), one.partition_index), committed));
-            }
+            let partition = TopicPartition::new(topic.name.as_str(), one.partition_index);
+            let content = (
+                one.committed_offset,
+                one.committed_leader_epoch,
+                &one.committed_metadata,
+            );
+            let error = offered(call, partition, content)
+                .map(|offset| offsets.push(offset))
+                .err();
             OffsetCommitResponsePartition::default()
                 .with_partition_index(one.partition_index)
                 .with_error_code(error.unwrap_or(0))

@@ -18,11 +18,10 @@ use models::coordinator::group::{
     SyncGroup,
 };
 use models::coordinator::{Partitions, TopicPartition};
-use scenarios::cluster::outside::OFFSETS_TOPIC;
+use scenarios::cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use sim_core::Span;
 use uuid::Uuid;
 
-use super::produce::NO_TRANSACTIONS;
 use super::topics::create_on_demand;
 use super::{Call, Header, Reply, node, text};
 use crate::coordinator::Pending;
@@ -47,7 +46,7 @@ impl Call<'_> {
             ("", _) => Err(ResponseError::InvalidGroupId),
             _ => self.edge.ask_group(broker, group, request, now),
         };
-        let asked: Vec<Result<Pending, ResponseError>> = requests.into_iter().map(ask).collect();
+        let asked: Vec<Result<Pending<Response>, ResponseError>> = requests.into_iter().map(ask).collect();
         Reply::later(None, move |call| {
             let answers = asked.iter().map(|asked| match asked {
                 Ok(pending) => pending.get().map(|response| match response {
@@ -174,23 +173,17 @@ pub(super) fn find_coordinator(
 
 /// Kafka: `KafkaApis.getCoordinator`.
 fn coordinator(call: &mut Call<'_>, key: &str, key_type: i8) -> Result<models::ids::BrokerId, ResponseError> {
-    match key_type {
-        0 => {}
-        1 => {
-            call.edge.warn(NO_TRANSACTIONS.to_owned());
-            // Clients retry after other errors until their timeout.
-            return Err(ResponseError::TransactionalIdAuthorizationFailed);
-        }
+    let topic = match key_type {
+        0 => OFFSETS_TOPIC,
+        1 => TRANSACTIONS_TOPIC,
         _ => return Err(ResponseError::InvalidRequest),
-    }
-    let Some(partition) = call.edge.partition_for(call.broker(), key) else {
-        create_on_demand(call, OFFSETS_TOPIC);
+    };
+    let Some((_, partition)) = call.edge.simulation.partition_for(call.broker(), topic, key) else {
+        create_on_demand(call, topic);
         return Err(ResponseError::CoordinatorNotAvailable);
     };
-    let leader = call.image().partition(partition).and_then(|state| state.leader);
-    leader
-        .filter(|id| call.image().is_live(*id))
-        .ok_or(ResponseError::CoordinatorNotAvailable)
+    let leader = call.edge.simulation.leader(call.broker(), partition);
+    leader.ok_or(ResponseError::CoordinatorNotAvailable)
 }
 
 pub(super) fn join(call: &mut Call<'_>, header: &Header, request: JoinGroupRequest) -> Reply<JoinGroupResponse> {

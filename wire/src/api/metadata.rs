@@ -11,12 +11,12 @@ use kafka_protocol::messages::metadata_response::{
 };
 use kafka_protocol::messages::{
     DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse,
-    MetadataRequest, MetadataResponse,
+    MetadataRequest, MetadataResponse, TopicName,
 };
 use kafka_protocol::protocol::StrBytes;
 use models::ids::BrokerId;
 use models::metadata::{Cluster as Metadata, PartitionState};
-use scenarios::cluster::outside::OFFSETS_TOPIC;
+use scenarios::cluster::outside::is_internal;
 use uuid::Uuid;
 
 use super::topics::create_on_demand;
@@ -39,6 +39,13 @@ impl Call<'_> {
         let index = usize::try_from(id.as_u64_pair().1 >> 32).ok()?;
         let name = &self.edge.simulation.config().topics.get(index)?.name;
         (self.topic_id(metadata, name) == Some(id)).then(|| name.clone())
+    }
+
+    /// Fills in the name of a topic that a request has by its id (KIP-516). It stays empty if this broker has no such topic.
+    pub(super) fn fill_name(&self, name: &mut TopicName, id: Uuid) {
+        if let Some(found) = self.topic_name(self.image(), id) {
+            *name = text(&found).into();
+        }
     }
 
     /// Returns the brokers that this broker considers alive.
@@ -159,7 +166,7 @@ fn topic(call: &Call<'_>, name: &str) -> MetadataResponseTopic {
     MetadataResponseTopic::default()
         .with_name(Some(text(name).into()))
         .with_topic_id(call.topic_id(call.image(), name).unwrap_or_default())
-        .with_is_internal(name == OFFSETS_TOPIC)
+        .with_is_internal(is_internal(name))
         .with_partitions(rows.collect())
 }
 
@@ -192,7 +199,7 @@ pub(super) fn describe_topics(
                 .with_error_code(id.map_or(ResponseError::UnknownTopicOrPartition.code(), |_| 0))
                 .with_name(Some(text(name).into()))
                 .with_topic_id(id.unwrap_or_default())
-                .with_is_internal(name == OFFSETS_TOPIC);
+                .with_is_internal(is_internal(name));
             response.topics.push(topic.with_partitions(rows));
         }
         if let Some((number, _)) = next {

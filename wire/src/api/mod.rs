@@ -10,7 +10,10 @@ mod metadata;
 mod offsets;
 mod partitions;
 mod produce;
+mod quorum;
 mod topics;
+mod transaction_admin;
+mod transactions;
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -18,10 +21,11 @@ use std::time::{Duration, Instant};
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::api_versions_response::ApiVersion;
+use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
 use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Encodable, HeaderVersion, Request, StrBytes};
 use models::actions::Disk;
+use models::coordinator::txn::Version;
 use models::ids::{BrokerId, LeaderEpoch};
 use models::message::Code;
 use scenarios::cluster::admin::AdminError;
@@ -29,6 +33,8 @@ use scenarios::cluster::admin::AdminError;
 use crate::decode::decode;
 use crate::edge::Edge;
 use crate::simulation::Simulation;
+
+pub(crate) use consumer_groups::Patterns;
 
 /// Maximum size of a request without records in bytes.
 const CONTROL_BYTES_MAX: usize = 2 << 20;
@@ -100,11 +106,11 @@ macro_rules! apis {
     };
 }
 
-/// All requests that are modelled. Later versions of `Produce` and `Fetch` name topics by their ids.
+/// All requests that are modelled.
 const APIS: &[Api] = apis! {
-    Produce 3..=12 Log produce::produce;
-    Fetch 4..=12 Log fetch::fetch;
-    ListOffsets 1..=8 Log offsets::list_offsets;
+    Produce 3..=13 Log produce::produce;
+    Fetch 4..=18 Log fetch::fetch;
+    ListOffsets 1..=10 Log offsets::list_offsets;
     Metadata 0..=13 Broker metadata::metadata;
     OffsetCommit 2..=9 Log group_offsets::commit;
     OffsetFetch 1..=9 Broker group_offsets::fetch;
@@ -119,8 +125,13 @@ const APIS: &[Api] = apis! {
     CreateTopics 2..=7 Controller topics::create;
     DeleteTopics 1..=6 Controller topics::delete;
     DeleteRecords 0..=2 Log partitions::delete_records;
-    InitProducerId 0..=5 Broker produce::init_producer_id;
+    InitProducerId 0..=5 Broker transactions::init;
     OffsetForLeaderEpoch 2..=4 Log offsets::epoch_ends;
+    AddPartitionsToTxn 0..=3 Broker transactions::add_partitions;
+    AddOffsetsToTxn 0..=4 Broker transactions::add_offsets;
+    EndTxn 0..=5 Broker transactions::end;
+    WriteTxnMarkers 1..=1 Log transaction_admin::write_markers;
+    TxnOffsetCommit 0..=5 Log transactions::commit_offsets;
     DescribeConfigs 1..=4 Broker configs::describe;
     AlterConfigs 0..=2 Controller configs::replace;
     DescribeLogDirs 1..=4 Broker partitions::describe_log_dirs;
@@ -131,9 +142,14 @@ const APIS: &[Api] = apis! {
     AlterPartitionReassignments 0..=0 Controller partitions::reassign;
     ListPartitionReassignments 0..=0 Controller partitions::list_reassignments;
     OffsetDelete 0..=0 Broker group_offsets::delete;
+    DescribeQuorum 0..=2 Controller quorum::describe;
     DescribeCluster 0..=1 Broker metadata::describe_cluster;
+    DescribeProducers 0..=0 Broker transaction_admin::describe_producers;
+    DescribeTransactions 0..=0 Broker transaction_admin::describe;
+    ListTransactions 0..=1 Broker transaction_admin::list;
     ConsumerGroupHeartbeat 0..=1 Broker consumer_groups::heartbeat;
     ConsumerGroupDescribe 0..=1 Broker consumer_groups::describe;
+    ListConfigResources 0..=1 Broker configs::list;
     DescribeTopicPartitions 0..=0 Broker metadata::describe_topics;
 };
 
@@ -230,8 +246,10 @@ fn api_versions(call: &mut Call<'_>, _: &Header, _: ApiVersionsRequest) -> Reply
 
 fn versions(call: &Call<'_>) -> ApiVersionsResponse {
     let has_consumer_groups = call.edge.coordinators.has_consumer_groups();
-    let is_offered = |api: &&Api| {
-        has_consumer_groups || !matches!(api.key, ApiKey::ConsumerGroupHeartbeat | ApiKey::ConsumerGroupDescribe)
+    let is_offered = |api: &&Api| match api.key {
+        ApiKey::ConsumerGroupHeartbeat | ApiKey::ConsumerGroupDescribe => has_consumer_groups,
+        ApiKey::DescribeQuorum => !call.edge.simulation.config().has_zookeeper(),
+        _ => true,
     };
     let keys = APIS.iter().filter(is_offered).map(|api| {
         // Kafka announces version 0, because librdkafka compresses nothing otherwise (KAFKA-18659).
@@ -241,7 +259,28 @@ fn versions(call: &Call<'_>) -> ApiVersionsResponse {
             .with_min_version(min)
             .with_max_version(api.versions.1)
     });
-    ApiVersionsResponse::default().with_api_keys(keys.collect())
+    let mut response = ApiVersionsResponse::default().with_api_keys(keys.collect());
+    let features = [
+        ("group.version", 1, has_consumer_groups),
+        (
+            "transaction.version",
+            2,
+            call.edge.transactions.rules.version == Version::Two,
+        ),
+    ];
+    for (name, level, _) in features.into_iter().filter(|(.., is_on)| *is_on) {
+        // Clients before 3.9 refuse a minimum of 0 (KAFKA-17011).
+        let supported = SupportedFeatureKey::default()
+            .with_min_version(1)
+            .with_max_version(level);
+        let finalized = FinalizedFeatureKey::default()
+            .with_min_version_level(level)
+            .with_max_version_level(level);
+        response.supported_features.push(supported.with_name(text(name)));
+        response.finalized_features.push(finalized.with_name(text(name)));
+        response.finalized_features_epoch = 0;
+    }
+    response
 }
 
 impl Call<'_> {

@@ -9,7 +9,7 @@ use models::ids::{LeaderEpoch, Offset};
 use models::log::Log;
 use models::message::{Code, EpochEnd, Msg, Relayed};
 
-use super::fetch::committed;
+use super::fetch::{READ_COMMITTED, committed};
 use super::{Call, Header, Reply, leader_epoch, number};
 use crate::simulation::Ticket;
 
@@ -18,6 +18,7 @@ const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
 const MAX_TIMESTAMP: i64 = -3;
 const EARLIEST_LOCAL: i64 = -4;
+const LATEST_TIERED: i64 = -5;
 
 fn ask(call: &mut Call<'_>, topic: &str, partition: i32, request: Relayed) -> Result<Ticket, Code> {
     let broker = call.broker();
@@ -52,7 +53,7 @@ pub(super) fn list_offsets(
         let topics = request.topics.iter().map(|topic| {
             let rows = topic.partitions.iter().zip(&mut responses).map(|(wanted, response)| {
                 let row = ListOffsetsPartitionResponse::default().with_partition_index(wanted.partition_index);
-                match response.and_then(|response| look_up(call, response, wanted.timestamp)) {
+                match response.and_then(|response| look_up(call, response, wanted.timestamp, request.isolation_level)) {
                     Ok(Some(found)) => row
                         .with_offset(found.offset.0.into())
                         .with_timestamp(found.timestamp)
@@ -76,11 +77,16 @@ struct Found {
 }
 
 /// Returns the offset for a timestamp, if the broker has responded as leader. Kafka: `Partition.fetchOffsetForTimestamp`.
-fn look_up(call: &Call<'_>, response: &Msg, wanted: i64) -> Result<Option<Found>, Code> {
+fn look_up(call: &mut Call<'_>, response: &Msg, wanted: i64, isolation: i8) -> Result<Option<Found>, Code> {
     let Msg::End { partition, result } = response else {
         unreachable!("the response to a request for the end offset is {response:?}")
     };
-    let (simulation, broker) = (&call.edge.simulation, call.broker());
+    let broker = call.broker();
+    let stable = (isolation == READ_COMMITTED).then(|| call.edge.producers_of((broker, *partition)).last_stable());
+    let simulation = &call.edge.simulation;
+    if !simulation.leads(broker, *partition) && result.is_ok() {
+        return Err(Code::NotLeaderOrFollower);
+    }
     let log = simulation.log(broker, *partition).ok_or(Code::NotLeaderOrFollower)?;
     let current = simulation
         .replica(broker, *partition)
@@ -102,15 +108,18 @@ fn look_up(call: &Call<'_>, response: &Msg, wanted: i64) -> Result<Option<Found>
         return Err(*code);
     }
     let found = match wanted {
-        LATEST => Some(at((*result)?, -1)),
+        LATEST => Some(at(result.map(|end| stable.unwrap_or(end))?, -1)),
         EARLIEST | EARLIEST_LOCAL => Some(at(log.start(), -1)),
+        LATEST_TIERED => None,
         MAX_TIMESTAMP => {
             let latest =
                 committed(log, log.start()).map(|batch| call.edge.store.bytes(simulation, batch).max_timestamp);
             let first = latest.max().and_then(|latest| first_from(call, log, latest));
             first.map(|(offset, timestamp)| at(offset, timestamp))
         }
-        0.. => first_from(call, log, wanted).map(|(offset, timestamp)| at(offset, timestamp)),
+        0.. => first_from(call, log, wanted)
+            .filter(|(offset, _)| stable.is_none_or(|stable| *offset < stable))
+            .map(|(offset, timestamp)| at(offset, timestamp)),
         _ => return Err(Code::UnsupportedVersion),
     };
     if found.is_none() && is_behind {

@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 use models::ids::BrokerId;
 use models::message::Code;
 use scenarios::cluster::admin::{Admin, AdminError, NOT_MODELLED};
-use scenarios::cluster::outside::OFFSETS_TOPIC;
+use scenarios::cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};
 use scenarios::scenario::config_value::ConfigValue;
 use scenarios::scenario::schema::Topic;
 use scenarios::tools::configs::Entity;
@@ -66,7 +66,7 @@ impl Call<'_> {
 /// `AutoTopicCreationManager`.
 pub(super) fn create_on_demand(call: &mut Call<'_>, name: &str) -> i16 {
     let simulation = &call.edge.simulation;
-    let is_off = simulation.setting("auto.create.topics.enable").as_deref() == Some("false");
+    let is_off = simulation.setting("auto.create.topics.enable").as_deref() == Some("false") && !is_internal(name);
     if is_off || !simulation.cluster().has_controller() {
         return ResponseError::UnknownTopicOrPartition.code();
     }
@@ -76,6 +76,7 @@ pub(super) fn create_on_demand(call: &mut Call<'_>, name: &str) -> i16 {
     };
     let result = match name {
         _ if simulation.topic(simulation.controlled(), name).is_some() => Ok(()),
+        TRANSACTIONS_TOPIC => call.administer(Admin::CreateTransactionsTopic),
         OFFSETS_TOPIC => call.administer(Admin::CreateOffsetsTopic),
         _ => {
             let wanted = CreatableTopic::default().with_name(text(name).into());

@@ -12,6 +12,7 @@ use kafka_protocol::messages::{
     FindCoordinatorRequest, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, OffsetCommitRequest,
     OffsetFetchRequest, SyncGroupRequest,
 };
+use kafka_protocol::records::RecordBatchDecoder;
 use wire::Cluster;
 
 use crate::admin::metadata;
@@ -222,4 +223,49 @@ fn the_coordinator_assigns_partitions_by_topic_id_with_the_consumer_protocol() {
         (described.group_state.as_str(), described.members[0].member_id.as_str()),
         ("Stable", "m")
     );
+}
+
+#[test]
+fn a_pattern_subscribes_to_the_topics_that_match_now_and_later() {
+    let cluster = with_orders(quick());
+    cluster
+        .run("kafka-topics --create --topic __consumer_offsets --replica-assignment 1:2:3")
+        .unwrap();
+    let mut client = Client::to(&cluster, coordinator(&cluster, 1));
+    let with = |pattern| {
+        subscribe("m")
+            .with_subscribed_topic_names(None)
+            .with_subscribed_topic_regex(Some(text(pattern)))
+    };
+    assert_eq!(client.ask(1, &with("(")).error_code, 128);
+    let joined = client.ask(1, &with("ord.*"));
+    assert_eq!(joined.assignment.unwrap().topic_partitions.len(), 1);
+    cluster
+        .run("kafka-topics --create --topic ordinals\nkafka-topics --create --topic words")
+        .unwrap();
+    let beat = ConsumerGroupHeartbeatRequest::default()
+        .with_group_id(text("modern"))
+        .with_member_id(text("m"))
+        .with_member_epoch(joined.member_epoch);
+    assert_eq!(client.ask(1, &beat).assignment.unwrap().topic_partitions.len(), 2);
+}
+
+#[test]
+fn a_consumer_of_the_offsets_topic_gets_commits_in_the_format_of_kafka() {
+    let cluster = with_orders(quick());
+    cluster
+        .run("kafka-topics --create --topic __consumer_offsets --replica-assignment 1:2:3")
+        .unwrap();
+    let mut client = Client::to(&cluster, coordinator(&cluster, 1));
+    client.ask(8, &commit("", -1, 42));
+    let mut request = crate::client::fetch(0, 1 << 20);
+    request.topics[0].topic = text("__consumer_offsets");
+    let mut bytes = client.fetch(&request).records.unwrap();
+    let record = RecordBatchDecoder::decode_all(&mut bytes)
+        .unwrap()
+        .remove(0)
+        .records
+        .remove(0);
+    assert_eq!(record.key.unwrap(), b"\0\x01\0\x07billing\0\x06orders\0\0\0\0"[..]);
+    assert_eq!(record.value.unwrap()[..10], [0, 3, 0, 0, 0, 0, 0, 0, 0, 42]);
 }

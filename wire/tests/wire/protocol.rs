@@ -11,7 +11,7 @@ use wire::Cluster;
 
 use crate::client::{Client, ORDERS, batch, fetch, frame, has_logged, produce, quick, text, with_orders};
 use crate::groups::{GROUP, commit, coordinator, join, subscribe};
-use crate::{admin, records};
+use crate::{admin, records, transactions};
 
 /// Sends requests in all versions that a broker announces, and keeps their frames.
 struct Sweep {
@@ -69,7 +69,25 @@ impl Sweep {
         self.each(|_| admin::reassign("t7", &[1, 2]));
         self.each(|_| kafka::ListPartitionReassignmentsRequest::default());
         self.each(|_| kafka::DescribeClusterRequest::default());
+        self.each(|_| kafka::DescribeQuorumRequest::default());
+        self.each(|_| kafka::ListConfigResourcesRequest::default());
         self.each(|_| kafka::DescribeTopicPartitionsRequest::default());
+    }
+
+    fn of_transactions(&mut self) {
+        let producer = (1, 0);
+        self.each(|_| transactions::init(60_000));
+        self.each(|_| transactions::add(producer));
+        self.each(|_| kafka::AddOffsetsToTxnRequest::default().with_transactional_id(text(transactions::ID)));
+        self.each(|_| transactions::commit_offset(producer, 1));
+        self.each(|_| transactions::end(producer, true));
+        self.each(|_| transactions::abort(producer));
+        self.each(|_| transactions::describe());
+        self.each(|_| kafka::ListTransactionsRequest::default());
+        self.each(|_| {
+            let topic = kafka::describe_producers_request::TopicRequest::default().with_name(text(ORDERS));
+            kafka::DescribeProducersRequest::default().with_topics(vec![topic.with_partition_indexes(vec![0, 1])])
+        });
     }
 
     fn of_groups(&mut self) {
@@ -132,6 +150,7 @@ fn sweep(cluster: &Cluster, broker: i32) -> Vec<Vec<u8>> {
     sweep.of_records();
     sweep.of_admins();
     sweep.of_groups();
+    sweep.of_transactions();
     assert_eq!(
         sweep.keys,
         sweep.announced.api_keys.iter().map(|api| api.api_key).collect()
@@ -139,12 +158,13 @@ fn sweep(cluster: &Cluster, broker: i32) -> Vec<Vec<u8>> {
     sweep.frames
 }
 
-/// Returns a cluster in which broker 1 leads `orders-0` and coordinates all groups.
+/// Returns a cluster in which broker 1 leads `orders-0` and coordinates all groups and transactions.
 fn with_one_coordinator() -> Cluster {
     let cluster = with_orders(quick());
-    cluster
-        .run("kafka-topics --create --topic __consumer_offsets --replica-assignment 1:2:3")
-        .unwrap();
+    for topic in ["__consumer_offsets", "__transaction_state"] {
+        let create = format!("kafka-topics --create --topic {topic} --replica-assignment 1:2:3");
+        cluster.run(&create).unwrap();
+    }
     assert_eq!(coordinator(&cluster, 1), 1);
     cluster
 }
@@ -205,8 +225,8 @@ fn a_request_that_is_not_modelled_ends_its_connection_with_a_line_on_the_server(
             "the request DescribeAcls, which is not modelled",
         ),
         (
-            framed(frame(13, &kafka::FetchRequest::default())),
-            "another version of Fetch than 4 to 12",
+            framed(frame(4, &kafka::AddPartitionsToTxnRequest::default())),
+            "another version of AddPartitionsToTxn than 0 to 3",
         ),
     ];
     for (bytes, line) in refused {
@@ -216,13 +236,6 @@ fn a_request_that_is_not_modelled_ends_its_connection_with_a_line_on_the_server(
         assert!(has_logged(&cluster, line), "{line}");
     }
     let mut client = Client::to(&cluster, 1);
-    assert_ne!(
-        client
-            .ask(3, &kafka::FindCoordinatorRequest::default().with_key_type(1))
-            .error_code,
-        0
-    );
-    assert!(has_logged(&cluster, "a client needs transactions"));
     client.write(&[0, 18, 0, 99, 0, 0, 0, 0]);
     assert_eq!(
         client.receive::<ApiVersionsRequest>(0).error_code,

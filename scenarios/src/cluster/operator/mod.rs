@@ -17,6 +17,7 @@ use sim_core::{Action, Span};
 use super::Cluster;
 use super::driver::{Guide, Settings, Work};
 use super::execute::Origin;
+use super::outside::is_internal;
 use super::request::{NotModelled, Reply, Ticket};
 use super::state::{has_controller, has_lost_zookeeper, is_working};
 use super::view::controlled;
@@ -211,11 +212,6 @@ pub(super) fn unanswered(edition: Edition, call: &ToolCall) -> ToolOutput {
             ToolOutput::failure(Vec::new(), vec![error])
         }
     }
-}
-
-/// Returns true if a topic belongs to a coordinator.
-fn is_internal(topic: &str) -> bool {
-    [GROUP_OFFSETS, super::TRANSACTION_STATE].contains(&topic)
 }
 
 /// Returns the output of `kafka-topics` for a call without a response.

@@ -51,13 +51,16 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
     }
 
+    /// Returns the interval at which a coordinator aborts the transactions that have timed out.
+    pub(in crate::cluster) fn timeout_check_interval(&self) -> Span {
+        let default = Span::from_s(if self.version() >= (2, 5) { 10 } else { 60 });
+        self.millis("transaction.abort.timed.out.transaction.cleanup.interval.ms", default)
+    }
+
     /// Returns the time of the periodic check that fires a timer. Kafka: `TransactionStateManager`.
     fn checked_at(&self, timer: Timer, due: Instant) -> Instant {
         let interval = match timer {
-            Timer::Timeout => {
-                let default = Span::from_s(if self.version() >= (2, 5) { 10 } else { 60 });
-                self.millis("transaction.abort.timed.out.transaction.cleanup.interval.ms", default)
-            }
+            Timer::Timeout => self.timeout_check_interval(),
             Timer::Expiry => self.millis(
                 "transaction.remove.expired.transaction.cleanup.interval.ms",
                 Span::from_s(3_600),

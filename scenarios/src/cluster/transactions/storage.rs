@@ -58,7 +58,7 @@ impl Write {
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Creates `__transaction_state` if a client uses it for the first time. Returns false if the cluster cannot have it.
-    pub(super) fn create_state_topic(&mut self) -> bool {
+    pub(in crate::cluster) fn create_state_topic(&mut self) -> bool {
         let config = self.timed.world.config();
         let Some(index) = topic(config, TRANSACTION_STATE) else {
             return false;

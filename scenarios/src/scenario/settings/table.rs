@@ -50,7 +50,7 @@ pub const SETTINGS: &[Setting] = &[
         "a broker's own request without an answer fails after this"),
     own(Node, "controller.socket.timeout.ms", Millis(1), Same("30000"), Ignored,
         "a request between controller and broker without an answer fails after this"),
-    own(Node, "auto.create.topics.enable", Flag, Same("true"), NotModelled,
+    own(Node, "auto.create.topics.enable", Flag, Same("true"), Modelled,
         "a metadata request for an unknown topic creates it"),
     own(Node, "delete.topic.enable", Flag, Same("true"), NotModelled,
         "topics can be deleted"),

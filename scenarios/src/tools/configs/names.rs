@@ -1,7 +1,7 @@
 //! The broker setting and the default for each topic setting, and the broker settings that can change dynamically.
 
 use super::given::MESSAGE_FORMAT;
-use super::topics::{TOPIC_SETTINGS, TopicSetting};
+use super::topics::{Kind, TOPIC_SETTINGS, TopicSetting};
 
 /// Other broker settings that can change dynamically, with Kafka's default. Kafka: `DynamicBrokerConfig`.
 const DYNAMIC: [(&str, &str); 12] = [
@@ -58,6 +58,19 @@ pub fn is_dynamic(broker_config: &str) -> bool {
     let other = DYNAMIC.iter().any(|(name, _)| *name == broker_config);
     let of_topics = on_topics(broker_config).is_some() && broker_config != MESSAGE_FORMAT;
     of_topics || other || LIMITS.contains(&broker_config)
+}
+
+/// Returns the type of a setting in the protocol. It is 0, for unknown, unless topics have the setting or one that follows it.
+pub fn type_number(name: &str) -> i8 {
+    match topic_setting(on_topics(name).unwrap_or(name)).map(|setting| setting.kind) {
+        None => 0,
+        Some(Kind::Flag) => 1,
+        Some(Kind::Word(_) | Kind::Text) => 2,
+        Some(Kind::Int(_)) => 3,
+        Some(Kind::Long(_)) => 5,
+        Some(Kind::Share) => 6,
+        Some(Kind::List(_)) => 7,
+    }
 }
 
 /// Returns true if topics have this setting.

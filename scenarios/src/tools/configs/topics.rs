@@ -29,7 +29,7 @@ pub(super) struct TopicSetting {
     pub(super) default: &'static str,
     /// Whether the tools list the default of the broker setting. Kafka has some in another unit, such as `log.retention.hours`.
     pub(super) is_listed: bool,
-    kind: Kind,
+    pub(super) kind: Kind,
     since: Release,
     until: Release,
 }

@@ -1,50 +1,35 @@
 //! Hosts the handlers of `models::coordinator::group` on the leaders of `__consumer_offsets`.
-//!
-//! Entries of a group are records of that simulated topic, so a new leader has only the replicated ones. Timers are real at any
-//! speed, because the clocks of the members are.
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use kafka_protocol::ResponseError;
-use models::coordinator::group::{Config, Context, Effect, Entry, Group, Input, Request, Response, Timer};
-use models::coordinator::{RequestId, TopicPartition};
-use models::ids::{BrokerId, Offset, Partition};
+use models::coordinator::RequestId;
+use models::coordinator::group::{Config, Context, Effect, Entry, Group, Input, Offsets, Request, Response, Timer};
+use models::coordinator::txn::Marker;
+use models::ids::{BrokerId, Offset};
 use models::log::Log;
-use models::message::{Acks, Msg, Relayed, Sequence};
+use models::message::Msg;
 use scenarios::cluster::admin::Admin;
 use scenarios::cluster::outside::OFFSETS_TOPIC;
 use scenarios::tools::edition::Release;
-use scenarios::tools::java_hash::string_hash;
 use scenarios::view::edition;
-use sim_core::Span;
 
+use super::{APPEND_TIMEOUT, COMPACT_FROM, Pending, Place, undeleted};
 use crate::edge::Edge;
 use crate::simulation::{Simulation, Ticket};
 use crate::store::Stored;
 
-/// `offsets.commit.timeout.ms`
-const APPEND_TIMEOUT: Duration = Duration::from_secs(5);
 /// `offsets.retention.check.interval.ms`
 const RETENTION_CHECK: Duration = Duration::from_secs(600);
-/// The number of readable batches from which a partition is compacted.
-const COMPACT_FROM: u32 = 2_000;
-
-/// The place for the response of a coordinator.
-pub(crate) type Pending = Rc<OnceCell<Response>>;
-
-/// A broker, and a partition of `__consumer_offsets` that it leads.
-type Place = (BrokerId, Partition);
 
 /// The groups of all coordinators.
 pub(crate) struct Coordinators {
     config: Config,
     has_consumer_groups: bool,
-    begin: Instant,
     shards: BTreeMap<Place, Shard>,
-    pending: BTreeMap<RequestId, Pending>,
+    pending: BTreeMap<RequestId, Pending<Response>>,
 }
 
 /// The groups of one partition at one broker. Kafka: `GroupCoordinatorShard`.
@@ -72,7 +57,6 @@ impl Coordinators {
         Self {
             config: simulation.cluster().group_config(),
             has_consumer_groups: edition(simulation.cluster().built()).release() >= Release::V4_0,
-            begin: Instant::now(),
             shards: BTreeMap::new(),
             pending: BTreeMap::new(),
         }
@@ -96,36 +80,23 @@ impl Coordinators {
             shards.flat_map(|((broker, _), shard)| shard.groups.iter().map(|(name, group)| (*broker, name, group)));
         all.filter(|(.., group)| group.membership.phase().is_some())
     }
-
-    /// Calls a handler with the context of a broker.
-    fn in_context<T>(
-        &self,
-        simulation: &Simulation,
-        (broker, now): (BrokerId, Instant),
-        handler: impl FnOnce(&Context<'_>) -> T,
-    ) -> T {
-        let passed = now.saturating_duration_since(self.begin).as_micros() as u64;
-        handler(&Context {
-            config: &self.config,
-            now: sim_core::Instant::ZERO + Span::from_us(passed),
-            partition_count: &|topic| simulation.partitions(simulation.image(broker), topic).count() as u32,
-        })
-    }
 }
 
 impl Edge {
-    /// Returns the partition that stores a group, according to a broker. Kafka: `GroupCoordinatorService.partitionFor`.
-    pub(crate) fn partition_for(&self, broker: BrokerId, group: &str) -> Option<Partition> {
-        let partitions = || self.simulation.partitions(self.simulation.image(broker), OFFSETS_TOPIC);
-        let hash = string_hash(group).checked_abs().unwrap_or(0).unsigned_abs() as usize;
-        partitions()
-            .nth(hash % partitions().count().max(1))
-            .map(|(_, partition)| partition)
+    /// Calls a handler with the context of a broker.
+    fn in_context<T>(&self, broker: BrokerId, now: Instant, handler: impl FnOnce(&Context<'_>) -> T) -> T {
+        let simulation = &self.simulation;
+        handler(&Context {
+            config: &self.coordinators.config,
+            now: self.calendar.at(now),
+            partition_count: &|topic| simulation.partitions(simulation.image(broker), topic).count() as u32,
+        })
     }
 
     /// Loads the partition of a group, if this broker leads it.
     fn coordinate(&mut self, broker: BrokerId, group: &str, now: Instant) -> Result<Place, ResponseError> {
-        let partition = self.partition_for(broker, group).ok_or(ResponseError::NotCoordinator)?;
+        let found = self.simulation.partition_for(broker, OFFSETS_TOPIC, group);
+        let (_, partition) = found.ok_or(ResponseError::NotCoordinator)?;
         self.load((broker, partition), now).map(|()| (broker, partition))
     }
 
@@ -147,23 +118,38 @@ impl Edge {
         group: &str,
         request: Request,
         now: Instant,
-    ) -> Result<Pending, ResponseError> {
+    ) -> Result<Pending<Response>, ResponseError> {
         let place = self.coordinate(broker, group, now)?;
+        Ok(self.ask(place, group, request, now))
+    }
+
+    fn ask(&mut self, place: Place, group: &str, request: Request, now: Instant) -> Pending<Response> {
         let (id, pending) = (RequestId(self.new_id()), Pending::default());
         self.coordinators.pending.insert(id, Rc::clone(&pending));
         self.input(place, group, Input::Request(id, request), now);
-        Ok(pending)
+        pending
+    }
+
+    /// Passes a marker to the groups of a partition that may have offsets of its transaction.
+    pub(super) fn end_pending_offsets(
+        &mut self,
+        place: Place,
+        Marker { producer, outcome }: Marker,
+        now: Instant,
+    ) -> Result<Vec<Pending<Response>>, ResponseError> {
+        self.load(place, now)?;
+        let groups = self.shard(place).groups.iter();
+        let concerned =
+            groups.filter(|(_, group)| group.is_writing() || group.offsets.pending.contains_key(&producer.id));
+        let names: Vec<String> = concerned.map(|(name, _)| name.clone()).collect();
+        let end = |name: &String| self.ask(place, name, Request::EndTransaction(producer.id, outcome), now);
+        Ok(names.iter().map(end).collect())
     }
 
     /// Loads all partitions that a broker leads.
     pub(crate) fn load_groups(&mut self, broker: BrokerId, now: Instant) -> Result<(), ResponseError> {
-        let partitions = self.simulation.partitions(self.simulation.image(broker), OFFSETS_TOPIC);
-        let led = partitions
-            .map(|(_, partition)| partition)
-            .filter(|one| self.simulation.leads(broker, *one));
-        let led: Vec<Partition> = led.collect();
-        led.into_iter()
-            .try_for_each(|partition| self.load((broker, partition), now))
+        let led = self.simulation.led(broker, OFFSETS_TOPIC).into_iter();
+        led.map(|place| self.load(place, now)).fold(Ok(()), Result::and)
     }
 
     /// Deletes the offsets of all groups for a topic.
@@ -174,8 +160,7 @@ impl Edge {
         }
     }
 
-    /// Follows the changes of the cluster: loads and drops partitions, reports appends, and fires timers.
-    pub(crate) fn advance_groups(&mut self, now: Instant) {
+    pub(super) fn advance_groups(&mut self, now: Instant) {
         let places: Vec<Place> = self.coordinators.shards.keys().copied().collect();
         for place @ (broker, partition) in places {
             let end = self.simulation.log(broker, partition).map(Log::end);
@@ -185,16 +170,6 @@ impl Edge {
                 self.input_to_all(place, &Input::Resigned, now);
                 self.coordinators.shards.remove(&place);
             }
-        }
-        let brokers: Vec<BrokerId> = self
-            .simulation
-            .config()
-            .broker_ids()
-            .filter(|id| self.simulation.works(*id))
-            .collect();
-        for broker in brokers {
-            // A partition that is not committed yet refuses requests itself.
-            let _ = self.load_groups(broker, now);
         }
     }
 
@@ -241,12 +216,7 @@ impl Edge {
     /// Returns the entries of each group in the log of a replica.
     fn entries<'e>(&'e self, log: &'e Log) -> BTreeMap<&'e String, Vec<&'e Entry>> {
         let mut entries: BTreeMap<&String, Vec<&Entry>> = BTreeMap::new();
-        for batch in log
-            .journal()
-            .readable()
-            .iter()
-            .filter(|batch| batch.end() > log.start())
-        {
+        for batch in undeleted(log) {
             if let Some(Stored::Entries(stored)) = self.store.get(batch) {
                 stored
                     .iter()
@@ -257,18 +227,15 @@ impl Edge {
     }
 
     /// Reads the groups of a partition from its leader's log, unless that has happened. Kafka: `CoordinatorRuntime`.
-    fn load(&mut self, place @ (broker, partition): Place, now: Instant) -> Result<(), ResponseError> {
+    fn load(&mut self, place: Place, now: Instant) -> Result<(), ResponseError> {
         let log = self
             .simulation
-            .log(broker, partition)
-            .filter(|_| self.simulation.leads(broker, partition));
-        let log = log.ok_or(ResponseError::NotCoordinator)?;
+            .leaders_log(place)
+            .ok_or(ResponseError::NotCoordinator)?;
         let (committed, end) = (log.high_watermark(), log.end());
         if !self.coordinators.shards.contains_key(&place) {
             let load = |(name, entries): (&String, Vec<&Entry>)| {
-                let loaded = self
-                    .coordinators
-                    .in_context(&self.simulation, (broker, now), |context| Group::load(entries, context));
+                let loaded = self.in_context(place.0, now, |context| Group::load(entries, context));
                 (name.clone(), loaded)
             };
             let groups: Vec<(String, (Group, Vec<Effect>))> = self.entries(log).into_iter().map(load).collect();
@@ -300,9 +267,7 @@ impl Edge {
 
     fn input(&mut self, place: Place, name: &str, input: Input, now: Instant) {
         let mut group = self.shard(place).groups.remove(name).unwrap_or_default();
-        let effects = self
-            .coordinators
-            .in_context(&self.simulation, (place.0, now), |context| group.handle(input, context));
+        let effects = self.in_context(place.0, now, |context| group.handle(input, context));
         self.finish(place, (name, group), effects, now);
     }
 
@@ -332,32 +297,14 @@ impl Edge {
     }
 
     /// Writes entries to the log with `acks=all`.
-    fn append(
-        &mut self,
-        place @ (broker, partition): Place,
-        group: Option<String>,
-        entries: Vec<(String, Entry)>,
-        now: Instant,
-    ) {
-        let ticket = self.store.add(Stored::Entries(entries)).map(|first| {
-            let (count, acks, sequence) = (1, Acks::All, Sequence::Next);
-            self.simulation.ask(
-                broker,
-                partition,
-                Relayed::Produce {
-                    first,
-                    count,
-                    acks,
-                    sequence,
-                },
-            )
-        });
-        let end = self.simulation.log(broker, partition).map(Log::end);
+    fn append(&mut self, place: Place, group: Option<String>, entries: Vec<(String, Entry)>, now: Instant) {
+        let ticket = self.write(place, Stored::Entries(entries));
+        let end = self.simulation.log(place.0, place.1).map(Log::end);
         let shard = self.shard(place);
         shard.end = end.unwrap_or(shard.end);
         shard.appends.push_back(Append {
             group,
-            ticket: ticket.unwrap_or_default(),
+            ticket,
             deadline: now + APPEND_TIMEOUT,
         });
     }
@@ -368,24 +315,30 @@ impl Edge {
     fn compact(&mut self, place: Place, now: Instant) {
         let is_writing = !self.shard(place).appends.is_empty();
         let log = self.simulation.log(place.0, place.1);
-        let Some(log) = log.filter(|log| !is_writing && log.end().0 - log.start().0 >= COMPACT_FROM) else {
+        let Some(log) = log.filter(|log| !is_writing && undeleted(log).len() >= COMPACT_FROM) else {
             return;
         };
         let mut kept = Vec::new();
         for (name, entries) in self.entries(log) {
-            let mut last: BTreeMap<Option<&TopicPartition>, &Entry> = BTreeMap::new();
-            for entry in entries {
-                match entry {
-                    Entry::Group(_) => last.insert(None, entry),
-                    Entry::Offset(partition, Some(_)) => last.insert(Some(partition), entry),
-                    Entry::Offset(partition, None) => last.remove(&Some(partition)),
-                    Entry::PendingOffset(..) | Entry::Marker(..) => unreachable!("real clients have no transactions"),
-                };
-            }
-            if self.coordinators.shards[&place].groups.contains_key(name) {
-                kept.extend(last.into_values().map(|entry| (name.clone(), entry.clone())));
-            }
+            let Some(group) = self.coordinators.shards[&place].groups.get(name) else {
+                continue;
+            };
+            let members = entries.into_iter().rfind(|entry| matches!(entry, Entry::Group(_)));
+            let all = members.cloned().into_iter().chain(offset_entries(&group.offsets));
+            kept.extend(all.map(|entry| (name.clone(), entry)));
         }
         self.append(place, None, kept, now);
     }
+}
+
+/// Returns the entries from which a coordinator loads these offsets.
+fn offset_entries(offsets: &Offsets) -> impl Iterator<Item = Entry> {
+    let committed = offsets.committed.iter();
+    let committed = committed.map(|(partition, offset)| Entry::Offset(partition.clone(), Some(offset.clone())));
+    let pending = offsets.pending.iter().flat_map(|(producer, offsets)| {
+        let current = offsets.iter();
+        current
+            .filter_map(|(partition, offset)| Some(Entry::PendingOffset(*producer, partition.clone(), offset.clone()?)))
+    });
+    committed.chain(pending)
 }
