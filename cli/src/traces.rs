@@ -1,5 +1,6 @@
 //! Reads and writes trace files. Never overwrites a file that has another content.
 
+use std::io::Read;
 use std::path::Path;
 
 use checker::explore::Found;
@@ -23,6 +24,10 @@ use crate::{input, overrides};
 
 /// Maximum size of a trace file in bytes.
 pub const BYTES_MAX: u64 = 64 << 20;
+/// Maximum size of a session in bytes.
+const SESSION_BYTES_MAX: u64 = 1 << 30;
+/// The number of bytes that show the kind of a file.
+const START_BYTES: u64 = 64;
 /// Extension of trace files.
 const ENDING: &str = ".trace.ron";
 /// Maximum number of traces with the same name in a folder.
@@ -30,14 +35,38 @@ const SAME_NAME_MAX: usize = 999;
 
 /// Reads a trace, or the session of `sim serve --kafka`; `-` is standard input.
 pub fn read(given: &str) -> Result<TraceFile, Refusal> {
-    let text = input::text(given, Kind::Trace, BYTES_MAX)?;
+    let limit = if is_session(given) {
+        SESSION_BYTES_MAX
+    } else {
+        BYTES_MAX
+    };
+    let text = input::text(given, Kind::Trace, limit)?;
     if Session::is_one(&text) {
         let trace = Session::parse(&text).and_then(|session| session.trace());
-        return trace.map_err(|why| Diagnostic::error(Kind::Trace, format!("{given}: {why}")).into());
+        return trace.map_err(|why| of_session(given, &why));
     }
     // `TraceFile::parse` has its own error for scenarios.
     kind::expect(given, &text, &[File::Trace, File::Scenario], Kind::Trace, "a trace")?;
     TraceFile::parse(given, &text).map_err(|problem| (*problem).into())
+}
+
+/// Returns true if a file begins like a session.
+pub fn is_session(given: &str) -> bool {
+    let mut start = Vec::new();
+    let read = || std::fs::File::open(given)?.take(START_BYTES).read_to_end(&mut start);
+    let is_read = Path::new(given).is_file().then(read).is_some_and(|read| read.is_ok());
+    is_read && Session::is_one(String::from_utf8_lossy(&start).trim_start_matches('\u{feff}'))
+}
+
+/// Reads a session.
+pub fn session(given: &str) -> Result<Session, Refusal> {
+    let text = input::text(given, Kind::Trace, SESSION_BYTES_MAX)?;
+    Session::parse(&text).map_err(|why| of_session(given, &why))
+}
+
+/// Returns the refusal for an error in a session.
+pub fn of_session(given: &str, why: &wire::Error) -> Refusal {
+    Diagnostic::error(Kind::Trace, format!("{given}: {why}")).into()
 }
 
 /// Warns about `--preset` and `--set`, because a trace keeps the rules of its recording.
@@ -176,6 +205,11 @@ pub fn keep_scenario(
         (name, ".ron", "scenario"),
         Some(out),
     )
+}
+
+/// Writes a session to a folder as [`keep`] writes a trace.
+pub fn keep_session(session: &Session, folder: &str, name: &str, out: &mut Output) -> Result<String, Refusal> {
+    keep_text(&session.to_text(), folder, (name, ".session", "session"), Some(out))
 }
 
 fn keep_text(

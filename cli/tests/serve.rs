@@ -255,3 +255,34 @@ fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
     );
     assert_eq!(ctl(".status").code, 4);
 }
+
+#[test]
+fn each_command_for_traces_reads_a_session_or_a_window_of_it() {
+    let folder = Folder::new();
+    let session = include_str!("../../wire/tests/lost-record.session");
+    std::fs::write(folder.path().join("run.session"), session).expect("the folder exists");
+    let answers = [
+        ("explain", "m1 was promised and then lost."),
+        ("explain --from 10s", "isr-complete does not hold of m1"),
+        (
+            "replay --record orders-0@0",
+            " 1  client outside -> broker 1   produce m1",
+        ),
+        ("replay --from 6s --to 6.08s", "broker 1 killed"),
+        ("report --record m1", "1 trace, 54 steps"),
+        ("shrink", "13 steps left"),
+        ("branch --at 5.6s kill 2", "the branch   0 acknowledged records missing"),
+    ];
+    for (line, expected) in answers {
+        let mut words: Vec<&str> = line.split(' ').collect();
+        words.insert(1, "run.session");
+        let ran = folder.sim(&words);
+        assert!(
+            ran.code == 0 && ran.stdout.contains(expected),
+            "{line}: {}{}",
+            ran.stdout,
+            ran.stderr
+        );
+    }
+    assert_eq!(folder.sim(&["explain", "run.session", "--from", "1h"]).code, 4);
+}

@@ -25,7 +25,7 @@ pub use serve::Serve;
 pub use shell::Shell;
 pub use support::{Completions, Conform, Lab, LabVerb, List, Lists, Man, Selfcheck, Validate};
 pub use trace::{
-    Branch, Compare, ControlPlane, Describe, Explain, Export, Onward, Replay, Report, Run, Shrink, Target,
+    Branch, Compare, ControlPlane, Describe, Explain, Export, Onward, Replay, Report, Run, Shrink, Target, WindowFlags,
 };
 
 use crate::map;

@@ -64,7 +64,7 @@ pub struct Run {
 /// `sim replay`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-A PLACE is a step (42), a virtual time of a trace with a clock (12.5s), end, violation, or a label of the \
+A PLACE is a step (42), a virtual time of a session (12.5s), end, violation, or a label of the \
 script (label:after-stop).
 
 Examples:
@@ -86,6 +86,9 @@ pub struct Replay {
     /// Last place to print.
     #[arg(long, value_name = "PLACE")]
     pub to: Option<String>,
+    /// Follow this record of a session: m17, or orders-0@4.
+    #[arg(long, value_name = "RECORD", conflicts_with = "renew")]
+    pub record: Option<String>,
     /// Print the state changes of each step.
     #[arg(long)]
     pub diff: bool,
@@ -162,6 +165,22 @@ pub struct Explain {
     /// Print the graph of causes for Graphviz.
     #[arg(long, conflicts_with_all = ["why", "message", "step", "counterfactuals"])]
     pub dot: bool,
+    #[command(flatten)]
+    pub window: WindowFlags,
+}
+
+/// The part of a session of `sim serve --kafka` that a command reads.
+#[derive(Args, Debug)]
+pub struct WindowFlags {
+    /// Start of the window of a session: a virtual time (12.5s), or a step.
+    #[arg(long, value_name = "PLACE")]
+    pub from: Option<String>,
+    /// End of the window of a session (default: a loss, or the first violation).
+    #[arg(long, value_name = "PLACE")]
+    pub to: Option<String>,
+    /// Follow this record of a session: m17, or orders-0@4.
+    #[arg(long, value_name = "RECORD")]
+    pub record: Option<String>,
 }
 
 /// `sim report`
@@ -187,6 +206,8 @@ pub struct Report {
     /// Title of the page (default: the names of the traces).
     #[arg(long, value_name = "TEXT")]
     pub title: Option<String>,
+    #[command(flatten)]
+    pub window: WindowFlags,
 }
 
 /// `sim describe`
@@ -295,7 +316,8 @@ Examples:
   $ sim branch out/hw-truncation-294.trace.ron --at 4 kill 2
   $ sim branch out/hw-truncation-294.trace.ron --at 4 nothing
 
-`nothing` leaves out the next step. The trace of a script branches at a label: `--at label:NAME start 2, elect unclean`.")]
+`nothing` leaves out the next step. The trace of a script branches at a label: `--at label:NAME start 2, elect unclean`. \
+A session of `sim serve --kafka` takes a command of the shell: `--at 12.5s docker kill kafka2`.")]
 pub struct Branch {
     /// Trace file, or - for standard input.
     pub trace: String,

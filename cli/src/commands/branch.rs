@@ -21,6 +21,9 @@ const NOTHING: &str = "nothing";
 /// Lists the possible actions at a step, or performs one of them.
 pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
     call.text_only("sim branch")?;
+    if traces::is_session(&args.trace) {
+        return super::branch_session::run(call, args);
+    }
     let opened = replay::load(call, &args.trace)?;
     if opened.trace.pace() == Pace::Clock {
         if let Some(label) = args.at.strip_prefix("label:") {

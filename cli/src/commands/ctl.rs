@@ -43,6 +43,10 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
         _ => return Err(refused(&"another server responds there")),
     };
     call.out.verbatim(body.to_owned());
+    // The output stays empty, so that a script can test it.
+    if body.is_empty() && lines.trim() == ".lost" {
+        call.out.hint("consumers can read all acknowledged records");
+    }
     Ok(exit)
 }
 

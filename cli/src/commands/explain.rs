@@ -7,21 +7,23 @@ use checker::narrate::{Layout, Tale, entry, short};
 use checker::properties;
 use models::config::{Config, Pace, UncleanElection};
 use models::features::PRESETS;
+use models::ids::RecordId;
 use scenarios::build::build;
 use scenarios::cause::{Cause, Causes, causes};
 use scenarios::compare::under_preset;
 use scenarios::scenario::shell::quoted;
 use serde::Serialize;
+use wire::Purpose;
 
 use super::Call;
 use super::replay::{self, Opened};
 use crate::args::Explain;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{Ended, Refusal};
 use crate::output::Format;
 
 /// Explains a trace.
 pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
-    let opened = replay::open(call, &args.trace)?;
+    let opened = replay::open_window(call, &args.trace, &args.window, Purpose::Explanation)?;
     let tale = opened.tale()?;
     let causality = Causality::of(&tale);
     let mut sections = Vec::new();
@@ -56,6 +58,12 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
         sections.push(("story", as_recorded(&opened, &tale)?));
+    } else if let (true, Some(followed)) = (explains, opened.followed()) {
+        sections.extend(of_record(&opened, &tale, &causality, followed));
+        let wants_table = args.counterfactuals && !opened.follows_no_promise();
+        if let Some(explanation) = opened.explanation(&tale, &causality).filter(|_| wants_table) {
+            sections.push(("counterfactuals", otherwise(&opened, &tale, &explanation)?));
+        }
     } else if explains {
         let explanation = opened.explanation(&tale, &causality);
         let explanation = explanation.ok_or_else(nothing_to_explain)?;
@@ -68,7 +76,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
             sections.push(("counterfactuals", otherwise(&opened, &tale, &explanation)?));
         }
     }
-    print(call, args, &sections, found.as_ref(), opened.exit());
+    print(call, args, &sections, found.as_ref(), &opened);
     Ok(opened.end(call))
 }
 
@@ -77,7 +85,7 @@ fn print(
     args: &Explain,
     sections: &[(&'static str, String)],
     causes: Option<&Causes>,
-    exit: Exit,
+    opened: &Opened,
 ) {
     if call.out.format != Format::Human {
         let sections = sections.iter().map(|(name, text)| Section { name, text }).collect();
@@ -86,7 +94,7 @@ fn print(
             trace: &args.trace,
             sections,
             causes: causes.map(|causes| causes.found.as_slice()),
-            exit: exit.code(),
+            exit: opened.exit().code(),
         });
         return;
     }
@@ -102,7 +110,13 @@ fn print(
     }
     if !args.dot && args.trace != "-" {
         let trace = quoted(&args.trace);
-        call.out.line(format_args!("\n  see it      sim replay {trace} --diff"));
+        let window = opened
+            .extent
+            .as_ref()
+            .map(replay::window::selection)
+            .unwrap_or_default();
+        call.out
+            .line(format_args!("\n  see it      sim replay {trace}{window} --diff"));
     }
 }
 
@@ -120,6 +134,25 @@ struct Json<'a> {
 struct Section<'a> {
     name: &'a str,
     text: &'a str,
+}
+
+/// Tells the history of the record that the window of a session follows, and the reason of its loss.
+fn of_record(
+    opened: &Opened,
+    tale: &Tale<'_>,
+    causality: &Causality,
+    followed: (RecordId, RecordId),
+) -> Vec<(&'static str, String)> {
+    let story = match opened.explanation(tale, causality) {
+        Some(explanation) => explanation.text(tale),
+        None => {
+            let steps = steps_about(opened, tale, &replay::Only::following(followed));
+            format!("{} was neither acknowledged nor committed.\n\n{steps}", followed.0)
+        }
+    };
+    let loss = opened.extent.iter().flat_map(|extent| &extent.loss);
+    let lost = loss.map(|loss| ("lost", loss.sentences().join("\n") + "\n"));
+    [("story", story)].into_iter().chain(lost).collect()
 }
 
 fn nothing_to_explain() -> Refusal {

@@ -4,6 +4,7 @@ mod audit;
 mod autopsy;
 mod branch;
 mod branch_script;
+mod branch_session;
 mod check;
 mod compare;
 mod completions;

@@ -129,7 +129,19 @@ impl TraceFile {
     /// # Panics
     /// If the decisions do not belong to a run of this scenario.
     pub fn record(run: &Run<'_>) -> Result<Self, Refusal> {
+        Self::record_from(run, None)
+    }
+
+    /// Like [`record`](Self::record), but the run may begin with other values of the slots. A file cannot store them.
+    ///
+    /// # Errors
+    /// Fails if the scenario cannot be simulated.
+    pub fn record_from(run: &Run<'_>, initial: Option<&[Value]>) -> Result<Self, Refusal> {
         let built = build(run.scenario, Some(run.pace))?;
+        let mut world = built.initial();
+        if let Some(values) = initial {
+            world.set_values(values.to_vec());
+        }
         let violated = run.violation.map(|violation| Violated {
             property: violation.property.to_owned(),
             about: violation.failure.about.clone(),
@@ -152,7 +164,7 @@ impl TraceFile {
         Ok(Self {
             header,
             scenario: run.scenario.clone(),
-            steps: steps(&built, run.decisions),
+            steps: steps(world, run.decisions),
         })
     }
 
@@ -186,8 +198,7 @@ fn clock(pace: Pace) -> Clock {
 }
 
 /// Performs the decisions, and records the text and the digest of each one.
-fn steps(built: &Built, decisions: &[Decision<Kafka>]) -> Vec<TraceStep> {
-    let mut world = built.initial();
+fn steps(mut world: World<'_>, decisions: &[Decision<Kafka>]) -> Vec<TraceStep> {
     let mut scratch = Scratch::default();
     let count = decisions.len();
     let mut steps = Vec::with_capacity(count);

@@ -3,7 +3,8 @@
 use std::path::Path;
 
 use scenarios::scenario::config_value::ConfigValue;
-use wire::{Options, Session};
+use sim_core::Span;
+use wire::{Options, Session, Window};
 
 use crate::client::{Client, quick, with_orders};
 
@@ -102,4 +103,60 @@ fn a_fault_that_moves_before_the_request_saves_its_record() {
             .take(20)
             .any(|(_, moved)| moved.outcome().unwrap().violation.is_none())
     );
+}
+
+#[test]
+fn a_window_has_the_steps_of_the_whole_trace_although_the_cluster_grows_in_it() {
+    let session = Session::parse(include_str!("../lost-record.session")).unwrap();
+    let create = "kafka-topics --create --topic later --partitions 2 --replication-factor 1";
+    let session = session.with_command(Span::from_s(8), create).unwrap();
+    let whole = session.trace().unwrap();
+    for from in [0, 1, 6, 7, 9].map(Span::from_s) {
+        let window = Window {
+            from: Some(from),
+            ..Window::default()
+        };
+        let excerpt = session.excerpt(&window).unwrap();
+        assert_eq!(excerpt.trace.decisions(), whole.decisions()[excerpt.extent.skipped..]);
+        assert_eq!(excerpt.trace.header.violated.unwrap().about, "m1");
+    }
+}
+
+#[test]
+fn the_window_of_a_record_reaches_from_its_request_to_the_leader_without_it() {
+    let session = Session::parse(include_str!("../lost-record.session")).unwrap();
+    let extent = |record: Option<&str>| {
+        let window = Window {
+            record: record.map(str::to_owned),
+            ..Window::default()
+        };
+        session.excerpt(&window).map(|excerpt| excerpt.extent)
+    };
+    let found = extent(Some("m1")).unwrap();
+    assert_eq!(
+        (found.from.as_us(), found.to.unwrap().as_us() / 1_000_000),
+        (5_699_329, 22)
+    );
+    assert!(found.loss.as_ref().unwrap().promised);
+    assert_eq!(
+        [extent(Some("orders-0@0")), extent(None)],
+        [Ok(found.clone()), Ok(found)]
+    );
+    assert!(extent(Some("m2")).is_err() && extent(Some("orders-0@1")).is_err());
+}
+
+#[test]
+fn a_branch_drops_or_adds_one_command() {
+    let session = Session::parse(include_str!("../lost-record.session")).unwrap();
+    let branch = session.without_command(Span::from_us(6_080_000)).unwrap();
+    let stored = Session::parse(&branch.to_text()).unwrap();
+    assert_eq!(stored.commands().count(), session.commands().count() - 1);
+    let healed = session
+        .with_command(Span::from_ms(5_600), "docker kill kafka2")
+        .unwrap();
+    assert_eq!(
+        healed.outcome().unwrap().to_string(),
+        "0 acknowledged records missing at the end"
+    );
+    assert!(session.with_command(Span::from_s(1), "docker kill kafka9").is_err());
 }

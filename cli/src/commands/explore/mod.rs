@@ -42,7 +42,11 @@ const RUNS_BEFORE_SEARCH: u64 = 1_000;
 
 /// Explores one scenario, or the tour.
 pub fn run(call: &mut Call<'_>, args: &Explore) -> Ended {
-    if let Some(given) = args.scenario.as_deref().filter(|given| session::is_one(given)) {
+    if let Some(given) = args
+        .scenario
+        .as_deref()
+        .filter(|given| crate::traces::is_session(given))
+    {
         return session::run(call, args, given);
     }
     let sets = prepare(call, args)?;

@@ -5,13 +5,15 @@ mod onward;
 mod opened;
 mod renew;
 mod report;
+pub mod window;
 
 use checker::narrate::{Diff, Glyphs, Layout, Messages};
 use scenarios::trace::TraceFile;
+use wire::Purpose;
 
 use super::Call;
 use super::history::History;
-use crate::args::{OnOff, Onward, Replay};
+use crate::args::{OnOff, Onward, Replay, WindowFlags};
 use crate::exit::{Ended, Refusal};
 use crate::output::Format;
 use crate::settings::Source;
@@ -20,6 +22,7 @@ use crate::{place, traces};
 pub use only::Only;
 pub use onward::{QUIET_STEPS_MAX, harmless_step};
 pub use opened::{Opened, load, open, repeat};
+pub use window::open_window;
 
 /// Parses the `--only` filters.
 pub fn only(words: &[String]) -> Result<Only, Refusal> {
@@ -28,6 +31,10 @@ pub fn only(words: &[String]) -> Result<Only, Refusal> {
 
 /// Replays a trace.
 pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
+    let mut places = [&args.at, &args.from, &args.to].into_iter().flatten();
+    if args.record.is_some() || places.any(|word| window::is_time(word)) && traces::is_session(&args.trace) {
+        return run_window(call, args);
+    }
     let mut trace = traces::read(&args.trace)?;
     traces::keeps_its_rules(call, &trace, &args.trace);
     let only = Only::parse(&args.only)?;
@@ -55,6 +62,39 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
         opened = opened.whole()?;
     }
     let tale = opened.outline()?;
+    let shown = shown(args, (from, to), &only);
+    match args.onward {
+        None => report::print(call, &opened, &tale, &shown),
+        Some(Onward::Quiet) => return onward::quiet(call, &opened, &tale, &shown),
+        Some(Onward::Explore) => return onward::explore(call, &opened, &tale, &shown),
+    }
+    Ok(opened.end(call))
+}
+
+/// Replays a window of a session. For a record, it prints the steps that name it or its batch.
+fn run_window(call: &mut Call<'_>, args: &Replay) -> Ended {
+    if args.onward.is_some() {
+        return Err(Refusal::usage("--continue needs a step of a session, not a time"));
+    }
+    let flags = WindowFlags {
+        from: args.from.clone(),
+        to: args.at.clone().or(args.to.clone()),
+        record: args.record.clone(),
+    };
+    let opened = open_window(call, &args.trace, &flags, Purpose::Listing)?;
+    let only = match opened
+        .followed()
+        .filter(|_| args.only.is_empty() && args.record.is_some())
+    {
+        Some(followed) => Only::following(followed),
+        None => Only::parse(&args.only)?,
+    };
+    let tale = opened.outline()?;
+    report::print(call, &opened, &tale, &shown(args, (1, tale.last()), &only));
+    Ok(opened.end(call))
+}
+
+fn shown<'s>(args: &Replay, (from, to): (usize, usize), only: &'s Only) -> report::Shown<'s> {
     let layout = Layout {
         diff: if args.diff { Diff::Shown } else { Diff::Hidden },
         messages: if args.messages {
@@ -64,19 +104,13 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
         },
         glyphs: Glyphs::Ascii,
     };
-    let shown = report::Shown {
+    report::Shown {
         from,
         to,
-        only: &only,
+        only,
         layout,
         history: History::of(args.history),
-    };
-    match args.onward {
-        None => report::print(call, &opened, &tale, &shown),
-        Some(Onward::Quiet) => return onward::quiet(call, &opened, &tale, &shown),
-        Some(Onward::Explore) => return onward::explore(call, &opened, &tale, &shown),
     }
-    Ok(opened.end(call))
 }
 
 /// Drops the steps after `to`. `--continue` does not need them, and they may no longer replay.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use checker::narrate::{Step, Tale, entry};
 use models::actions::Event;
 use models::config::Config;
-use models::ids::{BrokerId, Node, Partition};
+use models::ids::{BrokerId, Node, Partition, RecordId};
 use models::message::Lane;
 use models::slots::Slot;
 use scenarios::trace::TraceStep;
@@ -20,6 +20,7 @@ enum About {
     Broker(u32),
     Partition(String),
     Record(String),
+    Fault,
 }
 
 impl Only {
@@ -36,6 +37,14 @@ impl Only {
             known.ok_or_else(|| Refusal::usage(format!("--only expects {expected}, got `{word}`")))
         };
         words.iter().map(about).collect::<Result<_, _>>().map(Only)
+    }
+
+    /// Shows the faults, and the steps that name a record or the first one of its batch.
+    pub fn following((record, first): (RecordId, RecordId)) -> Only {
+        let named = BTreeSet::from([record, first])
+            .into_iter()
+            .map(|id| About::Record(id.to_string()));
+        Only([About::Fault].into_iter().chain(named).collect())
     }
 
     /// Returns true if the filter shows a step.
@@ -74,6 +83,7 @@ impl About {
                 concerned || has_word(&step.what, name)
             }
             About::Record(name) => has_word(&step.what, name),
+            About::Fault => matches!(action, Action::Environment(_)),
         }
     }
 
@@ -85,6 +95,7 @@ impl About {
                 partitions.any(|partition| tale.config().partition_name(partition) == *name)
             }
             About::Record(name) => mentions(tale, step, name),
+            About::Fault => step.is_fault(),
         }
     }
 }

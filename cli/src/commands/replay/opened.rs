@@ -4,12 +4,15 @@ use checker::causality::{Causality, Explanation, Finding, explain};
 use checker::narrate::{Stuck, Tale};
 use models::Kafka;
 use models::config::Pace;
+use models::ids::RecordId;
 use models::slots::Value;
 use scenarios::build::Built;
+use scenarios::losses::State;
 use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::shell::quoted;
 use scenarios::trace::{Parting, Reach, TraceFile, TraceStep};
 use sim_core::trace::Decision;
+use wire::{Excerpt, Extent};
 
 use crate::commands::Call;
 use crate::exit::{Exit, Refusal};
@@ -26,6 +29,8 @@ pub struct Opened {
     pub initial: Vec<Value>,
     /// How far this build repeats the trace. Later steps exist only as recorded.
     pub reach: Reach,
+    /// The place of the steps in their session, if they are a window of one.
+    pub extent: Option<Extent>,
     /// The path as the user gave it.
     given: String,
 }
@@ -58,6 +63,23 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, Refusal> {
         built,
         initial,
         reach,
+        extent: None,
+    })
+}
+
+/// Opens the steps of a window, which this build has just performed.
+pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &str) -> Result<Opened, Refusal> {
+    Ok(Opened {
+        name: traces::stem(given).to_owned(),
+        given: given.to_owned(),
+        built: trace.built().map_err(|problem| Refusal::from(*problem))?,
+        reach: Reach {
+            steps: trace.steps.len(),
+            parting: None,
+        },
+        trace,
+        initial,
+        extent: Some(extent),
     })
 }
 
@@ -123,8 +145,28 @@ impl Opened {
         decisions
     }
 
-    /// Explains the violation. Returns `None` if there is none, or if this build does not reproduce it.
+    /// Returns the record that the window of a session follows, and the first one of its batch.
+    pub fn followed(&self) -> Option<(RecordId, RecordId)> {
+        self.extent.as_ref()?.record
+    }
+
+    /// Returns true if the window follows a record whose fate breaks no promise, so that there are no counterfactuals.
+    pub fn follows_no_promise(&self) -> bool {
+        let loss = self.extent.as_ref().and_then(|extent| extent.loss.as_ref());
+        self.followed().is_some() && !loss.is_some_and(|loss| loss.promised && loss.state == State::Gone)
+    }
+
+    /// Explains the followed record, or else the violation. Returns `None` if the record was never promised, if there is no
+    /// violation, or if this build does not reproduce it.
     pub fn explanation(&self, tale: &Tale<'_>, causality: &Causality) -> Option<Explanation> {
+        if let Some((record, _)) = self.followed() {
+            let finding = Finding {
+                property: "no-committed-loss".to_owned(),
+                about: record.to_string(),
+            };
+            let explanation = (tale.last() > 0).then(|| explain(tale, causality, &finding, tale.last()));
+            return explanation.filter(|explanation| explanation.loss.is_some());
+        }
         let violated = self.trace.header.violated.as_ref()?;
         let finding = Finding {
             property: violated.property.clone(),

@@ -24,7 +24,10 @@ pub fn branches(opened: &Opened, teller: &Teller<'_, '_>, explanation: &Explanat
     let Some(judge) = Judge::named(&explanation.finding.property) else {
         return (Vec::new(), Vec::new());
     };
-    if tale.last() > TRACE_STEPS_MAX {
+    if opened.follows_no_promise() {
+        return (Vec::new(), Vec::new());
+    }
+    if tale.last() + opened.extent.as_ref().map_or(0, |extent| extent.skipped) > TRACE_STEPS_MAX {
         return (Vec::new(), vec![LeftOut::Counterfactuals]);
     }
     let configs = rivals(opened);

@@ -51,7 +51,7 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
     can_write(&path)?;
     let (mut exit, mut all) = (Exit::Expected, Vec::new());
     for given in &args.traces {
-        let opened = replay::open(call, given)?;
+        let opened = replay::open_window(call, given, &args.window, wire::Purpose::Explanation)?;
         all.push(trace::trace(&opened)?);
         if opened.end(call) != Exit::Expected {
             exit = opened.exit();

@@ -16,9 +16,9 @@ use crate::exit::Refusal;
 /// Returns the data of a trace for a page.
 pub fn trace(opened: &Opened) -> Result<Trace, Refusal> {
     // An explanation looks back at the values of all steps.
-    let tale = match opened.trace.header.violated {
-        Some(_) => opened.tale()?,
-        None => opened.outline()?,
+    let tale = match opened.trace.header.violated.is_some() || opened.followed().is_some() {
+        true => opened.tale()?,
+        false => opened.outline()?,
     };
     let causality = Causality::of(&tale);
     let explanation = opened.explanation(&tale, &causality);

@@ -1,0 +1,52 @@
+//! `sim branch` for a session: adds or leaves out a command, and keeps the requests of the clients.
+
+use scenarios::scenario::shell::quoted;
+
+use super::Call;
+use super::replay::window::{seconds, time};
+use crate::args::Branch;
+use crate::exit::{Ended, Exit, Refusal};
+use crate::traces;
+
+/// Runs a command at a place of a session. Without one, lists the later commands.
+pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
+    let (given, wanted) = (&args.trace, args.action.join(" "));
+    let session = traces::session(given)?;
+    let at = time(&session, "--at", &args.at)?;
+    if wanted.is_empty() {
+        call.out
+            .line(format_args!("commands of the session from {} on\n", seconds(at)));
+        for (time, command) in session.commands().filter(|(time, _)| *time >= at) {
+            call.out.line(format_args!("{:>12}  {command}", seconds(time)));
+        }
+        let start = format!("sim branch {} --at {}", quoted(given), seconds(at));
+        call.out
+            .line(format_args!("\n  add one     {start} docker kill kafka2"));
+        call.out.line(format_args!("  drop one    {start} nothing"));
+        return Ok(Exit::Expected);
+    }
+    let changed = match args.action.as_slice() {
+        [word] if word == "nothing" => session.without_command(at),
+        // `kill 2` means the same as in a trace.
+        [verb, id] if id.parse::<u32>().is_ok() && !verb.starts_with('.') => {
+            session.with_command(at, &format!("docker {verb} kafka{id}"))
+        }
+        _ => session.with_command(at, &wanted),
+    };
+    let changed = changed.map_err(|why| Refusal::usage(why.0))?;
+    for (name, run) in [("as recorded", &session), ("the branch", &changed)] {
+        let outcome = run.outcome().map_err(|why| traces::of_session(given, &why))?;
+        call.out.line(format_args!("{name:<11}  {outcome}"));
+    }
+    let name = format!("{}-branch", traces::stem(given).trim_end_matches(".session"));
+    let folder = call.settings.out().to_owned();
+    let path = traces::keep_session(&changed, &folder, &name, call.out)?;
+    call.out
+        .line("clients send the same requests in both, whatever the responses");
+    call.out.line(format_args!(
+        "\n  see it      sim replay {} --from {}",
+        quoted(&path),
+        seconds(at)
+    ));
+    Ok(Exit::Expected)
+}
