@@ -37,3 +37,21 @@ def test_librdkafka_loses_nothing(cluster, protocol):
     assert [record.value() for record in consumer.consume(len(VALUES), timeout=60)] == VALUES
     assert consumer.commit(asynchronous=False)[0].offset == len(VALUES)
     consumer.close()
+
+
+def test_a_transaction_commits_while_a_broker_is_down_and_an_aborted_one_stays_hidden(cluster):
+    cluster.run(CREATE)
+    servers = {"bootstrap.servers": cluster.bootstrap}
+    producer = confluent_kafka.Producer({**servers, "transactional.id": "payments"})
+    producer.init_transactions(60)
+    for value, end in [(b"aborted", producer.abort_transaction), (b"committed", producer.commit_transaction)]:
+        producer.begin_transaction()
+        producer.produce("orders", value)
+        assert producer.flush(60) == 0
+        if value == b"committed":
+            cluster.run("docker kill kafka1")
+        end(60)
+    consumer = confluent_kafka.Consumer({**servers, "group.id": "billing", "isolation.level": "read_committed"})
+    consumer.assign([confluent_kafka.TopicPartition("orders", 0, 0)])
+    assert consumer.poll(60).value() == b"committed"
+    consumer.close()
