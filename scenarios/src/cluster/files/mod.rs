@@ -36,6 +36,9 @@ use crate::tools::TopicPartition;
 use directories::Places;
 use upkeep::Deadlines;
 
+/// The number of times of batches that may be kept beyond those of all logs.
+const STALE_TIMES_MAX: usize = 10_000;
+
 /// A batch of the model that the files have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Written {
@@ -119,7 +122,23 @@ impl Files {
                     self.times.entry(*first).or_insert(now);
                 }
             }
+            if count < known && self.times.len() > self.counts.iter().sum::<usize>() + STALE_TIMES_MAX {
+                self.forget_times(timed.world.values());
+            }
         }
+    }
+
+    /// Drops the times of the batches that no log has, so that a run of hours has bounded memory.
+    fn forget_times(&mut self, values: &[Value]) {
+        let logs = values
+            .iter()
+            .filter_map(|value| if let Value::Log(log) = value { Some(log) } else { None });
+        let firsts = logs
+            .flat_map(|log| log.batches())
+            .filter_map(|batch| batch.records.first());
+        self.times = firsts
+            .filter_map(|first| Some((*first, *self.times.get(first)?)))
+            .collect();
     }
 
     /// Returns true if a compaction has removed this record from a replica.
