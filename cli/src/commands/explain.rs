@@ -136,7 +136,7 @@ struct Section<'a> {
     text: &'a str,
 }
 
-/// Tells the history of the record that the window of a session follows, and the reason of its loss.
+/// Describes the history of the record that the window of a session follows, and the reason of its loss.
 fn of_record(
     opened: &Opened,
     tale: &Tale<'_>,

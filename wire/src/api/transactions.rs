@@ -200,7 +200,7 @@ pub(super) fn commit_offsets(
             asked = Some(checked.and_then(|()| call.edge.ask_group(broker, &request.group_id, commit, now)));
         }
         Some(respond(match asked.as_ref()? {
-            // Clients before KIP-890 do not know this error here.
+            // All producers retry after this error.
             Err(ResponseError::ConcurrentTransactions) => ResponseError::CoordinatorLoadInProgress.code(),
             Err(error) => error.code(),
             Ok(pending) => match pending.get()? {
