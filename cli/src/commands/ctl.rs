@@ -2,6 +2,7 @@
 
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
+use std::thread;
 use std::time::Duration;
 
 use scenarios::scenario::diagnostic::Kind;
@@ -16,6 +17,8 @@ use crate::{input, interrupt};
 const COMMANDS_BYTES_MAX: u64 = 1 << 20;
 /// The interval at which a command that waits looks for Ctrl-C.
 const PATIENCE: Duration = Duration::from_millis(100);
+/// The number of such intervals for which a server may be starting.
+const CONNECTS_MAX: usize = 20;
 
 /// Runs the command. Ends with 1 if it fails.
 pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
@@ -33,7 +36,7 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
         let refusal = Refusal::io(format!("no cluster for real clients at port {}: {why}", args.port));
         refusal.help("start one with `sim serve --kafka 9092`, or name the port of its page with --port")
     };
-    let Some(response) = post(args.port, &lines).map_err(|why| refused(&input::reason(&why)))? else {
+    let Some(response) = post(args.port, &lines).map_err(|why| refused(&why.kind()))? else {
         return Ok(Exit::Interrupted);
     };
     let (head, body) = response.split_once("\r\n\r\n").unwrap_or((&response, ""));
@@ -50,9 +53,22 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
     Ok(exit)
 }
 
+/// Connects to the server. A script may have started it just before.
+fn connect(port: u16) -> io::Result<TcpStream> {
+    for _ in 0..CONNECTS_MAX {
+        match TcpStream::connect(("127.0.0.1", port)) {
+            Err(why) if why.kind() == io::ErrorKind::ConnectionRefused && !interrupt::asked() => {
+                thread::sleep(PATIENCE)
+            }
+            result => return result,
+        }
+    }
+    Err(io::ErrorKind::ConnectionRefused.into())
+}
+
 /// Sends the commands, and returns the whole response. Returns `None` after Ctrl-C.
 fn post(port: u16, lines: &str) -> io::Result<Option<String>> {
-    let mut stream = TcpStream::connect(("127.0.0.1", port))?;
+    let mut stream = connect(port)?;
     let length = lines.len();
     stream.write_all(
         format!("POST /ctl HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nContent-Length: {length}\r\n\r\n{lines}").as_bytes(),

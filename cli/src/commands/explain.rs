@@ -66,7 +66,11 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
         }
     } else if explains {
         let explanation = opened.explanation(&tale, &causality);
-        let explanation = explanation.ok_or_else(nothing_to_explain)?;
+        let explanation = explanation.ok_or_else(|| match opened.extent {
+            Some(_) => Refusal::usage("there is no violation and no lost record to explain")
+                .help("add --record m17, --why PATH or --step N"),
+            None => nothing_to_explain(),
+        })?;
         sections.push(("story", explanation.text(&tale)));
         found = causes(&opened.trace, &tale, &explanation);
         if let Some(causes) = &found {
