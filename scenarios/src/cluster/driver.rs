@@ -347,6 +347,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.has_had_faults |= matches!(action, Action::Environment(_));
         if let Some(stillness) = &mut self.stillness {
             stillness.note(&self.timed);
+            // The steps of a play keep their numbers, so only a cluster that grows rests.
+            if self.guide.plan().is_some() {
+                self.rest.note(&mut self.timed, action, stillness.last_changes());
+            }
             match action {
                 // A broker that waits for the end of its old session registers now.
                 Action::Fire(_, Timer::Session(_)) => stillness.disturb(&self.timed),

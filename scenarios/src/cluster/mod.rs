@@ -17,6 +17,7 @@
 //! | [`groups`] | consumers in groups, and the coordinators of these groups |
 //! | [`outside`], [`admin`] | requests of clients outside the simulation |
 //! | `grow` | makes room for the topics, partitions, clients and brokers that commands need |
+//! | `idle`, `rest` | skip periodic work that changes nothing |
 //! | `session`, `saved` | opens the cluster of a scenario; goes back to an earlier state |
 //! | `journal` | makes the random choices of a seed, checks properties, notes what happens |
 //! | `request`, `names`, `state` | types and small functions of the others |
@@ -46,6 +47,7 @@ pub mod outside;
 pub(crate) mod processes;
 mod producers;
 pub(crate) mod request;
+mod rest;
 mod saved;
 pub(crate) mod sending;
 pub(crate) mod session;
@@ -146,6 +148,7 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     replies: Vec<Option<Reply>>,
     /// Detects a settled cluster. `None` if nothing waits for that.
     stillness: Option<Stillness>,
+    rest: rest::Rest,
     /// The time of the next check whether the cluster is idle.
     idle_check: Instant,
     /// The extra latency of slow links, by their nodes in ascending order.
@@ -191,6 +194,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             outside: outside::Outside::default(),
             replies: Vec::new(),
             stillness: None,
+            rest: rest::Rest::default(),
             idle_check: begin,
             slow_links: BTreeMap::new(),
             has_had_faults: false,

@@ -234,6 +234,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Adds latency to the messages between two nodes. Zero makes the link as fast as before.
     pub(crate) fn slow_link(&mut self, one: Node, other: Node, by: Span) {
+        self.rest.end(&mut self.timed);
         self.slow_links.insert((one.min(other), one.max(other)), by);
         for (from, to, lane) in lanes_between(&self.timed.world.shared_config(), one, other) {
             let lane = Slot::Queue(from, to, lane);

@@ -39,4 +39,14 @@ impl<M: Model> Timed<'_, M> {
         }
         self.agenda = agenda.into();
     }
+
+    /// Keeps an armed timer from firing until a handler arms it again, or until [`Timed::restart`].
+    pub fn withhold(&mut self, node: M::Node, timer: M::Timer) {
+        self.deadlines.remove(&(node, timer));
+    }
+
+    /// Lets a timer run from now on. It does not fire unless it is armed.
+    pub fn restart(&mut self, node: M::Node, timer: M::Timer) {
+        self.set_deadline(node, timer, self.now);
+    }
 }

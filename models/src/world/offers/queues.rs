@@ -199,6 +199,8 @@ fn note_departures(config: &Config, offer: Offer<Kafka>, id: BrokerId, records: 
 fn concerned<'c>(config: &'c Config, id: BrokerId, records: &'c [Record]) -> impl Iterator<Item = Partition> + 'c {
     config.hosted(id).filter(move |partition| {
         records.iter().any(|record| match record {
+            // Kafka: `ReplicaManager.applyDelta` gets only the topics that have changed.
+            Record::Topic(topic, ..) if config.pace == Pace::Clock => config.placed(*partition).topic == *topic,
             Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) => true,
             Record::Partition(other, _) | Record::Placed(other, _) | Record::NoPartition(other) => other == partition,
         })

@@ -9,7 +9,7 @@ use models::client::Work;
 use models::cluster::Cluster;
 use models::ids::{BrokerId, Node, Offset};
 use models::replication::Role;
-use models::slots::Value;
+use models::slots::{Slot, Value};
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
 use super::times::NEVER;
@@ -19,6 +19,8 @@ use super::times::NEVER;
 pub struct Stillness {
     seen: Vec<Seen>,
     changed: Instant,
+    /// The slots that the last action has changed.
+    last_changes: Vec<Slot>,
     /// For each leader of a partition with a lagging follower: the time when the lag timer fired.
     lagging: BTreeMap<BrokerId, Instant>,
     /// The timer that was due at the last check. Large clusters have thousands of others.
@@ -62,6 +64,7 @@ impl Stillness {
         let mut stillness = Self {
             seen: Vec::new(),
             changed: timed.now(),
+            last_changes: Vec::new(),
             lagging: BTreeMap::new(),
             due: Cell::new(None),
             bytes: Vec::new(),
@@ -80,6 +83,7 @@ impl Stillness {
     pub fn note(&mut self, timed: &Timed<'_, Kafka>) {
         // The steps of a broker for all its partitions touch its metadata once each.
         let mut last_image = None;
+        self.last_changes.clear();
         for place in &timed.scratch.touched {
             let now = &timed.world.values()[*place];
             if matches!(now, Value::Image(_)) && last_image.replace(place) == Some(place) {
@@ -88,8 +92,14 @@ impl Stillness {
             if self.seen[*place].differs(now, &mut self.bytes) {
                 self.seen[*place] = Seen::of(now, &mut self.bytes);
                 self.changed = self.changed.max(timed.now());
+                self.last_changes.push(timed.world.slots()[*place]);
             }
         }
+    }
+
+    /// Returns the slots that the last action has changed.
+    pub(in crate::cluster) fn last_changes(&self) -> &[Slot] {
+        &self.last_changes
     }
 
     /// Something began now that the cluster itself cannot show yet.
