@@ -4,12 +4,13 @@ use models::actions::Event as Happening;
 use models::broker::Stage;
 use sim_core::{Action, Instant, Span};
 
-use super::Cluster;
 use super::driver::{Guide, Work};
-use super::groups::ConsumerSettings;
 use super::operator::GROUP_OFFSETS;
 use super::processes::Process;
+use super::{Cluster, Origin};
 use crate::cluster::build::NEVER;
+use crate::command::Command;
+use crate::command::client::ClientCommand;
 use crate::scenario::event::{ConsumerChange, Event, StopKind};
 use crate::scenario::time_span::TimeSpan;
 
@@ -48,29 +49,24 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if self.is_early(&event) {
             return self.schedule(RETRY, Work::Event { event, time });
         }
-        match &*event {
-            Event::ChangeConsumer { consumer, change, .. } => {
-                let text = format!("{} consumer {consumer}", change.verb());
-                if self.consumers().any(|name| name == consumer) {
-                    self.guide.noted(self.timed.now(), text);
-                    self.change_consumer(consumer, *change);
+        match event.client_action() {
+            Some((ClientCommand::Change(_, name), _)) if self.group_of(&name).is_none() => {}
+            Some((action @ ClientCommand::Change(..), sentence)) => {
+                self.guide.noted(self.timed.now(), sentence);
+                drop(self.apply(&Command::Client(action), Origin::default()));
+            }
+            Some((action, sentence)) => {
+                if self.apply(&Command::Client(action), Origin::default()).is_ok() {
+                    self.guide.noted(self.timed.now(), sentence);
                 }
             }
-            Event::Consume { consumer, group, .. } => {
-                if let Some(settings) = ConsumerSettings::of(&event)
-                    && self.start_consumer(consumer, settings).is_ok()
-                {
-                    let text = format!("consumer {consumer} joins {group}");
-                    self.guide.noted(self.timed.now(), text);
-                }
-            }
-            event => {
+            None => {
                 for command in event.faults() {
                     for happening in self.happenings(&command) {
                         self.happen_noted(happening);
                     }
                 }
-                self.schedule_end(event);
+                self.schedule_end(&event);
             }
         }
         self.disturb();

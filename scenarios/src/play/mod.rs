@@ -204,69 +204,7 @@ fn played(
     let cluster = Cluster::of_scenario((&built, scenario), options.seed, &bounds, watching);
     let mut player = Player::new(cluster, options.until);
     player.play();
-    let Outcome {
-        entries,
-        decisions,
-        labels,
-        violations,
-        reasons,
-        repeated,
-        unchecked,
-        reached,
-        outages,
-        faults,
-        losses,
-        values,
-        given,
-        groups,
-        time,
-        ended,
-        not_played,
-    } = player.outcome();
-    Ok(Played {
-        built,
-        scenario: scenario.clone(),
-        seed: options.seed,
-        entries,
-        decisions,
-        labels,
-        violation: violations.first().map(|(_, violation)| violation.clone()),
-        violations,
-        reasons,
-        repeated,
-        unchecked,
-        reached,
-        outages,
-        faults,
-        losses,
-        values,
-        given,
-        groups,
-        time,
-        ended,
-        not_played,
-    })
-}
-
-/// The result of a play, without its cluster.
-struct Outcome {
-    entries: Vec<Entry>,
-    decisions: Vec<Decision<Kafka>>,
-    labels: BTreeMap<String, usize>,
-    violations: Vec<(usize, Violation)>,
-    reasons: Vec<String>,
-    repeated: Vec<(String, u64)>,
-    unchecked: Vec<String>,
-    reached: Reached,
-    outages: Vec<Outage>,
-    faults: Vec<AfterFault>,
-    losses: Vec<Loss>,
-    values: Vec<Value>,
-    given: Option<Given>,
-    groups: Vec<GroupView>,
-    time: Span,
-    ended: Ended,
-    not_played: usize,
+    Ok(player.played(options.seed))
 }
 
 /// A script that is played on a cluster.
@@ -354,7 +292,7 @@ impl<'p, 'w> Player<'p, 'w> {
         }
     }
 
-    fn outcome(self) -> Outcome {
+    fn played(self, seed: u64) -> Played {
         let groups = self.cluster.all_groups();
         let repeated = self.cluster.repeated_reads();
         let unchecked = self.cluster.without_coordinator();
@@ -371,7 +309,11 @@ impl<'p, 'w> Player<'p, 'w> {
         };
         let is_asked_for = ended == Ended::Violated || ended == Ended::Bound && self.until != Until::Quiet;
         let left = self.scenario.script.len().saturating_sub(self.begun);
-        Outcome {
+        Played {
+            built: Built::clone(&self.built),
+            scenario: Scenario::clone(&self.scenario),
+            seed,
+            violation: guide.violations.first().map(|(_, violation)| violation.clone()),
             not_played: if is_asked_for { 0 } else { left },
             given: given.of_brokers(),
             groups,

@@ -51,8 +51,9 @@ impl<'c, 'w> Player<'c, 'w> {
             Event::Label(label) => self.label(label),
             Event::AlterConfig { topic, key, value, .. } => self.alter_topic(topic, key, value),
             Event::Produce { .. } => self.produce(event),
-            Event::Transaction { client, does, .. } => self.transaction(client, does),
-            Event::Consume { .. } | Event::ChangeConsumer { .. } => self.consumers(event),
+            Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::Transaction { .. } => {
+                self.client_event(event)
+            }
             Event::Run { command, .. } => self.run(command),
             _ => {
                 event.faults().iter().for_each(|fault| self.fault(fault));

@@ -1,6 +1,7 @@
 //! The events of a script.
 
 mod admin;
+mod clients;
 mod commands;
 mod of_trace;
 

@@ -3,6 +3,7 @@
 use sim_core::Span;
 
 use super::ConsumerSettings;
+use crate::cluster::build::NEVER;
 use crate::command::client::Properties;
 use crate::groups::{Assignor, Library, Protocol};
 use crate::scenario::event::Isolation;
@@ -40,7 +41,10 @@ impl ConsumerSettings {
 
     /// Applies one property. Returns false if it has no effect. The error describes the valid values.
     fn set(&mut self, name: &str, value: &str) -> Result<bool, &'static str> {
-        let time = || value.parse().map(Span::from_ms).map_err(|_| "a number of milliseconds");
+        let time = || {
+            let ms: u64 = value.parse().map_err(|_| "a number of milliseconds")?;
+            Ok::<_, &str>(Span::from_us(ms.saturating_mul(1_000)).min(NEVER))
+        };
         match (name, value.to_lowercase().as_str()) {
             ("group.id", _) => value.clone_into(&mut self.group),
             ("client.id", _) => value.clone_into(&mut self.client),

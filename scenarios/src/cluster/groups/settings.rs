@@ -6,11 +6,9 @@ use sim_core::Span;
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
-use crate::cluster::meanwhile::span;
 use crate::cluster::request::NotModelled;
 use crate::groups::{Assignor, Library, Protocol, Times};
-use crate::scenario::event::{Event, Isolation};
-use crate::scenario::schema::Reset;
+use crate::scenario::event::Isolation;
 
 /// The settings of a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,45 +71,6 @@ impl ConsumerSettings {
             metadata_age: Span::from_s(300),
             isolation: Isolation::default(),
         }
-    }
-
-    /// Returns the settings of the consumer that an event starts. Other events have none.
-    pub(crate) fn of(event: &Event) -> Option<Self> {
-        let Event::Consume {
-            consumer,
-            group,
-            topics,
-            assignor,
-            protocol,
-            reset,
-            isolation,
-            session,
-            ..
-        } = event
-        else {
-            return None;
-        };
-        let (names, times) = (assignor.iter().flat_map(|list| list.split(',')), Times::default());
-        let mut assignors = names.filter_map(|name| Assignor::named(name.trim()));
-        let assignor = assignors.next();
-        let settings = Self {
-            isolation: *isolation,
-            times: Times {
-                session: session.map_or(times.session, span),
-                ..times
-            },
-            follows_release: session.is_none(),
-            topics: topics.clone(),
-            assignor: assignor.unwrap_or(Assignor::Range),
-            fallbacks: assignors.collect(),
-            from_beginning: *reset == Reset::Earliest,
-            requires_offset: *reset == Reset::None,
-            ..Self::new(consumer, group, "")
-        };
-        Some(match protocol {
-            Protocol::Classic => settings,
-            Protocol::Consumer => settings.with_remote(assignor.unwrap_or(Assignor::Uniform)),
-        })
     }
 
     /// Uses the consumer protocol with this assignor.
