@@ -1,6 +1,7 @@
 //! Defines the exit codes, and the errors that end a command without an answer.
 
 use scenarios::scenario::diagnostic::{Diagnostic, Kind, Severity};
+use scenarios::scenario::names::{Listing, unknown_name};
 
 /// The exit codes, as `sim help` documents them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -113,6 +114,30 @@ impl From<Vec<Diagnostic>> for Refusal {
 
 /// The result of a command.
 pub type Ended = Result<Exit, Refusal>;
+
+/// Refuses a word that is not among the valid names. `list` is the `sim list` subcommand that prints them.
+pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), Refusal> {
+    match unknown_name(what, Listing::Command(list), word, valid) {
+        None => Ok(()),
+        Some(unknown) => Err(Diagnostic::error(Kind::Usage, unknown.message)
+            .help(unknown.help)
+            .into()),
+    }
+}
+
+/// Describes an I/O error in words that are the same on every system.
+pub fn reason(why: &std::io::Error) -> &'static str {
+    match why.kind() {
+        std::io::ErrorKind::NotFound => "there is no such file",
+        std::io::ErrorKind::PermissionDenied => "permission denied",
+        std::io::ErrorKind::IsADirectory => "it is a folder",
+        std::io::ErrorKind::NotADirectory => "a part of the path is not a folder",
+        std::io::ErrorKind::AlreadyExists => "a file with this name already exists",
+        std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => "the disk is full",
+        std::io::ErrorKind::FileTooLarge => "the system allows no file of this size",
+        _ => "the system reports an error",
+    }
+}
 
 #[cfg(test)]
 mod tests {

@@ -3,7 +3,7 @@
 use scenarios::bugs::releases::plane;
 
 use crate::args::{Lang, Lists, Verb};
-use crate::commands::Call;
+use crate::call::Call;
 use crate::settings::Source;
 
 /// A flag that changes the rules, as the user typed it.

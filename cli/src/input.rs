@@ -10,13 +10,13 @@ use scenarios::encoding;
 use scenarios::import::{Files, Imported};
 use scenarios::scenario::diagnostic::{Diagnostic, Kind, Severity};
 use scenarios::scenario::load;
-use scenarios::scenario::names::{Listing, did_you_mean, unknown_name};
+use scenarios::scenario::names::did_you_mean;
 use scenarios::scenario::schema::Scenario;
 use scenarios::scenario::shell::quoted;
 
-use crate::commands::validate;
 use crate::evidence;
 use crate::exit::Refusal;
+pub use crate::exit::{known, reason};
 use crate::kind::{self, File};
 use crate::output::Output;
 use crate::overrides;
@@ -27,16 +27,6 @@ pub const TABLE_BYTES_MAX: u64 = 16 << 20;
 
 /// Maximum length of the name that a scenario gets from its file.
 const NAME_LEN_MAX: usize = 60;
-
-/// Refuses a word that is not among the valid names. `list` is the `sim list` subcommand that prints them.
-pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), Refusal> {
-    match unknown_name(what, Listing::Command(list), word, valid) {
-        None => Ok(()),
-        Some(unknown) => Err(Diagnostic::error(Kind::Usage, unknown.message)
-            .help(unknown.help)
-            .into()),
-    }
-}
 
 /// Reads a scenario, applies the changes of the command line, and validates the result. Prints warnings.
 pub fn scenario(
@@ -104,7 +94,7 @@ pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<Imported
     }
     let unread = files.add_topics(text);
     if !unread.is_empty() {
-        return Err(Refusal(validate::unread(given, &unread)));
+        return Err(Refusal(crate::pasted::unread(given, &unread)));
     }
     files.scenario(&name_of(given)).map_err(Refusal::io)
 }
@@ -242,18 +232,4 @@ pub fn tables(given: &str) -> Result<Option<String>, Refusal> {
 pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, Refusal> {
     let bytes = bytes(given, kind, bytes_max)?;
     encoding::decode(given, kind, &bytes).map_err(|problem| (*problem).into())
-}
-
-/// Describes an I/O error in words that are the same on every system.
-pub fn reason(why: &std::io::Error) -> &'static str {
-    match why.kind() {
-        std::io::ErrorKind::NotFound => "there is no such file",
-        std::io::ErrorKind::PermissionDenied => "permission denied",
-        std::io::ErrorKind::IsADirectory => "it is a folder",
-        std::io::ErrorKind::NotADirectory => "a part of the path is not a folder",
-        std::io::ErrorKind::AlreadyExists => "a file with this name already exists",
-        std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => "the disk is full",
-        std::io::ErrorKind::FileTooLarge => "the system allows no file of this size",
-        _ => "the system reports an error",
-    }
 }

@@ -5,7 +5,6 @@ use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::shell::quoted;
 use scenarios::tools::pasted;
 
-use crate::commands::shell::begins_with_a_tool;
 use crate::exit::Refusal;
 use crate::settings::SETTINGS;
 
@@ -309,6 +308,15 @@ fn of_fields(names: &[&str]) -> Option<File> {
     } else {
         None
     }
+}
+
+/// Returns true if the first line that is no comment is a command of one of Kafka's tools.
+pub fn begins_with_a_tool(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim);
+    let first = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
+    let command = first.map(|line| line.trim_start_matches(['$', '>', ' ']));
+    let name = command.and_then(|command| command.split(' ').next()?.rsplit('/').next());
+    name.is_some_and(|name| name.starts_with("kafka-"))
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Entry point of `sim`: parses the command line, runs the command, and maps its result to an exit code.
 
 mod args;
+mod call;
 mod called;
 mod commands;
 mod crash;
@@ -43,7 +44,7 @@ fn main() -> ExitCode {
             .to_owned(),
     );
     interrupt::listen();
-    let parsed = args::command().try_get_matches();
+    let parsed = map::command().try_get_matches();
     let exit = match parsed.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => call(cli),
         Err(error) if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) => {

@@ -2,8 +2,9 @@
 
 use clap::CommandFactory;
 
-use crate::args::Cli;
+use crate::args::{self, Cli};
 use crate::exit::Exit;
+use crate::output;
 
 /// Commands by purpose.
 const GROUPS: [(&str, &[&str]); 6] = [
@@ -25,6 +26,11 @@ const GROUPS: [(&str, &[&str]); 6] = [
         &["mutants", "matrix", "spec", "conform", "selfcheck", "merge"],
     ),
 ];
+
+/// Returns the parser of the command line, with this overview in its help.
+pub fn command() -> clap::Command {
+    args::command(&groups(), output::width(&std::io::stdout()))
+}
 
 /// Renders the overview.
 pub fn text() -> String {

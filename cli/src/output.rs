@@ -13,8 +13,9 @@ use serde::Serialize;
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
+pub use crate::args::{Format, When};
 use crate::called::as_called;
-use crate::input::reason;
+use crate::exit::reason;
 use crate::wrap::{stacked, wrap};
 
 /// Whether stdout was closed at the start of the program.
@@ -29,29 +30,6 @@ fn look_for_stdout() {
 
 /// Minimum width of a terminal for which text is wrapped.
 const WIDTH_MIN: usize = 40;
-
-/// Output formats.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub enum Format {
-    /// Text for people.
-    #[value(alias = "text")]
-    Human,
-    /// One JSON object.
-    Json,
-    /// One JSON object per event and line, or else the same as json.
-    Jsonl,
-}
-
-/// When colours are used.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub enum When {
-    /// Only on a terminal, and only while `NO_COLOR` is unset or empty.
-    Auto,
-    /// Always.
-    Always,
-    /// Never.
-    Never,
-}
 
 /// The characters that the output may use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

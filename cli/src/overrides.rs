@@ -8,7 +8,7 @@ use scenarios::scenario::names::did_you_mean;
 use scenarios::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
 use scenarios::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
 
-use crate::exit::Refusal;
+use crate::exit::{Refusal, known};
 use crate::settings::Settings;
 
 /// Fields that `--set` accepts besides settings, switches and `faults.KIND`.
@@ -159,7 +159,7 @@ fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<()
         .chain(of_consumers)
         .collect();
     let kind = kind.replace('_', "-");
-    crate::input::known("fault", "faults", &kind, &names)?;
+    known("fault", "faults", &kind, &names)?;
     let left = match Fault::ALL.iter().find(|fault| fault.name() == kind) {
         Some(known) => budget.number_mut(*known),
         None if kind == CONSUMER_FAULTS[0].0 => Some(&mut budget.consumer_kill),
@@ -202,7 +202,7 @@ pub fn in_heading(settings: &Settings, faults: &[String], is_shown: impl Fn(&str
 /// Limits the checks to the named properties. Without names, the scenario keeps its own.
 pub fn properties(scenario: &mut Scenario, names: &[String]) -> Result<(), Refusal> {
     for name in names {
-        crate::input::known("property", "properties", name, scenarios::build::names().properties)?;
+        known("property", "properties", name, scenarios::build::names().properties)?;
     }
     if !names.is_empty() {
         scenario.properties = names.to_vec();

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::args::{Cli, Verb};
-use crate::commands::Call;
+use crate::call::Call;
 use crate::exit::Refusal;
 use crate::input;
 use crate::settings::{Settings, Source};

@@ -1,12 +1,40 @@
 //! Reads pasted tables of topics. No command leaves out a row that it cannot read, and only comparisons accept a part of a
 //! table.
 
-use scenarios::scenario::diagnostic::Kind;
-use scenarios::tools::pasted::{self, Fault, Pasted};
+use scenarios::scenario::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use scenarios::tools::pasted::{self, Fault, Pasted, UnreadLine};
 
-use crate::commands::validate::unread;
 use crate::exit::Refusal;
 use crate::kind::File;
+
+/// Returns an error for each line of a paste that cannot be parsed. Many lines have one error for the rest.
+pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
+    const SHOWN: usize = 20;
+    let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
+    let problem = |line: &UnreadLine| {
+        let place = Place {
+            line: number(line.line),
+            column: number(line.column),
+        };
+        let mark = Mark {
+            column: place.column,
+            len: number(line.width),
+            style: MarkStyle::Caret,
+            label: None,
+        };
+        let row = SourceLine {
+            number: Some(place.line),
+            text: line.text.clone(),
+            mark: Some(mark),
+        };
+        let problem = Diagnostic::error(Kind::Layout, line.message.clone());
+        problem.in_file(file).at(place).show(row)
+    };
+    let more = lines.len().saturating_sub(SHOWN);
+    let rest = Diagnostic::error(Kind::Layout, format!("{more} more lines cannot be read")).in_file(file);
+    let shown = lines.iter().take(SHOWN).map(problem);
+    shown.chain((more > 0).then_some(rest)).collect()
+}
 
 /// Parses a table of topics. Refuses a text with a row that cannot be read, with missing rows, or without a table.
 pub fn topics(file: &str, text: &str) -> Result<Pasted, Refusal> {

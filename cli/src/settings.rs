@@ -12,9 +12,9 @@ use scenarios::scenario::ron_options;
 use serde::Deserialize;
 
 use crate::args::{Global, Lang, Reduce};
-use crate::exit::Refusal;
+use crate::exit::{Refusal, known, reason};
 use crate::output::{Characters, Format, Talk, When};
-use crate::{input, parse};
+use crate::parse;
 
 /// Name of the settings file.
 const FILE: &str = "sim.ron";
@@ -314,7 +314,7 @@ fn name_of<T: ValueEnum>(value: T) -> String {
 /// Refuses a preset that does not exist.
 pub fn known_preset(preset: &str) -> Result<(), Refusal> {
     let names = scenarios::build::names().presets;
-    crate::input::known("preset", "presets", preset, names)
+    known("preset", "presets", preset, names)
 }
 
 /// Returns all problems of a settings file.
@@ -398,7 +398,7 @@ fn read_file(path: &Path, shown: &str) -> Result<File, Refusal> {
     if size > FILE_BYTES_MAX {
         return Err(refuse("the settings file is larger than 64 KiB".to_owned()).into());
     }
-    let bytes = fs::read(path).map_err(|why| refuse(format!("cannot read the settings: {}", input::reason(&why))))?;
+    let bytes = fs::read(path).map_err(|why| refuse(format!("cannot read the settings: {}", reason(&why))))?;
     let text = encoding::decode(shown, Kind::Io, &bytes).map_err(|problem| *problem)?;
     let text = encoding::ron(shown, Kind::Io, &text).map_err(|problem| *problem)?;
     ron_options().from_str(&text).map_err(|error| {

@@ -15,7 +15,7 @@ use scenarios::trace::{Run, TraceFile};
 use scenarios::whole_file;
 use wire::Session;
 
-use crate::commands::Call;
+use crate::call::Call;
 use crate::exit::{Exit, Refusal};
 use crate::kind::{self, File};
 use crate::output::Output;

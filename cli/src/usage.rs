@@ -2,9 +2,9 @@
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use scenarios::scenario::diagnostic::{Diagnostic, Kind};
-use scenarios::scenario::names::did_you_mean;
 
-use crate::args;
+use crate::map;
+use scenarios::scenario::names::did_you_mean;
 
 pub fn diagnostic(error: &clap::Error) -> Diagnostic {
     let flag = first_word(&get(error, ContextKind::InvalidArg));
@@ -101,7 +101,7 @@ fn unfinished(error: &clap::Error) -> (String, Vec<String>) {
     let usage = text.lines().find_map(|line| line.trim().strip_prefix("Usage: "));
     let words = usage.unwrap_or_default().split_whitespace();
     let words: Vec<&str> = words.take_while(|word| !word.starts_with(['[', '<'])).collect();
-    let mut command = args::command();
+    let mut command = map::command();
     for word in words.iter().skip(1) {
         command = command.find_subcommand(word).cloned().unwrap_or_default();
     }
@@ -111,7 +111,7 @@ fn unfinished(error: &clap::Error) -> (String, Vec<String>) {
 
 /// Suggests the command with the closest name.
 pub fn command_meant(word: &str) -> String {
-    let commands = args::command();
+    let commands = map::command();
     let names = commands.get_subcommands().map(clap::Command::get_name);
     match did_you_mean(word, names) {
         Some(name) => format!("did you mean `{name}`? `sim` lists all commands"),

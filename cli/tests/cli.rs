@@ -19,6 +19,7 @@ mod export;
 mod files;
 mod folder;
 mod ignored_flags;
+mod import_circles;
 mod lab;
 mod lag;
 mod layout;

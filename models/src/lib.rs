@@ -5,7 +5,7 @@
 //! [`rules::Features`] has one switch per protocol rule that has changed over time. Handlers do not depend on the
 //! driver that runs them.
 //!
-//! Each layer imports only layers above it in this table. `tests/import_circles.rs` checks it.
+//! Each layer imports only layers above it in this table. `cli/tests/import_circles.rs` checks it.
 //!
 //! | layer | content |
 //! |---|---|

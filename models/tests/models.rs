@@ -5,7 +5,6 @@ mod controllers;
 mod ensemble;
 mod group_coordinator;
 mod growth;
-mod import_circles;
 mod overlapping_faults;
 mod refused_connections;
 mod settled;

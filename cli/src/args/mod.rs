@@ -2,6 +2,7 @@
 
 mod autopsy;
 mod bugs;
+mod format;
 mod kafka;
 mod layout;
 mod page;
@@ -16,6 +17,7 @@ use clap::{ArgAction, Args, CommandFactory, Parser, Subcommand, ValueEnum};
 
 pub use autopsy::Autopsy;
 pub use bugs::{Matrix, Mutants, New, Thing};
+pub use format::{Format, When};
 pub use kafka::Ctl;
 pub use layout::{Audit, Lag, Whence};
 pub use page::Page;
@@ -27,9 +29,6 @@ pub use support::{Completions, Conform, Lab, LabVerb, List, Lists, Man, Selfchec
 pub use trace::{
     Branch, Compare, ControlPlane, Describe, Explain, Export, Onward, Replay, Report, Run, Shrink, Target, WindowFlags,
 };
-
-use crate::map;
-use crate::output::{self, Format, When};
 
 /// Width of help texts in pipes and files.
 const WIDTH: usize = 80;
@@ -180,13 +179,13 @@ pub enum Verb {
 }
 
 /// Returns the parser of the command line, with the parts of the help texts that all commands share.
-pub fn command() -> clap::Command {
-    let width = output::width(&std::io::stdout()).map_or(WIDTH, |width| width.min(WIDTH_MAX));
+/// `groups` lists the commands, and `terminal` is the width of the terminal.
+pub fn command(groups: &str, terminal: Option<usize>) -> clap::Command {
+    let width = terminal.map_or(WIDTH, |width| width.min(WIDTH_MAX));
     Cli::command()
         .term_width(width)
         .help_template(format!(
-            "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{}\nOptions:\n{{options}}{{after-help}}",
-            map::groups()
+            "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{groups}\nOptions:\n{{options}}{{after-help}}"
         ))
         .after_help(GLOBAL)
         .after_long_help("`sim` without a command also lists the exit codes.")
@@ -225,6 +224,6 @@ mod tests {
             }
             command.get_subcommands().for_each(check);
         }
-        check(&command());
+        check(&command("", None));
     }
 }

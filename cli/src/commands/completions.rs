@@ -5,13 +5,14 @@ use clap::builder::PossibleValuesParser;
 use scenarios::build::names;
 
 use super::Call;
-use crate::args::{self, Completions};
+use crate::args::Completions;
 use crate::exit::{Ended, Exit};
+use crate::map;
 
 /// Prints the script. It also completes the names of presets, properties and samplers.
 pub fn run(call: &mut Call<'_>, args: &Completions) -> Ended {
     call.text_only("sim completions")?;
-    let command = args::command().mut_args(with_names);
+    let command = map::command().mut_args(with_names);
     let mut command = command.mut_subcommands(|command| command.mut_args(with_names));
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command, "sim", &mut script);

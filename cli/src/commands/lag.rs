@@ -13,12 +13,12 @@ use scenarios::tools::groups::GroupView;
 use serde::Serialize;
 
 use super::Call;
-use super::validate::unread;
 use crate::args::Lag;
 use crate::exit::{Ended, Exit, Refusal};
 use crate::input;
 use crate::kind::File;
 use crate::output::Format;
+use crate::pasted::unread;
 
 /// Number of commits that count (Burrow: `intervals`).
 const WINDOW: usize = 10;

@@ -1,14 +1,15 @@
 //! `sim man`: prints a manual page.
 
 use super::Call;
-use crate::args::{self, Man};
+use crate::args::Man;
 use crate::exit::{Ended, Exit, Refusal};
+use crate::map;
 use crate::{input, usage};
 
 /// Prints the page of `sim`, or of one of its commands.
 pub fn run(call: &mut Call<'_>, args: &Man) -> Ended {
     call.text_only("sim man")?;
-    let mut command = args::command();
+    let mut command = map::command();
     // Sets the full names of the subcommands, such as `sim-explore`.
     command.build();
     if let Some(name) = &args.command {

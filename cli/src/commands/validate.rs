@@ -8,10 +8,9 @@ use scenarios::build::{build, names};
 use scenarios::encoding;
 use scenarios::groups;
 use scenarios::recording::Recording;
-use scenarios::scenario::diagnostic::{Diagnostic, JsonDiagnostic, Kind, Mark, MarkStyle, Place, Severity, SourceLine};
+use scenarios::scenario::diagnostic::{Diagnostic, JsonDiagnostic, Kind, Severity};
 use scenarios::scenario::load::{self, FILE_BYTES_MAX};
 use scenarios::scenario::shell::quoted;
-use scenarios::tools::pasted::UnreadLine;
 use scenarios::trace::TraceFile;
 use serde::Serialize;
 
@@ -20,6 +19,7 @@ use crate::args::Validate;
 use crate::exit::{Ended, Exit};
 use crate::kind::File;
 use crate::output::{Format, counted};
+use crate::pasted::unread;
 use crate::{input, pasted, settings, traces};
 
 /// The result for one file.
@@ -144,35 +144,6 @@ fn table(file: &str, text: &str) -> Vec<Diagnostic> {
     pasted::topics(file, text)
         .err()
         .map_or_else(Vec::new, |refusal| refusal.0)
-}
-
-/// Returns an error for each line of a paste that cannot be parsed. Many lines have one error for the rest.
-pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
-    const SHOWN: usize = 20;
-    let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
-    let problem = |line: &UnreadLine| {
-        let place = Place {
-            line: number(line.line),
-            column: number(line.column),
-        };
-        let mark = Mark {
-            column: place.column,
-            len: number(line.width),
-            style: MarkStyle::Caret,
-            label: None,
-        };
-        let row = SourceLine {
-            number: Some(place.line),
-            text: line.text.clone(),
-            mark: Some(mark),
-        };
-        let problem = Diagnostic::error(Kind::Layout, line.message.clone());
-        problem.in_file(file).at(place).show(row)
-    };
-    let more = lines.len().saturating_sub(SHOWN);
-    let rest = Diagnostic::error(Kind::Layout, format!("{more} more lines cannot be read")).in_file(file);
-    let shown = lines.iter().take(SHOWN).map(problem);
-    shown.chain((more > 0).then_some(rest)).collect()
 }
 
 /// Reports a trace that cannot be parsed or does not replay on this build.

@@ -28,7 +28,7 @@ use super::Call;
 use crate::args::{Run, Shell};
 use crate::exit::{Ended, Refusal};
 use crate::input;
-use crate::kind::File;
+use crate::kind::{File, begins_with_a_tool};
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;
@@ -64,15 +64,6 @@ pub fn is_notes(file: &str) -> bool {
 /// Returns true if a file has this extension, in capitals or not.
 fn has_ending(file: &str, end: &str) -> bool {
     file.to_lowercase().ends_with(end)
-}
-
-/// Returns true if the first line that is no comment is a command of one of Kafka's tools.
-pub fn begins_with_a_tool(text: &str) -> bool {
-    let mut lines = text.lines().map(str::trim);
-    let first = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
-    let command = first.map(|line| line.trim_start_matches(['$', '>', ' ']));
-    let name = command.and_then(|command| command.split(' ').next()?.rsplit('/').next());
-    name.is_some_and(|name| name.starts_with("kafka-"))
 }
 
 /// Runs the commands of `--then` behind the script of the scenario, and prints the transcript.

@@ -1,8 +1,10 @@
-//! Checks that the files and the layers of `models/src` have no import circles: each can be read before those that use it.
+//! Checks that the files and the layers of `models`, and the layers of `cli`, have no import circles.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+
+use crate::folder::root;
 
 /// Names from the root of the crate to a module.
 type Module = Vec<String>;
@@ -24,26 +26,32 @@ type Graph = BTreeMap<String, BTreeSet<String>>;
 
 #[test]
 fn files_of_the_models_have_no_import_circles() {
-    assert_no_circles("files", &graph_of_the_models());
+    assert_no_circles("files", &graph_of("models"));
 }
 
 #[test]
-fn layers_of_the_models_have_no_import_circles() {
+fn layers_have_no_import_circles() {
+    for name in ["models", "cli"] {
+        assert_no_circles(&format!("layers of {name}"), &layers_of(name));
+    }
+}
+
+fn layers_of(name: &str) -> Graph {
     let mut layers = Graph::new();
     let layer = |file: &String| file.split("::").next().unwrap_or(file).to_string();
-    for (file, needs) in graph_of_the_models() {
+    for (file, needs) in graph_of(name) {
         let (own, needs) = (layer(&file), needs.iter().map(layer));
         layers
             .entry(own.clone())
             .or_default()
             .extend(needs.filter(|needed| *needed != own));
     }
-    assert_no_circles("layers", &layers);
+    layers
 }
 
-fn graph_of_the_models() -> Graph {
+fn graph_of(name: &str) -> Graph {
     let mut sources = Sources::default();
-    sources.read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &Module::new());
+    sources.read(&root().join(name).join("src"), &Module::new());
     sources.graph()
 }
 
@@ -128,7 +136,7 @@ impl Sources {
                 self.read(&path, &inner);
                 continue;
             }
-            let own = if ["lib", "mod"].contains(&name.as_str()) {
+            let own = if ["lib", "main", "mod"].contains(&name.as_str()) {
                 module.clone()
             } else {
                 inner

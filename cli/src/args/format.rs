@@ -1,0 +1,24 @@
+//! The values of the flags for the form of the output.
+
+/// Output formats.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+pub enum Format {
+    /// Text for people.
+    #[value(alias = "text")]
+    Human,
+    /// One JSON object.
+    Json,
+    /// One JSON object per event and line, or else the same as json.
+    Jsonl,
+}
+
+/// When colours are used.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+pub enum When {
+    /// Only on a terminal, and only while `NO_COLOR` is unset or empty.
+    Auto,
+    /// Always.
+    Always,
+    /// Never.
+    Never,
+}

@@ -1,0 +1,45 @@
+//! The output and the settings that each command gets.
+
+use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::scenario::text::Text;
+
+use crate::exit::Refusal;
+use crate::output::{Format, Output};
+use crate::settings::{Settings, Source};
+
+/// The output and the settings of a call.
+pub struct Call<'o> {
+    pub out: &'o mut Output,
+    pub settings: Settings,
+}
+
+impl Call<'_> {
+    /// Warns about a flag that the command accepts and ignores. `help` names the way that works.
+    pub fn ignores(&mut self, message: impl Into<Text>, help: impl Into<Text>) {
+        self.out
+            .problems(&[Diagnostic::warning(Kind::Usage, message).help(help)]);
+    }
+
+    /// Warns that a flag for text has no effect on an answer in JSON. Such a format from sim.ron is ignored.
+    pub fn text_flag(&mut self, flag: &str) {
+        if self.out.format == Format::Human {
+            return;
+        }
+        if *self.settings.source("format") == Source::Flag {
+            let message = format!("{flag} has no effect with --format json: it prints text only");
+            self.ignores(message, "remove --format to see it");
+        } else {
+            self.out.format = Format::Human;
+        }
+    }
+
+    /// Refuses `--format json` for a flag that prints only text. Ignores such a format from sim.ron.
+    pub fn text_only(&mut self, flag: &str) -> Result<(), Refusal> {
+        if self.out.format != Format::Human && *self.settings.source("format") == Source::Flag {
+            let refusal = Refusal::usage(format!("{flag} prints text only"));
+            return Err(refusal.help("remove --format"));
+        }
+        self.out.format = Format::Human;
+        Ok(())
+    }
+}
