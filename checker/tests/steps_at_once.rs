@@ -130,6 +130,17 @@ fn steps_at_once_commute_with_commands_that_remove_replicas() {
 }
 
 #[test]
+fn steps_at_once_commute_with_a_lower_minimum_isr() {
+    let mut config = world(rules("kraft-4.4"), &[(Fault::Kill, 1), (Fault::Admin, 1)]);
+    let topic = config.partitions[0].topic;
+    config.admin.push(Command::SetMinIsr {
+        topic: Some(topic),
+        values: vec![(topic, 1)],
+    });
+    compare(&reduced(&config), 2 * STATES_MAX).expect("a reduced search covers all states");
+}
+
+#[test]
 fn steps_at_once_commute_where_a_round_trip_is_one_step() {
     let config = world(rules("kraft-4.4"), &[(Fault::Kill, 1)]);
     let coarse = reduced(&config).with_round_trips(answers_a_fetch);

@@ -159,6 +159,8 @@ impl Class {
             {
                 false
             }
+            // After a lower minimum ISR, the high watermark advances with the next change of the ISR.
+            Self::ProposedIsr if fault == Fault::Admin => !config.admin.iter().any(changes_min_isr),
             // An overdue request of an earlier process can arrive at any time.
             Self::ToLeaderOfFenced | Self::Registration => !BREAKS.contains(&fault),
             // The process ends after the last fault.
@@ -203,6 +205,11 @@ impl Class {
     fn changes_image(self) -> bool {
         self.changes().contains(&"image")
     }
+}
+
+/// Whether this command can change the minimum ISR of a topic.
+fn changes_min_isr(command: &Command) -> bool {
+    matches!(command, Command::SetMinIsr { .. } | Command::AlterTopic(..))
 }
 
 /// Whether a broker drops a replica after this command while it runs.
