@@ -18,7 +18,7 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
 
 use crate::engine::{self, Compact, CompactReport, Trouble};
-use crate::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, TooLarge};
+use crate::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
 use crate::properties::Liveness;
 use crate::search::{Progress, Report, Search};
 use crate::system::{Findings, Steps, System};
@@ -183,6 +183,11 @@ pub fn search(
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
 ) -> Result<CompactReport<Decision<Kafka>>, Trouble> {
     engine::search(bounds, space, watch)
+}
+
+/// Returns the inputs of all properties in a search of a cluster. `None` if it stores more than `max_states` states.
+pub fn observe(space: &Interned<'_, Kafka>, max_states: u64) -> Option<Observed> {
+    space.observe(max_states, crate::at_once::is_judged)
 }
 
 /// Searches a cluster in any order, on one thread, with the optimization level of this crate.

@@ -6,6 +6,7 @@ mod client_properties;
 mod drivers;
 mod engine;
 mod ensemble_in_cluster;
+mod first_steps;
 mod followers_serve;
 mod history;
 mod idempotent_records;

@@ -1,6 +1,7 @@
 //! A search of several processes finds the same as one process. Threads with connections of their own stand for processes.
 
-use std::net::TcpListener;
+use std::io::{self, Read, Write};
+use std::net::{TcpListener, TcpStream};
 use std::ops::ControlFlow;
 use std::panic::resume_unwind;
 use std::path::Path;
@@ -27,6 +28,18 @@ fn addresses(count: usize) -> Vec<String> {
         .collect();
     let address = |listener: &TcpListener| listener.local_addr().expect("it listens").to_string();
     listeners.iter().map(address).collect()
+}
+
+fn process(addresses: &[String], own: usize) -> Processes {
+    Processes {
+        addresses: addresses.to_vec(),
+        own,
+        search: "test".to_owned(),
+        password: "secret".to_owned(),
+        patience: Duration::from_secs(20),
+        silence_max: Duration::from_secs(20),
+        shared_min: 1_000,
+    }
 }
 
 fn world(features: Features, records: u16, faults: &[(Fault, u8)]) -> Config {
@@ -60,13 +73,7 @@ fn together(
             let (addresses, bounds) = (addresses.clone(), &bounds);
             scope.spawn(move || {
                 let (mut bounds, states) = bounds(own);
-                bounds.processes = Some(Processes {
-                    addresses,
-                    own,
-                    search: "test".to_owned(),
-                    patience: Duration::from_secs(20),
-                    shared_min: 1_000,
-                });
+                bounds.processes = Some(process(&addresses, own));
                 run(config, &bounds, states)
             })
         };
@@ -132,13 +139,7 @@ fn a_process_that_ends_is_named() {
     let addresses = addresses(2);
     let run = |own| {
         let bounds = Compact {
-            processes: Some(Processes {
-                addresses: addresses.clone(),
-                own,
-                search: "test".to_owned(),
-                patience: Duration::from_secs(20),
-                shared_min: 1_000,
-            }),
+            processes: Some(process(&addresses, own)),
             ..Compact::default()
         };
         let space = interned(&config, REGISTERED, STEP);
@@ -154,5 +155,118 @@ fn a_process_that_ends_is_named() {
         let why = run(0).expect_err("it cannot go on alone").to_string();
         assert_eq!(why, format!("process 1 ({}): it has ended", addresses[1]));
         assert!(second.join().is_err());
+    });
+}
+
+/// Searches a small world as this process. Returns the number of states, or the error.
+fn as_process(processes: Processes) -> Result<u64, String> {
+    let bounds = Compact {
+        processes: Some(processes),
+        ..Compact::default()
+    };
+    let found = run(&world(Features::KRAFT_4_3, 1, &[(Fault::Kill, 2)]), &bounds, 30_000);
+    found
+        .map(|(report, _)| report.states)
+        .map_err(|error| error.to_string())
+}
+
+/// Connects to a process that is about to listen.
+fn call(address: &str) -> TcpStream {
+    let attempt = |_| {
+        thread::park_timeout(Duration::from_millis(10));
+        TcpStream::connect(address).ok()
+    };
+    (0..2_000).find_map(attempt).expect("the process listens")
+}
+
+#[test]
+fn silent_callers_and_a_wrong_password_do_not_delay_the_start() {
+    let addresses = addresses(2);
+    thread::scope(|scope| {
+        let first = scope.spawn(|| as_process(process(&addresses, 0)));
+        // One after the other, they would take longer than the first process waits.
+        let _silent: Vec<TcpStream> = (0..8).map(|_| call(&addresses[0])).collect();
+        let password = "guess".to_owned();
+        let refused = as_process(Processes {
+            password,
+            ..process(&addresses, 1)
+        });
+        assert_eq!(
+            refused,
+            Err(format!("process 0 ({}): it has another password", addresses[0]))
+        );
+        let second = as_process(process(&addresses, 1));
+        assert!(second.is_ok(), "{second:?}");
+        assert_eq!(first.join().expect("it does not panic"), second);
+    });
+}
+
+#[test]
+fn another_program_is_named_as_a_listener_and_as_a_caller() {
+    const REQUEST: &[u8] = b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    let addresses = addresses(2);
+    thread::scope(|scope| {
+        let patience = Duration::from_secs(2);
+        let alone = Processes {
+            patience,
+            ..process(&addresses, 0)
+        };
+        let first = scope.spawn(|| as_process(alone));
+        let mut stranger = call(&addresses[0]);
+        stranger.write_all(REQUEST).expect("it is connected");
+        let expected = format!(
+            "process 1 ({}): it has not started; a caller from {} was refused: it is another program than sim",
+            addresses[1],
+            stranger.local_addr().expect("it is connected")
+        );
+        assert_eq!(first.join().expect("it does not panic"), Err(expected));
+    });
+    let server = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
+    let addresses = [
+        server.local_addr().expect("it listens").to_string(),
+        addresses[1].clone(),
+    ];
+    thread::scope(|scope| {
+        let second = scope.spawn(|| as_process(process(&addresses, 1)));
+        let (mut stream, _) = server.accept().expect("the process calls");
+        stream.write_all(REQUEST).expect("it is connected");
+        let expected = format!("process 0 ({}): it is another program than sim", addresses[0]);
+        assert_eq!(second.join().expect("it does not panic"), Err(expected));
+    });
+}
+
+#[test]
+fn a_process_that_falls_silent_within_a_message_is_named() {
+    let addresses = addresses(2);
+    let relay = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
+    let by_relay = [
+        relay.local_addr().expect("it listens").to_string(),
+        addresses[1].clone(),
+    ];
+    let silence_max = Duration::from_secs(2);
+    thread::scope(|scope| {
+        let first = scope.spawn(|| {
+            as_process(Processes {
+                silence_max,
+                ..process(&addresses, 0)
+            })
+        });
+        let to_first = call(&addresses[0]);
+        let second = scope.spawn(|| {
+            as_process(Processes {
+                silence_max,
+                ..process(&by_relay, 1)
+            })
+        });
+        let (to_second, _) = relay.accept().expect("the second process calls");
+        thread::scope(|relays| {
+            // The greeting and the start of the search arrive, and nothing else.
+            relays.spawn(|| io::copy(&mut (&to_second).take(1_000), &mut &to_first));
+            relays.spawn(|| io::copy(&mut &to_first, &mut &to_second));
+        });
+        let why = "it has sent nothing for 2s: it is paused, or the network has failed";
+        let expected = format!("process 1 ({}): {why}", addresses[1]);
+        assert_eq!(first.join().expect("it does not panic"), Err(expected));
+        assert!(second.join().expect("it does not panic").is_err());
     });
 }

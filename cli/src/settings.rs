@@ -66,7 +66,7 @@ settings! {
     max_tries "max-tries" "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
     out "out" "out" "folder for traces" |_| Ok(());
     preset "preset" "" "preset that replaces the scenario's own" preset;
-    reduce "reduce" "eager" "reductions of the state space: eager, coarse, none" reduce;
+    reduce "reduce" "first" "reductions of the state space: first, eager, coarse, none" reduce;
     runs "runs" "1000" "number of seeds to explore" |text| parse::count(text).map(|_| ());
     sampler "sampler" "swarm" "sampling strategy" sampler;
 }

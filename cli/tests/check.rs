@@ -15,7 +15,7 @@ fn check(folder: &Folder, line: &str, code: i32) -> Ran {
 /// Returns the answer without the lines about the way of searching.
 fn what_was_found(ran: &Ran) -> String {
     let lines = ran.stdout.lines();
-    let ways = ["reductions ", "most values ", "fingerprints"];
+    let ways = ["reductions ", "most values ", "fingerprints", "for one order"];
     let how = |line: &&str| ways.iter().any(|way| line.contains(way));
     lines.filter(|line| !how(line)).collect::<Vec<_>>().join("\n")
 }
@@ -25,7 +25,7 @@ fn threads_whole_states_and_other_orders_find_the_same() {
     let folder = Folder::new();
     let usual = check(&folder, "--jobs 1", 0);
     assert_eq!(check(&folder, "--jobs 2", 0).stdout, usual.stdout);
-    for how in ["--exact", "--reduce none", "--search dfs --jobs 2"] {
+    for how in ["--exact", "--reduce eager", "--reduce none", "--search dfs --jobs 2"] {
         let other = what_was_found(&check(&folder, how, 0));
         let depth = |text: &str| {
             text.lines()
@@ -35,13 +35,19 @@ fn threads_whole_states_and_other_orders_find_the_same() {
         assert_eq!(depth(&other), depth(&what_was_found(&usual)), "{how}");
     }
     for (how, reductions) in [
-        ("", "reductions eager "),
+        ("", "reductions eager, first "),
+        ("", "for one order of the steps that no property observes"),
+        ("--reduce eager", "reductions eager  "),
+        (
+            "--reduce coarse,first",
+            "reductions coarse, eager (first is off with coarse)",
+        ),
         ("--reduce none", "reductions none "),
         ("--reduce coarse", "reductions coarse "),
         ("--reduce coarse,eager", "reductions coarse, eager "),
         ("--exact", "reductions none (eager is off with --exact)"),
         ("--keep-going", "reductions none (eager is off with --keep-going)"),
-        ("--faults late=1", "reductions eager (limited by fault late)"),
+        ("--faults late=1", "reductions eager, first (limited by fault late)"),
     ] {
         let ran = check(&folder, how, 0);
         assert!(ran.stdout.contains(reductions), "{how}: {}", ran.stdout);

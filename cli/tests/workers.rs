@@ -54,6 +54,7 @@ fn two_processes_print_the_answer_of_one() {
 fn a_wrong_file_of_addresses_is_refused_at_once() {
     let folder = Folder::new();
     folder.write("hosts", "127.0.0.1:7000\n127.0.0.1:7001\n");
+    folder.write("blank", "\r\n");
     for (words, why) in [
         (
             "--workers hosts --process 2",
@@ -69,6 +70,11 @@ fn a_wrong_file_of_addresses_is_refused_at_once() {
             "--workers needs --search bfs",
         ),
         ("--workers hosts", "--process"),
+        (
+            "--workers hosts --process 0 --password-file blank",
+            "blank has no password",
+        ),
+        ("--password-file blank", "--workers"),
     ] {
         let ran = folder.line(&format!("check {words}"));
         assert!(

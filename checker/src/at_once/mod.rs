@@ -5,11 +5,13 @@
 //! | `class` | classes of such steps, the reason why each commutes, and the scenarios in which it does |
 //! | `metadata` | metadata that leaves the role of a broker as it is |
 //! | `responses` | responses that a broker or a client ignores |
+//! | `first` | a further reduction: steps for which all others wait, although they need not commute |
 //! | `trace` | shorter traces of violations |
 //!
 //! `checker/tests/steps_at_once.rs` compares the reduced states with the whole graphs of small worlds.
 
 mod class;
+mod first;
 mod metadata;
 mod responses;
 mod trace;
@@ -27,6 +29,8 @@ use sim_core::{Action, Input, Offer, Registered};
 
 use crate::interned::at_once::{AtOnce, READS_MAX};
 pub use class::{Class, Obstacle};
+pub(crate) use first::is_judged;
+pub use first::{FirstSteps, Uncovered};
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.
@@ -170,25 +174,6 @@ impl AtOnce<Kafka> for Steps<'_> {
         };
         let slots: Vec<Slot> = std::iter::once(Slot::Faults).chain(slots).collect();
         (slots.len() <= READS_MAX).then_some(slots)
-    }
-
-    fn can_read(&self, source: Slot, slot: Slot) -> bool {
-        let (to, lane) = match source {
-            Slot::Queue(_, to, lane) => (to, lane),
-            Slot::Life(id) => (Node::Broker(id), Lane::Control),
-            _ => return false,
-        };
-        match (slot, lane) {
-            (Slot::Faults, _) => true,
-            (Slot::Life(id), Lane::Control | Lane::Metadata) => to == Node::Broker(id),
-            (Slot::Image(id) | Slot::Replica(id, _), Lane::Metadata) => to == Node::Broker(id),
-            (Slot::Replica(id, partition), Lane::Alter(of) | Lane::Fetch(of)) => {
-                to == Node::Broker(id) && partition == of
-            }
-            (Slot::Log(id, partition), Lane::Fetch(of)) => to == Node::Broker(id) && partition == of,
-            (Slot::Client(id), Lane::Client) => to == Node::Client(id),
-            _ => false,
-        }
     }
 
     fn holds(&self, offer: &Offer<Kafka>, values: &[&Value]) -> bool {

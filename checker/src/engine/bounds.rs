@@ -37,8 +37,12 @@ pub struct Processes {
     pub own: usize,
     /// Full description of the search. Processes with another one are refused.
     pub search: String,
+    /// Processes with another password are refused. It can be empty.
+    pub password: String,
     /// Maximum time until all processes have started.
     pub patience: Duration,
+    /// The search ends if another process sends no heartbeat for this long. It must not be zero.
+    pub silence_max: Duration,
     /// Levels with fewer states are searched by each process alone, because that is faster.
     pub shared_min: u64,
 }

@@ -8,6 +8,110 @@ const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Answers that are never removed. A copy catches up by copying the newest ones.
 pub(super) struct Memo {
+    /// The answers whose values fit into 64 bits, as most do. A look-up reads one line of memory.
+    rows: Vec<Packed>,
+    /// The same in the order of their insertion.
+    entries: Vec<Packed>,
+    long: Long,
+}
+
+#[derive(Clone, Copy)]
+#[repr(align(16))]
+struct Packed {
+    values: u64,
+    number: u32,
+    answer: u32,
+}
+
+const VACANT: Packed = Packed {
+    values: 0,
+    number: EMPTY,
+    answer: 0,
+};
+
+/// By number of values: the bits that each of them has in a packed key.
+const BITS: [u32; 17] = [32, 32, 32, 21, 16, 12, 10, 9, 8, 7, 6, 5, 5, 4, 4, 4, 4];
+
+/// Returns the values of these slots in 64 bits, if they fit.
+#[inline(always)]
+fn pack(slots: &[u16], state: &[u32]) -> Option<u64> {
+    let bits = *BITS.get(slots.len())?;
+    let (mut packed, mut all) = (0, 0);
+    for slot in slots {
+        let value = u64::from(state[usize::from(*slot)]);
+        packed = packed << bits | value;
+        all |= value;
+    }
+    (all >> bits == 0).then_some(packed)
+}
+
+/// Returns the row of a key, or the vacant row where it belongs.
+#[inline(always)]
+fn row_of(rows: &[Packed], number: u32, values: u64) -> usize {
+    let mixed = (values ^ u64::from(number).wrapping_mul(MULTIPLIER)).wrapping_mul(MULTIPLIER);
+    let mask = rows.len() - 1;
+    let mut at = ((mixed ^ mixed >> 32).wrapping_mul(MULTIPLIER) >> 32) as usize & mask;
+    while (rows[at].number != number || rows[at].values != values) && rows[at].number != EMPTY {
+        at = (at + 1) & mask;
+    }
+    at
+}
+
+impl Memo {
+    pub(super) fn new() -> Memo {
+        Memo {
+            rows: vec![VACANT; FIRST_ROWS],
+            entries: Vec::new(),
+            long: Long::new(),
+        }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.entries.len() + self.long.entries.len()
+    }
+
+    /// Returns the answer for this number and the values of these slots. A number always has the same slots.
+    #[inline(always)]
+    pub(super) fn get(&self, number: u32, slots: &[u16], state: &[u32]) -> Option<u32> {
+        let Some(values) = pack(slots, state) else {
+            return self.long.get(number, slots, state);
+        };
+        let row = &self.rows[row_of(&self.rows, number, values)];
+        (row.number != EMPTY).then_some(row.answer)
+    }
+
+    /// Adds an answer that is not in the table.
+    pub(super) fn insert(&mut self, number: u32, slots: &[u16], state: &[u32], answer: u32) {
+        match pack(slots, state) {
+            Some(values) => self.enter(Packed { values, number, answer }),
+            None => self.long.insert(number, slots, state, answer),
+        }
+    }
+
+    fn enter(&mut self, entry: Packed) {
+        let mut placed = self.entries.len();
+        self.entries.push(entry);
+        if self.entries.len() * 2 > self.rows.len() {
+            self.rows = vec![VACANT; self.rows.len() * 2];
+            placed = 0;
+        }
+        for entry in &self.entries[placed..] {
+            let at = row_of(&self.rows, entry.number, entry.values);
+            self.rows[at] = *entry;
+        }
+    }
+
+    /// Copies the answers that only `newer` has.
+    pub(super) fn catch_up(&mut self, newer: &Memo) {
+        for entry in &newer.entries[self.entries.len()..] {
+            self.enter(*entry);
+        }
+        self.long.catch_up(&newer.long);
+    }
+}
+
+/// The answers whose values need more than 64 bits.
+struct Long {
     rows: Vec<Row>,
     /// Hash and start of each entry.
     entries: Vec<(u64, u32)>,
@@ -33,22 +137,16 @@ fn hash(number: u32, slots: &[u16], state: &[u32]) -> u64 {
     hash ^ (hash >> 32)
 }
 
-impl Memo {
-    pub(super) fn new() -> Memo {
-        Memo {
+impl Long {
+    fn new() -> Long {
+        Long {
             rows: vec![FREE; FIRST_ROWS],
             entries: Vec::new(),
             pool: Vec::new(),
         }
     }
 
-    pub(super) fn len(&self) -> usize {
-        self.entries.len()
-    }
-
-    /// Returns the answer for this number and the values of these slots. A number always has the same slots.
-    #[inline]
-    pub(super) fn get(&self, number: u32, slots: &[u16], state: &[u32]) -> Option<u32> {
+    fn get(&self, number: u32, slots: &[u16], state: &[u32]) -> Option<u32> {
         let hash = hash(number, slots, state);
         let mask = self.rows.len() - 1;
         let mut at = (hash >> 32) as usize & mask;
@@ -68,8 +166,7 @@ impl Memo {
         }
     }
 
-    /// Adds an answer that is not in the table.
-    pub(super) fn insert(&mut self, number: u32, slots: &[u16], state: &[u32], answer: u32) {
+    fn insert(&mut self, number: u32, slots: &[u16], state: &[u32], answer: u32) {
         let start = u32::try_from(self.pool.len()).expect("the moves of a world fit into memory");
         self.pool.extend([number, answer]);
         self.pool.extend(slots.iter().map(|slot| state[usize::from(*slot)]));
@@ -99,8 +196,7 @@ impl Memo {
         };
     }
 
-    /// Copies the answers that only `newer` has.
-    pub(super) fn catch_up(&mut self, newer: &Memo) {
+    fn catch_up(&mut self, newer: &Long) {
         self.pool.extend_from_slice(&newer.pool[self.pool.len()..]);
         for at in self.entries.len()..newer.entries.len() {
             self.enter(newer.entries[at]);
@@ -118,6 +214,9 @@ mod tests {
         let slots = |number: u32| {
             if number.is_multiple_of(3) {
                 &[2_u16, 0][..]
+            } else if number == 4 {
+                // Values from 256 on need a long key.
+                &[1; 8]
             } else {
                 &[1]
             }

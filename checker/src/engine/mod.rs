@@ -4,10 +4,13 @@
 //! |---|---|
 //! | `bounds`, `report` | bounds and result of a search |
 //! | `source` | interface of the worlds that can be searched |
-//! | `moves` | known moves, their outcomes and verdicts |
+//! | `moves`, `learning` | known moves, their outcomes and verdicts; new ones from the world |
+//! | `listing` | the moves of a new state |
+//! | `chain` | steps that go first, whose states are not stored |
 //! | `memo` | hash table from the values of some slots to a number |
 //! | `block`, `level` | states to expand |
 //! | `known`, `fingerprints` | set of the known states |
+//! | `recent` | cache of fingerprints |
 //! | `parents` | steps to each state |
 //! | `thread`, `shared` | the phases of a round, and the data of all threads |
 //! | `walk` | levels, bounds, counts |
@@ -21,13 +24,17 @@
 
 mod block;
 mod bounds;
+mod chain;
 mod checkpoint;
 mod fingerprints;
 mod known;
+mod learning;
 mod level;
+mod listing;
 mod memo;
 mod moves;
 mod parents;
+mod recent;
 mod report;
 mod shared;
 pub(crate) mod source;
@@ -56,10 +63,20 @@ pub fn search<M: Shareable>(
     space: &Interned<'_, M>,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
 ) -> Result<CompactReport<Decision<M>>, Trouble> {
+    let at_rest = |state: &[u32]| space.violated_at_rest(state);
+    search_world(bounds, space, space.searched(&at_rest), watch)
+}
+
+/// Searches `world`, which `space` has returned.
+pub(crate) fn search_world<M: Shareable>(
+    bounds: &Compact,
+    space: &Interned<'_, M>,
+    world: source::World<'_>,
+    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
+) -> Result<CompactReport<Decision<M>>, Trouble> {
     let names = space.properties().len().max(space.witnesses().len());
     assert!(names <= 32, "a set of properties or witnesses has 32 bits");
-    let at_rest = |state: &[u32]| space.violated_at_rest(state);
-    let found = walk::search(bounds, space.searched(&at_rest), watch)?;
+    let found = walk::search(bounds, world, watch)?;
     let counts = &found.counts;
     let count = |(at, name): (usize, &&'static str)| Counted {
         name,
@@ -73,7 +90,7 @@ pub fn search<M: Shareable>(
     let verdict = match (&found.violation, found.stopped) {
         (Some(path), _) => CompactVerdict::Violated {
             property: space.properties()[path.property],
-            trace: space.decisions(&path.steps),
+            trace: space.single_steps(&path.steps),
         },
         (None, Some(stopped)) => CompactVerdict::Inconclusive(stopped),
         (None, None) => CompactVerdict::Holds,

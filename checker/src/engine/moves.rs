@@ -1,7 +1,7 @@
 //! The known moves of a world. A move is one offer on certain values of all slots that it reads.
 
 use super::memo::Memo;
-use super::source::{Change, Performed, Source};
+use super::source::Change;
 
 /// Some elements of a list.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,7 +21,7 @@ impl Span {
     }
 }
 
-fn append<T>(list: &mut Vec<T>, more: impl IntoIterator<Item = T>) -> Span {
+pub(super) fn append<T>(list: &mut Vec<T>, more: impl IntoIterator<Item = T>) -> Span {
     let first = list.len();
     list.extend(more);
     let end = u32::try_from(list.len()).expect("the moves of a world fit into memory");
@@ -32,7 +32,7 @@ fn append<T>(list: &mut Vec<T>, more: impl IntoIterator<Item = T>) -> Span {
 }
 
 /// Returns a set of slots with one bit for each slot modulo 64. Disjoint sets have disjoint slots.
-fn set(slots: impl IntoIterator<Item = u16>) -> u64 {
+pub(super) fn set(slots: impl IntoIterator<Item = u16>) -> u64 {
     slots.into_iter().fold(0, |set, slot| set | 1 << (slot % 64))
 }
 
@@ -46,7 +46,7 @@ pub(super) struct Move {
     /// The set of slots that any of its outcomes writes.
     pub(super) writes: u64,
     /// The first of its outcomes.
-    first: u32,
+    pub(super) first: u32,
     /// Number of outcomes.
     pub(super) outcomes: u16,
     /// The offering slot.
@@ -57,6 +57,10 @@ pub(super) struct Move {
     pub(super) kind: u8,
     /// Whether it happens without new faults or commands.
     pub(super) goes_on: bool,
+    /// Whether its offer goes first in some states.
+    pub(super) may_go_first: bool,
+    /// Whether all other steps of the state wait for it.
+    pub(super) goes_first: bool,
     /// Whether an outcome violates a step property or reaches a witness.
     pub(super) is_marked: bool,
 }
@@ -78,7 +82,9 @@ pub(super) struct Outcome {
     /// The changed slots, in ascending order.
     pub(super) changes: Span,
     /// Other slots that affect the properties to check. `None` without such properties.
-    judged_with: Option<Span>,
+    pub(super) judged_with: Option<Span>,
+    /// The offers of the changed slots that may go first, in `opened`.
+    pub(super) opens: Span,
     /// Violated step properties.
     pub(super) violated: u32,
     /// Reached witnesses.
@@ -88,7 +94,7 @@ pub(super) struct Outcome {
 }
 
 /// Marks the number of a node. Other numbers are those of moves.
-const NODE: u32 = 1 << 31;
+pub(super) const NODE: u32 = 1 << 31;
 
 /// Moves, outcomes and verdicts. The tables only grow, so that a number has the same meaning in all copies.
 pub(super) struct Moves {
@@ -97,28 +103,39 @@ pub(super) struct Moves {
     /// By outcome: the difference of the sums of the images. All are zero without images.
     pub(super) image_gains: Vec<u64>,
     pub(super) changes: Vec<Change>,
-    slots: Vec<u16>,
+    pub(super) slots: Vec<u16>,
+    /// Lists of offers, each with its slot.
+    pub(super) opened: Vec<(u16, u32)>,
+    /// Lists of offers.
+    pub(super) listed: Vec<u32>,
     /// The slots to read next. The first node of an offer has its number.
-    nodes: Vec<Span>,
-    /// By slot and value: the first nodes of its offers.
+    pub(super) nodes: Vec<Span>,
+    width: usize,
+    /// The slot of the fault budget.
+    pub(super) budget: u16,
+    /// By value of the budget and slot, then by value: the offers that the budget permits, in `listed`.
     offered: Vec<Vec<Span>>,
-    offered_log: Vec<(u16, u32, Span)>,
+    offered_log: Vec<(u32, u32, Span)>,
     /// From a node and the values of its slots to the next node or the move.
-    next: Memo,
+    pub(super) next: Memo,
     /// From an outcome and the values of its `judged_with` to the violated properties.
-    verdicts: Memo,
+    pub(super) verdicts: Memo,
 }
 
 impl Moves {
-    pub(super) fn new(width: usize) -> Moves {
+    pub(super) fn new(width: usize, budget: u16) -> Moves {
         Moves {
             moves: Vec::new(),
             outcomes: Vec::new(),
             image_gains: Vec::new(),
             changes: Vec::new(),
             slots: Vec::new(),
+            opened: Vec::new(),
+            listed: Vec::new(),
             nodes: Vec::new(),
-            offered: vec![Vec::new(); width],
+            width,
+            budget,
+            offered: Vec::new(),
             offered_log: Vec::new(),
             next: Memo::new(),
             verdicts: Memo::new(),
@@ -140,6 +157,8 @@ impl Moves {
         tail(&mut self.image_gains, &newer.image_gains);
         tail(&mut self.changes, &newer.changes);
         tail(&mut self.slots, &newer.slots);
+        tail(&mut self.opened, &newer.opened);
+        tail(&mut self.listed, &newer.listed);
         tail(&mut self.nodes, &newer.nodes);
         for at in self.offered_log.len()..newer.offered_log.len() {
             self.enter_offers(newer.offered_log[at]);
@@ -148,9 +167,19 @@ impl Moves {
         self.verdicts.catch_up(&newer.verdicts);
     }
 
-    fn enter_offers(&mut self, entry: (u16, u32, Span)) {
-        let (slot, value, span) = entry;
-        let known = &mut self.offered[usize::from(slot)];
+    /// Adds the offers of a slot in this state.
+    pub(super) fn add_offers(&mut self, slot: u16, state: &[u32], offers: Vec<u32>) -> Span {
+        let span = append(&mut self.listed, offers);
+        self.enter_offers((self.place(slot, state) as u32, state[usize::from(slot)], span));
+        span
+    }
+
+    fn enter_offers(&mut self, entry: (u32, u32, Span)) {
+        let (place, value, span) = entry;
+        if self.offered.len() <= place as usize {
+            self.offered.resize(place as usize + 1, Vec::new());
+        }
+        let known = &mut self.offered[place as usize];
         if known.len() <= value as usize {
             known.resize(value as usize + 1, Span::UNKNOWN);
         }
@@ -158,11 +187,17 @@ impl Moves {
         self.offered_log.push(entry);
     }
 
-    /// Returns the offers of a value, if they are known.
+    /// Returns the offers of a slot in this state, if they are known.
     #[inline]
-    pub(super) fn offers(&self, slot: u16, value: u32) -> Option<Span> {
-        let known = self.offered[usize::from(slot)].get(value as usize);
+    pub(super) fn offers(&self, slot: u16, state: &[u32]) -> Option<Span> {
+        let known = self.offered.get(self.place(slot, state))?;
+        let known = known.get(state[usize::from(slot)] as usize);
         known.copied().filter(|span| *span != Span::UNKNOWN)
+    }
+
+    #[inline]
+    fn place(&self, slot: u16, state: &[u32]) -> usize {
+        state[usize::from(self.budget)] as usize * self.width + usize::from(slot)
     }
 
     /// Returns the move of an offer in this state, if it is known.
@@ -187,123 +222,5 @@ impl Moves {
             None => Some(0),
             Some(slots) => self.verdicts.get(number, &self.slots[slots.range()], state),
         }
-    }
-}
-
-/// The moves, with the world that determines them.
-pub(super) struct Learning<'w> {
-    pub(super) source: Box<dyn Source + 'w>,
-    pub(super) moves: Moves,
-    /// The slot of the fault budget.
-    pub(super) budget: u16,
-    /// By offer: its slot and its number in the world.
-    pub(super) offers: Vec<(u16, u32)>,
-}
-
-impl Learning<'_> {
-    /// Adds the offers of a value, if they are not known.
-    pub(super) fn offers(&mut self, slot: u16, value: u32) {
-        if self.moves.offers(slot, value).is_some() {
-            return;
-        }
-        let offers = self.source.offers(slot, value);
-        let first = self.moves.nodes.len();
-        // Nodes behind the first ones share the list.
-        self.offers.resize(first, (0, 0));
-        for offer in &offers {
-            let reads = append(&mut self.moves.slots, offer.reads.iter().copied());
-            self.moves.nodes.push(reads);
-            self.offers.push((slot, offer.number));
-        }
-        let span = Span {
-            first: first as u32,
-            len: offers.len() as u32,
-        };
-        self.moves.enter_offers((slot, value, span));
-    }
-
-    /// Adds the move of an offer in this state, if it is not known.
-    pub(super) fn perform(&mut self, offer: u32, state: &[u32]) {
-        if self.moves.find(offer, state).is_some() {
-            return;
-        }
-        let (slot, number) = self.offers[offer as usize];
-        let performed = self.source.perform(slot, number, state);
-        let added = self.add(slot, offer, &performed);
-        // The first node reads the slots that each execution needs. The next one reads all others of this execution.
-        let mut unread = performed.reads;
-        unread.retain(|read| *read != slot);
-        let mut node = offer;
-        loop {
-            let span = self.moves.nodes[node as usize];
-            let slots = self.moves.slots[span.range()].to_vec();
-            unread.retain(|read| !slots.contains(read));
-            if let Some(next) = self.moves.next.get(node, &slots, state) {
-                assert!(next & NODE != 0, "a move that is found is known");
-                node = next & !NODE;
-                continue;
-            }
-            if unread.is_empty() {
-                return self.moves.next.insert(node, &slots, state, added);
-            }
-            let next = self.moves.nodes.len() as u32;
-            let more = append(&mut self.moves.slots, unread.iter().copied());
-            self.moves.nodes.push(more);
-            self.moves.next.insert(node, &slots, state, NODE | next);
-            node = next;
-        }
-    }
-
-    fn add(&mut self, slot: u16, offer: u32, performed: &Performed) -> u32 {
-        let moves = &mut self.moves;
-        let slots: Vec<u16> = performed.reads.iter().copied().chain([slot]).collect();
-        let changed = |changes: &[Change]| set(changes.iter().map(|change| change.at));
-        let outcomes = &performed.outcomes;
-        let writes = outcomes.iter().fold(0, |all, one| all | changed(&one.changes));
-        let first = moves.outcomes.len() as u32;
-        for outcome in outcomes {
-            let mut judged_with = self.source.judged_with(&outcome.changes);
-            let is_judged = !judged_with.is_empty();
-            judged_with.retain(|slot| !slots.contains(slot));
-            let judged_with = append(&mut moves.slots, judged_with);
-            moves.image_gains.push(outcome.gain.image);
-            moves.outcomes.push(Outcome {
-                gain: outcome.gain.own,
-                writes: changed(&outcome.changes),
-                changes: append(&mut moves.changes, outcome.changes.iter().copied()),
-                judged_with: is_judged.then_some(judged_with),
-                violated: outcome.marks.violated,
-                reached: outcome.marks.reached,
-                spends: outcome.changes.iter().any(|change| change.at == self.budget),
-            });
-        }
-        moves.moves.push(Move {
-            gain: outcomes.first().map_or(0, |outcome| outcome.gain.own),
-            slots: set(slots),
-            writes,
-            first,
-            outcomes: u16::try_from(outcomes.len()).expect("a state has at most 65,535 successors"),
-            slot,
-            offer,
-            kind: performed.kind,
-            goes_on: performed.goes_on,
-            is_marked: outcomes.iter().any(|one| one.marks.violated | one.marks.reached != 0),
-        });
-        let number = moves.moves.len() as u32 - 1;
-        assert!(number < NODE, "a world has at most 2 billion moves");
-        number
-    }
-
-    /// Adds the verdict on a state after this outcome, if it is not known.
-    pub(super) fn judge(&mut self, number: u32, state: &[u32]) {
-        let outcome = self.moves.outcomes[number as usize];
-        let Some(slots) = outcome.judged_with else { return };
-        if self.moves.verdict(number, &outcome, state).is_some() {
-            return;
-        }
-        let changes = &self.moves.changes[outcome.changes.range()];
-        let violated = self.source.violated(state, Some(changes));
-        let slots = &self.moves.slots[slots.range()];
-        self.moves.verdicts.insert(number, slots, state, violated);
     }
 }

@@ -9,9 +9,10 @@ use serde::{Deserialize, Serialize};
 use super::block::Block;
 use super::fingerprints::PARTITIONS;
 use super::known::Known;
-use super::moves::{Learning, Moves};
+use super::learning::Learning;
+use super::moves::Moves;
 use super::parents::Siblings;
-use super::source::{JudgeAtRest, World};
+use super::source::{JudgeAtRest, Visit, World};
 
 /// Blocks that a round expands.
 pub(super) const ROUND: usize = 16;
@@ -45,6 +46,27 @@ pub(super) struct Candidate {
     pub(super) place: u16,
     /// The number of the step among all steps of that state.
     pub(super) step: u16,
+}
+
+/// The chains of all candidates of a block. Empty in a world without chains.
+#[derive(Default)]
+pub(super) struct Chains {
+    /// The outcomes of all chains.
+    pub(super) links: Vec<u32>,
+    /// By candidate: the end of its outcomes.
+    pub(super) ends: Vec<u32>,
+}
+
+impl Chains {
+    /// Returns the outcomes that follow the step of a candidate.
+    #[inline]
+    pub(super) fn of(&self, candidate: usize) -> &[u32] {
+        let Some(end) = self.ends.get(candidate) else {
+            return &[];
+        };
+        let start = candidate.checked_sub(1).map_or(0, |before| self.ends[before]);
+        &self.links[start as usize..*end as usize]
+    }
 }
 
 /// A violation: the step to it. The initial states have no step.
@@ -119,6 +141,7 @@ pub(super) struct Desk {
     /// The number of its first state.
     pub(super) first: u64,
     pub(super) candidates: Vec<Candidate>,
+    pub(super) chains: Chains,
     /// Whether each candidate is new.
     pub(super) is_new: Vec<bool>,
     /// The new states with their parents.
@@ -139,8 +162,15 @@ pub(super) struct Asked {
 /// Everything that the threads share.
 pub(super) struct Shared<'w> {
     pub(super) width: usize,
+    /// The slot of the fault budget.
+    pub(super) budget: u16,
     /// Whether a state and its image count as one.
     pub(super) has_images: bool,
+    /// Whether some steps go first. No move sleeps then, because two orders of the same moves can have different chains.
+    pub(super) has_chains: bool,
+    /// Whether whole states are compared.
+    pub(super) is_exact: bool,
+    pub(super) visit: Option<Visit<'w>>,
     pub(super) at_rest: Option<JudgeAtRest<'w>>,
     pub(super) learning: Mutex<Learning<'w>>,
     /// The version of the moves in `learning`.
@@ -169,17 +199,13 @@ pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl<'w> Shared<'w> {
     /// Prepares a search with at most this many blocks in a round. `exact` compares whole states.
     pub(super) fn new(world: World<'w>, threads: usize, exact: bool, blocks: usize) -> Self {
-        let learning = Learning {
-            source: world.source,
-            moves: Moves::new(world.width),
-            budget: world.budget,
-            offers: Vec::new(),
-        };
+        let learning = Learning::new(world.source, Moves::new(world.width, world.budget), world.has_chains);
         let desk = |_| {
             Mutex::new(Desk {
                 block: Block::default(),
                 first: 0,
                 candidates: Vec::new(),
+                chains: Chains::default(),
                 is_new: Vec::new(),
                 found: Vec::new(),
                 siblings: Siblings::default(),
@@ -188,7 +214,11 @@ impl<'w> Shared<'w> {
         };
         Shared {
             width: world.width,
+            budget: world.budget,
             has_images: world.has_images,
+            has_chains: world.has_chains,
+            is_exact: exact,
+            visit: world.visit,
             at_rest: world.at_rest,
             learning: Mutex::new(learning),
             version: AtomicUsize::new(0),

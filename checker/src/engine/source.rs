@@ -21,6 +21,9 @@ pub struct Marks {
 /// Returns the properties that a quiescent state violates.
 pub(crate) type JudgeAtRest<'w> = &'w (dyn Fn(&[u32]) -> u32 + Sync);
 
+/// Receives each stored state.
+pub(crate) type Visit<'w> = &'w (dyn Fn(&[u32]) + Sync);
+
 /// A world to search.
 pub(crate) struct World<'w> {
     /// Number of slots.
@@ -33,6 +36,9 @@ pub(crate) struct World<'w> {
     pub(crate) kinds: usize,
     /// Whether a state and its image count as one.
     pub(crate) has_images: bool,
+    /// Whether some steps go first.
+    pub(crate) has_chains: bool,
+    pub(crate) visit: Option<Visit<'w>>,
     /// `None` without properties of quiescent states.
     pub(crate) at_rest: Option<JudgeAtRest<'w>>,
     /// Answers all other questions.
@@ -44,8 +50,8 @@ pub(crate) trait Source: Send {
     /// Returns the initial state with its fingerprint.
     fn initial(&mut self) -> (Vec<u32>, Sums);
 
-    /// Returns the offers of a value of a slot, in canonical order.
-    fn offers(&mut self, slot: u16, value: u32) -> Vec<Offered>;
+    /// Returns the offers of a value of a slot that this value of the fault budget permits, in canonical order.
+    fn offers(&mut self, slot: u16, value: u32, budget: u32) -> Vec<Offered>;
 
     /// Performs an offer of this slot in all ways.
     fn perform(&mut self, slot: u16, offer: u32, state: &[u32]) -> Performed;
@@ -99,6 +105,8 @@ impl Sums {
 pub(crate) struct Offered {
     /// Its number, unique in the world.
     pub(crate) number: u32,
+    /// Whether it goes first in some states.
+    pub(crate) may_go_first: bool,
     /// The slots that each execution reads, without the offering slot.
     pub(crate) reads: Vec<u16>,
 }
@@ -109,9 +117,11 @@ pub(crate) struct Performed {
     pub(crate) kind: u8,
     /// Whether it happens without new faults or commands.
     pub(crate) goes_on: bool,
+    /// Whether all other steps of the state wait for it. It then has one outcome, and no property sees its effect.
+    pub(crate) goes_first: bool,
     /// The slots that determine the result.
     pub(crate) reads: Vec<u16>,
-    /// One outcome for each combination of choices. Empty if the budget does not permit the offer.
+    /// One outcome for each combination of choices.
     pub(crate) outcomes: Vec<Outcome>,
 }
 

@@ -5,43 +5,49 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
 
 use super::block::{Block, Head};
+use super::chain::Chain;
 use super::fingerprints::{Fingerprints, PARTITIONS, partition};
 use super::known::Known;
-use super::moves::{Learning, Moves, Outcome};
+use super::learning::Learning;
+use super::listing::SLEEPERS;
+use super::moves::{Moves, Outcome};
 use super::parents::Siblings;
-use super::shared::{Asked, BLOCK, Candidate, Counts, Desk, Phase, Shared, lock};
+use super::shared::{Asked, BLOCK, Candidate, Chains, Counts, Desk, Phase, Shared, lock};
 use super::source::{Renumbered, Sums};
 
 /// Fingerprints that are read from memory together.
 const BATCH: usize = 64;
-/// Moves of a state that can be asleep.
-const SLEEPERS: usize = 64;
 
 /// A thread with its copy of the moves.
 pub(super) struct Thread<'s, 'w> {
-    shared: &'s Shared<'w>,
-    moves: Moves,
+    pub(super) shared: &'s Shared<'w>,
+    pub(super) moves: Moves,
     parent: Vec<u32>,
     /// The state to create.
-    state: Vec<u32>,
+    pub(super) state: Vec<u32>,
     /// Its moves.
-    list: Vec<u32>,
+    pub(super) list: Vec<u32>,
+    /// The slots in which it may differ from its parent, in ascending order.
+    pub(super) changed: Vec<u16>,
+    pub(super) chain: Chain,
     /// The bytes of a state.
     bytes: Vec<u8>,
     /// The new states of a block.
     open: Block,
-    /// Whether one of them happens without new faults or commands.
-    goes_on: bool,
+    /// Whether a move of the state happens without new faults or commands.
+    pub(super) goes_on: bool,
 }
 
 impl<'s, 'w> Thread<'s, 'w> {
     pub(super) fn new(shared: &'s Shared<'w>) -> Self {
         Thread {
             shared,
-            moves: Moves::new(shared.width),
+            moves: Moves::new(shared.width, shared.budget),
             parent: vec![0; shared.width],
             state: vec![0; shared.width],
             list: Vec::new(),
+            changed: Vec::new(),
+            chain: Chain::new(shared.has_chains && !shared.is_exact),
             bytes: Vec::new(),
             open: Block::default(),
             goes_on: false,
@@ -54,7 +60,8 @@ impl<'s, 'w> Thread<'s, 'w> {
             self.refresh();
             while let Some(at) = self.shared.claim(phase) {
                 match phase {
-                    Phase::Expand => self.expand(at),
+                    Phase::Expand if self.shared.has_chains => self.expand::<true>(at),
+                    Phase::Expand => self.expand::<false>(at),
                     Phase::Filter => self.filter(at),
                     Phase::Answer => self.answer(at),
                     Phase::Create => self.create(at),
@@ -77,7 +84,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     /// Adds moves for the state to create.
     #[cold]
     #[inline(never)]
-    fn learn(&mut self, add: impl FnOnce(&mut Learning<'w>, &[u32])) {
+    pub(super) fn learn(&mut self, add: impl FnOnce(&mut Learning<'w>, &[u32])) {
         let mut learning = lock(&self.shared.learning);
         add(&mut learning, &self.state);
         self.moves.catch_up(&learning.moves);
@@ -86,12 +93,13 @@ impl<'s, 'w> Thread<'s, 'w> {
 
     /// Calculates the fingerprints of all successors of a block, sorted by partition.
     #[inline(never)]
-    fn expand(&mut self, at: usize) {
+    fn expand<const CHAINS: bool>(&mut self, at: usize) {
         let mut desk = lock(&self.shared.desks[at]);
         let Desk {
             block,
             first,
             candidates,
+            chains,
             counts,
             ..
         } = &mut *desk;
@@ -99,11 +107,17 @@ impl<'s, 'w> Thread<'s, 'w> {
         let mut sorted: Vec<_> = sorted.iter().map(lock).collect();
         sorted.iter_mut().for_each(|list| list.clear());
         candidates.clear();
+        chains.links.clear();
+        chains.ends.clear();
         for source in 0..block.len() {
             let head = block.head(source);
+            if CHAINS {
+                block.read(source, &mut self.state);
+                self.begin_chains(block.moves(source));
+            }
             let mut step = 0_usize;
             for (place, number) in block.moves(source).iter().enumerate() {
-                let chosen = &self.moves.moves[*number as usize];
+                let chosen = self.moves.moves[*number as usize];
                 counts.transitions += u64::from(chosen.outcomes);
                 counts.kinds[usize::from(chosen.kind)] += u64::from(chosen.outcomes);
                 if chosen.is_marked {
@@ -113,8 +127,12 @@ impl<'s, 'w> Thread<'s, 'w> {
                 if self.shared.has_images || place >= SLEEPERS || head.second >> place & 1 == 0 {
                     for (step, outcome) in (step..).zip(chosen.range()) {
                         let fingerprint = match chosen.outcomes {
+                            _ if CHAINS => match self.end_of_chain(head, outcome, chains, counts) {
+                                Some(fingerprint) => fingerprint,
+                                None => continue,
+                            },
                             1 if !self.shared.has_images => head.sum.wrapping_add(chosen.gain),
-                            _ => self.sums(head, outcome).0,
+                            _ => self.sums(head, outcome, &[]).0,
                         };
                         sorted[partition(fingerprint)].push((fingerprint, candidates.len() as u32));
                         candidates.push(Candidate {
@@ -131,6 +149,22 @@ impl<'s, 'w> Thread<'s, 'w> {
         }
     }
 
+    /// Adds the chain after an outcome, and counts its witnesses. Returns the fingerprint of its last state, unless that is known.
+    #[inline]
+    fn end_of_chain(&mut self, head: Head, outcome: u32, chains: &mut Chains, counts: &mut Counts) -> Option<u64> {
+        let start = chains.links.len();
+        let is_new = self.follow_chain(head.sum, outcome, &mut chains.links);
+        for link in &chains.links[start..] {
+            counts.reached |= self.moves.outcomes[*link as usize].reached;
+        }
+        if !is_new {
+            chains.links.truncate(start);
+            return None;
+        }
+        chains.ends.push(chains.links.len() as u32);
+        Some(self.sums(head, outcome, &chains.links[start..]).0)
+    }
+
     /// Drops the known fingerprints of a partition, in the order of the blocks.
     #[inline(never)]
     fn filter(&mut self, partition: usize) {
@@ -144,8 +178,7 @@ impl<'s, 'w> Thread<'s, 'w> {
                     list.retain(|(_, number)| {
                         let candidate = &desk.candidates[*number as usize];
                         desk.block.read(usize::from(candidate.source), &mut self.parent);
-                        let outcome = self.moves.outcomes[candidate.outcome as usize];
-                        self.change(&outcome);
+                        self.change(candidate.outcome, desk.chains.of(*number as usize));
                         states.insert(&self.state, &mut self.bytes)
                     });
                     continue;
@@ -191,6 +224,7 @@ impl<'s, 'w> Thread<'s, 'w> {
             block,
             first,
             candidates,
+            chains,
             is_new,
             found,
             siblings,
@@ -205,14 +239,14 @@ impl<'s, 'w> Thread<'s, 'w> {
         }
         *siblings = Siblings::after(*first);
         let mut read = usize::MAX;
-        for (candidate, _) in candidates.iter().zip(&*is_new).filter(|(_, is_new)| **is_new) {
+        for (number, candidate) in candidates.iter().enumerate().filter(|(number, _)| is_new[*number]) {
             let source = usize::from(candidate.source);
             if read != source {
                 block.read(source, &mut self.parent);
                 read = source;
             }
             let parent = *first + source as u64;
-            let (fingerprint, head) = self.successor(block, candidate, |violated| {
+            let (fingerprint, head) = self.successor(block, candidate, chains.of(number), |violated| {
                 let violation = Counts::tally(&mut counts.states, violated, parent, Some(candidate.step));
                 counts.first_state.get_or_insert(violation);
             });
@@ -228,33 +262,49 @@ impl<'s, 'w> Thread<'s, 'w> {
         }
     }
 
-    /// Copies the state in `parent` with the changes of an outcome.
+    /// Copies the state in `parent` with the changes of an outcome and of its chain.
     #[inline]
-    fn change(&mut self, outcome: &Outcome) {
+    fn change(&mut self, outcome: u32, links: &[u32]) {
         self.state.copy_from_slice(&self.parent);
-        for change in &self.moves.changes[outcome.changes.range()] {
+        self.apply(outcome);
+        links.iter().for_each(|link| self.apply(*link));
+    }
+
+    /// Applies the changes of an outcome to the current state.
+    #[inline]
+    pub(super) fn apply(&mut self, outcome: u32) {
+        let changes = self.moves.outcomes[outcome as usize].changes;
+        for change in &self.moves.changes[changes.range()] {
             self.state[usize::from(change.at)] = change.word;
         }
     }
 
-    /// Returns the fingerprint of a successor, and its sums.
+    /// Returns the fingerprint of the successor after an outcome and its chain, and its sums.
     #[inline]
-    fn sums(&self, head: Head, outcome: u32) -> (u64, Sums) {
-        let own = head.sum.wrapping_add(self.moves.outcomes[outcome as usize].gain);
+    fn sums(&self, head: Head, outcome: u32, links: &[u32]) -> (u64, Sums) {
+        let outcomes = || std::iter::once(&outcome).chain(links).map(|outcome| *outcome as usize);
+        let own = outcomes().fold(head.sum, |sum, at| sum.wrapping_add(self.moves.outcomes[at].gain));
         if !self.shared.has_images {
             return (own, Sums { own, image: 0 });
         }
-        let image = head.second.wrapping_add(self.moves.image_gains[outcome as usize]);
+        let image = outcomes().fold(head.second, |sum, at| sum.wrapping_add(self.moves.image_gains[at]));
         let sums = Sums { own, image };
         (sums.joint(), sums)
     }
 
-    /// Creates a successor of the state in `parent`, with its moves.
-    fn successor(&mut self, block: &Block, candidate: &Candidate, violates: impl FnOnce(u32)) -> (u64, Head) {
+    /// Creates a successor of the state in `parent`, with its moves. `links` is the chain of the candidate.
+    fn successor(
+        &mut self,
+        block: &Block,
+        candidate: &Candidate,
+        links: &[u32],
+        violates: impl FnOnce(u32),
+    ) -> (u64, Head) {
         let outcome = self.moves.outcomes[candidate.outcome as usize];
         let source = usize::from(candidate.source);
         let head = block.head(source);
-        self.change(&outcome);
+        self.change(candidate.outcome, links);
+        // A chain changes no slot that a property reads.
         let violated = if head.violates() {
             self.judge_all()
         } else {
@@ -267,15 +317,21 @@ impl<'s, 'w> Thread<'s, 'w> {
             if outcome.spends {
                 self.all_moves();
             } else {
-                asleep = self.inherit(block.moves(source), head.second, usize::from(candidate.place), &outcome);
+                let writes = self.note_changes(&outcome, links);
+                asleep = self.inherit(block.moves(source), head.second, usize::from(candidate.place), writes);
             }
             unfinished = self.judge_at_rest();
         }
         if violated | unfinished != 0 {
             violates(violated | unfinished);
         }
-        let (fingerprint, sums) = self.sums(head, candidate.outcome);
-        let second = if self.shared.has_images { sums.image } else { asleep };
+        self.visit();
+        let (fingerprint, sums) = self.sums(head, candidate.outcome, links);
+        let second = match (self.shared.has_images, self.shared.has_chains) {
+            (true, _) => sums.image,
+            (false, true) => 0,
+            (false, false) => asleep,
+        };
         (fingerprint, Head::new(sums.own, second, violated != 0))
     }
 
@@ -292,6 +348,7 @@ impl<'s, 'w> Thread<'s, 'w> {
         self.goes_on = false;
         let violated = self.judge_all();
         self.all_moves();
+        self.visit();
         let mut block = Block::default();
         block.push(Head::new(sums.own, sums.image, violated != 0), &self.state, &self.list);
         (fingerprint, block, violated | self.judge_at_rest())
@@ -317,6 +374,12 @@ impl<'s, 'w> Thread<'s, 'w> {
         self.open.take()
     }
 
+    fn visit(&self) {
+        if let Some(visit) = self.shared.visit {
+            visit(&self.state);
+        }
+    }
+
     fn judge_all(&self) -> u32 {
         lock(&self.shared.learning).source.violated(&self.state, None)
     }
@@ -338,74 +401,6 @@ impl<'s, 'w> Thread<'s, 'w> {
             Some(at_rest) if !self.goes_on => at_rest(&self.state),
             Some(_) | None => 0,
         }
-    }
-
-    /// Lists all moves of the new state.
-    fn all_moves(&mut self) {
-        (0..self.shared.width as u16).for_each(|slot| self.moves_of(slot));
-    }
-
-    /// Lists the moves of a slot.
-    #[inline]
-    fn moves_of(&mut self, slot: u16) {
-        let value = self.state[usize::from(slot)];
-        let offers = loop {
-            match self.moves.offers(slot, value) {
-                Some(offers) => break offers,
-                None => self.learn(|learning, _| learning.offers(slot, value)),
-            }
-        };
-        for offer in offers.range() {
-            self.look_up(offer as u32);
-        }
-    }
-
-    /// Lists the move of an offer, if there is one.
-    #[inline]
-    fn look_up(&mut self, offer: u32) {
-        let number = loop {
-            match self.moves.find(offer, &self.state) {
-                Some(number) => break number,
-                None => self.learn(|learning, state| learning.perform(offer, state)),
-            }
-        };
-        let found = &self.moves.moves[number as usize];
-        if found.outcomes > 0 || found.goes_on {
-            self.goes_on |= found.goes_on;
-            self.list.push(number);
-        }
-    }
-
-    /// Lists the moves of the new state from those of its parent. Returns the set of moves that are asleep.
-    ///
-    /// A move stays the same if the step has written none of its slots. It sleeps if it comes before the step in the parent's list and the
-    /// step has no slot that it writes. Both orders lead to the same state then, and the other order is found first.
-    #[inline]
-    fn inherit(&mut self, moves: &[u32], asleep: u64, place: usize, outcome: &Outcome) -> u64 {
-        let step = self.moves.moves[moves[place] as usize].slots;
-        let earlier = asleep | ((1 << place.min(SLEEPERS - 1)) - 1);
-        let mut changes = outcome.changes.range();
-        let mut sleeping = 0;
-        for (place, number) in moves.iter().enumerate() {
-            let known = self.moves.moves[*number as usize];
-            while !changes.is_empty() && self.moves.changes[changes.start].at < known.slot {
-                self.moves_of(self.moves.changes[changes.start].at);
-                changes.start += 1;
-            }
-            if known.slots & outcome.writes == 0 {
-                if place < SLEEPERS && earlier >> place & 1 != 0 && self.list.len() < SLEEPERS && known.outcomes > 0 {
-                    sleeping |= u64::from(known.writes & step == 0) << self.list.len();
-                }
-                self.goes_on |= known.goes_on;
-                self.list.push(*number);
-            } else if changes.is_empty() || self.moves.changes[changes.start].at != known.slot {
-                self.look_up(known.offer);
-            }
-        }
-        for change in changes {
-            self.moves_of(self.moves.changes[change].at);
-        }
-        sleeping
     }
 }
 

@@ -379,6 +379,10 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
             Some(violation) => {
                 let mut steps = self.path(violation.source, mesh.as_deref_mut())?;
                 steps.extend(violation.step);
+                if self.shared.has_chains {
+                    let (initial, _) = lock(&self.shared.learning).source.initial();
+                    steps = self.thread.with_chains(&initial, &steps);
+                }
                 let property = usize::from(violation.property);
                 Some(Path { property, steps })
             }

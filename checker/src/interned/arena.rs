@@ -1,5 +1,4 @@
-//! Owns every value, operation and step of a run, each once, by id; shared by all threads behind one lock, which they
-//! need only for what they have not seen before.
+//! Assigns IDs to values, operations and steps. All threads share it behind one lock, which they need only for new entries.
 
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
@@ -8,7 +7,7 @@ use sim_core::{Input, Model, Op, content, slot_mix};
 
 type Set<T> = IndexSet<T, FxBuildHasher>;
 
-/// Everything that has an id.
+/// All values, operations and steps with an ID.
 pub(super) struct Arena<M: Model> {
     slots: Vec<OfSlot<M>>,
     ops: Set<(u16, Vec<Op<M>>)>,
@@ -19,10 +18,10 @@ pub(super) struct Arena<M: Model> {
     pub(super) property_runs: u64,
 }
 
-/// What one slot has held.
+/// The values of one slot.
 struct OfSlot<M: Model> {
     values: Set<M::Value>,
-    /// What each value adds to a fingerprint.
+    /// The share of each value in a fingerprint.
     mixes: Vec<u64>,
 }
 
@@ -43,7 +42,7 @@ impl<M: Model> Arena<M> {
         }
     }
 
-    /// The id of a value of this slot.
+    /// Returns the ID of a value of this slot.
     pub(super) fn value(&mut self, at: usize, value: M::Value) -> u32 {
         let slot = &mut self.slots[at];
         if let Some(id) = slot.values.get_index_of(&value) {
@@ -53,38 +52,38 @@ impl<M: Model> Arena<M> {
         slot.values.insert_full(value).0 as u32
     }
 
-    /// The value with this id.
+    /// Returns the value with this ID.
     pub(super) fn get(&self, at: usize, id: u32) -> &M::Value {
         &self.slots[at].values[id as usize]
     }
 
-    /// What this value adds to a fingerprint.
+    /// Returns the share of this value in a fingerprint.
     pub(super) fn mix(&self, at: usize, id: u32) -> u64 {
         self.slots[at].mixes[id as usize]
     }
 
-    /// What a value would add to a fingerprint in this slot, whether it has been there or not.
+    /// Returns the share of a value in a fingerprint, without giving it an ID.
     pub(super) fn worth(&mut self, at: usize, value: &M::Value) -> u64 {
         slot_mix(at, content(value, &mut self.bytes))
     }
 
-    /// The id of some operations on one slot, one after the other.
+    /// Returns the ID of a sequence of operations on one slot.
     pub(super) fn ops(&mut self, at: usize, ops: Vec<Op<M>>) -> u32 {
         self.ops.insert_full((at as u16, ops)).0 as u32
     }
 
-    /// The operations with this id, and their slot.
+    /// Returns the slot and the operations with this ID.
     pub(super) fn ops_of(&self, id: u32) -> (usize, &[Op<M>]) {
         let (at, ops) = &self.ops[id as usize];
         (usize::from(*at), ops)
     }
 
-    /// The id of a step.
+    /// Returns the ID of a step.
     pub(super) fn step(&mut self, node: M::Node, input: Input<M>) -> u32 {
         self.steps.insert_full((node, input)).0 as u32
     }
 
-    /// The step with this id.
+    /// Returns the step with this ID.
     pub(super) fn step_of(&self, id: u32) -> &(M::Node, Input<M>) {
         &self.steps[id as usize]
     }

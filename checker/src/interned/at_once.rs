@@ -1,7 +1,7 @@
 //! Steps that a search takes at once, so that it does not store the states before them.
 //!
-//! Order of events: the search performs an action, then step after step as long as [`AtOnce`] names one, and stores the state in which
-//! it names none. The first step in the order of slots and offers is taken first.
+//! After an action, the search performs each step that [`AtOnce`] names, in the order of slots and offers. It stores the state in which
+//! no such step is left.
 //!
 //! This is sound for the properties of states, steps and quiescent states if for each of these steps `t` in a state `s`:
 //!
@@ -27,7 +27,7 @@ pub trait AtOnce<M: Model>: Sync {
     /// about each of its offers once per value.
     fn reads(&self, offer: &Offer<M>) -> Option<Vec<M::Slot>>;
 
-    /// Whether an offer of this source can have the slot among its [`reads`](AtOnce::reads). A search is faster with fewer of them.
+    /// Whether an offer of this source can have the slot among its [`reads`](AtOnce::reads). No search calls it.
     fn can_read(&self, _source: M::Slot, _slot: M::Slot) -> bool {
         true
     }

@@ -1,4 +1,4 @@
-//! The whole graph of a world on ids, kept: for runs that never come to rest, and to be written down.
+//! Stores the whole graph of a world, to find endless runs and to write it to a file.
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
@@ -12,21 +12,21 @@ use crate::search::fairness::{Arc, Arcs, Edge};
 /// All states of a world with all steps between them. States are numbered in breadth-first order.
 pub struct Graph<'s, 'c, M: Shareable> {
     space: &'s Interned<'c, M>,
-    /// The words of all states, one after the other.
+    /// The value IDs of all states, one state after the other.
     words: Vec<u32>,
-    /// Steps that change something; whoever must go on some day has a duty: its action.
+    /// The steps that change the state. The duty of a step that happens by itself is its action.
     arcs: Arcs,
-    /// As the steps in `arcs`: the number of each among the successors of its state, and what it violates.
+    /// For each step in `arcs`: its number among the successors of its state, and the properties that it violates.
     steps: Vec<(u16, u32)>,
-    /// Where the steps of each state begin in `steps`.
+    /// By state: its first step in `steps`.
     firsts: Vec<usize>,
     /// The step by which each state was reached first.
     reached_by: Vec<Option<Edge>>,
-    /// What each state violates.
+    /// By state: the properties that it violates.
     violated: Vec<u32>,
 }
 
-/// A graph has more states than it may.
+/// A graph exceeds its limit of states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TooLarge;
 
@@ -34,26 +34,25 @@ pub struct TooLarge;
 pub struct Lasso<M: Shareable> {
     /// From the start to the first state of the cycle.
     pub stem: Vec<Decision<M>>,
-    /// From that state back to it. Empty: nothing has to happen there any more.
+    /// From that state back to it. Empty if that state is quiescent.
     pub cycle: Vec<Decision<M>>,
     /// The state in which the cycle begins.
     pub entry: usize,
 }
 
-/// What a state takes beside its words: steps, numbers, tables; measured on several worlds, and rounded up.
+/// Bytes of a state without its values, measured on several worlds and rounded up.
 const BYTES_BESIDE: u64 = 200;
 
 impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
-    /// How many states a graph can have in so much memory.
+    /// Returns the number of states that fit into this memory.
     pub fn capacity(space: &Interned<'c, M>, bytes: u64) -> usize {
         (bytes / (BYTES_BESIDE + 4 * space.width() as u64)) as usize
     }
 
-    /// All of the graph, if it has at most so many states. `watch` is told now and then how many there are, and ends it with
-    /// `false`.
+    /// Explores the whole graph. Reports the number of states to `watch`, which ends the exploration by returning `false`.
     ///
     /// # Errors
-    /// When there are more states, or `watch` ended it.
+    /// If there are more than `max_states` states, or `watch` has ended it.
     pub fn explore(
         space: &'s Interned<'c, M>,
         max_states: usize,
@@ -131,18 +130,18 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
         &self.words[at * width..(at + 1) * width]
     }
 
-    /// How many states there are.
+    /// Returns the number of states.
     pub fn states(&self) -> usize {
         self.violated.len()
     }
 
-    /// How many steps change something.
+    /// Returns the number of steps that change the state.
     pub fn steps(&self) -> usize {
         self.steps.len()
     }
 
-    /// A run without end, and fair to everything that happens by itself, in whose cycle every world is one of these: the
-    /// one whose cycle begins nearest to the start. `bad` is asked about worlds to which a run may come again.
+    /// Returns an endless fair run whose cycle has only `bad` states. Selects the cycle that begins nearest to the start. Calls `bad`
+    /// only for states in which a run can stay.
     pub fn lasso(&self, bad: &dyn Fn(&World<'_, M>) -> bool) -> Option<Lasso<M>> {
         let parts = self.arcs.fair_parts(|state| bad(&self.space.world(self.state(state))));
         let first = |part: &Vec<usize>| part.iter().copied().min();
@@ -161,7 +160,7 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
         })
     }
 
-    /// The decisions along these steps.
+    /// Returns the decisions of these steps.
     fn decisions(&self, from: usize, edges: &[Edge]) -> Vec<Decision<M>> {
         let numbers: Vec<u16> = edges.iter().map(|edge| self.step(*edge).0).collect();
         self.space.worker().follow(self.space, self.state(from), &numbers)
@@ -171,17 +170,17 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
         self.steps[self.firsts[edge.from] + edge.number]
     }
 
-    /// How many steps a state is away from the start.
+    /// Returns the distance of a state from the start.
     pub fn depth(&self, state: usize) -> usize {
         std::iter::successors(self.reached_by[state], |edge| self.reached_by[edge.from]).count()
     }
 
-    /// Names of the properties that a state violates.
+    /// Returns the names of the properties that a state violates.
     pub fn violates(&self, state: usize) -> Vec<&'static str> {
         self.space.named(self.violated[state])
     }
 
-    /// The steps from a state.
+    /// Returns the steps from a state.
     pub fn steps_of(&self, state: usize) -> impl ExactSizeIterator<Item = Told<M>> {
         let edges = (0..self.arcs.of(state).len()).map(move |number| Edge { from: state, number });
         edges.map(move |edge| Told {
@@ -192,17 +191,17 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
     }
 }
 
-/// A step of a graph, in words.
+/// A step of a graph, with its decisions.
 pub struct Told<M: Shareable> {
-    /// Where it leads.
+    /// The target state.
     pub to: usize,
-    /// What was decided: several decisions where a round trip is one step.
+    /// Its decisions. There are several if a round trip is one step.
     pub decisions: Vec<Decision<M>>,
     /// The properties that the step itself violates.
     pub violates: Vec<&'static str>,
 }
 
-/// Numbers of actions that somebody has to take some day.
+/// Numbers of the actions that must happen eventually.
 struct Duties<M: Shareable> {
     actions: IndexSet<Action<M>, FxBuildHasher>,
     /// By offer, once it is known.

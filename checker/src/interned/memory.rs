@@ -1,11 +1,11 @@
-//! Tables of ids: lists that grow as ids are given out, and what steps did on the values of their footprints.
+//! Tables of IDs: lists that grow with the IDs, and the outcomes of steps by the values of their footprints.
 
 use rustc_hash::FxHashMap;
 
-/// Most slots in a footprint.
+/// Maximum number of slots in a footprint.
 pub(super) const FOOTPRINT_MAX: usize = 7;
 
-/// Some entries of a pool, one after the other.
+/// Consecutive entries of a pool.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Run {
     pub(super) first: u32,
@@ -13,7 +13,7 @@ pub(super) struct Run {
 }
 
 impl Run {
-    /// What is not known yet.
+    /// Marks a missing entry.
     pub(super) const UNKNOWN: Run = Run {
         first: u32::MAX,
         len: 0,
@@ -41,7 +41,7 @@ pub(super) fn pooled<T>(pool: &mut Vec<T>, entries: impl IntoIterator<Item = T>)
     }
 }
 
-/// The entry of a list that grows as ids are given out.
+/// Returns an entry of a list. Extends the list if needed.
 pub(super) fn entry<T: Default>(list: &mut Vec<T>, at: u32) -> &mut T {
     let at = at as usize;
     if at >= list.len() {
@@ -50,10 +50,10 @@ pub(super) fn entry<T: Default>(list: &mut Vec<T>, at: u32) -> &mut T {
     &mut list[at]
 }
 
-/// A step and the values of its footprint; unused places are 0, since a step has always the same footprint.
+/// A step and the values of its footprint. Unused places are 0. A step always has the same footprint.
 pub(super) type Key = [u32; FOOTPRINT_MAX + 1];
 
-/// Most slots of a footprint for which there is a place in the table itself.
+/// Maximum number of slots of a footprint that fits into a row.
 const SHORT: usize = 3;
 
 /// One row: a step with a short footprint, and its outcomes.
@@ -63,8 +63,8 @@ struct Row {
     outcomes: Run,
 }
 
-/// What is known of steps. Nearly all footprints are short: those stand in a table with open addressing, key and answer side
-/// by side, so that a look-up reads one line of memory.
+/// The known outcomes of steps. Nearly all footprints are short. Their keys and outcomes share a row, so that a look-up reads one line
+/// of memory.
 pub(super) struct Steps {
     rows: Vec<Row>,
     len: usize,
@@ -88,7 +88,7 @@ impl Steps {
         vec![row; rows]
     }
 
-    /// The place of a key, or the free place where it would stand.
+    /// Returns the row of a key, or the free row where it belongs.
     fn place(rows: &[Row], key: [u32; SHORT + 1]) -> usize {
         let [a, b, c, d] = key.map(u64::from);
         let first = (a << 32 | b).wrapping_mul(0x9e37_79b9_7f4a_7c15);
@@ -105,7 +105,7 @@ impl Steps {
         (len <= SHORT).then(|| [key[0], key[1], key[2], key[3]])
     }
 
-    /// The outcomes of a step on a footprint of `len` slots, if they are known.
+    /// Returns the outcomes of a step on a footprint of `len` slots, if they are known.
     pub(super) fn get(&self, key: &Key, len: usize) -> Option<Run> {
         match Self::short(key, len) {
             Some(key) => {
@@ -116,7 +116,7 @@ impl Steps {
         }
     }
 
-    /// Remembers outcomes that were not known.
+    /// Adds new outcomes.
     pub(super) fn insert(&mut self, key: Key, len: usize, outcomes: Run) {
         let Some(key) = Self::short(&key, len) else {
             self.long.insert(key, outcomes);

@@ -1,24 +1,28 @@
 //! Any model as a world for [`engine`]: a state is an array of IDs, one per slot, and each local step runs once.
 //!
-//! | file | owns |
+//! | file | job |
 //! |---|---|
-//! | `arena` | values, operations and steps of a run, each once, by id |
+//! | `arena` | the IDs of values, operations and steps |
 //! | [`at_once`] | steps that a search takes at once |
-//! | `plan` | what a value offers, as ids |
-//! | `memory` | tables of ids |
-//! | `graph` | all states and steps, kept: fair runs without end |
+//! | [`first`] | steps for which all others wait |
+//! | `observed` | the values that properties see in a search |
+//! | `plan` | the offers of a value, as IDs |
+//! | `memory` | tables of IDs |
+//! | `graph` | all states and steps in memory; endless fair runs |
 //! | `successors` | the successors of a state, as differences to it |
 //! | `system` | the world as a [`System`](crate::System), for searches in any order |
-//! | `worker` | what one thread remembers: offers, outcomes of steps, results of operations, verdicts of properties |
+//! | `worker` | the cache of one thread: offers, outcomes of steps, results of operations, verdicts |
 //!
-//! All handlers, operations and properties run on an id at most once per thread; after that a transition is a few look-ups.
-//! This works because of the contract of the core: a step reads and writes its footprint only, everything else changes by
-//! small operations on one slot, one slot alone decides what it offers, and a property reads at most three slots.
+//! Each handler, operation and property runs at most once per thread on the same IDs. After that, a transition is a few look-ups. This
+//! relies on the contract of the core. A step reads and writes only its footprint, and other slots change by operations on one slot. One
+//! slot alone determines its offers, and a property reads at most three slots.
 
 mod arena;
 pub mod at_once;
+pub mod first;
 mod graph;
 mod memory;
+mod observed;
 mod plan;
 mod successors;
 mod system;
@@ -35,7 +39,9 @@ use crate::engine::{self, Compact, CompactReport, Space, Trouble};
 use crate::search::Progress;
 use arena::Arena;
 pub use at_once::AtOnce;
+pub use first::GoFirst;
 pub use graph::{Graph, Lasso, Told, TooLarge};
+pub use observed::{Missed, Observed};
 pub use successors::Successors;
 pub use system::{Ids, InternedSystem, Numbered};
 pub use worker::Worker;
@@ -43,7 +49,7 @@ pub use worker::Worker;
 /// Names of the kinds of actions, in the order of [`Action`].
 pub(crate) const KINDS: [&str; 5] = ["deliver", "deliver late", "fire", "command", "environment"];
 
-/// A model whose values may pass from one thread to another. Every model is one that keeps no thread-bound pointers.
+/// A model whose values can be sent to another thread.
 pub trait Shareable:
     Model<
         Config: Send + Sync,
@@ -80,34 +86,34 @@ impl<M> Shareable for M where
 {
 }
 
-/// Which witnesses an operation reaches: bit `i` is the `i`-th.
+/// Returns the witnesses that an operation reaches: bit `i` is the `i`-th of them.
 pub type Witnessing<M> = fn(&<M as Model>::Config, &Op<M>) -> u32;
 
-/// Whether the second of two deliveries brings the answer to the first.
+/// Whether the second of two deliveries is the response to the first.
 pub type Answers<M> = fn(&Offer<M>, &Offer<M>) -> bool;
 
-/// What must hold where a run comes to rest: in a state in which nothing happens any more by itself, and in which no fault
-/// lasts. Every fair run without further faults ends in such a state, or goes in circles for ever.
+/// The properties of quiescent states, in which no step happens by itself and no fault lasts. Each fair run without further faults ends
+/// in such a state, or repeats a cycle for ever.
 pub struct AtRest<M: Model> {
-    /// Whether an offer is something that happens by itself, or the end of a fault.
+    /// Whether an offer happens by itself, or ends a fault.
     pub goes_on: fn(&Offer<M>) -> bool,
     /// Names and checks.
     pub properties: Vec<(&'static str, Resting<M>)>,
 }
 
-/// Whether a world may rest like this.
+/// Checks a quiescent world.
 pub type Resting<M> = fn(&World<'_, M>) -> Result<(), Failure>;
 
-/// What a value becomes in another state.
+/// Maps a value to its counterpart in another state.
 pub type Renamed<M> = Box<dyn Fn(&<M as Model>::Value) -> <M as Model>::Value + Sync>;
 
-/// States that differ only in two nodes that nothing tells apart: each is the image of the other.
+/// A symmetry of two interchangeable nodes. It maps each state to its image.
 pub struct Mirror<M: Model> {
-    /// Where the content of a slot stands in the image.
+    /// Returns the counterpart of a slot in the image.
     pub slot: Box<dyn Fn(M::Slot) -> M::Slot + Sync>,
-    /// A value without what nothing reads.
+    /// Returns a value without the parts that no handler reads.
     pub plain: Renamed<M>,
-    /// What stands in the image for a value, without that, too.
+    /// Returns the counterpart of a value in the image, also without those parts.
     pub value: Renamed<M>,
 }
 
@@ -119,7 +125,7 @@ struct Placed<M: Model> {
     bit: u32,
 }
 
-/// A world in which every value has an id.
+/// A world in which each value has an ID.
 pub struct Interned<'c, M: Model> {
     initial: World<'c, M>,
     names: Vec<&'static str>,
@@ -131,19 +137,21 @@ pub struct Interned<'c, M: Model> {
     /// Step properties with their bits.
     on_steps: Vec<(StepProperty<M>, u32)>,
     goes_on: fn(&Offer<M>) -> bool,
-    /// What must hold at rest, with its bit.
+    /// Properties of quiescent states, with their bits.
     at_rest: Vec<(Resting<M>, u32)>,
-    /// Whether an answer that is given at once arrives at once.
+    /// Recognises the responses that are delivered together with their requests.
     round_trips: Option<Answers<M>>,
     /// The steps that are taken at once, and the places of the slots that can offer them.
     at_once: Option<(Box<dyn AtOnce<M> + 'c>, Vec<u16>)>,
-    /// A state and its image count as one; and where each slot stands in the image.
+    /// Selects the steps that go first.
+    first: Option<Box<dyn GoFirst<M> + 'c>>,
+    /// The symmetry, and the place of each slot in the image.
     mirror: Option<(Mirror<M>, Vec<usize>)>,
     arena: Mutex<Arena<M>>,
 }
 
 impl<'c, M: Shareable> Interned<'c, M> {
-    /// A world from which a search starts, with what is to be judged in it.
+    /// Creates a world from its initial state and its properties.
     ///
     /// # Panics
     /// When the world has more than 65,535 slots, or there are more than 32 properties or witnesses.
@@ -195,13 +203,13 @@ impl<'c, M: Shareable> Interned<'c, M> {
             at_rest: Vec::new(),
             round_trips: None,
             at_once: None,
+            first: None,
             mirror: None,
         }
     }
 
-    /// The same world, coarser: an answer that is given at once arrives at once. Request, answer and what the receiver makes
-    /// of it are one step, as in the published specifications. What is reached this way is reached without it, too; the
-    /// reverse is not so, and a verdict that holds is one for atomic round trips.
+    /// Returns the same world, in which a request and its immediate response are one step, as in the published specifications. A
+    /// violation in it is real. A verdict that holds covers only such round trips.
     #[must_use]
     pub fn with_round_trips(self, answers: Answers<M>) -> Self {
         Self {
@@ -220,10 +228,28 @@ impl<'c, M: Shareable> Interned<'c, M> {
         self
     }
 
+    /// Returns the same world, in which these steps go first. [`first`] has the conditions. Only [`engine`] applies this reduction.
+    #[must_use]
+    pub fn with_first_steps(self, steps: Box<dyn GoFirst<M> + 'c>) -> Self {
+        Self {
+            first: Some(steps),
+            ..self
+        }
+    }
+
+    /// Returns the same world, in which no step goes first.
+    #[must_use]
+    pub fn without_first_steps(self) -> Self {
+        Self { first: None, ..self }
+    }
+
     /// Returns the same world with all states.
     #[must_use]
     pub fn without_steps_at_once(self) -> Self {
-        Self { at_once: None, ..self }
+        Self {
+            at_once: None,
+            ..self.without_first_steps()
+        }
     }
 
     /// Returns a worker that takes no step at once. Tests compare its states with the reduced ones.
@@ -233,9 +259,8 @@ impl<'c, M: Shareable> Interned<'c, M> {
         worker
     }
 
-    /// The same world, where a state and its image count as one. Sound only where every step, and every property, has its image,
-    /// too: then what follows from one of the two follows from the other, but for names. The state in which a search begins
-    /// need not be its own image.
+    /// Returns the same world, in which a state and its image count as one. This is sound only if each step and each property has an
+    /// image, too. The initial state need not be its own image.
     #[must_use]
     pub fn with_mirror(mut self, mirror: Mirror<M>) -> Self {
         let places = self.initial.slots().iter();
@@ -245,7 +270,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         self
     }
 
-    /// The same world, with what must hold where a run comes to rest.
+    /// Returns the same world with these properties of quiescent states.
     #[must_use]
     pub fn resting(mut self, at_rest: AtRest<M>) -> Self {
         self.goes_on = at_rest.goes_on;
@@ -263,7 +288,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         violated.fold(0, |bits, (_, bit)| bits | bit)
     }
 
-    /// The world with these values.
+    /// Returns the world with these values.
     fn world(&self, state: &[u32]) -> World<'c, M> {
         let arena = self.arena();
         let values = state.iter().enumerate().map(|(at, id)| arena.get(at, *id).clone());
@@ -274,7 +299,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         world
     }
 
-    /// What a value adds to the fingerprint of a state, and to that of its image.
+    /// Returns the shares of a value in the fingerprints of a state and of its image.
     fn mixes(&self, at: usize, id: u32) -> (u64, u64) {
         let (mirror, places) = self.mirror.as_ref().expect("only a world with a mirror has images");
         let mut arena = self.arena();
@@ -282,7 +307,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         (arena.worth(at, &plain), arena.worth(places[at], &image))
     }
 
-    /// The properties of these bits.
+    /// Returns the names of the properties in this set.
     fn named(&self, bits: u32) -> Vec<&'static str> {
         let names = self.names.iter().enumerate();
         names
@@ -291,7 +316,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
             .collect()
     }
 
-    /// How many different values each slot had, the most first.
+    /// Returns the number of distinct values of each slot, highest first.
     pub fn values_per_slot(&self) -> Vec<(M::Slot, usize)> {
         let arena = self.arena();
         let counts = self.initial.slots().iter().zip(arena.values_per_slot());
@@ -300,12 +325,12 @@ impl<'c, M: Shareable> Interned<'c, M> {
         counts
     }
 
-    /// How often a handler, an operation and a property ran.
+    /// Returns the numbers of calls of handlers, operations and properties.
     pub fn runs(&self) -> (u64, u64, u64) {
         self.arena().runs()
     }
 
-    /// A worker that panicked left nothing half-done behind: values are added whole.
+    /// Locks the arena. It stays consistent after a panic, because values are added whole.
     fn arena(&self) -> MutexGuard<'_, Arena<M>> {
         self.arena.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -367,8 +392,17 @@ impl<M: Shareable> Interned<'_, M> {
 
     /// Returns the decisions that lead from the initial state along the successors with these numbers.
     pub fn decisions(&self, path: &[u16]) -> Vec<Decision<M>> {
+        self.follow(self.worker(), path)
+    }
+
+    /// Returns the decisions of a path that names each step, also those that are taken at once.
+    pub(crate) fn single_steps(&self, path: &[u16]) -> Vec<Decision<M>> {
+        self.follow(self.plain_worker(), path)
+    }
+
+    fn follow(&self, mut worker: Worker<M>, path: &[u16]) -> Vec<Decision<M>> {
         let (start, _, mut decisions) = self.start();
-        decisions.extend(self.worker().follow(self, &start, path));
+        decisions.extend(worker.follow(self, &start, path));
         decisions
     }
 }

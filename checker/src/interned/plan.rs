@@ -1,18 +1,17 @@
-//! What a value offers, as ids: made once per value of a slot.
+//! Converts the offers of a value to IDs, once for each value of a slot.
 
 use sim_core::{Model, Offer, Offers, Op};
 
 use super::arena::Arena;
 use super::{Interned, Shareable, kind};
 
-/// An offer as ids, with the offer itself.
+/// An offer with the IDs of its parts.
 pub(super) struct Plan<M: Model> {
     pub(super) offer: Offer<M>,
     pub(super) kind: u8,
-    /// The operation on the budget; only possible where the budget has one. It is in `own` if the budget itself offers.
+    /// The operation that spends a fault. It is also part of `own` if the budget is the offering slot.
     pub(super) spend: Option<u32>,
-    /// What the offering slot holds after the operations on it, what the fingerprint gains by that, and the witnesses that
-    /// they reach: they depend on nothing else.
+    /// The result of the operations on the offering slot: its new value, the difference of the fingerprints, and the witnesses.
     pub(super) own: (u32, u64, u32),
     /// Operations on other slots.
     pub(super) ops: Vec<u32>,
@@ -20,7 +19,7 @@ pub(super) struct Plan<M: Model> {
 }
 
 impl<M: Shareable> Plan<M> {
-    /// All that this value of this slot offers.
+    /// Returns all offers of a value of a slot.
     pub(super) fn of(space: &Interned<'_, M>, at: usize, id: u32) -> Vec<Plan<M>> {
         let mut arena = space.arena();
         let mut offers: Vec<Offer<M>> = Vec::new();
@@ -44,7 +43,7 @@ impl<M: Shareable> Plan<M> {
         let me = space.initial.slots()[at];
         let (own, others): (Vec<_>, Vec<_>) = offer.ops.iter().cloned().partition(|(slot, _)| *slot == me);
         let (mut value, mut reached) = (arena.get(at, id).clone(), 0);
-        // Where the budget itself offers, what is spent is an operation on the offering slot, too.
+        // If the budget is the offering slot, spending a fault is an operation on that slot, too.
         let spent = offer.spends.filter(|_| at == faults).map(Op::Spend);
         for op in spent.iter().chain(own.iter().map(|(_, op)| op)) {
             M::operate(&mut value, op);
@@ -65,7 +64,7 @@ impl<M: Shareable> Plan<M> {
     }
 }
 
-/// Operations as ids: those on one slot together, since operations on different slots do not see each other.
+/// Returns one ID for the operations on each slot. Operations on different slots are independent.
 pub(super) fn ops<M: Shareable>(
     space: &Interned<'_, M>,
     arena: &mut Arena<M>,
@@ -82,7 +81,7 @@ pub(super) fn ops<M: Shareable>(
     by_slot.into_iter().map(id).collect()
 }
 
-/// Whether a budget affords what this operation spends.
+/// Whether a budget permits the fault that this operation spends.
 pub(super) fn affords<M: Model>(arena: &Arena<M>, value: u32, spend: u32) -> bool {
     match arena.ops_of(spend) {
         (faults, [Op::Spend(fault)]) => M::allows(arena.get(faults, value), *fault),

@@ -1,5 +1,6 @@
-//! What one thread remembers, and how it makes successors from that: look-ups on ids, and the lock only for news.
+//! The cache of one thread, from which it calculates successors. It locks the arena only for new entries.
 
+mod chains;
 mod source;
 mod steps_at_once;
 
@@ -13,7 +14,7 @@ use super::plan::{self, Plan};
 use super::{Interned, Shareable, Successors};
 use crate::engine::{Change, Marks};
 
-/// What is not known yet.
+/// Marks a missing entry.
 const UNKNOWN: u32 = u32::MAX;
 
 /// The result of an operation on a value.
@@ -22,7 +23,7 @@ struct Operated {
     id: u32,
     /// Step properties that the operation breaks on this value.
     violated: u32,
-    /// What the fingerprint gains.
+    /// The difference of the fingerprints.
     gain: u64,
 }
 
@@ -36,7 +37,7 @@ impl Default for Operated {
     }
 }
 
-/// What is remembered of an operation on a slot.
+/// The known results of an operation on a slot.
 #[derive(Default)]
 struct Operation {
     at: u16,
@@ -46,39 +47,38 @@ struct Operation {
     results: Vec<Operated>,
 }
 
-/// An offer; operations and steps are in the pool of ids.
+/// An offer. Its operations and steps are in the pool of IDs.
 #[derive(Clone, Copy)]
 struct Offered {
     kind: u8,
     spend: Option<u32>,
-    /// What the offering slot holds afterwards, and what that is worth.
+    /// The new value of the offering slot.
     after: u32,
     reached: u32,
     gain: u64,
     ops: Run,
     steps: Run,
-    /// It happens by itself.
+    /// Whether it happens without new faults or commands.
     goes_on: bool,
     /// The places whose values decide whether it is taken at once. Empty if it never is.
     at_once: Run,
 }
 
-/// One outcome of a step, in the pool of ids: slots of the footprint that change, each before its new value, and operations
-/// on other slots.
+/// One outcome of a step. The pool of IDs has its changes, as pairs of slot and value, and its operations on other slots.
 #[derive(Clone, Copy)]
 struct Outcome {
     changes: Run,
     ops: Run,
     /// The answers to the choices.
     choices: Run,
-    /// What the fingerprint gains.
+    /// The difference of the fingerprints.
     gain: u64,
 }
 
 /// The memory of one thread.
 pub struct Worker<M: Shareable> {
     faults: usize,
-    /// By slot, then by value: what it offers, in `offers`.
+    /// By slot, then by value: its offers, in `offers`.
     offered: Vec<Vec<Run>>,
     offers: Vec<Offered>,
     /// The same offers with their contents.
@@ -97,51 +97,51 @@ pub struct Worker<M: Shareable> {
     footprints: Vec<Run>,
     steps: Steps,
     outcomes: Vec<Outcome>,
-    /// Operations, steps, places and values of all that is remembered.
+    /// The pool of IDs: operations, steps, places and values.
     ids: Vec<u32>,
-    /// Per instance of a property: what it says of the values of its slots.
+    /// By instance of a property: whether it holds for the values of its slots.
     verdicts: Vec<FxHashMap<[u32; 3], bool>>,
-    /// Slots that offer something in the state at hand, or may: scratch.
+    /// Reusable list of the slots that may have offers in the current state.
     offering: Vec<(u16, Run)>,
     making: Making,
-    /// By slot, then by value: what it adds to the fingerprint of a state, and to that of its image.
+    /// By slot, then by value: its shares in the fingerprints of a state and of its image.
     images: Vec<Vec<Option<(u64, u64)>>>,
-    /// The decisions of the successor with this number, when somebody asks for them.
+    /// The decisions of the successor with this number, if they are requested.
     wanted: Option<(usize, Vec<Decision<M>>)>,
-    /// The offer behind each successor, when somebody asks for them.
+    /// The offer of each successor, if they are requested.
     noted: Option<Vec<u32>>,
-    /// Log of the last executions, for [`source`].
-    log: Option<source::Log>,
+    /// The offers and outcomes of the last executions, for [`source`].
+    log: Option<Vec<Taken>>,
 }
 
-/// The state in the making.
+/// The successor under construction.
 #[derive(Default)]
 struct Making {
     words: Vec<u32>,
-    /// What was changed, and what stood there before; some twice.
+    /// The changed slots with their previous values. A slot can occur twice.
     changed: Vec<(u16, u32)>,
     fingerprint: u64,
     marks: Marks,
     taken: Vec<Taken>,
 }
 
-/// What led to the state in the making.
+/// An offer or an outcome that led to the successor.
 #[derive(Clone, Copy)]
 enum Taken {
     Offer(u32),
     Outcome(u32),
 }
 
-/// Whether the answer to what was done is part of the same step.
+/// Whether the response to a request is part of the same step.
 #[derive(Clone, Copy)]
 enum Follow {
-    /// The answer to this offer.
+    /// The response to this offer.
     Answer(u32),
-    /// Nothing more.
+    /// No response.
     Nothing,
 }
 
-/// A state to which the one in the making may go back.
+/// A point to which the successor under construction can be reset.
 #[derive(Clone, Copy)]
 struct Mark {
     changed: usize,
@@ -214,7 +214,7 @@ impl<M: Shareable> Worker<M> {
         }
     }
 
-    /// Adds all successors of a state: slots in their order, offers in theirs, choices as the odometer turns.
+    /// Adds all successors of a state, in the order of slots, offers and choices.
     pub(super) fn successors(
         &mut self,
         space: &Interned<'_, M>,
@@ -266,7 +266,7 @@ impl<M: Shareable> Worker<M> {
         }
     }
 
-    /// Performs an offer of a slot in all ways, and adds where they lead.
+    /// Performs an offer of a slot in all ways, and adds the successors.
     fn take(&mut self, space: &Interned<'_, M>, at: u16, number: u32, follow: Follow, out: &mut Successors) {
         let offer = self.offers[number as usize];
         self.making.taken.push(Taken::Offer(number));
@@ -277,7 +277,7 @@ impl<M: Shareable> Worker<M> {
         self.perform(space, offer.steps, follow, out);
     }
 
-    /// Performs these steps in all ways, one after the other, and adds where they lead.
+    /// Performs a sequence of steps in all ways, and adds the successors.
     fn perform(&mut self, space: &Interned<'_, M>, steps: Run, follow: Follow, out: &mut Successors) {
         if steps.len == 0 {
             return self.finish(space, follow, out);
@@ -305,7 +305,7 @@ impl<M: Shareable> Worker<M> {
         }
     }
 
-    /// Adds the state in the making, after what belongs to the action has happened, too.
+    /// Performs the steps that belong to the action, and adds the successor.
     fn finish(&mut self, space: &Interned<'_, M>, follow: Follow, out: &mut Successors) {
         match self.answer(space, follow) {
             Some((at, number)) => self.take(space, at, number, Follow::Nothing, out),
@@ -316,7 +316,7 @@ impl<M: Shareable> Worker<M> {
         }
     }
 
-    /// The delivery that belongs to what was done: the answer to a request, where a round trip is one step.
+    /// Returns the delivery of the response to a request, if a round trip is one step.
     fn answer(&mut self, space: &Interned<'_, M>, follow: Follow) -> Option<(u16, u32)> {
         let (Follow::Answer(request), Some(answers)) = (follow, space.round_trips) else {
             return None;
@@ -337,8 +337,7 @@ impl<M: Shareable> Worker<M> {
         None
     }
 
-    /// One fingerprint for a state and its image, whichever of the two is at hand. A sum of both would not do: it is the same
-    /// where only some of the slots are exchanged.
+    /// Returns one fingerprint for a state and its image. The sum of both would be the same for a state with only some slots exchanged.
     pub(super) fn common(&mut self, space: &Interned<'_, M>, state: &[u32]) -> u64 {
         self.shares(space, state.iter().copied().enumerate()).joint()
     }
@@ -351,7 +350,7 @@ impl<M: Shareable> Worker<M> {
             noted.push(first);
         }
         if let Some(log) = &mut self.log {
-            log.add(&self.making);
+            log.extend_from_slice(&self.making.taken);
         }
         let fingerprint = match &space.mirror {
             None => self.making.fingerprint,
@@ -369,7 +368,7 @@ impl<M: Shareable> Worker<M> {
         }
     }
 
-    /// What led to the state in the making.
+    /// Returns the decisions that led to the successor.
     fn decisions(&self) -> Vec<Decision<M>> {
         let mut decisions: Vec<Decision<M>> = Vec::new();
         for taken in &self.making.taken {
@@ -393,7 +392,7 @@ impl<M: Shareable> Worker<M> {
         decisions
     }
 
-    /// The decisions that lead along the successors with these numbers.
+    /// Returns the decisions that lead along the successors with these numbers.
     pub(super) fn follow(&mut self, space: &Interned<'_, M>, start: &[u32], path: &[u16]) -> Vec<Decision<M>> {
         let mut words = start.to_vec();
         let mut all = Vec::new();
@@ -410,12 +409,12 @@ impl<M: Shareable> Worker<M> {
         all
     }
 
-    /// From now on the offer behind each successor is noted.
+    /// Starts to note the offer of each successor.
     pub(super) fn note_offers(&mut self) {
         self.noted = Some(Vec::new());
     }
 
-    /// The offers behind the successors since this was asked last.
+    /// Returns the offers of the successors since the last call.
     pub(super) fn noted_offers(&mut self) -> Vec<u32> {
         self.noted.as_mut().map(std::mem::take).unwrap_or_default()
     }
@@ -425,7 +424,7 @@ impl<M: Shareable> Worker<M> {
         &self.contents[offer as usize].action
     }
 
-    /// The action of an offer, if it happens by itself some day.
+    /// Returns the action of an offer that happens by itself.
     pub(super) fn duty(&self, offer: u32) -> Option<&Action<M>> {
         let offered = &self.offers[offer as usize];
         offered.goes_on.then(|| self.action(offer))
@@ -460,8 +459,17 @@ impl<M: Shareable> Worker<M> {
         }
     }
 
+    /// Whether this value of the fault budget permits an offer.
+    fn permits(&mut self, space: &Interned<'_, M>, budget: u32, offer: u32) -> bool {
+        let spend = self.offers[offer as usize].spend;
+        spend.is_none_or(|spend| self.affords_with(space, budget, spend))
+    }
+
     fn affords(&mut self, space: &Interned<'_, M>, spend: u32) -> bool {
-        let value = self.making.words[self.faults];
+        self.affords_with(space, self.making.words[self.faults], spend)
+    }
+
+    fn affords_with(&mut self, space: &Interned<'_, M>, value: u32, spend: u32) -> bool {
         let known = entry(entry(&mut self.affords, spend), value);
         *known.get_or_insert_with(|| plan::affords(&space.arena(), value, spend))
     }
@@ -486,7 +494,7 @@ impl<M: Shareable> Worker<M> {
     }
 }
 
-/// What happens once: the arena is asked, handlers and operations run.
+/// Fills the cache: locks the arena, and runs handlers and operations.
 impl<M: Shareable> Worker<M> {
     #[cold]
     fn offer(&mut self, space: &Interned<'_, M>, at: usize, id: u32) -> Run {
@@ -593,9 +601,9 @@ impl<M: Shareable> Worker<M> {
     }
 }
 
-/// What is wrong with a state.
+/// Checks the properties of states.
 impl<M: Shareable> Worker<M> {
-    /// Looks where these slots changed, or everywhere.
+    /// Checks the properties that read a changed slot, or all properties.
     pub(super) fn judge(&mut self, space: &Interned<'_, M>, state: &[u32], changed: Option<&[Change]>) -> Marks {
         let mut violated = 0;
         match changed {
@@ -608,7 +616,21 @@ impl<M: Shareable> Worker<M> {
         Marks { violated, reached: 0 }
     }
 
-    /// The bit of this instance of a property, if it is violated.
+    /// Returns each instance of a property with all values on which this worker has checked it.
+    pub(super) fn judged(&self) -> impl Iterator<Item = (usize, [u32; 3])> {
+        let instances = self.verdicts.iter().enumerate();
+        instances.flat_map(|(at, verdicts)| verdicts.keys().map(move |values| (at, *values)))
+    }
+
+    /// Returns each operation with all values to which this worker has applied it.
+    pub(super) fn operated(&self) -> impl Iterator<Item = (u32, u32)> {
+        (0..).zip(&self.operations).flat_map(|(op, operation)| {
+            let known = (0..).zip(&operation.results).filter(|(_, done)| done.id != UNKNOWN);
+            known.map(move |(value, _)| (op, value))
+        })
+    }
+
+    /// Returns the bit of this instance of a property if it is violated, and else 0.
     fn verdict(&mut self, space: &Interned<'_, M>, state: &[u32], at: u32) -> u32 {
         let placed = &space.instances[at as usize];
         let mut key = [0; 3];

@@ -149,7 +149,7 @@ pub struct Check {
     /// Compare whole states instead of 64-bit fingerprints.
     #[arg(long)]
     pub exact: bool,
-    /// Reductions of the state space, separated by commas (default: eager).
+    /// Reductions of the state space, separated by commas (default: first).
     #[arg(long, value_enum, value_delimiter = ',', value_name = "HOW,..")]
     pub reduce: Vec<Reduce>,
     /// Save the search in this folder every minute and on interruption.
@@ -166,6 +166,9 @@ pub struct Check {
     /// Number of this process in the file of --workers, counted from 0.
     #[arg(long, value_name = "I", requires = "workers", allow_negative_numbers = true, value_parser = parse::size)]
     pub process: Option<usize>,
+    /// File with a password that all processes of --workers must have.
+    #[arg(long, value_name = "FILE", requires = "workers")]
+    pub password_file: Option<String>,
     /// Write all states and steps to this file.
     ///
     /// The format is Graphviz if the name ends with .dot, and else the JSON of `sim graph --to json`.
@@ -189,6 +192,8 @@ pub enum Reduce {
     None,
     /// Perform steps at once that commute with all others, such as deliveries that change no role.
     Eager,
+    /// As eager, and perform steps first that no property observes. This is tested, not proved.
+    First,
     /// Deliver an immediate fetch response together with its request.
     ///
     /// The published specifications do the same. A result that holds is then limited to such round trips.

@@ -19,6 +19,8 @@ use crate::build::build;
 pub struct SavedTrial {
     explore: Samples,
     check: Search,
+    #[serde(default)]
+    first: Option<Search>,
     control: Option<Control>,
 }
 
@@ -98,6 +100,7 @@ impl From<&Tried> for SavedTrial {
         SavedTrial {
             explore: Samples::from(&tried.explore),
             check: Search::from(&tried.check),
+            first: tried.first.as_ref().map(Search::from),
             control,
         }
     }
@@ -160,6 +163,10 @@ impl SavedTrial {
         Some(Tried {
             explore: self.explore.restored()?,
             check: self.check.restored()?,
+            first: match self.first {
+                Some(saved) => Some(saved.restored()?),
+                None => None,
+            },
             control,
         })
     }

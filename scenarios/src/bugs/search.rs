@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use checker::at_once::{Steps, shortened};
+use checker::at_once::{FirstSteps, Steps, Uncovered, shortened};
 use checker::cluster::{self, at_rest, in_a_circle, interned};
 use checker::compact::{Compact, CompactReport, CompactVerdict};
 use checker::interned::Graph;
@@ -15,6 +15,17 @@ use crate::build::Built;
 
 /// Maximum number of replays that shorten the trace of a search.
 const TRIES_MAX: u64 = 2_000;
+
+/// Returns the steps of a world that go first in a search.
+///
+/// # Errors
+/// Fails if the rule does not cover this world or one of its properties.
+pub fn first_steps(built: &Built) -> Result<FirstSteps<'_>, Uncovered> {
+    let states = built.properties.iter().map(|property| property.name);
+    let steps = built.step_properties.iter().map(|property| property.name);
+    let ends = built.liveness.iter().map(|property| property.name);
+    FirstSteps::new(&built.config, states.chain(steps).chain(ends))
+}
 
 /// Searches a world within these limits. `what` is the name of this phase for the progress callback.
 ///
@@ -30,12 +41,16 @@ pub fn search(
     let space = space.resting(at_rest(&built.liveness));
     let steps = match effort.check_reduction {
         Reduction::None => None,
-        Reduction::Eager => Steps::new(&built.config, &built.properties).ok(),
+        Reduction::Eager | Reduction::First => Steps::new(&built.config, &built.properties).ok(),
     };
     let is_eager = steps.is_some();
     let space = match steps {
         Some(steps) => space.with_steps_at_once(Box::new(steps)),
         None => space,
+    };
+    let space = match first_steps(built) {
+        Ok(steps) if effort.check_reduction == Reduction::First => space.with_first_steps(Box::new(steps)),
+        Ok(_) | Err(_) => space,
     };
     let bounds = Compact {
         threads: effort.jobs,

@@ -15,7 +15,7 @@ use sim_core::trace::Decision;
 use super::Bug;
 use super::card::Kind;
 use super::judge::control;
-use super::search::search;
+use super::search::{first_steps, search};
 use super::small::Small;
 use crate::build::{Built, Refusal, build};
 use crate::scenario::schema::{Faults, Scenario};
@@ -50,6 +50,8 @@ pub enum Reduction {
     None,
     /// No states before steps that commute with all others, where the scenario has such steps.
     Eager,
+    /// As `Eager`, and steps that no property observes go first. A trial searches with and without that rule.
+    First,
 }
 
 /// Number of series in the control runs, so that several threads can share the work.
@@ -130,6 +132,8 @@ pub struct Tried {
     pub explore: Explored,
     /// Result of the exhaustive search.
     pub check: Checked,
+    /// Result of the same search if steps go first. `None` if that rule is off.
+    pub first: Option<Checked>,
     /// Results with the safeguard on. `None` for an accepted risk without a safeguard.
     pub control: Option<Controlled>,
 }
@@ -137,7 +141,12 @@ pub struct Tried {
 impl Tried {
     /// Whether sampling or search found the bug.
     pub fn is_caught(&self) -> bool {
-        self.explore.found > 0 || self.check.found
+        self.explore.found > 0 || self.check.found || self.first.as_ref().is_some_and(|first| first.found)
+    }
+
+    /// Whether the search in which steps go first has ended without the violation that the other search found.
+    pub fn is_missed_by_first(&self) -> bool {
+        self.check.found && self.first.as_ref().is_some_and(|first| first.exhausted)
     }
 
     /// Whether the control runs are clean, if there are any.
@@ -168,7 +177,21 @@ pub fn trial(bug: &Bug, effort: &Effort, watching: &mut Watching<'_>) -> Result<
     let mutant = only(&bug.card.property, bug.scenario.clone());
     let explore = explored(bug, sampler(bug, effort), effort, watching)?;
     let small = Small::of(bug).map_err(Unfinished::Refused)?;
-    let check = checked(small.world(&mutant), effort, watching)?;
+    let world = small.world(&mutant);
+    let (first, effort) = match effort.check_reduction {
+        Reduction::None | Reduction::Eager => (None, effort),
+        Reduction::First => (
+            first_steps(&built(&world)?)
+                .is_ok()
+                .then(|| checked(world.clone(), effort, watching)),
+            &Effort {
+                check_reduction: Reduction::Eager,
+                ..*effort
+            },
+        ),
+    };
+    let first = first.transpose()?;
+    let check = checked(world, effort, watching)?;
     let control = match (&bug.card.kind, bug.card.safeguard.is_empty()) {
         (Kind::Accepted(_), true) => None,
         (Kind::Entry | Kind::Mutation | Kind::Accepted(_), _) => Some(controlled(bug, &small, effort, watching)?),
@@ -176,6 +199,7 @@ pub fn trial(bug: &Bug, effort: &Effort, watching: &mut Watching<'_>) -> Result<
     Ok(Tried {
         explore,
         check,
+        first,
         control,
     })
 }

@@ -2,7 +2,8 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | `mesh` | connections |
+//! | `mesh` | exchanges of frames; failures of other processes |
+//! | `net` | connections, with the feature `processes` |
 //! | `strips` | the parts of a level, in the order of one process |
 //! | `deal` | new strips of equal size |
 //!
@@ -11,7 +12,13 @@
 //! found, until the strips are uneven.
 
 mod deal;
+#[cfg_attr(
+    not(all(feature = "processes", not(target_family = "wasm"))),
+    allow(dead_code, reason = "only `net` creates a transport")
+)]
 mod mesh;
+#[cfg(all(feature = "processes", not(target_family = "wasm")))]
+mod net;
 mod strips;
 
 use std::ops::ControlFlow;
@@ -27,6 +34,8 @@ use super::report::Stopped;
 use super::shared::{Counts, Phase, lock};
 use super::walk::Walk;
 use crate::search::Progress;
+#[cfg(all(feature = "processes", not(target_family = "wasm")))]
+use net::open;
 
 pub(super) use mesh::Mesh;
 pub(super) use strips::{STRIP_BLOCKS, Strips};
@@ -103,7 +112,7 @@ impl Walk<'_, '_, '_> {
             question.extend([0; 8]);
             for at in lists(partition) {
                 let mut list = lock(&self.shared.sorted[at]);
-                list.retain(|(fingerprint, _)| mesh.recent.insert(*fingerprint));
+                list.retain(|(fingerprint, _)| mesh.recent.add(*fingerprint));
                 question.reserve(list.len() * 8);
                 for (fingerprint, _) in list.iter() {
                     question.extend_from_slice(&fingerprint.to_le_bytes());
@@ -241,22 +250,11 @@ pub(super) fn share<T: Serialize + for<'de> Deserialize<'de>>(mesh: &mut Mesh, o
     mesh.share(&frame)?.iter().map(read).collect()
 }
 
-/// Rows of [`Recent`].
-const RECENT: usize = 1 << 18;
-
-/// Some of the fingerprints that this process has asked about. A second question would have the same answer: it is known.
-pub(super) struct Recent(Vec<u64>);
-
-impl Recent {
-    fn new() -> Recent {
-        Recent(vec![0; RECENT])
-    }
-
-    /// Returns whether the fingerprint is not there yet. It replaces another one.
-    fn insert(&mut self, fingerprint: u64) -> bool {
-        let row = &mut self.0[fingerprint as usize % RECENT];
-        std::mem::replace(row, fingerprint) != fingerprint
-    }
+/// Fails, because this build has no network.
+#[cfg(not(all(feature = "processes", not(target_family = "wasm"))))]
+fn open(_: &super::Processes) -> Result<mesh::Transport, Trouble> {
+    let why = "this build of `checker` lacks the feature `processes`";
+    Err(Trouble::Process(why.to_owned()))
 }
 
 /// Removes a list of numbers from the start of a frame.

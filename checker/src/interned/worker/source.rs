@@ -1,28 +1,10 @@
 //! A world on IDs as the source of moves for [`engine`](crate::engine).
 
-use super::{Follow, Making, Taken, Worker, entry};
+use super::chains::Performance;
+use super::{Follow, Taken, Worker, entry};
 use crate::engine::source::{JudgeAtRest, Offered, Outcome, Performed, Renumbered, Source, Sums, World};
 use crate::engine::{Change, Marks};
 use crate::interned::{Interned, KINDS, Shareable, Successors};
-
-/// The offers, outcomes and slots that determined the successors of an offer.
-#[derive(Default)]
-pub(super) struct Log {
-    /// The offers and outcomes that led to each successor.
-    paths: Vec<Vec<Taken>>,
-    /// All slots that changed on the way.
-    changed: Vec<u16>,
-    /// Slots and offers that were considered as steps at once.
-    pub(super) considered: Vec<(u16, u32)>,
-}
-
-impl Log {
-    /// Adds a successor.
-    pub(super) fn add(&mut self, making: &Making) {
-        self.paths.push(making.taken.clone());
-        self.changed.extend(making.changed.iter().map(|(at, _)| *at));
-    }
-}
 
 /// A world with the memory of its handlers.
 struct WorkerSource<'s, 'c, M: Shareable> {
@@ -33,14 +15,16 @@ struct WorkerSource<'s, 'c, M: Shareable> {
 impl<'c, M: Shareable> Interned<'c, M> {
     /// Returns this world for a search. `at_rest` is [`violated_at_rest`](Self::violated_at_rest).
     pub(crate) fn searched<'s>(&'s self, at_rest: JudgeAtRest<'s>) -> World<'s> {
-        let mut worker = self.worker();
-        worker.log = Some(Log::default());
+        let mut worker = self.plain_worker();
+        worker.log = Some(Vec::new());
         World {
             width: self.width(),
             budget: worker.faults as u16,
             properties: self.names.len(),
             kinds: KINDS.len(),
             has_images: self.mirror.is_some(),
+            has_chains: self.at_once.is_some() || self.first.is_some(),
+            visit: None,
             at_rest: (!self.at_rest.is_empty()).then_some(at_rest),
             source: Box::new(WorkerSource { space: self, worker }),
         }
@@ -82,7 +66,7 @@ impl<M: Shareable> WorkerSource<'_, '_, M> {
         }
     }
 
-    /// Performs an offer in all ways, if the budget affords it. Fingerprints are relative to that of the state.
+    /// Performs an offer in all ways. Fingerprints are relative to that of the state.
     fn successors(&mut self, slot: u16, offer: u32, state: &[u32]) -> Successors {
         let (space, worker) = (self.space, &mut self.worker);
         let mut out = Successors::default();
@@ -91,59 +75,36 @@ impl<M: Shareable> WorkerSource<'_, '_, M> {
         worker.making.fingerprint = 0;
         worker.making.marks = Marks::default();
         let start = worker.making.mark();
-        if let Some(spend) = worker.offers[offer as usize].spend {
-            if !worker.affords(space, spend) {
-                return out;
-            }
-            if usize::from(slot) != worker.faults {
-                worker.operate(space, spend);
-            }
+        if let Some(spend) = worker.offers[offer as usize].spend
+            && usize::from(slot) != worker.faults
+        {
+            worker.operate(space, spend);
         }
         worker.take(space, slot, offer, Follow::Answer(offer), &mut out);
         worker.making.back_to(start);
         out
     }
 
-    /// Returns the slots that determined these executions.
-    fn reads(&mut self, offer: u32, log: &Log) -> Vec<u16> {
-        let mut slots = Vec::new();
-        self.add_slots_of_offer(offer, &mut slots);
-        for taken in log.paths.iter().flatten() {
-            match taken {
-                Taken::Offer(number) => self.add_slots_of_offer(*number, &mut slots),
-                Taken::Outcome(number) => {
-                    let operations = self.worker.outcomes[*number as usize].ops;
-                    self.add_slots_of_operations(operations.range(), &mut slots);
+    /// Returns the slots that these offers and outcomes touch, and the IDs of their operations.
+    fn touched(&mut self, log: &[Taken]) -> (Vec<u16>, Vec<u32>) {
+        let (mut slots, mut operations) = (Vec::new(), Vec::new());
+        for taken in log {
+            let run = match taken {
+                Taken::Offer(number) => {
+                    self.add_slots_of_offer(*number, &mut slots);
+                    self.worker.offers[*number as usize].ops
                 }
-            }
+                Taken::Outcome(number) => {
+                    let run = self.worker.outcomes[*number as usize].ops;
+                    self.add_slots_of_operations(run.range(), &mut slots);
+                    run
+                }
+            };
+            operations.extend_from_slice(&self.worker.ids[run.range()]);
         }
-        self.add_reads_at_once(log, &mut slots);
         slots.sort_unstable();
         slots.dedup();
-        slots
-    }
-
-    /// Adds the slots that determined which steps were taken at once. In the state before the offer there was no such step, so only
-    /// those matter that a change makes possible: offers of changed slots, and offers that read them.
-    fn add_reads_at_once(&self, log: &Log, reads: &mut Vec<u16>) {
-        let Some((steps, sources)) = &self.space.at_once else {
-            return;
-        };
-        let slots = self.space.initial.slots();
-        let can_read = |source: u16, slot: u16| steps.can_read(slots[usize::from(source)], slots[usize::from(slot)]);
-        let is_relevant = |source: &&u16| {
-            log.changed
-                .iter()
-                .any(|slot| slot == *source || can_read(**source, *slot))
-        };
-        reads.extend(sources.iter().filter(is_relevant));
-        for (source, offer) in &log.considered {
-            let places = self.worker.offers[*offer as usize].at_once.range();
-            let places = self.worker.ids[places].iter().map(|place| *place as u16);
-            if log.changed.contains(source) || places.clone().any(|place| log.changed.contains(&place)) {
-                reads.extend(places);
-            }
-        }
+        (slots, operations)
     }
 }
 
@@ -158,17 +119,26 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
         (state, sums)
     }
 
-    fn offers(&mut self, slot: u16, value: u32) -> Vec<Offered> {
+    fn offers(&mut self, slot: u16, value: u32, budget: u32) -> Vec<Offered> {
         let offers = self.worker.offers_of(self.space, usize::from(slot), value);
+        let affordable: Vec<u32> = (offers.first..offers.first + offers.len)
+            .filter(|number| self.worker.permits(self.space, budget, *number))
+            .collect();
         let offered = |number| {
             let mut reads = Vec::new();
             self.add_slots_of_offer(number, &mut reads);
+            let at_once = self.worker.offers[number as usize].at_once;
+            reads.extend(self.worker.ids[at_once.range()].iter().map(|place| *place as u16));
             reads.sort_unstable();
             reads.dedup();
             reads.retain(|read| *read != slot);
-            Offered { number, reads }
+            Offered {
+                number,
+                may_go_first: self.worker.may_go_first(self.space, number),
+                reads,
+            }
         };
-        (offers.first..offers.first + offers.len).map(offered).collect()
+        affordable.into_iter().map(offered).collect()
     }
 
     fn perform(&mut self, slot: u16, offer: u32, state: &[u32]) -> Performed {
@@ -199,11 +169,22 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
                 marks: out.marks(number),
             }
         };
-        let outcomes = (0..out.len()).map(outcome).collect();
+        let outcomes: Vec<Outcome> = (0..out.len()).map(outcome).collect();
+        let (mut reads, operations) = self.touched(&log);
+        let step = Performance {
+            offer,
+            state,
+            outcomes: &outcomes,
+            operations: &operations,
+        };
+        let goes_first = self.worker.goes_first(self.space, &step, &mut reads);
+        reads.sort_unstable();
+        reads.dedup();
         Performed {
             kind: offered.kind,
             goes_on: offered.goes_on,
-            reads: self.reads(offer, &log),
+            goes_first,
+            reads,
             outcomes,
         }
     }

@@ -47,9 +47,6 @@ impl<M: Shareable> Worker<M> {
                 if reads.len == 0 {
                     continue;
                 }
-                if let Some(log) = &mut self.log {
-                    log.considered.push((*at, number));
-                }
                 let mut key = [0; READS_MAX];
                 for (word, place) in key.iter_mut().zip(&self.ids[reads.range()]) {
                     *word = self.making.words[*place as usize];
@@ -107,11 +104,6 @@ impl<M: Shareable> Worker<M> {
             reads = steps.reads(offer).unwrap_or_default();
         }
         assert!(reads.len() <= READS_MAX, "{READS_MAX} slots decide at most");
-        if let Some((steps, _)) = &space.at_once {
-            let source = space.initial.slots()[at];
-            let all = reads.iter().all(|slot| steps.can_read(source, *slot));
-            assert!(all, "{source} has an offer with unexpected reads");
-        }
         let places = reads.into_iter().map(|slot| space.initial.index(slot) as u32);
         pooled(&mut self.ids, places)
     }

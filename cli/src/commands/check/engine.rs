@@ -98,16 +98,7 @@ pub fn search(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subj
 fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject: &str) -> Result<Answer, Refusal> {
     let reductions = Reductions::of(&call.settings, args, built);
     let names = reductions.names();
-    let mut search = Compact {
-        threads: call.settings.jobs(),
-        max_states: Some(call.settings.number("max-states")),
-        max_depth: args.max_depth,
-        max_memory: Some(call.settings.memory()),
-        on_violation: on_violation(args),
-        exact: args.exact,
-        checkpoint: None,
-        processes: None,
-    };
+    let mut search = bounds(call, args);
     let world = format!("{names:?} {subject}");
     let bounds = format!(
         "{:?} {:?} {:?} {world}",
@@ -133,6 +124,10 @@ fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject:
     let is_eager = reductions.eager.is_some();
     let space = match reductions.eager {
         Some(steps) => space.with_steps_at_once(Box::new(steps)),
+        None => space,
+    };
+    let space = match reductions.first {
+        Some(steps) => space.with_first_steps(Box::new(steps)),
         None => space,
     };
     let mut progress = Progress::new(call.settings.talk);
@@ -164,6 +159,20 @@ fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject:
         max_depth: args.max_depth,
         max_states: call.settings.number("max-states"),
     })
+}
+
+/// Returns the bounds of a search of one process without a checkpoint.
+fn bounds(call: &Call<'_>, args: &Check) -> Compact {
+    Compact {
+        threads: call.settings.jobs(),
+        max_states: Some(call.settings.number("max-states")),
+        max_depth: args.max_depth,
+        max_memory: Some(call.settings.memory()),
+        on_violation: on_violation(args),
+        exact: args.exact,
+        checkpoint: None,
+        processes: None,
+    }
 }
 
 /// Prints the speed of the search. Then removes its checkpoint, or explains how to resume from it.

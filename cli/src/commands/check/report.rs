@@ -13,6 +13,7 @@ use serde::Serialize;
 use sim_core::Budget;
 
 use super::engine::Ends;
+use super::reductions::FIRST;
 use super::{Counterexample, Searched};
 use crate::args::Check;
 use crate::commands::Call;
@@ -138,6 +139,10 @@ fn verdict(call: &mut Call<'_>, searched: &Searched<'_>) {
     };
     let text = call.out.paint(tone, &text);
     call.out.line(format_args!("verdict    {text}"));
+    if matches!(report.verdict, CompactVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
+        call.out
+            .line("           for one order of the steps that no property observes (--reduce eager covers all)");
+    }
     let width = report
         .properties
         .iter()

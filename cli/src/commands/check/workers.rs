@@ -15,6 +15,8 @@ const MAX: usize = 16;
 const BYTES_MAX: u64 = 1 << 16;
 /// Maximum time until all processes have started.
 const PATIENCE: Duration = Duration::from_secs(60);
+/// Maximum time without a heartbeat of another process.
+const SILENCE_MAX: Duration = Duration::from_secs(30);
 /// The fewest states of a level that the processes share.
 const SHARED_MIN: u64 = 1 << 15;
 
@@ -39,9 +41,24 @@ pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Refu
         addresses,
         own,
         search,
+        password: args
+            .password_file
+            .as_deref()
+            .map(password)
+            .transpose()?
+            .unwrap_or_default(),
         patience: PATIENCE,
+        silence_max: SILENCE_MAX,
         shared_min: SHARED_MIN,
     }))
+}
+
+/// Reads a password, without the white space around it.
+fn password(file: &str) -> Result<String, Refusal> {
+    match input::text(file, Kind::Io, BYTES_MAX)?.trim() {
+        "" => Err(Refusal::usage(format!("{file} has no password: it is empty"))),
+        password => Ok(password.to_owned()),
+    }
 }
 
 /// Reads the addresses. Empty lines and those that start with `#` are comments.

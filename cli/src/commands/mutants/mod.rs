@@ -1,6 +1,7 @@
 //! `sim mutants`: checks that each bug of the catalogue is found, and that its scenario is clean with the safeguard on.
 
 mod alone;
+mod first;
 mod report;
 mod samplers;
 mod small;
@@ -150,6 +151,7 @@ fn answer(call: &mut Call<'_>, args: &Mutants, catalogue: &Catalogue, rows: &[Ro
     let alone = alone::run(call, catalogue, args)?;
     let small = small::run(args);
     let surprise = rows.iter().any(|row| row.is_survivor() || !row.tried.is_clean());
+    let surprise = surprise || rows.iter().any(|row| row.tried.is_missed_by_first());
     let surprise = surprise || alone.iter().any(|rule| !rule.is_as_due());
     let surprise = surprise || small.iter().any(|rule| !rule.is_as_due());
     let exit = match (is_whole, surprise) {
@@ -217,9 +219,10 @@ pub fn effort(call: &Call<'_>) -> Effort {
         steps: 1_000,
         sampler: SAMPLER,
         check_states: 3_000_000,
-        check_reduction: match call.settings.reduces(Reduce::Eager) {
-            true => Reduction::Eager,
-            false => Reduction::None,
+        check_reduction: match [Reduce::First, Reduce::Eager].map(|how| call.settings.reduces(how)) {
+            [true, _] => Reduction::First,
+            [false, true] => Reduction::Eager,
+            [false, false] => Reduction::None,
         },
         check_memory: call.settings.memory(),
         control_events: 1_000_000,

@@ -10,6 +10,7 @@ use scenarios::scenario::shell::quoted;
 use serde::Serialize;
 
 use super::alone::{self, Alone, JsonRule};
+use super::first::{self, JsonFirst};
 use super::small::{self, Small};
 use super::{Call, Row};
 use crate::exit::Exit;
@@ -53,6 +54,7 @@ pub fn print(
     ));
     conclusion(call, &counted);
     quicker(call, &counted);
+    first::print(call, rows);
     alone::print(call, alone);
     small::print(call, small);
     for row in rows {
@@ -287,6 +289,8 @@ struct JsonRow<'r> {
     property: &'r str,
     explore: JsonExplore,
     check: JsonCheck,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first: Option<JsonFirst>,
     control: Option<JsonControl>,
     layer: &'static str,
     kind: &'static str,
@@ -381,6 +385,7 @@ fn json_row<'r>(row: &'r Row<'_>, timing: Timing) -> JsonRow<'r> {
             complete_to: check.complete_to,
             faults: numbers(&check.faults),
         },
+        first: JsonFirst::of(tried),
         control: tried.control.as_ref().map(json_control),
         layer: card.layer.name(),
         kind: card.kind.name(),
