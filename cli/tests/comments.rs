@@ -13,8 +13,6 @@ const CRATES: [&str; 9] = [
     "cli",
     "benches",
 ];
-/// Modules that are still to be reworded.
-const LEFT_OUT: [&str; 2] = ["checker/src/search", "checker/src/interned"];
 
 /// Words with which no sentence starts.
 const FIRST: &[&str] = &[
@@ -46,7 +44,6 @@ fn comments_are_in_plain_english() {
     let checked = sources
         .iter()
         .filter(|path| CRATES.iter().any(|name| path.starts_with(&format!("{name}/"))));
-    let checked = checked.filter(|path| !LEFT_OUT.iter().any(|left_out| path.starts_with(left_out)));
     let wrong: Vec<String> = checked.flat_map(|path| wrong_sentences(path, &read(path))).collect();
     assert!(wrong.is_empty(), "{} sentences:\n{}", wrong.len(), wrong.join("\n"));
 }

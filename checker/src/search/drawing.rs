@@ -1,4 +1,4 @@
-//! A state space to look at: the states nearest to the start, the steps between them, and what is special about each.
+//! The part of a state space near the start, for drawings.
 
 use std::fmt::Write;
 
@@ -14,7 +14,7 @@ pub struct Node {
     pub depth: usize,
     /// Properties that it violates.
     pub violates: Vec<&'static str>,
-    /// Nothing can happen here.
+    /// Whether it has no successors.
     pub dead_end: bool,
 }
 
@@ -23,9 +23,9 @@ pub struct Node {
 pub struct Edge {
     /// The state in which it happens.
     pub from: usize,
-    /// Where it leads.
+    /// The target state.
     pub to: usize,
-    /// What was decided.
+    /// The action.
     pub action: String,
     /// Properties that the step itself violates.
     pub violates: Vec<&'static str>,
@@ -36,16 +36,16 @@ pub struct Edge {
 pub struct Drawing {
     /// The states.
     pub nodes: Vec<Node>,
-    /// How many of them, from the first, are initial.
+    /// Number of initial states. They come first.
     pub initial: usize,
     /// The steps, by state, then in canonical order.
     pub edges: Vec<Edge>,
-    /// How many states next to these were left out.
+    /// Number of successors that were left out.
     pub cut: usize,
 }
 
 impl Drawing {
-    /// The first states of a system, at most so many. A state that is left out is not followed.
+    /// Returns the first states of a system, up to a limit.
     pub fn of<S: System>(system: &S, max_nodes: usize) -> Drawing {
         let mut drawing = Drawing::default();
         let mut known: IndexMap<S::State, usize, FxBuildHasher> = IndexMap::default();
@@ -87,7 +87,7 @@ impl Drawing {
         drawing
     }
 
-    /// The same for Graphviz: initial states have a double frame, violating ones are red, dead ends are grey.
+    /// Formats the drawing for Graphviz. Initial states have a double frame, violating ones are red, and dead ends are grey.
     pub fn to_dot(&self) -> String {
         let mut text =
             String::from("digraph states {\n  rankdir=TB;\n  node [shape=circle, fontname=\"monospace\"];\n");

@@ -1,5 +1,4 @@
-//! Weak fairness on a graph of states: where a run may stay for ever although everybody who can go on all the time does go
-//! on some day. States and duties are numbers; what they stand for is the caller's.
+//! Finds the parts of a graph in which a weakly fair run can stay for ever. States and duties are numbers that the caller assigns.
 
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::{DiGraph, NodeIndex};
@@ -8,16 +7,16 @@ use rustc_hash::FxHashMap;
 /// A step to another state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Arc {
-    /// Where it leads.
+    /// The target state.
     pub to: u32,
-    /// Who has to take it, or one of the same duty, if such a step is possible from some moment on all the time.
+    /// Its duty. If steps of a duty stay possible for ever, a fair run takes one of them.
     pub duty: Option<u16>,
 }
 
-/// The steps of a graph, by state. A step that changes nothing is none.
+/// The steps of a graph by state, without those that leave the state as it is.
 #[derive(Default, Debug)]
 pub struct Arcs {
-    /// Where the steps of each state end.
+    /// By state: the end of its steps.
     ends: Vec<usize>,
     arcs: Vec<Arc>,
 }
@@ -27,7 +26,7 @@ pub struct Arcs {
 pub struct Edge {
     /// The state.
     pub from: usize,
-    /// Which of its steps.
+    /// The number of the step.
     pub number: usize,
 }
 
@@ -38,7 +37,7 @@ impl Arcs {
         self.ends.push(self.arcs.len());
     }
 
-    /// How many states have their steps.
+    /// Returns the number of states whose steps were added.
     pub fn states(&self) -> usize {
         self.ends.len()
     }
@@ -49,7 +48,7 @@ impl Arcs {
         &self.arcs[first..self.ends[state]]
     }
 
-    /// Where a step leads.
+    /// Returns the target of a step.
     pub fn target(&self, edge: Edge) -> usize {
         self.of(edge.from)[edge.number].to as usize
     }
@@ -58,9 +57,9 @@ impl Arcs {
         (0..self.of(from).len()).map(move |number| Edge { from, number })
     }
 
-    /// The largest parts of these states in which a run may stay for ever: strongly connected, and each duty is impossible
-    /// somewhere in it or done within it. That is exact for weak fairness, because a smaller cycle only satisfies fewer
-    /// duties. A state in which nobody has to do anything is one, too. `within` is asked only where a run may stay.
+    /// Returns the largest parts of these states in which a fair run can stay for ever. A part is strongly connected, and each duty is
+    /// done within it or impossible in one of its states. This is exact for weak fairness, because a smaller cycle satisfies fewer
+    /// duties. A state without duties is such a part, too. Calls `within` only for states in which a run can stay.
     pub fn fair_parts(&self, mut within: impl FnMut(usize) -> bool) -> Vec<Vec<usize>> {
         let idle = |state: &usize| self.of(*state).iter().all(|arc| arc.duty.is_none());
         let mut parts: Vec<Vec<usize>> = Vec::new();
@@ -80,7 +79,7 @@ impl Arcs {
         parts
     }
 
-    /// Leaves out, again and again, the states from which no step leads to one that is left: they are on no cycle.
+    /// Repeatedly removes the states without a step to a remaining state, because they are on no cycle.
     fn peel(&self, alive: &mut [bool]) {
         let mut before: Vec<Vec<u32>> = vec![Vec::new(); self.states()];
         let mut onward = vec![0_u32; self.states()];
@@ -151,8 +150,8 @@ impl Arcs {
         self.constant_duties(part).iter().all(|(_, done)| *done)
     }
 
-    /// A walk through a fair part (ascending), from `entry` back to it, that satisfies every duty. Empty where nobody has to do
-    /// anything in `entry`: a run may stay there.
+    /// Returns a cycle from `entry` through a fair part that satisfies each duty. The part is sorted. The cycle is empty if `entry` has
+    /// no duties.
     pub fn cycle(&self, entry: usize, part: &[usize]) -> Vec<Edge> {
         let inside = |edge: Edge| part.binary_search(&self.target(edge)).is_ok();
         let has = |state: usize, duty| self.of(state).iter().any(|arc| arc.duty == Some(duty));

@@ -1,7 +1,6 @@
-//! Liveness under weak fairness, over the whole graph of a system: does something good always come, if everybody who
-//! can go on for ever does go on some day? The counterexample is a lasso: a run, and a fair cycle that it may stay in.
+//! Checks liveness under weak fairness on the whole graph of a system. A counterexample is a lasso: a run that ends in a fair cycle.
 //!
-//! Symmetry is left out on purpose: which replica is obliged to act is lost when replicas are renamed.
+//! It ignores symmetry, because a renaming of replicas loses track of the replica that must act.
 
 use std::collections::BTreeMap;
 
@@ -15,20 +14,20 @@ use crate::system::{Step, Steps, System};
 /// All states of a system with all steps between them.
 pub struct Graph<S: System> {
     states: IndexSet<S::State, FxBuildHasher>,
-    /// How many of the states, from the first, are initial.
+    /// Number of initial states. They come first.
     initial: usize,
     /// For each state its steps, in canonical order, without those that change nothing.
     edges: Vec<Vec<(S::Action, usize)>>,
 }
 
-/// A graph has more states than it may.
+/// A graph exceeds its limit of states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TooLarge {
-    /// How many it may have.
+    /// The limit.
     pub max_states: usize,
 }
 
-/// What has to come, in terms of one state at a time.
+/// A liveness goal, as conditions on single states.
 pub enum Goal<'g, T> {
     /// Every run reaches a state like this.
     Eventually(&'g dyn Fn(&T) -> bool),
@@ -42,12 +41,12 @@ pub enum Goal<'g, T> {
 pub struct Lasso<S: System> {
     /// From an initial state to the first state of the cycle.
     pub stem: Trace<S>,
-    /// From that state back to it. Empty: the run stays where it is, because nobody is obliged to do anything there.
+    /// From that state back to it. Empty if no step must happen in that state.
     pub cycle: Trace<S>,
 }
 
 impl<S: System> Graph<S> {
-    /// All of the graph, if it has at most `max_states` states.
+    /// Explores the whole graph, if it has at most `max_states` states.
     pub fn explore(system: &S, max_states: usize) -> Result<Self, TooLarge> {
         let states: IndexSet<_, FxBuildHasher> = system.initial().into_iter().collect();
         let mut graph = Graph {
@@ -74,14 +73,14 @@ impl<S: System> Graph<S> {
         Ok(graph)
     }
 
-    /// How many states there are.
+    /// Returns the number of states.
     pub fn states(&self) -> usize {
         self.states.len()
     }
 
-    /// A fair run on which the goal fails, with as short a stem as possible, if there is one. `class` says who is obliged
-    /// to act: if from some moment on an action of a class is possible all the time, one of that class is taken. `None`:
-    /// nobody has to take this action. An action that changes nothing does not count as possible.
+    /// Returns a fair run with the shortest stem on which the goal fails. If actions of one `class` stay possible for ever, a fair run
+    /// takes one of them. An action without a class need not be taken. An action that leaves the state as it is does not count as
+    /// possible.
     pub fn violation<C: Ord>(
         &self,
         goal: &Goal<'_, S::State>,
@@ -129,7 +128,7 @@ impl<S: System> Graph<S> {
         trace
     }
 
-    /// Where an edge leads to.
+    /// Returns the target of an edge.
     fn target(&self, edge: Edge) -> usize {
         self.edges[edge.from][edge.number].1
     }
@@ -165,8 +164,7 @@ enum Debt {
     Owed,
 }
 
-/// The states with the one bit of memory that a goal needs, in breadth-first order, each with the edge it was reached by
-/// and the rank of the state before it.
+/// The states in breadth-first order, each with one bit for the goal. Each has its incoming edge and the rank of its predecessor.
 struct Owed {
     reached: IndexMap<(usize, Debt), Option<(usize, Edge)>, FxBuildHasher>,
 }

@@ -1,4 +1,4 @@
-//! Exhaustive search over any [`System`]: what may be asked of it. The walk itself is in `walk`, its results in `report`.
+//! Exhaustive search of any [`System`]. This file has its options, `walk` its loop, and `report` its results.
 
 mod ahead;
 pub mod drawing;
@@ -17,7 +17,7 @@ pub use tally::NO_DEADLOCK;
 
 use crate::system::System;
 
-/// A search: in which order, within which bounds, and what to do with what it finds.
+/// A search with its order, its bounds, and its reaction to violations.
 ///
 /// It stores whole states, so the result is exact. It does not depend on the number of threads.
 ///
@@ -36,7 +36,7 @@ use crate::system::System;
 /// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Search {
-    /// Which reached state is expanded next.
+    /// The order in which states are expanded.
     pub order: Order,
     /// Stop rather than keep more than this many distinct states.
     pub max_states: Option<usize>,
@@ -53,14 +53,14 @@ pub struct Search {
 pub enum Order {
     /// Level by level: counterexamples are the shortest of their property, by construction.
     BreadthFirst,
-    /// Newest state first: finds deep states early; counterexamples are as long as they come.
+    /// Newest state first. It finds deep states early, but counterexamples can be long.
     DepthFirst,
     /// Up to 0, 1, 2, ... steps from the start. Counterexamples are the shortest of their property. Each limit continues
     /// from the states at the previous one, so the search expands each state once.
     Iterative,
 }
 
-/// What a violation does to a search.
+/// The reaction of a search to a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnViolation {
     /// The first one ends it.
@@ -69,16 +69,16 @@ pub enum OnViolation {
     CountAll,
 }
 
-/// What is thought of a state without successors that the system does not call final.
+/// The treatment of a state without successors that is not final.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deadlocks {
-    /// Nothing.
+    /// It is no violation.
     Allowed,
     /// It violates [`NO_DEADLOCK`].
     Reported,
 }
 
-/// How far a search has come.
+/// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// Distinct states reached.
@@ -89,7 +89,7 @@ pub struct Progress {
     pub frontier: usize,
     /// Steps from the start to the state that is expanded next.
     pub depth: usize,
-    /// Memory that what was reached takes, in bytes, where it is counted.
+    /// Memory of the reached states in bytes. Zero if it is not counted.
     pub memory: u64,
 }
 
@@ -157,8 +157,8 @@ impl Search {
         self.run_watched(system, &mut |_| ControlFlow::Continue(()))
     }
 
-    /// Searches `system` and tells `watch` every thousand states or so how far it has come. When `watch` breaks (because
-    /// somebody pressed Ctrl-C, say), the search ends and reports what it has.
+    /// Searches `system`, and reports progress to `watch` about every thousand states. If `watch` breaks, the search ends and reports
+    /// its results so far.
     pub fn run_watched<S: System>(&self, system: &S, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> Report<S> {
         walk::run(system, self, (ahead::alone, 1), watch)
     }

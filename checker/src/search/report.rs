@@ -1,4 +1,4 @@
-//! What a search has to say: verdict, counts, traces, and how they are printed.
+//! The result of a search: verdict, counts, traces, and their text.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -58,7 +58,7 @@ pub enum Extent {
 /// Where a search was when it ended early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unfinished {
-    /// What ended it.
+    /// The reason.
     pub why: Why,
     /// States that were reached but not, or not fully, expanded.
     pub frontier: usize,
@@ -66,18 +66,18 @@ pub struct Unfinished {
     pub complete_to: Option<usize>,
 }
 
-/// What ends a search early.
+/// Reasons why a search ends early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// It may not keep more states.
+    /// Too many states.
     MaxStates,
-    /// It may not go deeper.
+    /// Too many steps.
     MaxDepth,
-    /// The watch broke it off.
+    /// The caller ended it.
     Interrupted,
 }
 
-/// What became of one property.
+/// The violations of one property.
 pub struct Judged<S: System> {
     /// Its name.
     pub name: &'static str,
@@ -89,12 +89,12 @@ pub struct Judged<S: System> {
     pub first: Option<Trace<S>>,
 }
 
-/// What became of one witness.
+/// The first occurrence of one witness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reached {
     /// Its name.
     pub name: &'static str,
-    /// After how many steps it was met first; `None`: never.
+    /// Its distance from the start. `None` if it was never reached.
     pub depth: Option<usize>,
 }
 
@@ -103,7 +103,7 @@ pub struct Reached {
 pub enum Traces {
     /// No run to a violation of the same property has fewer steps.
     Shortest,
-    /// As the search happened to meet them.
+    /// Traces can be longer than needed.
     AsFound,
 }
 
@@ -122,7 +122,7 @@ impl<S: System> Report<S> {
             .map(|witness| witness.name)
     }
 
-    /// Whether the search found nothing wrong, but did not reach what it was meant to reach either.
+    /// Whether the search found no violation, but missed a witness.
     pub fn hollow(&self) -> bool {
         matches!(self.verdict, Verdict::Holds) && self.unreached().next().is_some()
     }
@@ -132,7 +132,7 @@ impl<S: System> Report<S> {
         self.levels.len().saturating_sub(1)
     }
 
-    /// What ended the search early, if anything did.
+    /// Returns the reason if the search ended early.
     pub fn stopped_by(&self) -> Option<Why> {
         match self.extent {
             Extent::Partial(unfinished) => Some(unfinished.why),

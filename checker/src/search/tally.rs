@@ -1,4 +1,4 @@
-//! Owns what a search counts: violations per property, witnesses reached, steps per kind of action.
+//! Counts the violations of each property, the witnesses, and the steps of each kind.
 
 use super::store::Index;
 use super::{Deadlocks, Search};
@@ -7,7 +7,7 @@ use crate::system::{Findings, System};
 /// The property that a state without successors violates, where deadlocks are looked for.
 pub const NO_DEADLOCK: &str = "no-deadlock";
 
-/// Where something was found first.
+/// The place of the first finding.
 #[derive(Clone, Copy)]
 pub(super) enum Place {
     /// In this state.
@@ -24,7 +24,7 @@ pub(super) struct Counted {
     pub(super) first: Option<Place>,
 }
 
-/// All that is counted.
+/// All counts of a search.
 pub(super) struct Tally {
     pub(super) properties: Vec<Counted>,
     pub(super) witnesses: Vec<Counted>,
@@ -53,7 +53,7 @@ impl Tally {
         }
     }
 
-    /// Counts what was found at `place`.
+    /// Counts the findings at `place`.
     pub(super) fn note(&mut self, place: Place, found: &Findings) {
         let violated = found
             .violations()
