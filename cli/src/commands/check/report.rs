@@ -115,13 +115,10 @@ fn verdict(call: &mut Call<'_>, searched: &Searched<'_>) {
                 _ if searched.answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
                 _ => String::new(),
             };
-            (
-                Tone::Bad,
-                format!(
-                    "VIOLATED: {property}, in {}{shortest}",
-                    counted(trace.len() as u64, "step")
-                ),
-            )
+            let shortened = searched.found.as_ref().filter(|_| searched.answer.has_steps_at_once());
+            let steps = shortened.map_or(trace.len(), |found| found.decisions.len());
+            let steps = counted(steps as u64, "step");
+            (Tone::Bad, format!("VIOLATED: {property}, in {steps}{shortest}"))
         }
         CompactVerdict::Inconclusive(stopped) => {
             let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());

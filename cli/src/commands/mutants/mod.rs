@@ -104,6 +104,7 @@ fn of_args(call: &Call<'_>, args: &Mutants) -> Effort {
     let named = SAMPLERS
         .iter()
         .find(|(name, ..)| args.sampler.as_deref() == Some(*name));
+    let usual = effort(call);
     Effort {
         seeds: args.seeds,
         events: args.events,
@@ -111,7 +112,11 @@ fn of_args(call: &Call<'_>, args: &Mutants) -> Effort {
         sampler: named.map_or(SAMPLER, |(_, kind, _)| *kind),
         check_states: args.check_max_states,
         control_events: args.control_events,
-        ..effort(call)
+        check_reduction: match call.settings.reduces(Reduce::First) {
+            true => Reduction::First,
+            false => usual.check_reduction,
+        },
+        ..usual
     }
 }
 
@@ -219,10 +224,9 @@ pub fn effort(call: &Call<'_>) -> Effort {
         steps: 1_000,
         sampler: SAMPLER,
         check_states: 3_000_000,
-        check_reduction: match [Reduce::First, Reduce::Eager].map(|how| call.settings.reduces(how)) {
-            [true, _] => Reduction::First,
-            [false, true] => Reduction::Eager,
-            [false, false] => Reduction::None,
+        check_reduction: match call.settings.reduces(Reduce::First) || call.settings.reduces(Reduce::Eager) {
+            true => Reduction::Eager,
+            false => Reduction::None,
         },
         check_memory: call.settings.memory(),
         control_events: 1_000_000,
