@@ -233,6 +233,7 @@ pub fn answers_a_fetch(request: &Offer<Kafka>, answer: &Offer<Kafka>) -> bool {
                     ..
                 },
             ),
+            ..,
         ],
         [
             (

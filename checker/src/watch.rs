@@ -160,8 +160,8 @@ impl Watch {
                 continue;
             };
             match (fact, fact.partition()) {
-                // The registration of a broker that lost data affects all its partitions.
-                (Fact::Registered(..), _) => readers.extend(self.by_promise.values().flatten()),
+                // The registration of a broker that lost data affects all its partitions, and so may the commit of a client.
+                (Fact::Registered(..) | Fact::Progress(_), _) => readers.extend(self.by_promise.values().flatten()),
                 (_, Some(partition)) => readers.extend(self.by_promise.get(&partition).into_iter().flatten()),
                 (_, None) => {}
             }

@@ -3,6 +3,7 @@
 mod checkpoints;
 mod circles;
 mod client_properties;
+mod coordinators;
 mod drivers;
 mod engine;
 mod ensemble_in_cluster;

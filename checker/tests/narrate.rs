@@ -61,6 +61,7 @@ fn cluster(rules: &str) -> Config {
         times: Times::default(),
         balance: Balance::Manual,
         flush: Flush::Never,
+        coordination: None,
         fetch_batches: 4,
         idempotent: Default::default(),
         reads: Default::default(),

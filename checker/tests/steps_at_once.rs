@@ -2,6 +2,7 @@
 
 mod whole;
 
+use crate::coordinators::{CLASSIC, CONSUMER};
 use checker::Search;
 use checker::at_once::{Class, Obstacle, Steps, Unsupported, shortened};
 use checker::cluster::{answers_a_fetch, interned, search};
@@ -64,6 +65,21 @@ fn steps_at_once_commute_under_each_preset() {
             let counts = covers(&world(rules(name), &[(fault, 1)]), &format!("{name} {fault}"));
             assert!(counts.stored * 2 < counts.all, "{name} {fault}: {counts:?}");
         }
+    }
+}
+
+#[test]
+fn steps_at_once_commute_with_coordinators_and_their_clients() {
+    use crate::coordinators::{group, idempotent, transaction};
+    for (name, config) in [
+        ("group, kill", group(&[CLASSIC], 0, Fault::Kill)),
+        ("group, expiry", group(&[CONSUMER], 0, Fault::Expiry)),
+        ("transaction, expiry", transaction(Fault::Expiry)),
+        ("idempotent, kill", idempotent(Fault::Kill)),
+    ] {
+        let counts = covers(&config, name);
+        println!("{name} {counts:?}");
+        assert!(counts.stored < counts.all, "{name}: {counts:?}");
     }
 }
 

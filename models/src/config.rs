@@ -1,5 +1,7 @@
 //! Static configuration of a run: brokers, topics, partitions, clients, timeouts and the fault budget.
 
+mod applications;
+pub mod coordination;
 pub mod roster;
 
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -14,6 +16,7 @@ use crate::message::Command;
 use crate::rules::{Features, Reads, Rules};
 use crate::terms::{Acks, BrokerId, Brokers, ClientId, End, Faults, Node, Partition, ServerId, TopicIndex};
 
+pub use coordination::Coordination;
 pub use roster::Roster;
 
 pub use crate::terms::{Control, TopicSettings, UncleanElection};
@@ -369,6 +372,8 @@ pub struct Config {
     pub clients: Vec<ClientConfig>,
     /// The producers whose retries are stored once (`enable.idempotence`).
     pub idempotent: BTreeSet<ClientId>,
+    /// Groups, transactions and numbered batches, if the world has any. Only worlds without a clock do.
+    pub coordination: Option<Coordination>,
     /// The initial fault budget.
     pub faults: Faults,
     /// Operator commands that exploration may issue (budget `admin`).
@@ -437,6 +442,7 @@ impl Config {
             fetch_batches: 4,
             reads: Reads::default(),
             idempotent: BTreeSet::new(),
+            coordination: None,
         }
     }
 

@@ -8,8 +8,8 @@ use sim_core::SmallVec;
 
 use crate::metadata::LogRecord;
 use crate::terms::{
-    Acks, BrokerEpoch, BrokerId, Brokers, Choice, Code, ControllerEpoch, LeaderEpoch, Listed, Offset, Partition,
-    RecordId, Records, TopicId,
+    Acks, BrokerEpoch, BrokerId, Brokers, Choice, Code, ControllerEpoch, GroupIndex, LeaderEpoch, Listed, Offset,
+    Partition, RecordId, Records, TopicId,
 };
 
 /// A record in a log.
@@ -32,6 +32,34 @@ pub struct Moved {
     pub after: u8,
     /// Replicas afterwards.
     pub replicas: u8,
+}
+
+/// The progress of a member or of a transactional producer.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum Progress {
+    /// A member received a successful response to the commit of this offset.
+    OffsetCommitted(GroupIndex, Partition, Offset),
+    /// A producer commits its transaction with this number, from 0.
+    Commit(u8, Ending),
+}
+
+/// The stage of a transaction's commit, as its producer sees it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum Ending {
+    /// The producer has requested it.
+    Requested,
+    /// The producer has received a successful response.
+    Confirmed,
+}
+
+impl fmt::Display for Progress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::OffsetCommitted(group, partition, offset) => write!(f, "committed {partition} {offset} for {group}"),
+            Self::Commit(number, Ending::Requested) => write!(f, "requested the commit of transaction {number}"),
+            Self::Commit(number, Ending::Confirmed) => write!(f, "committed transaction {number}"),
+        }
+    }
 }
 
 /// An event in the past.
@@ -234,6 +262,8 @@ pub enum Fact {
     },
     /// A replica dropped its deleted records below this offset. The ledger drops them, too.
     Forgotten(Partition, Offset),
+    /// A member or a transactional producer made progress.
+    Progress(Progress),
 }
 
 impl fmt::Display for Fact {
@@ -321,7 +351,7 @@ impl Fact {
             | Self::Forgotten(partition, _)
             | Self::Purged { partition, .. } => Some(*partition),
             Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) => None,
-            Self::Ended | Self::ToldLate | Self::WrittenBy { .. } => None,
+            Self::Ended | Self::ToldLate | Self::WrittenBy { .. } | Self::Progress(_) => None,
         }
     }
 
@@ -380,6 +410,7 @@ impl Fact {
                 position,
             } => write!(f, "started over {partition} {position} by broker {from}"),
             Self::EndTold { partition, end, .. } => write!(f, "told the end {partition} {end}"),
+            Self::Progress(progress) => write!(f, "{progress}"),
             other => panic!("no text for {other:?}"),
         }
     }

@@ -9,21 +9,23 @@
 //!
 //! | layer | content |
 //! |---|---|
+//! | [`coordinator`] | the coordinators of groups and transactions as models of their own |
 //! | [`terms`] | ids, error codes, settings, and names of timers, events and marks |
 //! | [`metadata`] | brokers, topics and partitions, and the records that change them |
 //! | [`rules`], [`fact`] | switches and presets, events that handlers announce |
 //! | [`message`] | messages of all protocols, one file each |
 //! | [`consensus`] | the metadata quorum and the ZooKeeper ensemble as models of their own |
-//! | [`coordinator`] | the coordinators of groups and transactions as models of their own |
 //! | [`config`] | the configuration of a run |
 //! | [`decisions`] | elections, reassignment and placement as pure functions |
 //! | [`state`] | values of the slots |
 //! | [`replication`], [`broker`], [`client`], [`control`] | handlers |
+//! | [`hosting`], [`application`] | coordinators on the leaders of the internal topics, and their clients |
 //! | [`world`] | offers, dispatch, the settled start, and the implementation of [`sim_core::Model`] |
 
 #![no_std]
 extern crate alloc;
 
+pub mod application;
 pub mod broker;
 pub mod client;
 pub mod config;
@@ -32,6 +34,7 @@ pub mod control;
 pub mod coordinator;
 pub mod decisions;
 pub mod fact;
+pub mod hosting;
 mod kafka;
 pub mod message;
 pub mod metadata;

@@ -1,5 +1,6 @@
 //! Protocol rules as switches: one field per rule that Kafka has changed, with its KIP or ticket.
 
+pub mod coordination;
 mod presets;
 pub(crate) mod values;
 

@@ -24,6 +24,20 @@ fn page_lists_each_field_with_a_valid_example() {
     let producer = ["id: \"c1\"", "topic: \"t\"", "records: 1"];
     problems.extend(fields::<Client>(&page, "Producers", "Producer(", &producer));
     problems.extend(fields::<Client>(&page, "Consumers", "Consumer(", &producer[..2]));
+    let member = ["id: \"a\"", "group: \"g\"", "topic: \"t\""];
+    problems.extend(fields::<Client>(&page, "Members", "Member(", &member));
+    problems.extend(fields::<Client>(
+        &page,
+        "Idempotent producers",
+        "Idempotent(",
+        &producer,
+    ));
+    problems.extend(fields::<Client>(
+        &page,
+        "Transactional producers",
+        "Transactional(",
+        &producer,
+    ));
     problems.extend(fields::<Faults>(&page, "Faults", "(", &[]));
     problems.extend(fields::<Bounds>(&page, "Bounds", "(", &[]));
     problems.extend(variants::<Control>(&page, "Control plane"));

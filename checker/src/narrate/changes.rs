@@ -14,6 +14,7 @@ use models::zookeeper::ensemble::ZkServer;
 use models::{Kafka, authority_of, authority_slot};
 use sim_core::{Model, Op};
 
+use super::coordination::{application, of_coordinator};
 use super::names::{Names, broker, joined, listed, or_none};
 use super::tale::{Step, Tale};
 
@@ -88,11 +89,19 @@ pub fn changes(tale: &Tale<'_>, step: &Step) -> Vec<Line> {
                 of_log(Subject::Replica(*id, *partition), before, after, &mut lines);
             }
             (Slot::Client(id), Value::Client(before), Value::Client(after)) => {
-                of_client(*id, before, after, &mut lines)
+                of_client(tale.config(), *id, before, after, &mut lines)
             }
             // The sentence of the step covers these, or the lines of other slots do.
             (Slot::Faults | Slot::Links | Slot::Image(_) | Slot::Queue(..) | Slot::Ledger, _, _) => {}
-            (Slot::Allegiance(_) | Slot::KafkaController(_), _, _) => {}
+            (Slot::Allegiance(_) | Slot::KafkaController(_) | Slot::Purgatory(..), _, _) => {}
+            (Slot::Coordinator(id, partition), Value::Coordinator(before), Value::Coordinator(after)) => {
+                let line = |what| Line {
+                    subject: Subject::Replica(*id, *partition),
+                    what,
+                    detail: String::new(),
+                };
+                lines.extend(of_coordinator(tale.config(), before, after).into_iter().map(line));
+            }
             (Slot::Committed, Value::Committed(before), Value::Committed(after)) => {
                 of_controller(tale, &before.cluster, &after.cluster, &mut lines);
             }
@@ -392,9 +401,9 @@ fn log_text(records: &[(Offset, RecordId, LeaderEpoch)], skip: usize) -> String 
     format!("[{}]", joined(&dots.into_iter().chain(shown).collect::<Vec<_>>(), ", "))
 }
 
-fn of_client(id: ClientId, before: &Client, after: &Client, lines: &mut Vec<Line>) {
+fn of_client(config: &Config, id: ClientId, before: &Client, after: &Client, lines: &mut Vec<Line>) {
     let subject = Subject::Client(id);
-    let (old, new) = (work(&before.work), work(&after.work));
+    let (old, new) = (work(config, &before.work), work(config, &after.work));
     if old != new {
         lines.push(Line {
             subject,
@@ -417,7 +426,7 @@ fn of_client(id: ClientId, before: &Client, after: &Client, lines: &mut Vec<Line
     }
 }
 
-fn work(work: &Work) -> String {
+fn work(config: &Config, work: &Work) -> String {
     match work {
         Work::Producer {
             sending: Some(sending), ..
@@ -425,6 +434,7 @@ fn work(work: &Work) -> String {
         Work::Producer { sending: None, .. } => "idle".into(),
         Work::Consumer(consuming) => format!("position {}", consuming.position),
         Work::Relay(relay) => format!("{} in flight", relay.batches.len()),
+        Work::Application(own) => application(config, own),
     }
 }
 

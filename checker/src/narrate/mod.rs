@@ -9,6 +9,7 @@
 //! | `logs` | [`LogsView`]: `sim describe --logs` |
 
 mod changes;
+pub(crate) mod coordination;
 mod logs;
 mod names;
 mod notes;

@@ -1,7 +1,7 @@
 //! Margin notes: where a record is committed or acknowledged, and where copies of it are lost.
 
 use models::actions::{Event, Timer};
-use models::fact::{Fact, Stored};
+use models::fact::{Ending, Fact, Progress, Stored};
 use models::ids::{BrokerId, Listed, Node, Offset, Partition, RecordId};
 use models::ledger::Promises;
 use models::message::Acks;
@@ -42,10 +42,7 @@ fn note(tale: &Tale<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
             partition,
             records: stored,
             ..
-        } if !stored.is_empty() => beside(
-            *partition,
-            format!("{} {} committed here", list(stored), be(stored.len())),
-        ),
+        } if !stored.is_empty() => beside(*partition, committed(stored)),
         Fact::Acked {
             partition,
             acks,
@@ -84,10 +81,23 @@ fn note(tale: &Tale<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
         Fact::Dropped(partition) => beside(*partition, "the replica is deleted here".into()),
         // The sentence of a timer step already says it.
         Fact::IsrProposed { .. } if !matches!(step.action, Action::Fire(..)) => Some(alone(about_to_ask(step)?)),
-        Fact::Forgotten(..) => None,
+        Fact::Progress(Progress::OffsetCommitted(_, _, offset)) => {
+            Some(alone(format!("offset {offset} is promised here")))
+        }
+        Fact::Progress(Progress::Commit(number, Ending::Confirmed)) => {
+            Some(alone(format!("transaction {} is promised here", number + 1)))
+        }
+        Fact::Forgotten(..) | Fact::Progress(Progress::Commit(_, Ending::Requested)) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
         Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } => None,
     }
+}
+
+/// Describes records below a new high watermark. For markers and entries, "committed" would mean a transaction or an offset.
+fn committed(stored: &[Stored]) -> String {
+    let is_labelled = stored.iter().any(|one| one.record.label().is_some());
+    let verb = if is_labelled { "replicated" } else { "committed" };
+    format!("{} {} {verb} here", list(stored), be(stored.len()))
 }
 
 /// Describes the guarantee behind an acknowledgement.

@@ -1,5 +1,6 @@
 //! Describes each step in one sentence, in the words of a Kafka user.
 
+mod calls;
 mod deliveries;
 mod metadata;
 mod zookeeper;
@@ -39,6 +40,10 @@ pub fn sentence(tale: &Tale<'_>, step: &Step) -> String {
 
 impl Teller<'_, '_> {
     fn tell(&self) -> String {
+        self.action() + &self.next_request()
+    }
+
+    fn action(&self) -> String {
         match &self.step.action {
             Action::Deliver(Slot::Queue(from, to, _)) => match self.step.received() {
                 Some((to, from, msg)) => self.delivery(to, from, msg),
@@ -102,6 +107,8 @@ impl Teller<'_, '_> {
             Timer::QuorumWait => format!("{me} answers the delayed fetches of the metadata log"),
             Timer::Channel => format!("{me} sends its request to the controller again"),
             Timer::Idle => format!("{me} writes a no-op record"),
+            Timer::Coordinator(_, timer) => self.coordinator_timer(node, timer),
+            Timer::Lookup(broker) => self.lookup(node, broker),
             Timer::Flush => format!("{me} has flushed the history of its leader"),
             Timer::Balance | Timer::FirstBalance => format!(
                 "the periodic leader balancing runs; {}",
@@ -127,14 +134,7 @@ impl Teller<'_, '_> {
                 let within = self.names.within(partition);
                 format!("broker {id} lags for longer than replica.lag.time.max.ms{within}: {asked}")
             }
-            Timer::FetchWait(partition, id) => {
-                let told = self.answered_high_watermark().map(|told| format!(" (HW {told})"));
-                let told = told.unwrap_or_default();
-                format!(
-                    "{me} answers the delayed fetch of broker {id}{}{told}",
-                    self.names.within(partition)
-                )
-            }
+            Timer::FetchWait(partition, id) => self.fetch_wait(&me, partition, id),
             Timer::FetchBackoff(partition) => {
                 format!("{me} fetches again after an error{}", self.names.within(partition))
             }
@@ -150,6 +150,12 @@ impl Teller<'_, '_> {
             Timer::Delivery => format!("{me} drops its batch: the delivery timeout expires"),
             Timer::ReadReplica => format!("the preferred read replica of {me} expires: it reads from the leader next"),
         }
+    }
+
+    fn fetch_wait(&self, me: &str, partition: Partition, id: BrokerId) -> String {
+        let told = self.answered_high_watermark().map(|told| format!(" (HW {told})"));
+        let (within, told) = (self.names.within(partition), told.unwrap_or_default());
+        format!("{me} answers the delayed fetch of broker {id}{within}{told}")
     }
 
     /// Describes a high watermark checkpoint. Before KAFKA-1647, a replica that is not initialized yet is missing from
@@ -254,6 +260,7 @@ impl Teller<'_, '_> {
         match command {
             Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh => self
                 .client_asks(node)
+                .or_else(|| self.lacks_leader(node))
                 .unwrap_or_else(|| format!("client {me} is busy: {command}")),
             Command::Relay(_, to, partition, request) => {
                 let request = request.text(self.tale.config().partition_name(*partition));

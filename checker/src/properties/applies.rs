@@ -39,6 +39,10 @@ pub enum Need {
     Groups,
     /// A transactional producer.
     Transactions,
+    /// Coordinators that run: in a play, or in the slots of a world without a script.
+    Coordinators,
+    /// A producer whose batches have sequence numbers.
+    Numbering,
 }
 
 impl Need {
@@ -59,9 +63,10 @@ impl Need {
             Self::Reassignment => "no reassignment",
             Self::Shutdown => "no clean shutdown",
             Self::NoClock => "judged without a clock only",
-            Self::Clock => "judged with a clock only",
+            Self::Clock | Self::Coordinators => "judged with a clock only",
             Self::Groups => "no consumer group",
             Self::Transactions => "no transactional producer",
+            Self::Numbering => "no `Idempotent` producer",
         }
     }
 }

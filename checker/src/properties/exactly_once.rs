@@ -3,9 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use sim_core::Failure;
+use models::Kafka;
+use models::config::Config;
+use models::coordinator::Outcome;
+use models::decisions::producers::decided;
+use models::fact::Ending;
+use models::ids::{BrokerId, ClientId, Partition, RecordId};
+use sim_core::{Failure, Property};
 
 use super::About;
+use super::shared::{OneReplica, is_intact, replicas};
 use crate::clients::{Clients, TransactionResult};
 
 /// Claim, formula, assumptions and source.
@@ -13,7 +20,7 @@ pub const ABOUT: About = About {
     name: "exactly-once",
     claim: "A consumer with `read_committed` gets each record of a committed transaction once, and none of an aborted one.",
     formula: "□(quiet ⇒ ∀t ∈ Transactions, r ∈ t : |visible(r)| = (1 if committed(t), 0 if aborted(t), equal in t otherwise))",
-    assumptions: "checked when the cluster is quiescent and the partition has a leader; no committed record is lost, and no \
+    assumptions: "a play checks it when the cluster is quiescent and the partition has a leader; no committed record is lost, and no \
                   operator has aborted the transaction with kafka-transactions",
     source: "KIP-98, KIP-890; TransactionCoordinator, isolation.level",
     korean: "read_committed 컨슈머는 커밋된 트랜잭션의 레코드를 정확히 한 번 받고, 중단된 트랜잭션의 레코드는 받지 않는다.",
@@ -39,4 +46,63 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
         }
     }
     Ok(())
+}
+
+/// Each marker below the high watermark of the elected leader ends its records as their producer has ended their transaction.
+pub struct ExactlyOnce;
+
+impl Property<Kafka> for ExactlyOnce {
+    type View = OneReplica<'static>;
+    const NAME: &'static str = ABOUT.name;
+    const CLAIM: &'static str = ABOUT.claim;
+
+    fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
+        let is_written = |partition| config.coordination.iter().any(|own| own.has_transactions(partition));
+        replicas(config)
+            .into_iter()
+            .filter(|(_, partition)| is_written(*partition))
+            .collect()
+    }
+
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        let homes = config.coordination().transactions.iter().map(|id| id.home);
+        if !at.leads()
+            || !homes
+                .chain([at.partition])
+                .all(|partition| is_intact(at.ledger.promises(partition)))
+        {
+            return Ok(());
+        }
+        let decided = decided(at.log.batches(), at.log.high_watermark());
+        let visible = || {
+            decided
+                .iter()
+                .filter(|(_, outcome)| *outcome == Outcome::Commit)
+                .map(|(record, _)| *record)
+        };
+        for (record, _) in &decided {
+            let own = transaction(config, *record);
+            let ending = own.and_then(|own| at.ledger.commits().transactions.get(&own));
+            let wrong = match (ending, visible().filter(|other| other == record).count()) {
+                (Some(Ending::Confirmed), 0) => "was committed, but consumers do not get it",
+                (None, 1..) => "was not committed by its producer, but consumers get it",
+                (_, 2..) => "was written once, but consumers get it more than once",
+                (_, 0) if visible().any(|other| transaction(config, other) == own) => {
+                    "is in a transaction of which consumers get only a part of the records"
+                }
+                _ => continue,
+            };
+            let reason = format!("{record} in {} {wrong}", config.partition_name(at.partition));
+            return Err(Failure::new(record.to_string(), reason));
+        }
+        Ok(())
+    }
+}
+
+/// Returns the producer of a record, and the number of its transaction.
+fn transaction(config: &Config, record: RecordId) -> Option<(ClientId, u8)> {
+    let mut producers = config.coordination().producers.iter();
+    let (client, own) = producers.find(|(client, _)| config.records_of(**client).contains(&record.0))?;
+    let number = (record.0 - config.records_of(*client).start) / own.transactions.as_ref()?.records;
+    Some((*client, number as u8))
 }

@@ -1,9 +1,15 @@
 //! No two members of a consumer group process the same partition at the same time.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use sim_core::Failure;
+use models::Kafka;
+use models::client::Client;
+use models::config::Config;
+use models::ids::ClientId;
+use models::slots::{Slot, Value};
+use sim_core::{Failure, Property};
 
 use super::About;
+use super::shared::subscriber;
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
@@ -26,5 +32,46 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
             Err(Failure::new(group.name.clone(), reason))
         }
         None => Ok(()),
+    }
+}
+
+sim_core::view! { Kafka, Slot, Value;
+    /// Two members of one group.
+    pub struct TwoMembers(one: ClientId, other: ClientId) {
+        first: Client(one),
+        second: Client(other),
+    }
+}
+
+/// No partition has a position in two members.
+pub struct GroupOwnsOnce;
+
+impl Property<Kafka> for GroupOwnsOnce {
+    type View = TwoMembers<'static>;
+    const NAME: &'static str = ABOUT.name;
+    const CLAIM: &'static str = ABOUT.claim;
+
+    fn keys(config: &Config) -> Vec<(ClientId, ClientId)> {
+        let members = || config.coordination.iter().flat_map(|own| &own.members);
+        let pairs = members().flat_map(|one| members().map(move |other| (one, other)));
+        let together = pairs.filter(|(one, other)| one.0 < other.0 && one.1.group == other.1.group);
+        together.map(|(one, other)| (*one.0, *other.0)).collect()
+    }
+
+    fn check(config: &Config, at: TwoMembers<'_>) -> Result<(), Failure> {
+        let (Some(first), Some(second)) = (subscriber(at.first), subscriber(at.second)) else {
+            return Ok(());
+        };
+        let Some(partition) = first.member.owned.intersection(&second.member.owned).next() else {
+            return Ok(());
+        };
+        let [one, other] = [at.one, at.other].map(|id| &config.clients[usize::from(id.0)].name);
+        let group = config
+            .coordination()
+            .group(config.coordination().members[&at.one].group);
+        Err(Failure::new(
+            group.name.clone(),
+            format!("{one} and {other} both process {partition}"),
+        ))
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! State properties are checked when one of their slots changes. Step properties are checked on each fact, before the
 //! ledger records it. Liveness properties are checked once, on the quiescent world at the end of a run. Properties of clients
-//! concern consumer groups and transactions, which only a play has. To add a property, write its file, its row in [`PROPERTIES`], and a test in which it fails.
+//! concern consumer groups and transactions. They have a check for plays, and most have one for worlds with coordinators in their slots.
+//! To add a property, write its file, its row in [`PROPERTIES`], and a test in which it fails.
 
 pub mod acks_respect_min_isr;
 pub mod applies;
@@ -28,6 +29,7 @@ pub mod no_committed_loss;
 pub mod no_cut_below_hw;
 pub mod no_duplicate_idempotent;
 pub mod no_needless_reset;
+pub mod no_sequence_gap;
 pub mod no_silent_skip;
 pub mod nothing_skipped;
 pub mod offsets_kept;
@@ -56,7 +58,7 @@ use sim_core::{Registered, StepProperty};
 use applies::Need::*;
 use table::{checks, clients, ends, states, steps};
 
-pub use table::{About, Checked, Entry, Liveness, Losses};
+pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
 
 /// All properties, in the order in which they are listed and checked.
 ///
@@ -116,13 +118,24 @@ pub const PROPERTIES: &[Entry] = &[
     states::<no_acked_loss::NoAckedLoss>(no_acked_loss::ABOUT, &[Answers]).only_if_named(),
     ends(complete_replica_leads::ABOUT, complete_replica_leads::check, &[]).only_if_named(),
     steps(one_view::ABOUT, one_view::check, &[Reads]).only_if_named(),
-    clients(offsets_kept::ABOUT, offsets_kept::check, &[Groups, Clock]),
+    clients(offsets_kept::ABOUT, offsets_kept::check, &[Groups, Coordinators])
+        .and_hosted::<offsets_kept::OffsetsKept>(),
     clients(nothing_skipped::ABOUT, nothing_skipped::check, &[Groups, Clock]),
     clients(lag_adds_up::ABOUT, lag_adds_up::check, &[Groups, Clock]),
-    clients(rebalance_ends::ABOUT, rebalance_ends::check, &[Groups, Clock]),
-    clients(group_owns_once::ABOUT, group_owns_once::check, &[Groups, Clock]).only_if_named(),
-    clients(exactly_once::ABOUT, exactly_once::check, &[Transactions, Clock]),
-    clients(transaction_ends::ABOUT, transaction_ends::check, &[Transactions, Clock]),
+    clients(rebalance_ends::ABOUT, rebalance_ends::check, &[Groups, Coordinators])
+        .and_hosted_end(rebalance_ends::check_world),
+    clients(group_owns_once::ABOUT, group_owns_once::check, &[Groups, Coordinators])
+        .and_hosted::<group_owns_once::GroupOwnsOnce>()
+        .only_if_named(),
+    clients(exactly_once::ABOUT, exactly_once::check, &[Transactions, Coordinators])
+        .and_hosted::<exactly_once::ExactlyOnce>(),
+    clients(
+        transaction_ends::ABOUT,
+        transaction_ends::check,
+        &[Transactions, Coordinators],
+    )
+    .and_hosted_end(transaction_ends::check_world),
+    states::<no_sequence_gap::NoSequenceGap>(no_sequence_gap::ABOUT, &[Numbering]).only_if_named(),
 ];
 
 /// The descriptions of all properties.

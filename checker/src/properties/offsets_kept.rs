@@ -1,9 +1,18 @@
 //! A consumer group finds the offset that it committed last.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use sim_core::Failure;
+use models::Kafka;
+use models::config::Config;
+use models::hosting::stored_group;
+use models::ids::{BrokerId, Partition};
+use models::ledger::Ledger;
+use models::log::Log;
+use models::slots::{Slot, Value};
+use models::state::coordinator::Coordinator;
+use sim_core::{Failure, Property};
 
 use super::About;
+use super::shared::{OneReplica, is_intact, replicas};
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
@@ -11,8 +20,8 @@ pub const ABOUT: About = About {
     name: "offsets-kept",
     claim: "A consumer group finds the offset that it committed last.",
     formula: "□(quiet ⇒ ∀g ∈ Groups, p : committed(g, p) = lastAcked(g, p))",
-    assumptions: "checked when the cluster is quiescent and the coordinator works; `__consumer_offsets` has a copy that no \
-                  disk has lost, and no unclean election; the offsets have not expired",
+    assumptions: "a play checks it when the cluster is quiescent and the coordinator works; `__consumer_offsets` has a copy that no \
+                  disk has lost, and no unclean election; the offsets have not expired; no commit arrives after a later one",
     source: "KIP-211; GroupMetadataManager, offsets.topic.replication.factor",
     korean: "컨슈머 그룹은 마지막으로 커밋한 오프셋을 그대로 다시 찾는다.",
 };
@@ -36,4 +45,70 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
         }
     }
     Ok(())
+}
+
+sim_core::view! { Kafka, Slot, Value;
+    /// A replica of `__consumer_offsets` with its coordinator, and the ledger.
+    pub struct OneCoordinator(broker: BrokerId, partition: Partition) {
+        ledger: Ledger(),
+        log: Log(broker, partition),
+        coordinator: Coordinator(broker, partition),
+    }
+}
+
+/// The elected coordinator has each acknowledged offset or a later one: in its log, and in its memory unless an append is open.
+pub struct OffsetsKept;
+
+impl Property<Kafka> for OffsetsKept {
+    type View = OneCoordinator<'static>;
+    const NAME: &'static str = ABOUT.name;
+    const CLAIM: &'static str = ABOUT.claim;
+
+    fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
+        let has_groups = |home| {
+            config
+                .coordination
+                .iter()
+                .any(|own| own.groups_in(home).next().is_some())
+        };
+        replicas(config)
+            .into_iter()
+            .filter(|(_, home)| has_groups(*home))
+            .collect()
+    }
+
+    fn check(config: &Config, at: OneCoordinator<'_>) -> Result<(), Failure> {
+        let replica = OneReplica {
+            broker: at.broker,
+            partition: at.partition,
+            ledger: at.ledger,
+            log: at.log,
+        };
+        if !replica.leads() || !is_intact(replica.promises()) {
+            return Ok(());
+        }
+        let is_current = at.coordinator.epoch == replica.promises().decided.map(|(epoch, _)| epoch);
+        for ((index, partition), acked) in &at.ledger.commits().offsets {
+            let group = config.coordination().group(*index);
+            if group.home != at.partition {
+                continue;
+            }
+            let loaded = at.coordinator.groups.get(index).map(|hosted| &hosted.group);
+            let stored = stored_group(config, at.log.batches(), *index);
+            let known = loaded
+                .filter(|loaded| is_current && !loaded.is_writing())
+                .unwrap_or(&stored);
+            let name = config.topic_partition(*partition);
+            let found = known.offsets.committed.get(&name).map(|committed| committed.offset);
+            if found < Some(acked.0.into()) {
+                let (id, found) = (&group.name, found.map_or("none".into(), |offset| offset.to_string()));
+                let reason = format!(
+                    "{id} committed offset {acked} of {name}, but coordinator {} has {found}",
+                    at.broker
+                );
+                return Err(Failure::new(id.clone(), reason));
+            }
+        }
+        Ok(())
+    }
 }

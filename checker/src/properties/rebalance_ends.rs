@@ -1,9 +1,13 @@
 //! Each partition that a consumer group reads gets an owner.
 //! Formula, assumptions and source: [`ABOUT`].
 
+use models::World;
+use models::coordinator::group::member::Stage;
+use models::slots::{Slot, Value};
 use sim_core::Failure;
 
 use super::About;
+use super::shared::{Quiet, subscriber};
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
@@ -26,4 +30,41 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
         }
         None => Ok(()),
     }
+}
+
+/// Checks a quiescent world whose partitions accept writes: each partition that a running member subscribes to has an owner in its group.
+pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
+    let config = world.config();
+    let (Some(quiet), Some(coordination)) = (Quiet::new(world), &config.coordination) else {
+        return Ok(());
+    };
+    // A member that looks for a leader sends no heartbeat meanwhile.
+    if config
+        .all_partitions()
+        .any(|partition| quiet.writable_leader(partition).is_none())
+    {
+        return Ok(());
+    }
+    let running = coordination
+        .members
+        .iter()
+        .filter_map(|(id, own)| match world.get(Slot::Client(*id)) {
+            Value::Client(client) => Some((*id, own.group, subscriber(client).filter(|state| state.started)?)),
+            other => panic!("the slot of a client holds {other:?}"),
+        });
+    let running: Vec<_> = running.collect();
+    for (id, index, _) in &running {
+        let group = coordination.group(*index);
+        let owners = || {
+            running
+                .iter()
+                .filter(|(_, own, state)| own == index && state.member.stage == Stage::Stable)
+        };
+        let mut partitions = config.subscribed(*id);
+        if let Some(partition) = partitions.find(|one| !owners().any(|(.., state)| state.positions.contains_key(one))) {
+            let reason = format!("no member of {} reads {}", group.name, config.partition_name(partition));
+            return Err(Failure::new(group.name.clone(), reason));
+        }
+    }
+    Ok(())
 }

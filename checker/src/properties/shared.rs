@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use models::broker::{Life, Stage};
+use models::client::{Client, Work};
 use models::cluster::{Cluster, PartitionState};
 use models::config::Config;
 use models::controller::partition_change::Choice;
@@ -11,6 +12,7 @@ use models::ledger::{Ledger, Promises};
 use models::log::Log;
 use models::replication::{Leading, Replica, Role};
 use models::slots::{Slot, Value};
+use models::state::application::{Job, Subscriber};
 use models::{Kafka, World, authority, raft};
 use sim_core::{Failure, Model};
 
@@ -53,6 +55,17 @@ pub fn pairs(config: &Config) -> Vec<(BrokerId, BrokerId, Partition)> {
     replicas(config).into_iter().flat_map(with_later).collect()
 }
 
+/// Returns the state of a client that is a member of a group.
+pub fn subscriber(client: &Client) -> Option<&Subscriber> {
+    let Work::Application(own) = &client.work else {
+        return None;
+    };
+    match &own.job {
+        Job::Member(subscriber) => Some(subscriber),
+        Job::Producer(_) => None,
+    }
+}
+
 /// Returns the ledger in the value of its slot.
 pub fn ledger(value: &Value) -> &Ledger {
     match value {
@@ -64,6 +77,12 @@ pub fn ledger(value: &Value) -> &Ledger {
 /// Whether all leaders of this partition were elected cleanly. Otherwise committed records may be lost.
 pub fn elections_were_clean(promises: &Promises) -> bool {
     promises.unclean == Choice::Clean
+}
+
+/// Whether Kafka promises all committed records of a partition: no unclean election, no declared loss, and no deletion.
+pub fn is_intact(promises: &Promises) -> bool {
+    let has_lost = !promises.gave_way.is_empty() || promises.committed.values().any(|known| known.copies.are_lost());
+    elections_were_clean(promises) && !has_lost && !was_made_again(promises) && promises.purged == Offset::ZERO
 }
 
 /// Whether the topic was deleted and created again. Clients may still have positions in the previous topic.
@@ -265,6 +284,16 @@ impl<'w, 'm> Quiet<'w, 'm> {
     pub fn serving_leader(&self, partition: Partition, state: &PartitionState) -> Option<BrokerId> {
         let leader = state.leader.filter(|id| self.is_up(*id))?;
         self.leading(leader, partition, state).map(|_| leader)
+    }
+
+    /// Returns the serving leader of a partition if it completes appends with `acks=all`, and Kafka promises all its records.
+    pub fn writable_leader(&self, partition: Partition) -> Option<BrokerId> {
+        let (config, cluster) = (self.0.config(), self.cluster());
+        let state = cluster.partition(partition)?;
+        let asked = usize::from(cluster.topic(config.placed(partition).topic)?.min_isr);
+        let in_sync = state.isr.len() >= asked.min(state.replicas.len()) && state.isr.iter().all(|id| self.is_up(*id));
+        let is_intact = is_intact(ledger(self.0.get(Slot::Ledger)).promises(partition));
+        self.serving_leader(partition, state).filter(|_| in_sync && is_intact)
     }
 
     /// Returns an ISR member without a replica in the leader's view. ZooKeeper stores ISR and assignment separately.

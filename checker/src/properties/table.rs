@@ -68,12 +68,23 @@ pub struct Entry {
     pub end: Option<Liveness>,
     /// Check of consumer groups and transactions, if there is one.
     pub clients: Option<ClientProperty>,
+    /// Checks of groups and transactions in a world with coordinators in its slots.
+    pub hosted: Hosted,
     /// Requirements. The first missing one is reported as the reason why the property does not apply.
     pub needs: &'static [Need],
     /// When it is checked.
     pub checked: Checked,
     /// Losses that it covers.
     pub losses: Losses,
+}
+
+/// The checks of a property of clients in a world with coordinators in its slots.
+#[derive(Clone, Copy)]
+pub struct Hosted {
+    /// Check of states, if there is one.
+    pub states: Option<Registered<Kafka>>,
+    /// Check of the quiescent world at the end of a run, if there is one.
+    pub end: Option<Liveness>,
 }
 
 /// Creates the row of a state property.
@@ -114,6 +125,10 @@ const fn unchecked(about: About, needs: &'static [Need]) -> Entry {
         steps: None,
         end: None,
         clients: None,
+        hosted: Hosted {
+            states: None,
+            end: None,
+        },
         needs,
         checked: Checked::ByDefault,
         losses: Losses::NotCovered,
@@ -128,6 +143,19 @@ impl Entry {
             steps: Some(StepProperty { name, claim, check }),
             ..self
         }
+    }
+
+    /// Adds a check of the states of a world with coordinators.
+    pub(super) const fn and_hosted<P: Property<Kafka> + 'static>(mut self) -> Self {
+        self.hosted.states = Some(register::<Kafka, P>());
+        self
+    }
+
+    /// Adds a check of a quiescent world with coordinators.
+    pub(super) const fn and_hosted_end(mut self, check: fn(&World<'_>) -> Result<(), Failure>) -> Self {
+        let (name, claim) = (self.about.name, self.about.claim);
+        self.hosted.end = Some(Liveness { name, claim, check });
+        self
     }
 
     /// Marks a property that Kafka does not guarantee.

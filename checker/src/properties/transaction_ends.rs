@@ -1,9 +1,15 @@
 //! Each transaction is committed or aborted.
 //! Formula, assumptions and source: [`ABOUT`].
 
+use models::World;
+use models::coordinator::txn::{Metadata, TransactionState};
+use models::decisions::producers::{last_stable_offset, states};
+use models::ids::Partition;
+use models::slots::{Slot, Value};
 use sim_core::Failure;
 
 use super::About;
+use super::shared::Quiet;
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
@@ -27,4 +33,64 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
         }
         None => Ok(()),
     }
+}
+
+/// Checks a quiescent world whose coordinators and partitions accept writes. An ongoing transaction ends with its timeout.
+pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
+    Quiet::new(world)
+        .and_then(|quiet| unfinished(&quiet))
+        .map_or(Ok(()), Err)
+}
+
+fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
+    let (world, config) = (quiet.world(), quiet.world().config());
+    let coordination = config.coordination.as_ref()?;
+    let mut known: Vec<(&String, &Metadata)> = Vec::new();
+    for home in config
+        .all_partitions()
+        .filter(|home| coordination.transactions_in(*home).next().is_some())
+    {
+        if let Value::Coordinator(own) = world.get(Slot::Coordinator(quiet.writable_leader(home)?, home)) {
+            let each = own.transactions.iter();
+            let name = |id| &coordination.transaction(id).name;
+            known.extend(each.filter_map(|(id, own)| Some((name(*id), own.transaction.metadata.as_ref()?))));
+        }
+    }
+    let written = config
+        .all_partitions()
+        .filter(|partition| coordination.has_transactions(*partition));
+    let logs = written.map(|partition| {
+        Some((
+            partition,
+            world.get(Slot::Log(quiet.writable_leader(partition)?, partition)),
+        ))
+    });
+    let logs: Vec<(Partition, &Value)> = logs.collect::<Option<_>>()?;
+    if let Some((id, own)) = known
+        .iter()
+        .find(|(_, own)| matches!(own.state, TransactionState::Prepared(_)))
+    {
+        let reason = format!(
+            "the transaction of {id} stays in {}: its markers are never complete",
+            own.state.name()
+        );
+        return Some(Failure::new((*id).clone(), reason));
+    }
+    logs.into_iter().find_map(|(partition, value)| {
+        let (Value::Log(log), name) = (value, config.topic_partition(partition)) else {
+            return None;
+        };
+        let has_owner = |id: i64| {
+            known
+                .iter()
+                .any(|(_, own)| own.producer.id == id && own.partitions.contains(&name))
+        };
+        let mut producers = states(log.batches()).into_iter();
+        producers.find(|(id, state)| state.entry.begins.is_some() && !has_owner(*id))?;
+        let stable = last_stable_offset(log.batches(), log.high_watermark());
+        let reason = format!(
+            "{name} has an open transaction that no coordinator will end; its last stable offset stays at {stable}"
+        );
+        Some(Failure::new(name.to_string(), reason))
+    })
 }

@@ -3,6 +3,7 @@
 use checker::explore::SAMPLERS;
 use checker::{properties, witness};
 use models::faults::Fault;
+use models::features::coordination;
 use models::features::{Features, PRESETS};
 use models::{raft, zab};
 use scenarios::build::CONSUMER_FAULTS;
@@ -206,7 +207,7 @@ fn property_items(lang: Lang) -> Vec<Item> {
         .collect()
 }
 
-/// Lists the switches of nodes, of a KRaft quorum and of ZooKeeper servers. With a preset, shows their values in that
+/// Lists the switches of nodes, of a KRaft quorum, of ZooKeeper servers and of coordinators. With a preset, shows their values in that
 /// preset.
 fn switches(call: &Call<'_>) -> Vec<Item> {
     let preset = call.settings.preset().and_then(models::features::preset);
@@ -220,6 +221,12 @@ fn switches(call: &Call<'_>) -> Vec<Item> {
     ));
     items.extend(rows(raft::Rules::TABLE, raft::Rules::values(), of_quorum));
     items.extend(rows(zab::Rules::TABLE, zab::Rules::values(), of_servers));
+    let of_coordinators = preset.map(|preset| coordination::Rules::of_preset(preset.name).words());
+    items.extend(rows(
+        coordination::Rules::TABLE,
+        coordination::Rules::values(),
+        of_coordinators,
+    ));
     items
 }
 

@@ -68,7 +68,7 @@ fn a_card_that_cannot_be_read() {
         5 |     layer: Replicas,
           |            ^^^^^^^^
           = help: one of Replication, Disk, Controller, Consumer, History, Quorum,
-                  ZooKeeper, Reassign
+                  ZooKeeper, Reassign, Coordinator
         exit 4
     "#]],
     );
@@ -367,7 +367,7 @@ fn a_catalogue_that_is_not_there() {
         expect![[r#"
         error[usage]: there is no layer `Disks`
           = help: layers: Replication, Disk, Controller, Consumer, History, Quorum,
-                  ZooKeeper, Reassign
+                  ZooKeeper, Reassign, Coordinator
         exit 2
     "#]],
     );

@@ -214,7 +214,7 @@ impl ClientSide<'_> {
                 sending.failures = sending.failures.saturating_add(1);
                 cx.arm(&mut self.client.timers, pause, Since::Now);
             }
-            Work::Producer { .. } | Work::Consumer(_) | Work::Relay(_) => self.later(cx),
+            Work::Producer { .. } | Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => self.later(cx),
         }
     }
 

@@ -4,6 +4,7 @@ pub mod isr;
 mod metadata;
 pub mod partition_change;
 pub mod placement;
+pub mod producers;
 pub mod reassignment;
 pub mod sequence;
 pub mod zk_election;

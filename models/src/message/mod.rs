@@ -2,6 +2,7 @@
 
 pub mod command;
 pub mod controller;
+pub mod coordination;
 pub mod raft;
 pub mod relayed;
 pub mod replication;
@@ -198,6 +199,8 @@ pub enum Msg {
     ZkReply(zab::Zxid, Box<Msg>),
     /// A ZooKeeper server forwards the activity of a session to its leader.
     ZkTouch(BrokerId, BrokerEpoch),
+    /// A message of a coordinator, or a numbered batch.
+    Call(Box<coordination::Call>),
 }
 
 impl Msg {
@@ -233,6 +236,7 @@ impl Msg {
             Self::Zab(msg) => msg.lane().into(),
             Self::ZkReply(..) => Lane::Session,
             Self::ZkTouch(..) => Lane::Ask,
+            Self::Call(call) => call.lane(),
         }
     }
 
@@ -260,6 +264,7 @@ impl Msg {
             Self::Zab(msg) => msg.lane() == members::Lane::Ask,
             Self::ZkReply(..) => false,
             Self::ZkTouch(..) => true,
+            Self::Call(call) => call.is_request(),
         }
     }
 }

@@ -125,6 +125,7 @@ impl Msg {
             Self::Zab(msg) => write!(f, "{msg}"),
             Self::ZkReply(zxid, msg) => write!(f, "{zxid}: {msg}"),
             Self::ZkTouch(id, epoch) => write!(f, "heard of broker {id} ({epoch})"),
+            Self::Call(call) => write!(f, "{call}"),
             other => panic!("no text for {other:?}"),
         }
     }

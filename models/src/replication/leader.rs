@@ -15,7 +15,7 @@ use crate::rules::{HwRecheck, IsrAuthority, Rules, TopicIdentity, Truncation};
 use crate::state::log::Log;
 use crate::state::replica::{Leading, Role, Waiting};
 use crate::terms::{
-    Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, LeaderEpoch, Moment, Node, Offset, Partition,
+    Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Moment, Node, Offset, Partition,
     RecordId, Records, Timer, TopicId,
 };
 
@@ -23,7 +23,7 @@ use crate::terms::{
 pub fn on_produce(mut at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, records: &Records, acks: Acks) {
     let (config, me) = (cx.config(), at.me);
     let stored = |log: &Log| stored_before(log, config, me, (client, records[0]));
-    produce(&mut at, cx, client, (records, acks), stored);
+    produce(&mut at, cx, client, (records, None, acks), stored);
 }
 
 /// Appends a batch, unless `stored` finds it in the log or refuses it.
@@ -31,7 +31,7 @@ pub(super) fn produce(
     at: &mut PartitionSide<'_>,
     cx: &mut Context<'_>,
     client: ClientId,
-    (records, acks): (&Records, Acks),
+    (records, header, acks): (&Records, Option<Box<Header>>, Acks),
     stored: impl FnOnce(&Log) -> Result<Option<Offset>, Code>,
 ) {
     let (partition, first) = (at.partition, records[0]);
@@ -65,7 +65,7 @@ pub(super) fn produce(
     let base = stored.unwrap_or(at.log.end());
     let until = base.plus(records.len());
     if stored.is_none() {
-        append(at.log, cx, partition, Batch { base, epoch, records });
+        append(at.log, cx, partition, Batch::new(base, epoch, records, header));
     }
     if let Some(newest) = replaced {
         cx.announce(Fact::TookLate {
@@ -660,7 +660,7 @@ impl PartitionSide<'_> {
     }
 
     /// Completes delayed fetches that new records satisfy.
-    fn answer_parked(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn answer_parked(&mut self, cx: &mut Context<'_>) {
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };

@@ -29,7 +29,13 @@ pub fn on_relayed(mut at: PartitionSide<'_>, cx: &mut Context<'_>, relay: Client
                 Sequence::OutOfOrder => Err(Code::OutOfOrderSequence),
                 Sequence::Fenced => Err(Code::InvalidProducerEpoch),
             };
-            produce(&mut at, cx, relay, (&Relayed::records(first, count), acks), stored);
+            produce(
+                &mut at,
+                cx,
+                relay,
+                (&Relayed::records(first, count), None, acks),
+                stored,
+            );
             // Each request has its own timeout: `Relayed::Expire`.
             at.replica.timers.cancel(Timer::ProduceWait(at.partition, relay));
         }

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
+use super::application::Application;
 use crate::config::{ClientKind, Config, Wants};
 use crate::message::{Command, Msg};
 use crate::terms::{
@@ -48,6 +49,8 @@ pub enum Work {
     Consumer(Consuming),
     /// Passes on the requests of clients outside the simulation.
     Relay(Box<Relay>),
+    /// Is a member of a group, or numbers its batches.
+    Application(Box<Application>),
 }
 
 /// The state of a client that passes on requests.
@@ -89,7 +92,7 @@ impl Client {
             ClientKind::Consumer(_) => Work::Consumer(Consuming::default()),
         };
         Self {
-            work,
+            work: Application::new(config, id).map_or(work, |own| Work::Application(Box::new(own))),
             ..Self::default()
         }
     }
@@ -100,13 +103,17 @@ impl Client {
             Work::Producer { sending, .. } => sending.is_none(),
             Work::Consumer(consuming) => consuming.is_idle(),
             Work::Relay(relay) => relay.batches.is_empty(),
+            Work::Application(own) => own.is_idle(),
         }
     }
 
     /// The next command of the workload, when actions are explored.
     pub fn next_command(&self) -> Option<Command> {
         match &self.work {
-            Work::Producer { left: 0, .. } | Work::Producer { sending: Some(_), .. } | Work::Relay(_) => None,
+            Work::Producer { left: 0, .. }
+            | Work::Producer { sending: Some(_), .. }
+            | Work::Relay(_)
+            | Work::Application(_) => None,
             Work::Producer { .. } => Some(Command::SendNext),
             Work::Consumer(consuming) => consuming.is_idle().then_some(Command::Poll),
         }

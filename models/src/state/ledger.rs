@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use super::log::Log;
+use super::remarks::{Commits, Remarks};
 use super::sums::{CommittedSum, Derived};
 use crate::config::Config;
 use crate::fact::{Fact, Stored};
@@ -103,8 +104,7 @@ pub struct Ledger {
     partitions: Vec<Promises>,
     /// Brokers that lost data and have not registered again.
     lossy: BTreeSet<BrokerId>,
-    /// Whether a broker has applied an outdated `UpdateMetadata` request.
-    told_late: bool,
+    remarks: Remarks,
 }
 
 impl Ledger {
@@ -112,8 +112,7 @@ impl Ledger {
     pub fn new(config: &Config) -> Self {
         Self {
             partitions: config.partitions.iter().map(|_| Promises::default()).collect(),
-            lossy: BTreeSet::new(),
-            told_late: false,
+            ..Self::default()
         }
     }
 
@@ -151,7 +150,12 @@ impl Ledger {
     /// With ZooKeeper: whether a broker may have an outdated view of live brokers until the next change. Liveness
     /// properties do not apply then.
     pub fn is_told_late(&self) -> bool {
-        self.told_late
+        self.remarks.told_late
+    }
+
+    /// The commits of offsets and of transactions.
+    pub fn commits(&self) -> &Commits {
+        &self.remarks.commits
     }
 
     /// Records a fact.
@@ -218,9 +222,10 @@ impl Ledger {
             Fact::Wrote(_) | Fact::Promised { .. } | Fact::GaveUp { .. } => {}
             Fact::Skipped { .. } | Fact::EndTold { .. } | Fact::StartedOver { .. } | Fact::TookLate { .. } => {}
             Fact::Truncated { .. } | Fact::IsrProposed { .. } | Fact::Ordered(_) => {}
-            Fact::ToldLate => self.told_late = true,
+            Fact::ToldLate => self.remarks.told_late = true,
             Fact::Purged { partition, below, .. } => self.of(*partition).purge(*below),
             Fact::Forgotten(partition, below) => self.of(*partition).forget(*below),
+            Fact::Progress(progress) => self.remarks.commits.record(node, *progress),
             Fact::Ended | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
         }
     }

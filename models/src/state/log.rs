@@ -189,7 +189,7 @@ impl Log {
     /// Appends records as the leader: assigns their offsets and leader epoch.
     pub fn append_as_leader(&mut self, epoch: LeaderEpoch, records: Records) -> Offset {
         let base = self.end();
-        self.append(Batch { base, epoch, records });
+        self.append(Batch::new(base, epoch, records, None));
         base
     }
 

@@ -10,6 +10,7 @@ use sim_core::{Queue, SmallVec};
 
 use super::broker::{Allegiance, Life};
 use super::client::Client;
+use super::coordinator::{Coordinator, Purgatory};
 use super::ensemble::{Agreed, ZkServer, ZkSession};
 use super::kraft::Controller;
 use super::ledger::Ledger;
@@ -69,6 +70,10 @@ pub enum Slot {
     ZkSession(BrokerId),
     /// The transactions that the ensemble has agreed on. Its servers do not read them.
     Agreed,
+    /// The coordinator on a replica of an internal topic, if the partition stores a group or a transactional id.
+    Coordinator(BrokerId, Partition),
+    /// The requests of transactions that wait at a replica, if a transactional producer writes to the partition.
+    Purgatory(BrokerId, Partition),
 }
 
 impl fmt::Display for Slot {
@@ -93,6 +98,8 @@ impl fmt::Display for Slot {
             Self::ZkServer(id) => write!(f, "zookeeper server {id}"),
             Self::ZkSession(broker) => write!(f, "zookeeper client of broker {broker}"),
             Self::Agreed => f.write_str("agreed transactions"),
+            Self::Coordinator(broker, partition) => write!(f, "coordinator on broker {broker} {partition}"),
+            Self::Purgatory(broker, partition) => write!(f, "purgatory of broker {broker} {partition}"),
         }
     }
 }
@@ -145,20 +152,9 @@ impl Slot {
             Self::ZkServer(id) => at(16, id.0 as u64, 0),
             Self::ZkSession(broker) => at(17, broker.0 as u64, 0),
             Self::Agreed => at(18, 0, 0),
-            Self::Queue(from, to, lane) => {
-                let lane = match lane {
-                    Lane::Control => 0,
-                    Lane::Metadata => 1,
-                    Lane::Client => 2,
-                    Lane::Session => 3,
-                    Lane::Channel => 4,
-                    Lane::Ask => 5,
-                    Lane::Answer => 6,
-                    Lane::Alter(partition) => 0x1_0000 | partition.0 as u64,
-                    Lane::Fetch(partition) => 0x2_0000 | partition.0 as u64,
-                };
-                at(9, link(node(from), node(to)), lane)
-            }
+            Self::Coordinator(broker, partition) => at(19, broker.0 as u64, partition.0 as u64),
+            Self::Purgatory(broker, partition) => at(20, broker.0 as u64, partition.0 as u64),
+            Self::Queue(from, to, lane) => at(9, link(node(from), node(to)), lane.key()),
         }
     }
 
@@ -184,6 +180,8 @@ impl Slot {
             Self::ZkServer(_) => "zookeeper server",
             Self::ZkSession(_) => "zookeeper client",
             Self::Agreed => "agreed transactions",
+            Self::Coordinator(..) => "coordinator",
+            Self::Purgatory(..) => "purgatory",
         }
     }
 }
@@ -246,6 +244,8 @@ pub enum Value {
     ZkServer(Box<ZkServer>),
     ZkSession(Box<ZkSession>),
     Agreed(Box<Agreed>),
+    Coordinator(Box<Coordinator>),
+    Purgatory(Box<Purgatory>),
 }
 
 /// All slots of a scenario with their initial values. All processes are down.
@@ -331,6 +331,7 @@ pub(crate) fn of_part(config: &Config, part: &Part) -> Vec<(Slot, Value)> {
         for partition in part.hosted(config, broker) {
             slots.push((Slot::Replica(broker, partition), Value::Replica(Replica::default())));
             slots.push((Slot::Log(broker, partition), Value::Log(Log::default())));
+            slots.extend(guest(config, broker, partition));
         }
     }
     for client in part.client_ids() {
@@ -347,6 +348,16 @@ pub(crate) fn of_part(config: &Config, part: &Part) -> Vec<(Slot, Value)> {
         slots.push((Slot::Queue(from, to, lane), Value::Queue(queue)));
     }
     slots
+}
+
+/// The slot beside a replica for its coordinator or its transactions, with its initial value. Most replicas have none.
+pub(crate) fn guest(config: &Config, broker: BrokerId, partition: Partition) -> Option<(Slot, Value)> {
+    let coordination = config.coordination.as_ref()?;
+    if coordination.is_home(partition) {
+        return Some((Slot::Coordinator(broker, partition), Value::Coordinator(Box::default())));
+    }
+    let purgatory = || (Slot::Purgatory(broker, partition), Value::Purgatory(Box::default()));
+    coordination.has_transactions(partition).then(purgatory)
 }
 
 /// Adds the slots of a KRaft quorum: members and controllers.
@@ -437,6 +448,7 @@ pub(crate) fn lanes_of(config: &Config, part: &Part) -> Vec<(Node, Node, Lane)> 
             both(&mut lanes, Node::Client(client), me, Lane::Client);
         }
     }
+    lanes.extend(of_transactions(config));
     for server in config.servers() {
         for peer in config.servers().filter(|peer| *peer > server) {
             for lane in [Lane::Ask, Lane::Answer] {
@@ -455,6 +467,20 @@ pub(crate) fn lanes_of(config: &Config, part: &Part) -> Vec<(Node, Node, Lane)> 
         }
     }
     lanes
+}
+
+/// The lanes between transaction coordinators and leaders, which any two brokers may be.
+///
+/// Differs from Kafka: requests of one broker and responses of the other share a lane.
+fn of_transactions(config: &Config) -> impl Iterator<Item = (Node, Node, Lane)> + '_ {
+    let used = config.coordination.iter().filter(|own| !own.transactions.is_empty());
+    let senders = used.flat_map(|_| config.broker_ids());
+    let pairs = senders.flat_map(|from| {
+        config
+            .broker_ids()
+            .map(move |to| (Node::Broker(from), Node::Broker(to)))
+    });
+    pairs.flat_map(|(from, to)| [(from, to, Lane::Markers), (from, to, Lane::Verification)])
 }
 
 /// Queues of a broker's requests to the active controller. They wait there until the broker has found it.

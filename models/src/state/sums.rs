@@ -155,6 +155,7 @@ mod tests {
             base: Offset(base),
             epoch: LeaderEpoch(epoch),
             records: records.iter().map(|record| RecordId(*record)).collect(),
+            header: None,
         }
     }
 

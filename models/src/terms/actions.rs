@@ -6,7 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::ids::in_trace;
 use super::members::{Epoch, NodeId, Waiting};
-use super::{BrokerEpoch, BrokerId, ClientId, ControllerId, Lane, Node, Partition, ServerId};
+use super::{
+    BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, Lane, LeaderEpoch, Node, Partition, ServerId,
+    TransactionIndex,
+};
 
 /// How a process ends.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -200,6 +203,37 @@ pub enum Timer {
     FirstBalance,
     /// A ZooKeeper server has flushed the history of its leader (`epoch_after_history` off).
     Flush,
+    /// A timer of the coordinator on this partition.
+    Coordinator(Partition, CoordinatorTimer),
+    /// An application asks this broker for the leader or the coordinator that it needs.
+    Lookup(#[serde(with = "in_trace")] BrokerId),
+}
+
+/// Names of the timers of a coordinator.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum CoordinatorTimer {
+    /// `group.initial.rebalance.delay.ms` ends.
+    InitialDelay(GroupIndex),
+    /// A session of this client ends. The number selects one of its member ids.
+    Session(ClientId, u8),
+    /// `offsets.retention.minutes` has passed since the commits of a group.
+    Retention(GroupIndex),
+    /// A transaction reaches `transaction.timeout.ms`.
+    Timeout(TransactionIndex),
+    /// The markers that have failed are sent again.
+    Markers(TransactionIndex),
+}
+
+impl fmt::Display for CoordinatorTimer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::InitialDelay(group) => write!(f, "initial delay of {group} ends"),
+            Self::Session(client, nth) => write!(f, "session {nth} of client {client} ends"),
+            Self::Retention(group) => write!(f, "offsets of {group} expire"),
+            Self::Timeout(id) => write!(f, "transaction of {id} times out"),
+            Self::Markers(id) => write!(f, "send the markers of {id} again"),
+        }
+    }
 }
 
 impl fmt::Display for Timer {
@@ -235,6 +269,8 @@ impl fmt::Display for Timer {
             Self::Backoff(_) => f.write_str("retry"),
             Self::MetadataAge => f.write_str("metadata too old"),
             Self::Flush => f.write_str("flush"),
+            Self::Coordinator(partition, timer) => write!(f, "{timer} {partition}"),
+            Self::Lookup(broker) => write!(f, "ask broker {broker} for a leader"),
         }
     }
 }
@@ -311,6 +347,14 @@ pub enum Local {
     Claimed,
     /// With a quorum: snapshots the metadata log of the process.
     Snapshot,
+    /// Lets the coordinator or the purgatory of this partition follow its replica and the metadata.
+    Follow(Partition),
+    /// The requests of this partition to that broker get no response.
+    Unanswered(Partition, BrokerId),
+    /// Drops the responses of this partition to a broker whose connection is closed.
+    Abandoned(Partition, BrokerId),
+    /// Gives an application the leader of a partition.
+    Lookup(ClientId, Partition),
 }
 
 impl fmt::Display for Local {
@@ -369,6 +413,12 @@ pub enum Mark {
     Applied(BrokerId, BrokerId),
     /// Removes the traces of faults from a log or a queue that was never used.
     Unused,
+    /// Drops the state of a coordinator or a purgatory, because its process has ended.
+    Ended,
+    /// An application learns the leader of a partition.
+    Leader(Partition, BrokerId, LeaderEpoch),
+    /// The next heartbeat of a member would change something.
+    HeartbeatDue,
 }
 
 impl fmt::Display for Mark {
@@ -388,6 +438,9 @@ impl fmt::Display for Mark {
             Self::Heard(id) => write!(f, "broker {id} was heard elsewhere"),
             Self::Applied(id, leaving) => write!(f, "broker {id} knows that broker {leaving} shuts down"),
             Self::Unused => f.write_str("unused"),
+            Self::Ended => f.write_str("ended"),
+            Self::Leader(partition, leader, epoch) => write!(f, "leader of {partition} is {leader} {epoch}"),
+            Self::HeartbeatDue => f.write_str("heartbeat due"),
         }
     }
 }

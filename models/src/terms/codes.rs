@@ -41,6 +41,10 @@ pub enum Code {
     InvalidReplicationFactor,
     OutOfOrderSequence,
     InvalidProducerEpoch,
+    UnknownProducerId,
+    InvalidTxnState,
+    ConcurrentTransactions,
+    TransactionCoordinatorFenced,
 }
 
 impl Code {
@@ -80,6 +84,10 @@ impl Code {
             Self::InvalidReplicationFactor => "INVALID_REPLICATION_FACTOR",
             Self::OutOfOrderSequence => "OUT_OF_ORDER_SEQUENCE_NUMBER",
             Self::InvalidProducerEpoch => "INVALID_PRODUCER_EPOCH",
+            Self::UnknownProducerId => "UNKNOWN_PRODUCER_ID",
+            Self::InvalidTxnState => "INVALID_TXN_STATE",
+            Self::ConcurrentTransactions => "CONCURRENT_TRANSACTIONS",
+            Self::TransactionCoordinatorFenced => "TRANSACTION_COORDINATOR_FENCED",
         }
     }
 }

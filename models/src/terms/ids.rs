@@ -58,10 +58,57 @@ numbers! {
     BrokerEpoch(u16) "life ";
     /// The directory id of a broker's disk. Formatting the disk creates a new one (KIP-858).
     Directory(u8) "dir ";
-    /// The id of a record from a client. It is the same in every log.
-    RecordId(u32) "m";
+    /// A consumer group, by its index in the configuration.
+    GroupIndex(u8) "group ";
+    /// A `transactional.id`, by its index in the configuration.
+    TransactionIndex(u8) "transactional id ";
     /// The controller epoch in ZooKeeper. Also the data version of `/controller_epoch`.
     ControllerEpoch(u16) "c";
+}
+
+/// The id of a record from a client. It is the same in every log.
+///
+/// Markers and the entries of coordinators have a label instead, which all records of their kind share.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct RecordId(pub u32);
+
+impl RecordId {
+    const LABELS: [&str; 11] = [
+        "COMMIT",
+        "ABORT",
+        "offset",
+        "group",
+        "tombstone",
+        "Empty",
+        "Ongoing",
+        "PrepareCommit",
+        "PrepareAbort",
+        "CompleteCommit",
+        "CompleteAbort",
+    ];
+    /// The id of the first label. The ids of clients are below it, and those of a start state far above.
+    const FIRST_LABEL: u32 = 0xff00_0000;
+
+    pub(super) fn labelled(label: &str) -> Self {
+        let at = Self::LABELS.iter().position(|known| *known == label);
+        Self(Self::FIRST_LABEL + at.expect("each kind of entry has a label") as u32)
+    }
+
+    /// Returns the label of a marker or an entry. `None` for the record of a client.
+    pub fn label(self) -> Option<&'static str> {
+        Self::LABELS
+            .get(self.0.checked_sub(Self::FIRST_LABEL)? as usize)
+            .copied()
+    }
+}
+
+impl fmt::Display for RecordId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.label() {
+            Some(label) => f.write_str(label),
+            None => write!(f, "m{}", self.0),
+        }
+    }
 }
 
 impl FromStr for BrokerId {

@@ -31,6 +31,34 @@ pub enum Lane {
     Ask,
     /// Responses between members of the quorum, on the connection that the receiver opened.
     Answer,
+    /// Markers from a transaction coordinator to a leader, and the responses.
+    Markers,
+    /// A leader's questions to a transaction coordinator, and the responses.
+    Verification,
+}
+
+impl Lane {
+    /// Returns a unique number of 24 bits.
+    pub(crate) const fn key(self) -> u64 {
+        match self {
+            Self::Control => 0,
+            Self::Metadata => 1,
+            Self::Client => 2,
+            Self::Session => 3,
+            Self::Channel => 4,
+            Self::Ask => 5,
+            Self::Answer => 6,
+            Self::Markers => 7,
+            Self::Verification => 8,
+            Self::Alter(partition) => 0x1_0000 | partition.0 as u64,
+            Self::Fetch(partition) => 0x2_0000 | partition.0 as u64,
+        }
+    }
+
+    /// Returns true for the lanes between transaction coordinators and leaders.
+    pub const fn is_of_transactions(self) -> bool {
+        matches!(self, Self::Markers | Self::Verification)
+    }
 }
 
 impl fmt::Display for Lane {
@@ -45,6 +73,8 @@ impl fmt::Display for Lane {
             Self::Channel => f.write_str("channel"),
             Self::Ask => f.write_str("ask"),
             Self::Answer => f.write_str("answer"),
+            Self::Markers => f.write_str("markers"),
+            Self::Verification => f.write_str("verification"),
         }
     }
 }

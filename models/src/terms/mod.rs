@@ -1,4 +1,4 @@
-//! Words of all protocols: ids, error codes, settings, and names of inputs. Imports nothing else of the crate.
+//! Words of all protocols: ids, error codes, settings, and names of inputs. Batches also carry the entries of coordinators.
 
 pub mod actions;
 pub mod codes;
@@ -9,13 +9,13 @@ pub mod members;
 pub mod records;
 pub mod settings;
 
-pub use actions::{Disk, End, Event, Local, Mark, Moment, Silence, Timer};
+pub use actions::{CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};
 pub use codes::Code;
 pub use faults::{Fault, Faults};
 pub use ids::{
-    BrokerEpoch, BrokerId, Brokers, ClientId, ControllerEpoch, ControllerId, Directory, LeaderEpoch, Listed, Node,
-    Offset, Partition, PartitionEpoch, RecordId, ServerId, TopicId, TopicIndex,
+    BrokerEpoch, BrokerId, Brokers, ClientId, ControllerEpoch, ControllerId, Directory, GroupIndex, LeaderEpoch,
+    Listed, Node, Offset, Partition, PartitionEpoch, RecordId, ServerId, TopicId, TopicIndex, TransactionIndex,
 };
 pub use lanes::Lane;
-pub use records::{Batch, Records};
+pub use records::{Batch, Header, Records, Stamp};
 pub use settings::{Acks, Choice, Control, Election, TopicSettings, UncleanElection};

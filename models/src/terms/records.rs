@@ -1,17 +1,22 @@
 //! Records of clients, and the batches that carry them.
 
+use alloc::boxed::Box;
+use alloc::vec::Vec;
 use core::fmt;
 
-use serde::{Deserialize, Serialize};
+use serde::de::{self, SeqAccess, Visitor};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use sim_core::SmallVec;
 
-use super::{LeaderEpoch, Offset, RecordId};
+use super::{GroupIndex, LeaderEpoch, Offset, RecordId, TransactionIndex};
+use crate::coordinator::{group, txn};
 
 /// Record ids in the order of one batch.
 pub type Records = SmallVec<[RecordId; 2]>;
 
 /// Records that were appended together, with the leader epoch.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Batch {
     /// Offset of the first record.
     pub base: Offset,
@@ -19,9 +24,71 @@ pub struct Batch {
     pub epoch: LeaderEpoch,
     /// The records, in order.
     pub records: Records,
+    /// The kind of the batch. `None` for records without a producer id.
+    pub header: Option<Box<Header>>,
+}
+
+/// The kind of a batch, with the fields that only this kind has.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum Header {
+    /// Records of an idempotent or transactional producer.
+    Data(Stamp),
+    /// The end of a transaction, with the epoch of its coordinator.
+    Marker(txn::Marker, LeaderEpoch),
+    /// Entries of a group in `__consumer_offsets`.
+    Group(GroupIndex, Vec<group::Entry>),
+    /// The state of a transactional id in `__transaction_state`. `None` deletes it.
+    Transaction(TransactionIndex, Option<txn::Metadata>),
+}
+
+/// The numbers that a producer gives a batch (KIP-98).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct Stamp {
+    /// The producer id and epoch.
+    pub producer: txn::Producer,
+    /// The sequence number of the first record.
+    pub sequence: i32,
+    /// Whether the batch belongs to a transaction.
+    pub transactional: bool,
+}
+
+impl Header {
+    /// Returns the record id of a marker or an entry.
+    ///
+    /// # Panics
+    /// For the records of a producer, which have ids of their own.
+    pub fn label(&self) -> RecordId {
+        RecordId::labelled(match self {
+            Self::Data(_) => panic!("the records of a producer have no label"),
+            Self::Marker(marker, _) => marker.outcome.marker(),
+            Self::Group(_, entries) => match entries.first() {
+                Some(group::Entry::Offset(_, Some(_)) | group::Entry::PendingOffset(..)) => "offset",
+                Some(group::Entry::Marker(_, outcome)) => outcome.marker(),
+                Some(group::Entry::Group(_)) => "group",
+                Some(group::Entry::Offset(_, None)) | None => "tombstone",
+            },
+            Self::Transaction(_, entry) => entry.as_ref().map_or("tombstone", |entry| entry.state.name()),
+        })
+    }
+}
+
+impl fmt::Display for Stamp {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "producer epoch {}, sequence {}", self.producer.epoch, self.sequence)
+    }
 }
 
 impl Batch {
+    /// Returns a batch whose first record has the offset `base`.
+    pub fn new(base: Offset, epoch: LeaderEpoch, records: Records, header: Option<Box<Header>>) -> Self {
+        Self {
+            base,
+            epoch,
+            records,
+            header,
+        }
+    }
+
     /// The offset after the last record.
     pub fn end(&self) -> Offset {
         self.base.plus(self.records.len())
@@ -33,6 +100,52 @@ impl Batch {
             .iter()
             .enumerate()
             .map(|(at, record)| (self.base.plus(at), *record))
+    }
+}
+
+/// A batch without a header has no bytes for it, because stored runs contain the digests of such batches. An empty list of
+/// records announces a fourth field with the records and the header.
+impl Serialize for Batch {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let is_plain = self.header.is_none() && !self.records.is_empty();
+        let mut fields = serializer.serialize_struct("Batch", if is_plain { 3 } else { 4 })?;
+        fields.serialize_field("base", &self.base)?;
+        fields.serialize_field("epoch", &self.epoch)?;
+        if is_plain {
+            fields.serialize_field("records", &self.records)?;
+        } else {
+            fields.serialize_field("records", &Records::new())?;
+            fields.serialize_field("content", &(&self.records, &self.header))?;
+        }
+        fields.end()
+    }
+}
+
+impl<'de> Deserialize<'de> for Batch {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_struct("Batch", &["base", "epoch", "records", "content"], BatchVisitor)
+    }
+}
+
+struct BatchVisitor;
+
+impl<'de> Visitor<'de> for BatchVisitor {
+    type Value = Batch;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the fields of a batch, in order")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Batch, A::Error> {
+        let missing = <A::Error as de::Error>::missing_field;
+        let base = fields.next_element()?.ok_or_else(|| missing("base"))?;
+        let epoch = fields.next_element()?.ok_or_else(|| missing("epoch"))?;
+        let plain: Records = fields.next_element()?.ok_or_else(|| missing("records"))?;
+        let (records, header) = match plain.is_empty() {
+            true => fields.next_element()?.ok_or_else(|| missing("content"))?,
+            false => (plain, None),
+        };
+        Ok(Batch::new(base, epoch, records, header))
     }
 }
 

@@ -10,6 +10,7 @@ use crate::control::{raft_host, zookeeper};
 use crate::fact::Fact;
 use crate::message::{Command, Msg};
 use crate::metadata::Cluster;
+use crate::state::client::{Client, Work};
 use crate::state::{Slot, Value, slots};
 use crate::terms::{Control, Event, Fault, Lane, Local, Mark, Moment, Node, Timer};
 use crate::{Kafka, Stage, World};
@@ -78,6 +79,19 @@ impl Model for Kafka {
             (Value::ZkServer(server), Op::Mark(mark)) => server.mark(*mark),
             (Value::ZkSession(session), Op::Mark(mark)) => session.mark(*mark),
             (Value::Log(log), Op::Mark(Mark::Unused)) => log.reset_if_unused(),
+            (Value::Coordinator(own), Op::Mark(Mark::Ended)) => **own = Default::default(),
+            (Value::Coordinator(own), Op::Mark(mark @ (Mark::Freeze | Mark::Thaw))) => {
+                own.frozen = *mark == Mark::Freeze
+            }
+            (Value::Purgatory(own), Op::Mark(Mark::Ended)) => **own = Default::default(),
+            (Value::Purgatory(_), Op::Mark(Mark::Freeze | Mark::Thaw)) => {}
+            (
+                Value::Client(Client {
+                    work: Work::Application(own),
+                    ..
+                }),
+                Op::Mark(mark),
+            ) => own.mark(*mark),
             (Value::Links(links), Op::Mark(Mark::Close(from, to))) => links.close(*from, *to),
             (Value::Links(links), Op::Mark(Mark::Heal(from, to))) => links.open(*from, *to),
             (value, op) => panic!("no such operation on {value:?}: {op}"),
@@ -120,6 +134,7 @@ impl Model for Kafka {
             // Kafka: `KafkaController.onControllerFailover`.
             Timer::FirstBalance => Span::from_s(5),
             Timer::Flush => Span::from_ms(1),
+            Timer::Coordinator(..) | Timer::Lookup(_) => panic!("only worlds without a clock have the timer `{timer}`"),
             Timer::Retry => times.boot,
             Timer::IsrNotice => times.isr_notice,
             Timer::Leave if matches!(node, Node::Voter(_)) => SHUTDOWN,
@@ -159,7 +174,8 @@ impl Model for Kafka {
             Value::KafkaController(controller) => controller.timers.is_frozen(),
             Value::RaftManager(manager) => manager.timers.is_frozen(),
             Value::QuorumController(controller) => controller.controller.timers.is_frozen(),
-            Value::Allegiance(_) | Value::Committed(_) => false,
+            Value::Coordinator(coordinator) => coordinator.frozen,
+            Value::Allegiance(_) | Value::Committed(_) | Value::Purgatory(_) => false,
             Value::ZkServer(_) | Value::ZkSession(_) | Value::Agreed(_) => false,
             Value::Lent | Value::Faults(_) | Value::Links(_) | Value::Controller(_) | Value::Image(_) => false,
             Value::Log(_) | Value::Client(_) | Value::Ledger(_) => false,
@@ -227,6 +243,8 @@ fn on_queue(queue: &mut Queue<Msg>, op: &Op<Kafka>) {
         Op::Push(msg) if msg.lane() == Lane::Client => queue.ask(msg.clone()),
         // A controller that is down refuses requests, and the broker gets an error.
         Op::Push(msg @ Msg::Forwarded(_)) => queue.ask(msg.clone()),
+        // So does a broker with markers and verifications.
+        Op::Push(msg @ Msg::Call(call)) if call.is_request() => queue.ask(msg.clone()),
         // So does a ZooKeeper server.
         Op::Push(msg @ Msg::Zab(zab)) if zab.is_of_client() && msg.is_request() => queue.ask(msg.clone()),
         Op::Mark(Mark::Outdated(epoch, waiting)) => {

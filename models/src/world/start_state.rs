@@ -235,6 +235,7 @@ fn write(log: &mut Log, record: RecordId) {
         base: Offset::ZERO,
         epoch: LeaderEpoch(0),
         records: [record].into_iter().collect(),
+        header: None,
     });
     log.set_high_watermark(Offset(1));
     log.write_checkpoint();

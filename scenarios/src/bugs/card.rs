@@ -98,11 +98,13 @@ pub enum Layer {
     ZooKeeper,
     /// Partition reassignment.
     Reassign,
+    /// Groups, transactions, and producers that number their batches.
+    Coordinator,
 }
 
 impl Layer {
     /// All layers.
-    pub const ALL: [Layer; 8] = [
+    pub const ALL: [Layer; 9] = [
         Layer::Replication,
         Layer::Disk,
         Layer::Controller,
@@ -111,6 +113,7 @@ impl Layer {
         Layer::Quorum,
         Layer::ZooKeeper,
         Layer::Reassign,
+        Layer::Coordinator,
     ];
 
     /// Returns the name used on cards.
@@ -124,6 +127,7 @@ impl Layer {
             Layer::Quorum => "Quorum",
             Layer::ZooKeeper => "ZooKeeper",
             Layer::Reassign => "Reassign",
+            Layer::Coordinator => "Coordinator",
         }
     }
 }

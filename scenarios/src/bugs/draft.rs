@@ -18,7 +18,7 @@ use sim_core::trace::{Decision, perform};
 
 use super::card::{Budgets, Layer};
 use super::judge::{ineffective, with_beyond};
-use crate::build::{Built, Refusal, build, has_quorum};
+use crate::build::{Built, Refusal, build, has_quorum, is_hosted};
 use crate::cause::{Causes, causes};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::diagnostic::{Diagnostic, Kind};
@@ -168,7 +168,9 @@ fn layer(scenario: &Scenario, spent: &[(Fault, u8)], property: &str) -> (Layer, 
     let has_spent = |faults: &[Fault]| spent.iter().any(|(fault, _)| faults.contains(fault));
     let moves = |command: &AdminCommand| matches!(command, AdminCommand::Reassign { .. });
     let needs = find(property).map_or(&[][..], |property| property.needs);
-    if has_quorum(scenario) {
+    if is_hosted(scenario) {
+        (Layer::Coordinator, None)
+    } else if has_quorum(scenario) {
         (Layer::Quorum, None)
     } else if has_spent(&[Fault::Admin]) && scenario.faults.admin.iter().any(moves) {
         (Layer::Reassign, None)

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use checker::explore::SAMPLERS;
 use models::config::Pace;
 use models::faults::Fault;
-use models::features::{Features, preset};
+use models::features::{Features, coordination, preset};
 use models::{raft, zab};
 
 use super::Bug;
@@ -335,12 +335,13 @@ fn is_switch(key: &str) -> bool {
     switches().any(|name| name == key)
 }
 
-/// Returns all switches: of nodes, of a quorum of controllers, and of ZooKeeper's servers.
+/// Returns all switches: of nodes, of a quorum of controllers, of ZooKeeper's servers, and of coordinators.
 fn switches() -> impl Iterator<Item = &'static str> {
     let all = Features::TABLE
         .iter()
         .chain(raft::Rules::TABLE)
-        .chain(zab::Rules::TABLE);
+        .chain(zab::Rules::TABLE)
+        .chain(coordination::Rules::TABLE);
     all.map(|(name, ..)| *name)
 }
 
@@ -351,7 +352,10 @@ pub fn switch_of(scenario: &Scenario, key: &str) -> Option<String> {
     }
     let of_nodes = preset(&scenario.preset)?.features.words();
     let of_quorums = raft::Rules::of_preset(&scenario.preset).words().into_iter();
-    let mut words = of_nodes.into_iter().chain(of_quorums).chain(zab::Rules::ALL_ON.words());
+    let of_others = of_quorums
+        .chain(zab::Rules::ALL_ON.words())
+        .chain(coordination::Rules::of_preset(&scenario.preset).words());
+    let mut words = of_nodes.into_iter().chain(of_others);
     let (_, word) = words.find(|(name, _)| *name == key)?;
     Some(word.to_owned())
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::config::{Config, Control};
-use models::features::{Features, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, is_readable, preset};
+use models::features::{Features, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, coordination, is_readable, preset};
 use models::{raft, zab};
 
 use crate::bugs::switch_of;
@@ -68,6 +68,10 @@ pub(super) fn of(scenario: &Scenario, config: &Config) -> Vec<Rule> {
     if config.ensemble.is_some() {
         let safe = zab::Rules::ALL_ON.words();
         of_others(zab::Rules::TABLE, zab::Rules::values(), safe);
+    }
+    if config.coordination.is_some() {
+        let safe = coordination::Rules::of_preset(newest).words();
+        of_others(coordination::Rules::TABLE, coordination::Rules::values(), safe);
     }
     rules.extend(unclean(scenario));
     rules

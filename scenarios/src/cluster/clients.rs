@@ -301,7 +301,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(super) fn has_work(&self) -> bool {
         let works = |client| match &self.client(client).work {
             Progress::Producer { left, sending } => *left > 0 || sending.is_some(),
-            Progress::Consumer(_) | Progress::Relay(_) => false,
+            Progress::Consumer(_) | Progress::Relay(_) | Progress::Application(_) => false,
         };
         self.timed.world.config().client_ids().any(works)
     }

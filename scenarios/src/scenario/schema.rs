@@ -3,6 +3,8 @@
 //! Enums are externally tagged and structs refuse unknown fields, because only then the RON parser reports the misspelt word
 //! and its position.
 
+mod clients;
+
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -20,6 +22,7 @@ pub const NEWEST_PRESET: &str = models::features::NEWEST;
 pub const FORMAT_VERSION: u32 = 1;
 
 pub use crate::command::ids::{NodeId, PartitionIndex};
+pub use clients::{Acks, Client, IN_FLIGHT_MAX, Reset, TransactionEnd, Wants};
 
 /// One scenario: cluster, topics, clients, script, fault budget, properties and expectation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,6 +114,11 @@ impl Scenario {
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         self.script.iter().chain(&self.meanwhile)
     }
+
+    /// Returns true if the scenario has a script, or asks for a clock.
+    pub fn has_time(&self) -> bool {
+        !self.script.is_empty() || self.clock == Some(Clock::On)
+    }
 }
 
 /// A description of the scenario in one sentence.
@@ -195,142 +203,6 @@ impl Topic {
             None => u64::from(self.replication.unwrap_or(1)),
         }
     }
-}
-
-/// A client that runs independently of the script.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub enum Client {
-    /// Writes records `m1`, `m2`, ... to a topic.
-    Producer {
-        /// Name of the client, unique in the scenario.
-        id: String,
-        /// Topic that it writes to.
-        topic: String,
-        /// Partition that it writes to. Default: all partitions in turn.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        partition: Option<PartitionIndex>,
-        /// Replicas that must store a record before the leader responds.
-        #[serde(default)]
-        acks: Acks,
-        /// Number of records to write.
-        records: u32,
-        /// Kafka's `enable.idempotence`. Default: that of the preset.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        idempotent: Option<bool>,
-        /// Kafka's `retries`. Default: that of the preset.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        retries: Option<u32>,
-        /// Kafka's `delivery.timeout.ms`.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        timeout: Option<TimeSpan>,
-        /// Number of records in a batch. Default: 1.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        batch: Option<u32>,
-    },
-    /// Reads all partitions of a topic, without a group.
-    Consumer {
-        /// Name of the client, unique in the scenario.
-        id: String,
-        /// Topic that it reads.
-        topic: String,
-        /// The offset at which it starts.
-        #[serde(default)]
-        reset: Reset,
-        /// The data that it requests.
-        #[serde(default, skip_serializing_if = "is_default")]
-        wants: Wants,
-        /// Kafka's `client.rack`. With `replica.selector.class`, the consumer reads from a replica in that rack.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        rack: Option<String>,
-    },
-    /// Consumers that share the partitions of a topic.
-    Group {
-        /// Kafka's `group.id`, unique in the scenario.
-        id: String,
-        /// Topic that the group reads.
-        topic: String,
-        /// Number of members.
-        members: u32,
-        /// The offset at which the group starts if it has no committed offset.
-        #[serde(default)]
-        reset: Reset,
-    },
-}
-
-impl Client {
-    /// Returns the name of the client.
-    pub fn id(&self) -> &str {
-        match self {
-            Client::Producer { id, .. } | Client::Consumer { id, .. } | Client::Group { id, .. } => id,
-        }
-    }
-
-    /// Returns an event for each member of a group that starts it. Other clients have no members.
-    pub fn members(&self) -> Vec<Event> {
-        let Client::Group {
-            id,
-            topic,
-            members,
-            reset,
-        } = self
-        else {
-            return Vec::new();
-        };
-        let member = |number| Event::Consume {
-            consumer: format!("{id}-{number}"),
-            group: id.clone(),
-            topics: vec![topic.clone()],
-            assignor: None,
-            protocol: Default::default(),
-            reset: *reset,
-            isolation: Default::default(),
-            session: None,
-            at: None,
-        };
-        (1..=*members).map(member).collect()
-    }
-
-    /// Returns the topic that the client writes or reads.
-    pub fn topic(&self) -> &str {
-        match self {
-            Client::Producer { topic, .. } | Client::Consumer { topic, .. } | Client::Group { topic, .. } => topic,
-        }
-    }
-}
-
-/// The data that a consumer requests.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Wants {
-    /// Records.
-    #[default]
-    Records,
-    /// Only the end offset of the log, as tools that monitor lag do.
-    EndOffset,
-}
-
-/// Kafka's `acks`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Acks {
-    /// `acks=all` (-1): all in-sync replicas have the record.
-    #[default]
-    All,
-    /// `acks=1`: the leader has the record.
-    One,
-    /// `acks=0`: the leader sends no response.
-    None,
-}
-
-/// Kafka's `auto.offset.reset`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Reset {
-    /// The first offset of the log.
-    Earliest,
-    /// The end of the log.
-    #[default]
-    Latest,
-    /// No reset: the consumer reports an error.
-    None,
 }
 
 /// State of the cluster at step 1.

@@ -266,8 +266,9 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::ReadReplica => {
             matches!(node, Node::Client(_))
         }
-        Timer::Backoff(_) | Timer::MetadataAge => matches!(node, Node::Client(_)),
-        Timer::Retry | Timer::Heartbeat | Timer::IsrCheck => matches!(node, Node::Broker(_)),
+        Timer::Backoff(_) | Timer::MetadataAge | Timer::Lookup(_) => matches!(node, Node::Client(_)),
+        Timer::Heartbeat => matches!(node, Node::Broker(_) | Node::Client(_)),
+        Timer::Retry | Timer::IsrCheck | Timer::Coordinator(..) => matches!(node, Node::Broker(_)),
         Timer::Lag(..) | Timer::FetchWait(..) | Timer::Propose(_) | Timer::LookAgain(_) => {
             matches!(node, Node::Broker(_))
         }

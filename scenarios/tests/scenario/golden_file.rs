@@ -557,7 +557,8 @@ fn values_of_a_wrong_kind() {
            |
         13 |         Producr(id: "p1", topic: "skcc-college", acks: All, idempotent: ...
            |         ^^^^^^^
-          = help: did you mean `Producer`? one of Producer, Consumer, Group
+          = help: did you mean `Producer`? one of Producer, Consumer, Group, Member,
+                  Idempotent, Transactional
     "#]],
     );
     check_sample(

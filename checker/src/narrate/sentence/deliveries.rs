@@ -74,6 +74,7 @@ impl Teller<'_, '_> {
                 self.node(to)
             ),
             Msg::NewController => format!("{} detects a new active controller", self.node(to)),
+            Msg::Call(call) => self.call(to, from, call),
             other => self.about_ends(to, from, other),
         }
     }
@@ -126,7 +127,7 @@ impl Teller<'_, '_> {
         }
     }
 
-    fn produce(&self, to: Node, list: &[RecordId], partition: Partition) -> String {
+    pub(super) fn produce(&self, to: Node, list: &[RecordId], partition: Partition) -> String {
         let (me, list, within) = (self.node(to), records(list), self.names.within(partition));
         match (self.appended_at(), self.produce_error()) {
             (Some(base), _) => format!("{me} appends {list}{within} at offset {base}"),
@@ -350,7 +351,7 @@ impl Teller<'_, '_> {
         format!("{} {}{within}{cut}{late}", self.node(to), receives_end(asked, result))
     }
 
-    fn appended_at(&self) -> Option<Offset> {
+    pub(super) fn appended_at(&self) -> Option<Offset> {
         self.tale.changes(self.step).find_map(|change| {
             let (_, Value::Log(before), Value::Log(after)) = change else {
                 return None;
@@ -359,7 +360,7 @@ impl Teller<'_, '_> {
         })
     }
 
-    fn produce_error(&self) -> Option<Code> {
+    pub(super) fn produce_error(&self) -> Option<Code> {
         self.step.sent().find_map(|(_, msg)| {
             let Msg::Produced { result, .. } = msg else { return None };
             result.err()

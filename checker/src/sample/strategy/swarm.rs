@@ -101,7 +101,7 @@ fn class(action: &Action<Kafka>) -> (usize, Option<Node>) {
             Lane::Metadata | Lane::Channel => (1, Some(*to)),
             Lane::Alter(_) => (2, Some(*to)),
             Lane::Fetch(_) => (3, Some(*to)),
-            Lane::Client => (4, Some(*to)),
+            Lane::Client | Lane::Markers | Lane::Verification => (4, Some(*to)),
         },
         Action::Deliver(_) => (3, None),
         Action::DeliverOverdue(_) => (5, None),

@@ -142,17 +142,17 @@ fn owner(config: &Config, slot: Slot) -> Option<Node> {
         Slot::Client(id) => Some(Node::Client(id)),
         Slot::RaftManager(id) | Slot::QuorumController(id) => Some(config.roster().node(id)),
         Slot::ZkServer(id) => Some(Node::Server(id)),
-        Slot::ZkSession(id) => Some(Node::Broker(id)),
+        Slot::ZkSession(id) | Slot::Coordinator(id, _) | Slot::Purgatory(id, _) => Some(Node::Broker(id)),
         Slot::Queue(..) | Slot::Faults | Slot::Links | Slot::Ledger | Slot::Committed | Slot::Agreed => None,
     }
 }
 
 fn partition_of(slot: Slot) -> Option<Partition> {
     match slot {
-        Slot::Replica(_, at) | Slot::Log(_, at) => Some(at),
+        Slot::Replica(_, at) | Slot::Log(_, at) | Slot::Coordinator(_, at) | Slot::Purgatory(_, at) => Some(at),
         Slot::Queue(_, _, Lane::Fetch(at) | Lane::Alter(at)) => Some(at),
         Slot::Queue(_, _, Lane::Control | Lane::Metadata | Lane::Client | Lane::Session | Lane::Channel) => None,
-        Slot::Queue(_, _, Lane::Ask | Lane::Answer) => None,
+        Slot::Queue(_, _, Lane::Ask | Lane::Answer | Lane::Markers | Lane::Verification) => None,
         Slot::ZooKeeper | Slot::Allegiance(_) | Slot::KafkaController(_) => None,
         Slot::RaftManager(_) | Slot::QuorumController(_) | Slot::Committed => None,
         Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Agreed => None,

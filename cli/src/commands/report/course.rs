@@ -133,7 +133,7 @@ impl Teller<'_, '_> {
 /// Returns the kind of traffic on a connection.
 fn kind(lane: Lane) -> &'static str {
     match lane {
-        Lane::Client => "client",
+        Lane::Client | Lane::Markers | Lane::Verification => "client",
         Lane::Fetch(_) => "fetch",
         Lane::Metadata => "metadata",
         Lane::Control | Lane::Alter(_) | Lane::Session | Lane::Channel | Lane::Ask | Lane::Answer => "control",

@@ -1,7 +1,7 @@
 //! Names the action of a step by a word and its subjects, from which the page makes a sentence in other languages.
 
 use checker::narrate::Step;
-use models::actions::{Event, Timer};
+use models::actions::{CoordinatorTimer, Event, Timer};
 use models::config::Config;
 use models::ids::{BrokerId, Node};
 use models::message::Command;
@@ -43,7 +43,9 @@ pub fn words(config: &Config, step: &Step) -> Vec<String> {
 
 fn of_timer(timer: Timer) -> &'static str {
     match timer {
-        Timer::Session(_) => "session",
+        Timer::Session(_) | Timer::Coordinator(_, CoordinatorTimer::Session(..)) => "session",
+        Timer::Coordinator(_, CoordinatorTimer::Markers(_)) | Timer::Lookup(_) => "retry",
+        Timer::Coordinator(..) => "timeout",
         Timer::Balance | Timer::FirstBalance => "balance",
         Timer::Heartbeat | Timer::Idle => "heartbeat",
         Timer::Lag(..) | Timer::IsrCheck => "lag",

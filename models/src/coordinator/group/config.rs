@@ -64,6 +64,8 @@ pub enum Expiry {
     All,
     /// Offsets of topics that no member subscribes to (KIP-211, KIP-496).
     Unused,
+    /// Like `Unused`, but the subscriptions are unknown until the first rebalance of an empty group ends. Before KAFKA-13636.
+    UnusedOrUnknown,
 }
 
 /// Rules that a search switches off to show why they exist.

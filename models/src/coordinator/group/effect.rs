@@ -4,6 +4,7 @@ use alloc::collections::VecDeque;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
 use super::config::Config;
@@ -49,7 +50,7 @@ pub enum Effect {
 }
 
 /// A timer of a group.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timer {
     /// `group.initial.rebalance.delay.ms`
     InitialDelay,

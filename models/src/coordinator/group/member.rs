@@ -6,6 +6,7 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use serde::{Deserialize, Serialize};
 use sim_core::Span;
 
 use super::assignor::{Assignor, Library, Subscriber};
@@ -41,7 +42,7 @@ pub enum Strategy {
 }
 
 /// A member as its own process sees it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Member {
     /// Empty without an id.
     pub id: String,
@@ -57,7 +58,7 @@ pub struct Member {
 }
 
 /// The next request of a member.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Stage {
     /// It joins at once.
     #[default]

@@ -4,6 +4,7 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
 use crate::coordinator::error::CoordinatorError;
@@ -17,7 +18,7 @@ pub const LEAVE_EPOCH: i32 = -1;
 pub const STATIC_LEAVE_EPOCH: i32 = -2;
 
 /// A request for one group.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Request {
     /// `JoinGroup`. The response is [`Response::Joined`] or [`Response::MemberIdRequired`].
     Join(Join),
@@ -47,7 +48,7 @@ pub enum Request {
 }
 
 /// A response. A request without a response of its own gets [`Response::Done`], and each may get [`Response::Refused`].
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Response {
     Done,
     Refused(CoordinatorError),
@@ -63,7 +64,7 @@ pub enum Response {
 pub type Fetched = BTreeMap<TopicPartition, Result<Option<Committed>, CoordinatorError>>;
 
 /// The process behind a member.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Client {
     /// `client.id`
     pub id: String,
@@ -73,7 +74,7 @@ pub struct Client {
 }
 
 /// The member that sends a request. The default is a client outside the group.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Sender {
     pub member: String,
     /// `group.instance.id`
@@ -93,7 +94,7 @@ impl Default for Sender {
 }
 
 /// `JoinGroup`
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Join {
     /// From version 4 on, a new member gets its id first. From version 9 on, a static leader can skip the assignment.
     pub version: i16,
@@ -110,14 +111,14 @@ pub struct Join {
 }
 
 /// An assignor that a member supports.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Protocol {
     pub name: String,
     pub metadata: Metadata,
 }
 
 /// The data that a member sends to the leader.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Metadata {
     /// The encoding of a real client. The coordinator only compares and forwards it.
     pub bytes: Vec<u8>,
@@ -126,7 +127,7 @@ pub struct Metadata {
 }
 
 /// Kafka: `ConsumerProtocolSubscription`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Subscription {
     pub topics: BTreeSet<String>,
     /// The partitions that the member keeps during the rebalance.
@@ -138,7 +139,7 @@ pub struct Subscription {
 }
 
 /// The data that the leader sends to a member.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Assignment {
     /// The encoding of a real client. Empty if the coordinator has assigned the partitions: then the host encodes them.
     pub bytes: Vec<u8>,
@@ -154,7 +155,7 @@ impl From<Partitions> for Assignment {
 }
 
 /// The response to `JoinGroup`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Joined {
     pub member: String,
     pub generation: i32,
@@ -169,7 +170,7 @@ pub struct Joined {
 }
 
 /// `SyncGroup`
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SyncGroup {
     pub sender: Sender,
     /// The selected protocol. `None` before version 5.
@@ -179,7 +180,7 @@ pub struct SyncGroup {
 }
 
 /// `ConsumerGroupHeartbeat`. A field without a value has not changed since the last request.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ConsumerHeartbeat {
     /// The client draws it (KIP-1082). For version 0, the host does.
     pub member: String,
@@ -194,7 +195,7 @@ pub struct ConsumerHeartbeat {
 }
 
 /// The response to `ConsumerGroupHeartbeat`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Reconciled {
     pub member: String,
     pub epoch: i32,
@@ -205,7 +206,7 @@ pub struct Reconciled {
 }
 
 /// `OffsetCommit` and `TxnOffsetCommit`
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Commit {
     pub sender: Sender,
     /// The producer id, if the offsets belong to a transaction.
@@ -214,7 +215,7 @@ pub struct Commit {
 }
 
 /// A committed offset.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Committed {
     pub offset: i64,
     pub leader_epoch: Option<i32>,

@@ -185,6 +185,9 @@ impl Group {
         let (topics, emptied) = match &self.membership {
             _ if config.expiry == Expiry::All => (Some([].into()), None),
             Membership::Classic(group) if group.phase == Phase::Empty => (Some([].into()), group.emptied),
+            Membership::Classic(group) if config.expiry == Expiry::UnusedOrUnknown && group.delay.is_some() => {
+                (Some([].into()), None)
+            }
             Membership::Classic(group) if group.phase != Phase::Stable || !group.has_consumers() => (None, None),
             Membership::Absent | Membership::Classic(_) | Membership::Consumer(_) => (self.membership.topics(), None),
         };

@@ -4,6 +4,7 @@ use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
 use super::assignor::Assignor;
@@ -11,7 +12,7 @@ use super::message::{Assignment, CONSUMER_TYPE, Client, Committed, Metadata, Pro
 use crate::coordinator::terms::{Outcome, PartitionCounts, Partitions, RequestId, TopicPartition};
 
 /// A `group.id` at its coordinator. The default is a group that does not exist.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Group {
     pub membership: Membership,
     /// The offsets whose entries are replicated.
@@ -21,7 +22,7 @@ pub struct Group {
 }
 
 /// The members of a group, by its type.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Membership {
     /// The group does not exist.
     #[default]
@@ -31,7 +32,7 @@ pub enum Membership {
 }
 
 /// The state of a group, as tools print it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Phase {
     #[default]
     Empty,
@@ -47,7 +48,7 @@ pub enum Phase {
 }
 
 /// A group whose leader assigns the partitions.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ClassicGroup {
     pub phase: Phase,
     pub generation: i32,
@@ -66,7 +67,7 @@ pub struct ClassicGroup {
 }
 
 /// The progress of `group.initial.rebalance.delay.ms`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(super) struct InitialDelay {
     /// The length of the running timer.
     pub(super) current: Span,
@@ -77,7 +78,7 @@ pub(super) struct InitialDelay {
 }
 
 /// A member of a classic group.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ClassicMember {
     pub client: Client,
     pub session: Span,
@@ -95,7 +96,7 @@ pub struct ClassicMember {
 }
 
 /// A group whose coordinator assigns the partitions (KIP-848).
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ConsumerGroup {
     pub epoch: i32,
     /// The group epoch for which the targets were computed.
@@ -106,7 +107,7 @@ pub struct ConsumerGroup {
 }
 
 /// A member of a consumer group.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ConsumerMember {
     pub client: Client,
     pub epoch: i32,
@@ -126,7 +127,7 @@ pub struct ConsumerMember {
 }
 
 /// The progress of a member towards its target. Kafka: `MemberState`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Progress {
     #[default]
     Stable,
@@ -137,7 +138,7 @@ pub enum Progress {
 }
 
 /// The offsets of a group.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Offsets {
     pub committed: BTreeMap<TopicPartition, Committed>,
     /// The offsets of open transactions, by producer id. `None` if a later commit has replaced the offset.
@@ -147,7 +148,7 @@ pub struct Offsets {
 /// A record of `__consumer_offsets`.
 ///
 /// Differs from Kafka: one entry has all members of a consumer group. Kafka writes several records for each member in one batch.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Entry {
     /// `None` deletes the offset.
     Offset(TopicPartition, Option<Committed>),
@@ -159,7 +160,7 @@ pub enum Entry {
 }
 
 /// An append that waits for its replication.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(super) struct Write {
     /// The entries about offsets. They take effect after the replication.
     pub(super) offsets: Vec<Entry>,
@@ -167,7 +168,7 @@ pub(super) struct Write {
 }
 
 /// Work that follows the replication of an append.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(super) enum Deferred {
     Respond(RequestId, Response),
     /// A fetch of stable offsets.
@@ -192,6 +193,15 @@ impl Membership {
             Self::Absent => 0,
             Self::Classic(group) => group.generation,
             Self::Consumer(group) => group.epoch,
+        }
+    }
+
+    /// Returns the generation of a member, or its member epoch. `None` if the group has no such member.
+    pub fn member_generation(&self, id: &str) -> Option<i32> {
+        match self {
+            Self::Absent => None,
+            Self::Classic(group) => group.members.contains_key(id).then_some(group.generation),
+            Self::Consumer(group) => group.members.get(id).map(|member| member.epoch),
         }
     }
 

@@ -2,6 +2,8 @@
 
 use alloc::vec::Vec;
 
+use serde::{Deserialize, Serialize};
+
 use super::message::{Context, Effect, Input, Marker, Request, Response, Timer};
 use super::requests::{self, Decision};
 use super::state::{Metadata, Producer, TransactionState};
@@ -9,7 +11,7 @@ use crate::coordinator::error::CoordinatorError;
 use crate::coordinator::terms::RequestId;
 
 /// A `transactional.id` at its coordinator. The default is one that does not exist.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Transaction {
     /// The replicated state. After the result is stored, it has only the partitions whose markers are missing.
     pub metadata: Option<Metadata>,
@@ -17,7 +19,7 @@ pub struct Transaction {
 }
 
 /// An entry that is not replicated yet, with the response that waits for it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 struct Transition {
     entry: Option<Metadata>,
     response: Option<(RequestId, Response)>,

@@ -1,5 +1,6 @@
 //! The interface between a `transactional.id` and its host: settings, requests, responses, timers and effects.
 
+use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
 use super::state::{Metadata, Producer};
@@ -7,7 +8,7 @@ use crate::coordinator::error::CoordinatorError;
 use crate::coordinator::terms::{Outcome, Partitions, RequestId, TopicPartition};
 
 /// The version of the protocol of transactions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Version {
     /// All transactions of a producer have one epoch.
     One,
@@ -49,7 +50,7 @@ pub struct Context<'a> {
 }
 
 /// A request for one `transactional.id`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Request {
     /// `InitProducerId`. A running producer names itself to get its next epoch (KIP-360).
     Init { timeout: Span, current: Option<Producer> },
@@ -93,7 +94,7 @@ pub enum Effect {
 }
 
 /// The timer of a `transactional.id`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timer {
     /// `transaction.timeout.ms`
     Timeout,
@@ -102,7 +103,7 @@ pub enum Timer {
 }
 
 /// The end of a transaction in a partition.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Marker {
     pub producer: Producer,
     pub outcome: Outcome,

@@ -1,9 +1,11 @@
 //! The state of a transactional producer in one partition, and the checks of its leader. Kafka: `ProducerAppendInfo`.
 
+use serde::{Deserialize, Serialize};
+
 use crate::coordinator::error::CoordinatorError;
 
 /// A producer id in a partition. It follows from the records and markers of the log. Kafka: `ProducerStateEntry`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ProducerEntry {
     pub epoch: i16,
     /// The epoch of the coordinator that wrote the last marker.

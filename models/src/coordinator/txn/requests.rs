@@ -111,6 +111,10 @@ pub(super) fn end(
     };
     let may_abort_nothing = version == Version::Two && outcome == Outcome::Abort;
     match own.state {
+        // Kafka 4.x checks for a pending transition first. The completion is pending while markers are written.
+        TransactionState::Prepared(_) if version == Version::Two => {
+            return Err(CoordinatorError::ConcurrentTransactions);
+        }
         TransactionState::Ongoing if is_current => {}
         TransactionState::Complete(stored) if is_repeated && stored == outcome => {
             return Ok(Decision::Unchanged(own.producer));

@@ -1,11 +1,12 @@
 //! The state of a `transactional.id`, as `__transaction_state` stores it.
 
+use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
 use crate::coordinator::terms::{Outcome, Partitions};
 
 /// The id and the epoch of a producer.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Producer {
     pub id: i64,
     pub epoch: i16,
@@ -24,7 +25,7 @@ impl Producer {
 }
 
 /// The state of a `transactional.id`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum TransactionState {
     /// No transaction yet.
     #[default]
@@ -52,7 +53,7 @@ impl TransactionState {
 }
 
 /// An entry of the log. Kafka: `TransactionMetadata`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Metadata {
     pub producer: Producer,
     /// The producer before it asked for a new epoch, or before its id was exhausted. A repeated request still has it.

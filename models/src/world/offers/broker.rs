@@ -3,7 +3,7 @@
 use sim_core::{Action, Hold, Input, Offer, Op};
 
 use super::parts::{Offers, environment, firing, to_keepers};
-use super::{raft_host, zookeeper};
+use super::{hosting, raft_host, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, Pace};
 use crate::message::Command;
@@ -87,7 +87,7 @@ fn firing_of_life(config: &Config, id: BrokerId, life: &Life, timer: Timer) -> O
             .map(|partition| (me, Input::Local(Local::CheckIsr(partition))));
         offer.steps.extend(checks);
     }
-    offer
+    hosting::followed(config, offer)
 }
 
 /// Actions of a stopped broker: a start, unless its disk has failed, and a wipe of its data folder.
@@ -124,6 +124,12 @@ fn start(config: &Config, id: BrokerId) -> Offer<Kafka> {
         .filter(|(_, to, lane)| *to == me && *lane != Lane::Channel);
     let listen = |offer: Offer<Kafka>, (from, to, lane)| offer.op(Slot::Queue(from, to, lane), Op::Listen);
     let offer = inbound.fold(environment(Event::Start(id)), listen);
+    // The end of a peer may have closed these connections while the process was down.
+    let outbound = config.coordination.iter().flat_map(|_| lanes(config));
+    let outbound = outbound.filter(|(from, _, lane)| *from == me && lane.is_of_transactions());
+    let offer = outbound.fold(offer, |offer, (from, to, lane)| {
+        offer.op(Slot::Queue(from, to, lane), Op::Open)
+    });
     let offer = zookeeper::without_client(config, offer, id).step(me, Input::Local(Local::Start));
     match &config.quorum {
         None => offer,
@@ -149,8 +155,8 @@ pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) 
             } else {
                 offer
             };
-        } else if from == me && matches!(to, Node::Client(_)) {
-            // The client gets a disconnect. Its requests until then are lost.
+        } else if from == me && to != me && (matches!(to, Node::Client(_)) || lane.is_of_transactions()) {
+            // The peer gets a disconnect. Its requests until then are lost.
             offer = offer.op(slot, Op::Break).op(Slot::Queue(to, from, lane), Op::Reset);
         } else if from == me {
             // Differs from Kafka: other brokers get no disconnect. They wait for new metadata in any case, because a
@@ -170,7 +176,7 @@ pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) 
     if how != End::Clean {
         offer = zookeeper::without_client(config, offer, id);
     }
-    offer = offer.step(me, Input::Local(Local::End(how)));
+    offer = hosting::marked(config, offer, id, Mark::Ended).step(me, Input::Local(Local::End(how)));
     if let Some(roster) = &config.quorum {
         offer = raft_host::end_member(config, offer, roster.host(id), how);
     }
@@ -215,6 +221,7 @@ fn suspended(config: &Config, id: BrokerId, event: Event, timers: Mark, traffic:
     for partition in config.hosted(id) {
         offer = offer.op(Slot::Replica(id, partition), Op::Mark(timers));
     }
+    offer = hosting::marked(config, offer, id, timers);
     // With individually simulated ZooKeeper servers, the client is part of the process.
     let own_client = config.ensemble.is_some().then_some((me, Node::ZooKeeper));
     if own_client.is_some() {
@@ -233,9 +240,11 @@ fn stall(config: &Config, id: BrokerId, event: Event, disk: Disk, traffic: Op<Ka
     let mut offer = environment(event);
     for (from, to, lane) in lanes(config).into_iter().filter(|(_, to, _)| *to == me) {
         match lane {
-            Lane::Fetch(_) | Lane::Client => offer = offer.op(Slot::Queue(from, to, lane), traffic.clone()),
+            Lane::Fetch(_) | Lane::Client | Lane::Markers => {
+                offer = offer.op(Slot::Queue(from, to, lane), traffic.clone())
+            }
             Lane::Control | Lane::Metadata | Lane::Alter(_) | Lane::Session | Lane::Channel => {}
-            Lane::Ask | Lane::Answer => {}
+            Lane::Ask | Lane::Answer | Lane::Verification => {}
         }
     }
     offer.step(me, Input::Local(Local::Disk(disk)))
@@ -257,7 +266,7 @@ pub(super) fn of_replica(
     }
     out.extend(replica.timers.ready().iter().map(|timer| match timer {
         Timer::Exit(_) => end(config, Offer::new(Action::Fire(me, *timer)), id, End::Exit),
-        timer => firing(me, *timer),
+        timer => hosting::followed(config, firing(me, *timer)),
     }));
 }
 

@@ -2,6 +2,7 @@
 
 mod broker;
 mod first_use;
+mod hosting;
 mod links;
 mod parts;
 mod queues;
@@ -13,7 +14,7 @@ use sim_core::{Action, Input, Offer};
 use crate::Kafka;
 use crate::config::Config;
 use crate::message::Command;
-use crate::state::client::Client;
+use crate::state::client::{Client, Work};
 use crate::state::kraft::Controller;
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerId, ClientId, Control, Event, Fault, Lane, Node, Timer};
@@ -29,7 +30,7 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::Life(id), Value::Life(life)) => of_life(config, id, life, out),
         (Slot::Replica(id, partition), Value::Replica(replica)) => of_replica(config, (id, partition), replica, out),
         (Slot::Controller, Value::Controller(controller)) => of_controller(config, controller, out),
-        (Slot::Client(id), Value::Client(client)) => of_client(id, client, out),
+        (Slot::Client(id), Value::Client(client)) => of_client(config, id, client, out),
         (Slot::Faults, Value::Faults(faults)) => of_faults(config, faults, out),
         (Slot::Links, Value::Links(links)) => of_links(config, links, out),
         (Slot::ZooKeeper, Value::ZooKeeper(tree)) => zookeeper::of_tree(config, tree, out),
@@ -43,7 +44,10 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::Committed, Value::Committed(_)) => raft_host::of_committed(config, out),
         (Slot::ZkServer(id), Value::ZkServer(server)) => zookeeper::of_server(config, id, server, out),
         (Slot::ZkSession(id), Value::ZkSession(session)) => fire(Node::Broker(id), session.timers.ready(), out),
-        (Slot::Agreed, Value::Agreed(_)) => {}
+        (Slot::Coordinator(id, partition), Value::Coordinator(own)) => {
+            hosting::of_coordinator(config, (id, partition), own, out)
+        }
+        (Slot::Agreed, Value::Agreed(_)) | (Slot::Purgatory(..), Value::Purgatory(_)) => {}
         (Slot::Allegiance(_), Value::Allegiance(_)) => {}
         (Slot::Image(_), Value::Image(_)) | (Slot::Log(..), Value::Log(_)) | (Slot::Ledger, Value::Ledger(_)) => {}
         (slot, value) => panic!("{slot} holds a content of another kind: {value:?}"),
@@ -57,28 +61,7 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
         Action::Fire(Node::Controller, _) => Slot::Controller,
         Action::Fire(Node::ZooKeeper, _) | Action::Command(Node::ZooKeeper, _) => Slot::ZooKeeper,
         Action::Fire(Node::Client(id), _) | Action::Command(Node::Client(id), _) => Slot::Client(*id),
-        Action::Fire(Node::Broker(id), timer) => match timer {
-            Timer::Lag(partition, _)
-            | Timer::FetchWait(partition, _)
-            | Timer::FetchBackoff(partition)
-            | Timer::Checkpoint(partition)
-            | Timer::Slice(partition, _)
-            | Timer::Propose(partition)
-            | Timer::LookAgain(partition)
-            | Timer::Exit(partition)
-            | Timer::ProduceWait(partition, _) => Slot::Replica(*id, *partition),
-            Timer::Retry | Timer::Heartbeat | Timer::IsrCheck | Timer::Leave | Timer::Halt => Slot::Life(*id),
-            Timer::Balance | Timer::FirstBalance => Slot::KafkaController(*id),
-            Timer::Channel if config.ensemble.is_some() => Slot::ZkSession(*id),
-            Timer::FetchTimeout | Timer::Channel => Slot::RaftManager(config.roster().host(*id)),
-            Timer::Election(_) | Timer::CheckQuorum | Timer::QuorumWait => panic!("a broker has no timer `{timer}`"),
-            Timer::Session(_) | Timer::IsrNotice | Timer::Request | Timer::ClientRetry | Timer::Delivery => {
-                panic!("a broker has no timer `{timer}`")
-            }
-            Timer::ReadReplica | Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => {
-                panic!("a broker has no timer `{timer}`")
-            }
-        },
+        Action::Fire(Node::Broker(id), timer) => with_timer(config, *id, *timer),
         Action::Fire(Node::Server(id), _) => Slot::ZkServer(*id),
         Action::Fire(Node::Voter(id), timer) => match timer {
             Timer::Session(_) | Timer::Balance | Timer::Idle => Slot::QuorumController(config.roster().controller(*id)),
@@ -122,6 +105,33 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
     }
 }
 
+/// The slot with this timer of a broker.
+fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
+    match timer {
+        Timer::Lag(partition, _)
+        | Timer::FetchWait(partition, _)
+        | Timer::FetchBackoff(partition)
+        | Timer::Checkpoint(partition)
+        | Timer::Slice(partition, _)
+        | Timer::Propose(partition)
+        | Timer::LookAgain(partition)
+        | Timer::Exit(partition)
+        | Timer::ProduceWait(partition, _) => Slot::Replica(id, partition),
+        Timer::Coordinator(partition, _) => Slot::Coordinator(id, partition),
+        Timer::Retry | Timer::Heartbeat | Timer::IsrCheck | Timer::Leave | Timer::Halt => Slot::Life(id),
+        Timer::Balance | Timer::FirstBalance => Slot::KafkaController(id),
+        Timer::Channel if config.ensemble.is_some() => Slot::ZkSession(id),
+        Timer::FetchTimeout | Timer::Channel => Slot::RaftManager(config.roster().host(id)),
+        Timer::Election(_) | Timer::CheckQuorum | Timer::QuorumWait => panic!("a broker has no timer `{timer}`"),
+        Timer::Session(_) | Timer::IsrNotice | Timer::Request | Timer::ClientRetry | Timer::Delivery => {
+            panic!("a broker has no timer `{timer}`")
+        }
+        Timer::ReadReplica | Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush | Timer::Lookup(_) => {
+            panic!("a broker has no timer `{timer}`")
+        }
+    }
+}
+
 /// The node that sends metadata to a broker: the controller, or its own process's member of the quorum.
 pub(super) fn teller(config: &Config, id: BrokerId) -> Node {
     match &config.quorum {
@@ -161,7 +171,10 @@ fn of_controller(config: &Config, controller: &Controller, out: &mut Offers<'_>)
     }
 }
 
-fn of_client(id: ClientId, client: &Client, out: &mut Offers<'_>) {
+fn of_client(config: &Config, id: ClientId, client: &Client, out: &mut Offers<'_>) {
+    if let Work::Application(own) = &client.work {
+        return hosting::of_application(config, id, own, out);
+    }
     let me = Node::Client(id);
     fire(me, client.timers.ready(), out);
     if let Some(command) = client.next_command() {

@@ -68,6 +68,7 @@ pub(super) fn firing(node: Node, timer: Timer) -> Offer<Kafka> {
         Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::LookAgain(_) => offer,
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => offer,
         Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => offer,
+        Timer::Coordinator(..) | Timer::Lookup(_) => offer,
     }
 }
 

@@ -4,7 +4,7 @@ use sim_core::{Action, Arrival, Broken, Input, Offer, Op, Queue};
 
 use super::broker::end;
 use super::parts::{Offers, environment, to_keepers};
-use super::{raft_host, zookeeper};
+use super::{hosting, raft_host, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, Pace};
 use crate::message::{Msg, Standing};
@@ -20,18 +20,15 @@ pub(super) fn of_queue(
     out: &mut Offers<'_>,
 ) {
     let slot = Slot::Queue(from, to, lane);
-    out.extend(arrival(config, (from, to, lane), queue));
+    out.extend(arrival(config, (from, to, lane), queue).map(|offer| hosting::followed(config, offer)));
     if let Some(msg) = queue.overdue() {
         let received = Input::Received {
             from,
             msg: msg.clone(),
             arrival: Arrival::Overdue,
         };
-        out.push(
-            Offer::new(Action::DeliverOverdue(slot))
-                .op(slot, Op::PopOverdue)
-                .step(to, received),
-        );
+        let overdue = Offer::new(Action::DeliverOverdue(slot)).op(slot, Op::PopOverdue);
+        out.push(hosting::followed(config, overdue.step(to, received)));
     }
     if queue.is_empty() || lane == Lane::Metadata {
         if let Node::Broker(id) = to
@@ -44,6 +41,15 @@ pub(super) fn of_queue(
         }
         return;
     }
+    // Differs from Kafka: a broker's connection to itself never breaks.
+    if from != to || !lane.is_of_transactions() {
+        of_connection(config, (from, to, lane), queue, out);
+    }
+}
+
+/// The faults of a connection with a message in flight.
+fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<Msg>, out: &mut Offers<'_>) {
+    let slot = Slot::Queue(from, to, lane);
     if config.has_quorum() && (from == to || to == Node::Controller || lane == Lane::Answer) {
         // Messages within a process never get lost. Responses share the faults of their requests' connection.
         return;
@@ -95,7 +101,7 @@ fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<
             .step(from, refused);
         return Some(match (from, to) {
             (Node::Broker(id), Node::Voter(_)) => raft_host::refused(config, offer, id),
-            _ => offer,
+            _ => hosting::disconnected(config, offer, from, slot),
         });
     }
     match queue.head()? {
@@ -110,7 +116,7 @@ fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<
                 .step(to, Input::Disconnected(slot));
             let broken = match from {
                 Node::ZooKeeper if config.ensemble.is_some() => broken.step(to, Input::Local(Local::LossNoticed(lane))),
-                _ => broken,
+                _ => hosting::disconnected(config, broken, to, slot),
             };
             Some(match from {
                 Node::ZooKeeper if lane == Lane::Session => broken.step(to, Input::Local(Local::Reconnected)),
@@ -176,7 +182,7 @@ fn merged(
         }
     }
     publish(&mut offer, id, config.hosted(id));
-    offer
+    hosting::followed(config, offer)
 }
 
 /// With a clock: records which shutdowns of other brokers this broker has applied. Its next heartbeat reports it to the

@@ -26,7 +26,7 @@ pub(super) fn at_server(me: ServerId, input: &Input<Kafka>, stage: &mut Stage<'_
             from_client!() | to_client!() | of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) => {
                 unexpected(*from, msg)
             }
-            Msg::ZkReply(..) | of_quorum!() => unexpected(*from, msg),
+            Msg::ZkReply(..) | of_quorum!() | Msg::Call(_) => unexpected(*from, msg),
         },
         Input::Fired(timer) => stage.run::<ServerSide>((me,), |at, cx| server::on_timer(at, cx, *timer)),
         Input::Disconnected(Slot::Queue(Node::Server(peer), ..)) => {
@@ -61,7 +61,7 @@ pub(super) fn at_client(me: BrokerId, from: ServerId, msg: &Msg, stage: &mut Sta
         from_client!() | to_client!() | of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) => {
             unexpected(Node::Server(from), msg)
         }
-        Msg::ZkTouch(..) | of_quorum!() => unexpected(Node::Server(from), msg),
+        Msg::ZkTouch(..) | of_quorum!() | Msg::Call(_) => unexpected(Node::Server(from), msg),
     }
 }
 

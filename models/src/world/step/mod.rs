@@ -2,6 +2,7 @@
 
 mod ensemble;
 mod groups;
+mod hosting;
 mod raft_host;
 mod unhandled;
 
@@ -28,6 +29,9 @@ use unhandled::{Nothing, unexpected};
 
 /// Runs the handler of this input, or lists the slots that it reads and writes.
 pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage<'_>) {
+    if config.coordination.is_some() && hosting::step(config, node, input, stage) {
+        return;
+    }
     match (node, input) {
         (Node::Controller, input) => at_controller(input, stage),
         (Node::Server(me), input) => ensemble::at_server(me, input, stage),
@@ -119,7 +123,9 @@ fn asked_at_controller(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
         from_controller!() | Msg::Altered(_) | between_replicas!() | from_client!() | to_client!() => {
             unexpected(from, msg)
         }
-        of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() => unexpected(from, msg),
+        of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() | Msg::Call(_) => {
+            unexpected(from, msg)
+        }
     }
 }
 
@@ -142,7 +148,7 @@ fn at_broker(me: BrokerId, from: Node, msg: &Msg, stage: &mut Stage<'_>) {
         (_, to_controller!() | Msg::AlterPartition(_) | between_replicas!() | from_client!() | to_client!()) => {
             unexpected(from, msg);
         }
-        (_, of_zk_controller!() | Msg::Zk(..) | of_ensemble!() | of_quorum!()) => unexpected(from, msg),
+        (_, of_zk_controller!() | Msg::Zk(..) | of_ensemble!() | of_quorum!() | Msg::Call(_)) => unexpected(from, msg),
     }
 }
 
@@ -173,7 +179,13 @@ fn from_replica(me: BrokerId, peer: BrokerId, msg: &Msg, stage: &mut Stage<'_>) 
         to_controller!() | from_controller!() | Msg::AlterPartition(_) | Msg::Altered(_) | from_client!() => {
             unexpected(Node::Broker(peer), msg);
         }
-        to_client!() | of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() => {
+        to_client!()
+        | of_zk_controller!()
+        | Msg::Zk(..)
+        | Msg::ZkAnswer(_)
+        | of_ensemble!()
+        | of_quorum!()
+        | Msg::Call(_) => {
             unexpected(Node::Broker(peer), msg);
         }
     }
@@ -208,7 +220,13 @@ fn asked_by_client(me: BrokerId, client: ClientId, msg: &Msg, stage: &mut Stage<
         to_controller!() | from_controller!() | Msg::AlterPartition(_) | Msg::Altered(_) | between_replicas!() => {
             unexpected(Node::Client(client), msg);
         }
-        to_client!() | of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() => {
+        to_client!()
+        | of_zk_controller!()
+        | Msg::Zk(..)
+        | Msg::ZkAnswer(_)
+        | of_ensemble!()
+        | of_quorum!()
+        | Msg::Call(_) => {
             unexpected(Node::Client(client), msg);
         }
     }
@@ -238,7 +256,13 @@ fn from_broker(me: BrokerId, peer: BrokerId, msg: &Msg, stage: &mut Stage<'_>) {
         to_controller!() | from_controller!() | Msg::Altered(_) | between_replicas!() | from_client!() => {
             unexpected(Node::Broker(peer), msg);
         }
-        to_client!() | Msg::CloseChannel | Msg::Zk(..) | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() => {
+        to_client!()
+        | Msg::CloseChannel
+        | Msg::Zk(..)
+        | Msg::ZkAnswer(_)
+        | of_ensemble!()
+        | of_quorum!()
+        | Msg::Call(_) => {
             unexpected(Node::Broker(peer), msg);
         }
     }
@@ -298,7 +322,9 @@ fn asked_at_zookeeper(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
         to_controller!() | from_controller!() | Msg::Altered(_) | between_replicas!() | from_client!() => {
             unexpected(from, msg)
         }
-        to_client!() | of_zk_controller!() | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() => unexpected(from, msg),
+        to_client!() | of_zk_controller!() | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() | Msg::Call(_) => {
+            unexpected(from, msg)
+        }
     }
 }
 
@@ -332,7 +358,13 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         Timer::Session(_) | Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::IsrNotice => {
             unexpected(Node::Broker(me), &timer);
         }
-        Timer::ReadReplica | Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => {
+        Timer::ReadReplica
+        | Timer::Idle
+        | Timer::Backoff(_)
+        | Timer::MetadataAge
+        | Timer::Flush
+        | Timer::Coordinator(..)
+        | Timer::Lookup(_) => {
             unexpected(Node::Broker(me), &timer);
         }
         // These timers trigger the end of the process, which is a local input.
@@ -376,6 +408,9 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
             raft_host::local(config, config.roster().host(me), local, stage);
         }
         Local::Servers(_) | Local::Majority | Local::Claimed => unexpected(Node::Broker(me), &local),
+        Local::Follow(_) | Local::Unanswered(..) | Local::Abandoned(..) | Local::Lookup(..) => {
+            unexpected(Node::Broker(me), &local)
+        }
     }
 }
 
@@ -483,7 +518,13 @@ fn answered(me: ClientId, from: BrokerId, msg: &Msg, stage: &mut Stage<'_>) {
         to_controller!() | from_controller!() | Msg::AlterPartition(_) | Msg::Altered(_) | between_replicas!() => {
             unexpected(Node::Broker(from), msg);
         }
-        from_client!() | of_zk_controller!() | Msg::Zk(..) | Msg::ZkAnswer(_) | of_ensemble!() | of_quorum!() => {
+        from_client!()
+        | of_zk_controller!()
+        | Msg::Zk(..)
+        | Msg::ZkAnswer(_)
+        | of_ensemble!()
+        | of_quorum!()
+        | Msg::Call(_) => {
             unexpected(Node::Broker(from), msg);
         }
     }

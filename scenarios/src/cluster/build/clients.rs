@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::{ClientConfig, ClientKind, ConsumerConfig, Pace, ProducerConfig, Reset, Wants};
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Reset, Wants};
 use models::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 use models::message::Acks;
 
+use super::coordination::{Applications, is_hosted};
 use super::topics::{Placed, uses_transactions};
 use super::{Refusal, byte, refuse};
 use crate::cluster::groups::{COORDINATOR, coordinator_client};
@@ -65,7 +66,7 @@ impl Roster {
                 Client::Producer {
                     idempotent: Some(true),
                     ..
-                }
+                } | Client::Idempotent { .. }
             )
         };
         let names: Vec<&str> = scenario.clients.iter().filter(is_idempotent).map(Client::id).collect();
@@ -112,16 +113,26 @@ impl Roster {
 /// The model numbers clients with 16 bits. A client of a topic with several partitions is one in the model for each of them.
 const MEMBERS_MAX: usize = 1 << 16;
 
-/// All clients of the scenario; a fresh one if it is needed.
-pub(super) fn enlist(scenario: &Scenario, placed: &Placed, pace: Pace) -> Result<Roster, Refusal> {
+/// Returns the clients of the model for those of the scenario.
+fn named(
+    scenario: &Scenario,
+    placed: &Placed,
+    pace: Pace,
+    mut hosted: Option<&mut Applications<'_>>,
+) -> Result<Vec<Member>, Refusal> {
     let mut members = Vec::new();
     for (at, client) in scenario.clients.iter().enumerate() {
+        let path = format!("clients[{at}]");
+        if let Some(hosted) = &mut hosted {
+            let id = Some(client.id().to_owned());
+            let added = hosted.add(client, members.len(), &path)?;
+            members.extend(added.into_iter().map(|config| Member { id: id.clone(), config }));
+        }
         // A play starts the members of groups as processes of their own.
-        if matches!(client, Client::Group { .. }) {
+        if !matches!(client, Client::Producer { .. } | Client::Consumer { .. }) {
             continue;
         }
-        let path = format!("clients[{at}]");
-        let partitions = partitions(placed, client.topic(), partition_of(client));
+        let partitions = partitions(placed, client.topic(), client.partition());
         let share = partitions.len() as u32;
         for (turn, partition) in partitions.into_iter().enumerate() {
             let mut kind = kind(client, partition, (turn as u32, share), pace, &path)?;
@@ -138,6 +149,18 @@ pub(super) fn enlist(scenario: &Scenario, placed: &Placed, pace: Pace) -> Result
             });
         }
     }
+    Ok(members)
+}
+
+/// All clients of the scenario; a fresh one if it is needed. A world with coordinators in its slots has their configuration, too.
+pub(super) fn enlist(
+    scenario: &Scenario,
+    placed: &Placed,
+    pace: Pace,
+) -> Result<(Roster, Option<Coordination>), Refusal> {
+    let is_hosted = pace == Pace::Free && is_hosted(scenario);
+    let mut hosted = is_hosted.then(|| Applications::new(scenario, placed)).transpose()?;
+    let mut members = named(scenario, placed, pace, hosted.as_mut())?;
     let first_scripted = 1 + members.iter().map(|member| workload(&member.config)).sum::<u32>();
     if let Some(partition) = first_fresh(scenario, placed) {
         let fresh = ProducerConfig {
@@ -153,7 +176,7 @@ pub(super) fn enlist(scenario: &Scenario, placed: &Placed, pace: Pace) -> Result
         };
         members.push(Member { id: None, config });
     }
-    if let Some(partition) = partitions(placed, GROUP_OFFSETS, None).first() {
+    if let Some(partition) = partitions(placed, GROUP_OFFSETS, None).first().filter(|_| !is_hosted) {
         let id = Some(COORDINATOR.to_owned());
         let config = coordinator_client(*partition);
         members.push(Member { id, config });
@@ -170,20 +193,14 @@ pub(super) fn enlist(scenario: &Scenario, placed: &Placed, pace: Pace) -> Result
         );
         return Err(refuse("clients", sentence));
     }
-    Ok(Roster {
+    let roster = Roster {
         members,
         first_scripted,
-    })
+    };
+    Ok((roster, hosted.map(|hosted| hosted.coordination)))
 }
 
-fn partition_of(client: &Client) -> Option<PartitionIndex> {
-    match client {
-        Client::Producer { partition, .. } => *partition,
-        Client::Consumer { .. } | Client::Group { .. } => None,
-    }
-}
-
-fn partitions(placed: &Placed, topic: &str, number: Option<PartitionIndex>) -> Vec<Partition> {
+pub(super) fn partitions(placed: &Placed, topic: &str, number: Option<PartitionIndex>) -> Vec<Partition> {
     let of_topic = |at: &usize| placed.topics[usize::from(placed.partitions[*at].topic.0)].name == topic;
     let wanted = |at: &usize| number.is_none_or(|number| placed.partitions[*at].number == number.0);
     (0..placed.partitions.len())
@@ -233,7 +250,9 @@ fn kind(
             },
             nearby: Brokers::new(),
         })),
-        Client::Group { .. } => unreachable!("groups have no clients in the model"),
+        Client::Group { .. } | Client::Member { .. } | Client::Idempotent { .. } | Client::Transactional { .. } => {
+            unreachable!("only plain producers and consumers are divided by partition")
+        }
     }
 }
 
@@ -284,7 +303,7 @@ pub(crate) fn model_acks(acks: schema::Acks) -> Acks {
     }
 }
 
-fn model_reset(reset: schema::Reset) -> Reset {
+pub(super) fn model_reset(reset: schema::Reset) -> Reset {
     match reset {
         schema::Reset::Earliest => Reset::Earliest,
         schema::Reset::Latest => Reset::Latest,

@@ -5,7 +5,7 @@ use checker::properties::{Losses, PROPERTIES, no_acked_loss};
 use super::names::is_requested;
 use super::topics::{MIN_ISR, settings};
 use crate::scenario::event::{Disk, Event, StopKind};
-use crate::scenario::schema::{Acks, Client, Scenario};
+use crate::scenario::schema::{Acks, Scenario};
 
 /// A text with the values in force where it names settings of the scenario: `acks=all`, `min.insync.replicas=2`.
 pub fn corrected(text: &str, scenario: &Scenario) -> String {
@@ -48,10 +48,7 @@ fn in_force(scenario: &Scenario, key: &str) -> Option<String> {
 }
 
 fn producers(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
-    scenario.clients.iter().filter_map(|client| match client {
-        Client::Producer { acks, .. } => Some(*acks),
-        Client::Consumer { .. } | Client::Group { .. } => None,
-    })
+    scenario.clients.iter().filter_map(|client| Some(client.writes()?.0))
 }
 
 fn acks_word(acks: Acks) -> &'static str {

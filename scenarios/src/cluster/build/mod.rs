@@ -2,6 +2,7 @@
 
 mod budget;
 mod clients;
+mod coordination;
 mod ensemble;
 mod in_force;
 mod names;
@@ -40,6 +41,7 @@ use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
 pub use budget::CONSUMER_FAULTS;
 pub(crate) use clients::model_acks;
 pub use clients::{FRESH, Roster};
+pub(crate) use coordination::is_hosted;
 pub(crate) use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
 pub use names::{client_properties, liveness, names, not_applicable, properties, step_properties};
@@ -108,11 +110,12 @@ pub fn build_session(scenario: &Scenario) -> Result<Built, Refusal> {
 }
 
 fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
+    let scenario = &*coordination::with_internal_topics(scenario, pace)?;
     script::check(scenario)?;
     let times = times::of(scenario, pace);
     times::check(scenario, pace, &times)?;
     let mut placed = topics::place(scenario)?;
-    let roster = clients::enlist(scenario, &placed, pace)?;
+    let (roster, coordination) = clients::enlist(scenario, &placed, pace)?;
     let (controller, brokers) = switches::of_nodes(scenario)?;
     start_state::add(scenario, &controller, &mut placed)?;
     let quorum = quorum::of(scenario, &brokers)?.map(|roster| quorum::idle(roster, pace, &controller));
@@ -140,6 +143,7 @@ fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
         fetch_batches: FETCH_BATCHES,
         reads: Reads::default(),
         idempotent: roster.idempotent(scenario),
+        coordination,
     };
     let admin = scenario
         .faults

@@ -9,10 +9,11 @@ use checker::properties::{Checked, Entry, Liveness, PROPERTIES};
 use checker::witness;
 use models::Kafka;
 use models::config::Pace;
-use models::features::{Features, PRESETS};
+use models::features::{Features, PRESETS, coordination};
 use models::{raft, zab};
 use sim_core::{Registered, StepProperty};
 
+use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
 use crate::build::quorum::has_quorum;
 use crate::build::topics::uses_transactions;
@@ -30,7 +31,11 @@ static WITNESS_NAMES: LazyLock<Vec<&'static str>> =
 
 static SWITCH_WORDS: LazyLock<Vec<(&'static str, Vec<&'static str>)>> = LazyLock::new(|| {
     let of_quorums = raft::Rules::values().into_iter().chain(zab::Rules::values());
-    Features::values().into_iter().chain(of_quorums).collect()
+    Features::values()
+        .into_iter()
+        .chain(of_quorums)
+        .chain(coordination::Rules::values())
+        .collect()
 });
 
 static SWITCH_NAMES: LazyLock<Vec<SwitchName<'static>>> = LazyLock::new(|| {
@@ -55,7 +60,9 @@ pub fn names() -> Names<'static> {
 
 /// Returns the state properties that a scenario checks.
 pub fn properties(scenario: &Scenario) -> Vec<Registered<Kafka>> {
-    checked(scenario).filter_map(|property| property.states).collect()
+    checked(scenario)
+        .filter_map(|property| property.states.or(property.hosted.states))
+        .collect()
 }
 
 /// Returns the step properties that a scenario checks.
@@ -65,14 +72,18 @@ pub fn step_properties(scenario: &Scenario) -> Vec<StepProperty<Kafka>> {
 
 /// Returns the liveness properties that a scenario checks.
 pub fn liveness(scenario: &Scenario) -> Vec<Liveness> {
-    checked(scenario).filter_map(|property| property.end).collect()
+    checked(scenario)
+        .filter_map(|property| property.end.or(property.hosted.end))
+        .collect()
 }
 
 /// Returns the properties of groups and transactions that a scenario checks at this pace.
 pub fn client_properties(scenario: &Scenario, pace: Pace) -> Vec<ClientProperty> {
     let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
     let applies = requested.filter(|property| lacking(scenario, pace, property.about.name).is_none());
-    applies.filter_map(|property| property.clients).collect()
+    applies
+        .filter_map(|property| property.clients.filter(|_| pace == Pace::Clock))
+        .collect()
 }
 
 /// Returns the properties that a scenario requests and that do not apply to it, in the order of the table. Those of groups and
@@ -109,6 +120,7 @@ fn lacking(scenario: &Scenario, pace: Pace, name: &str) -> Option<NotApplicable>
 /// Returns true if the cluster, clients, script or faults of a scenario meet a requirement of a property.
 fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
     let zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
+    let has_client = |is_one: fn(&Client) -> bool| scenario.clients.iter().any(is_one);
     match need {
         Need::Writes | Need::Answers | Need::AcksAll | Need::Reads | Need::Consumer | Need::Followers
             if crate::cluster::outside::has_relay(scenario) =>
@@ -147,7 +159,11 @@ fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
         Need::NoClock => pace == Pace::Free,
         Need::Clock => pace == Pace::Clock,
         Need::Groups => has_groups(scenario),
-        Need::Transactions => uses_transactions(scenario),
+        Need::Transactions => {
+            uses_transactions(scenario) || has_client(|client| matches!(client, Client::Transactional { .. }))
+        }
+        Need::Coordinators => pace == Pace::Clock || is_hosted(scenario),
+        Need::Numbering => has_client(|client| matches!(client, Client::Idempotent { .. })),
     }
 }
 
@@ -157,7 +173,7 @@ fn has_groups(scenario: &Scenario) -> bool {
         let has_offset = |does: &Transacting| matches!(does, Transacting::Offset { .. });
         matches!(event, Event::Consume { .. }) || matches!(event, Event::Transaction { does, .. } if has_offset(does))
     };
-    let is_group = |client: &Client| matches!(client, Client::Group { .. });
+    let is_group = |client: &Client| matches!(client, Client::Group { .. } | Client::Member { .. });
     scenario.events().any(consumes) || scenario.clients.iter().any(is_group)
 }
 
@@ -168,21 +184,17 @@ fn is_idempotent(client: &Client) -> bool {
         Client::Producer {
             idempotent: Some(true),
             ..
-        }
+        } | Client::Idempotent { .. }
     )
 }
 
 /// The `acks` of everybody who writes at least one record.
 fn acks(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
-    let of_clients = scenario.clients.iter().filter_map(|client| match client {
-        Client::Producer { acks, records, .. } => (*records > 0).then_some(*acks),
-        Client::Consumer { .. } | Client::Group { .. } => None,
-    });
+    let writers = scenario.clients.iter().filter_map(Client::writes);
+    let of_clients = writers.filter(|(_, records)| *records > 0).map(|(acks, _)| acks);
     let producer = move |name: &str| {
-        scenario.clients.iter().find_map(|client| match client {
-            Client::Producer { id, acks, .. } if id == name => Some(*acks),
-            Client::Producer { .. } | Client::Consumer { .. } | Client::Group { .. } => None,
-        })
+        let named = scenario.clients.iter().find(|client| client.id() == name);
+        Some(named?.writes()?.0)
     };
     let of_script = scenario.script.iter().filter_map(move |event| match event {
         Event::Produce { client, acks, .. } => client.as_deref().map_or(Some(*acks), producer),

@@ -191,7 +191,9 @@ fn is_background(timer: Timer) -> bool {
         Timer::Balance | Timer::Checkpoint(_) | Timer::Heartbeat | Timer::FetchWait(..) | Timer::IsrCheck => true,
         Timer::ReadReplica | Timer::MetadataAge | Timer::Idle | Timer::FirstBalance => true,
         Timer::Session(_) | Timer::Retry | Timer::Lag(..) | Timer::FetchBackoff(_) => false,
-        Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) => false,
+        Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::Coordinator(..) | Timer::Lookup(_) => {
+            false
+        }
         Timer::ProduceWait(..) | Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::Slice(..) => false,
         Timer::Propose(_) | Timer::LookAgain(_) | Timer::Backoff(_) | Timer::Flush => false,
         // Without a majority elections never end.
@@ -236,6 +238,7 @@ fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
             }
             Work::Consumer(consuming) => content(&consuming.position, bytes),
             Work::Relay(relay) => content(&relay.batches, bytes),
+            Work::Application(own) => content(&own.job, bytes),
         },
         Value::Links(links) => content(links, bytes),
         Value::RaftManager(manager) => {
@@ -249,7 +252,7 @@ fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
         }
         Value::QuorumController(controller) => content(&controller.active.is_some(), bytes),
         Value::ZkServer(server) => content(&(server.member.is_up(), server.leads(), server.log.end()), bytes),
-        Value::ZkSession(_) | Value::Agreed(_) => Digest::default(),
+        Value::ZkSession(_) | Value::Agreed(_) | Value::Coordinator(_) | Value::Purgatory(_) => Digest::default(),
         Value::Lent | Value::Faults(_) | Value::Queue(_) | Value::Ledger(_) | Value::Allegiance(_) => Digest::default(),
     }
 }

@@ -1,6 +1,6 @@
 //! The switches of each node: its preset with the changes of the scenario.
 
-use models::features::{ExpiredController, Features, NotASwitch, ZkWriteFencing, preset};
+use models::features::{ExpiredController, Features, NotASwitch, ZkWriteFencing, coordination, preset};
 use models::ids::BrokerId;
 
 use super::ensemble::is_of_ensemble;
@@ -28,7 +28,7 @@ pub(super) fn of_nodes(scenario: &Scenario) -> Result<(Features, Vec<(BrokerId, 
 fn switched(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Refusal> {
     let known = preset(name).ok_or_else(|| refuse(path, format!("there is no preset `{name}`")))?;
     let mut features = known.features;
-    let of_nodes = |switch: &str| !is_of_quorum(switch) && !is_of_ensemble(switch);
+    let of_nodes = |switch: &str| !is_of_quorum(switch) && !is_of_ensemble(switch) && !coordination::Rules::has(switch);
     for (switch, value) in scenario.switches.iter().filter(|(switch, _)| of_nodes(switch)) {
         let value = switch_value(value);
         features.set(switch, &value).map_err(|why| match why {

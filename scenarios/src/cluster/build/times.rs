@@ -171,7 +171,8 @@ fn of_client(scenario: &Scenario, name: &str, default: Span) -> Span {
 fn delivery(scenario: &Scenario, default: Span) -> Span {
     let given = scenario.clients.iter().filter_map(|client| match client {
         Client::Producer { timeout, .. } => timeout.map(|timeout| long(timeout.micros(), 1)),
-        Client::Consumer { .. } | Client::Group { .. } => None,
+        Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        Client::Idempotent { .. } | Client::Transactional { .. } => None,
     });
     given
         .max()

@@ -215,7 +215,7 @@ fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action:
         Fact::Purged {
             partition: p, below, ..
         } => Some(format!("{}  {who} deletes what is below offset {below}", partition(p))),
-        Fact::Forgotten(..) => None,
+        Fact::Forgotten(..) | Fact::Progress(_) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => {
             None
         }

@@ -3,7 +3,7 @@
 use super::{Finding, Judge, error, meant, name_list, topics, warning};
 use crate::scenario::messages as say;
 use crate::scenario::path::Path;
-use crate::scenario::schema::{Acks, Client, Clock};
+use crate::scenario::schema::{Acks, Client, IN_FLIGHT_MAX};
 use crate::scenario::settings::{RACK_AWARE, SELECTOR};
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
@@ -16,6 +16,10 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
             findings.push(error(path.child("id"), say::CLIENT_TWICE.with(&[("id", &client.id())])));
         }
         check_client(judge, client, &path, findings);
+        if client.needs_slots() && judge.scenario.has_time() {
+            let message = say::CLIENT_WITH_TIME.with(&[("id", &client.id())]);
+            findings.push(error(path.clone(), message).help(&say::HELP_CLIENT_WITH_TIME));
+        }
     }
 }
 
@@ -48,13 +52,41 @@ fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut 
             findings.extend(topics::reference(judge, &format!("{path} reads"), topic, None, path));
             findings.extend(rack.as_ref().and_then(|rack| near(judge, rack, path.child("rack"))));
         }
-        Client::Group { topic, .. } => {
+        Client::Group { topic, .. } | Client::Member { topic, .. } => {
             findings.extend(topics::reference(judge, &format!("{path} reads"), topic, None, path));
-            let has_time = !judge.scenario.script.is_empty() || judge.scenario.clock == Some(Clock::On);
-            if !has_time && judge.gaps.is_complete("script") {
-                findings.push(error(path.clone(), &say::GROUP_WITHOUT_TIME).help(&say::HELP_GROUP));
-            }
         }
+        Client::Idempotent { topic, partition, .. } | Client::Transactional { topic, partition, .. } => {
+            findings.extend(topics::reference(
+                judge,
+                &format!("{path} writes to"),
+                topic,
+                *partition,
+                path,
+            ));
+        }
+    }
+    findings.extend(workload(client, path));
+}
+
+/// Reports the values of members and numbering producers that Kafka's clients refuse.
+fn workload(client: &Client, path: &Path) -> Option<Finding> {
+    match client {
+        Client::Idempotent {
+            in_flight: Some(given), ..
+        } if !(1..=IN_FLIGHT_MAX).contains(given) => {
+            let message = say::IN_FLIGHT.with(&[("most", &IN_FLIGHT_MAX), ("given", given)]);
+            Some(error(path.child("in_flight"), message))
+        }
+        Client::Transactional { records: 0, .. } => Some(error(path.child("records"), &say::TRANSACTION_EMPTY)),
+        Client::Transactional { ends, .. } if ends.is_empty() => {
+            Some(error(path.child("ends"), &say::TRANSACTION_EMPTY))
+        }
+        Client::Transactional {
+            transactional_id: Some(id),
+            ..
+        } if id.is_empty() => Some(error(path.child("transactional_id"), &say::GROUP_ID_EMPTY)),
+        Client::Member { group, .. } if group.is_empty() => Some(error(path.child("group"), &say::GROUP_ID_EMPTY)),
+        _ => None,
     }
 }
 
@@ -88,7 +120,7 @@ pub(super) fn producer(judge: &Judge<'_>, what: &str, id: &str, path: Path) -> O
     let of_producers = |client: &&Client| matches!(client, Client::Producer { .. });
     match clients.iter().find(|client| client.id() == id) {
         Some(Client::Producer { .. }) => None,
-        Some(Client::Consumer { .. } | Client::Group { .. }) => Some(error(
+        Some(_) => Some(error(
             path,
             say::CLIENT_NO_PRODUCER.with(&[("what", &what), ("id", &id)]),
         )),

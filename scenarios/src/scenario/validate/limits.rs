@@ -144,16 +144,14 @@ fn added_partitions(scenario: &Scenario) -> impl Iterator<Item = (&str, u64)> {
 fn clients(scenario: &Scenario) -> u64 {
     let clients = scenario.clients.iter().map(|client| match client {
         Client::Group { members, .. } => u64::from(*members).max(1),
-        Client::Producer { .. } | Client::Consumer { .. } => 1,
+        Client::Producer { .. } | Client::Consumer { .. } | Client::Member { .. } => 1,
+        Client::Idempotent { .. } | Client::Transactional { .. } => 1,
     });
     clients.fold(0, u64::saturating_add)
 }
 
 fn records(scenario: &Scenario) -> u64 {
-    let written = scenario.clients.iter().map(|client| match client {
-        Client::Producer { records, .. } => u64::from(*records),
-        Client::Consumer { .. } | Client::Group { .. } => 0,
-    });
+    let written = scenario.clients.iter().filter_map(|client| Some(client.writes()?.1));
     let produced = scenario
         .script
         .iter()

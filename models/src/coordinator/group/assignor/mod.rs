@@ -13,11 +13,13 @@ use alloc::string::String;
 
 pub use division::{Assignment, Library, Subscriber};
 
+use serde::{Deserialize, Serialize};
+
 use crate::coordinator::terms::PartitionCounts;
 use division::Division;
 
 /// A value of `partition.assignment.strategy`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Assignor {
     /// Consecutive partitions of each topic.
     Range,

@@ -1,0 +1,18 @@
+//! Clients that work with coordinators or number their batches: members of groups, idempotent and transactional producers.
+//!
+//! They retry without a limit, as Kafka's clients do by default. A retry counts nothing, so a search sees it as a cycle.
+//!
+//! | module | job |
+//! |---|---|
+//! | `network` | known leaders, and the request in flight |
+//! | `member` | joins, reads and commits |
+//! | `producer` | sequence numbers, retries and transactions |
+//! | `dispatch` | the handler for each input, and the actions of a client |
+
+mod dispatch;
+mod member;
+mod network;
+mod producer;
+
+pub use dispatch::{next_command, on_input, timers};
+pub use network::on_lookup;

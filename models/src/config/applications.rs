@@ -1,0 +1,84 @@
+//! Translates between the indexes of a configuration and the names that coordinators and their clients use.
+
+use sim_core::Span;
+
+use super::coordination::Coordination;
+use super::{ClientKind, Config};
+use crate::coordinator::TopicPartition;
+use crate::coordinator::group::assignor::Library;
+use crate::coordinator::group::member::Settings;
+use crate::coordinator::group::{self, Client};
+use crate::terms::{ClientId, Offset, Partition};
+
+impl Config {
+    /// Returns the groups, transactions and numbering producers.
+    ///
+    /// # Panics
+    /// If the world has none.
+    pub fn coordination(&self) -> &Coordination {
+        self.coordination
+            .as_ref()
+            .expect("only a world with coordination has such inputs")
+    }
+
+    /// Returns the name of a partition in requests to coordinators.
+    pub fn topic_partition(&self, partition: Partition) -> TopicPartition {
+        TopicPartition::new(&self.topic_of(partition).name, self.placed(partition).number as i32)
+    }
+
+    /// Returns the partition with this name.
+    ///
+    /// # Panics
+    /// If the configuration has no such partition.
+    pub fn partition_named(&self, name: &TopicPartition) -> Partition {
+        let mut all = self.all_partitions();
+        let found = all.find(|partition| self.topic_partition(*partition) == *name);
+        found.expect("clients name only partitions of the configuration")
+    }
+
+    /// Returns the number of partitions of the topic with this name.
+    pub fn partition_count(&self, topic: &str) -> u32 {
+        let all = self.all_partitions();
+        all.filter(|partition| self.topic_of(*partition).name == topic).count() as u32
+    }
+
+    /// Returns the partitions of the topic that a member subscribes to.
+    pub fn subscribed(&self, member: ClientId) -> impl Iterator<Item = Partition> + '_ {
+        self.partitions_of(self.placed(self.target(member)).topic)
+    }
+
+    /// Returns the settings of a member. Its first `JoinGroup` needs no round trip for an id (KIP-394).
+    pub fn member_settings(&self, member: ClientId) -> Settings {
+        Settings {
+            client: Client {
+                id: self.clients[usize::from(member.0)].name.clone(),
+                ..Client::default()
+            },
+            topics: [self.topic_of(self.target(member)).name.clone()].into(),
+            strategy: self.coordination().members[&member].strategy.clone(),
+            library: Library::Java,
+            session: group::Config::default().session_min,
+            rebalance: Span::default(),
+            join_version: 3,
+        }
+    }
+
+    /// Returns an upper bound of a partition's end offset after all workloads, without retries. A member stops to poll there.
+    pub fn planned_end(&self, partition: Partition) -> Offset {
+        let written = |client: ClientId| {
+            let records = self.records_of(client).len();
+            match (
+                self.coordination().producers.get(&client),
+                &self.clients[usize::from(client.0)].kind,
+            ) {
+                (Some(own), _) if own.partitions.contains(&partition) => {
+                    let markers = own.transactions.as_ref().map_or(0, |workload| workload.ends.len());
+                    records.div_ceil(own.partitions.len()) + markers
+                }
+                (None, ClientKind::Producer(own)) if own.partition == partition => records,
+                (Some(_) | None, _) => 0,
+            }
+        };
+        Offset::ZERO.plus(self.client_ids().map(written).sum())
+    }
+}

@@ -1,0 +1,153 @@
+//! The groups, transactional ids and numbering producers of a world without a clock.
+
+use alloc::collections::BTreeMap;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use crate::coordinator::Outcome;
+use crate::coordinator::group::member::Strategy;
+use crate::coordinator::{group, txn};
+use crate::rules::coordination::{OffsetExpiry, Rules};
+use crate::terms::{ClientId, GroupIndex, Partition, TransactionIndex};
+
+/// The part of a configuration that needs coordinators, or the state of producers in leaders.
+#[derive(Clone, Debug)]
+pub struct Coordination {
+    /// The switches.
+    pub rules: Rules,
+    /// The consumer groups, by index.
+    pub groups: Vec<Coordinated>,
+    /// The transactional ids, by index.
+    pub transactions: Vec<Coordinated>,
+    /// The consumers that are members of a group. They subscribe to the topic of their partition.
+    pub members: BTreeMap<ClientId, MemberConfig>,
+    /// The producers that number their batches.
+    pub producers: BTreeMap<ClientId, NumberingConfig>,
+}
+
+/// A `group.id` or a `transactional.id`.
+#[derive(Clone, Debug)]
+pub struct Coordinated {
+    /// The id.
+    pub name: String,
+    /// Its partition of the internal topic. The leader of that partition is its coordinator.
+    pub home: Partition,
+}
+
+/// A member of a group.
+#[derive(Clone, Debug)]
+pub struct MemberConfig {
+    /// Its group.
+    pub group: GroupIndex,
+    /// Its protocol and assignors.
+    pub strategy: Strategy,
+}
+
+/// An idempotent or transactional producer.
+#[derive(Clone, Debug)]
+pub struct NumberingConfig {
+    /// The partitions that get its records, in turn.
+    pub partitions: Vec<Partition>,
+    /// `max.in.flight.requests.per.connection`
+    pub in_flight: u8,
+    /// Its transactions, if it has a `transactional.id`.
+    pub transactions: Option<Workload>,
+}
+
+/// The transactions of a producer.
+#[derive(Clone, Debug)]
+pub struct Workload {
+    /// Its `transactional.id`.
+    pub id: TransactionIndex,
+    /// The number of records in each transaction.
+    pub records: u32,
+    /// The end that the producer requests for each transaction.
+    pub ends: Vec<Outcome>,
+}
+
+impl Coordination {
+    /// Returns a configuration with these rules and without clients.
+    pub fn new(rules: Rules) -> Self {
+        Self {
+            rules,
+            groups: Vec::new(),
+            transactions: Vec::new(),
+            members: BTreeMap::new(),
+            producers: BTreeMap::new(),
+        }
+    }
+
+    /// Returns the group with this index.
+    pub fn group(&self, group: GroupIndex) -> &Coordinated {
+        &self.groups[usize::from(group.0)]
+    }
+
+    /// Returns the transactional id with this index.
+    pub fn transaction(&self, id: TransactionIndex) -> &Coordinated {
+        &self.transactions[usize::from(id.0)]
+    }
+
+    /// Returns the groups that this partition stores.
+    pub fn groups_in(&self, home: Partition) -> impl Iterator<Item = GroupIndex> + '_ {
+        stored_in(&self.groups, home).map(GroupIndex)
+    }
+
+    /// Returns the transactional ids that this partition stores.
+    pub fn transactions_in(&self, home: Partition) -> impl Iterator<Item = TransactionIndex> + '_ {
+        stored_in(&self.transactions, home).map(TransactionIndex)
+    }
+
+    /// Returns true if the leader of this partition is a coordinator.
+    pub fn is_home(&self, partition: Partition) -> bool {
+        self.groups
+            .iter()
+            .chain(&self.transactions)
+            .any(|own| own.home == partition)
+    }
+
+    /// Returns true if a transactional producer writes to this partition.
+    pub fn has_transactions(&self, partition: Partition) -> bool {
+        let mut producers = self.producers.values();
+        producers.any(|own| own.transactions.is_some() && own.partitions.contains(&partition))
+    }
+
+    /// Returns the settings of the group coordinators.
+    pub fn of_groups(&self) -> group::Config {
+        group::Config {
+            expiry: match self.rules.offset_expiry {
+                OffsetExpiry::SinceCommit => group::Expiry::All,
+                OffsetExpiry::InRebalance => group::Expiry::UnusedOrUnknown,
+                OffsetExpiry::Unused => group::Expiry::Unused,
+            },
+            safeguards: group::Safeguards {
+                fencing: self.rules.commit_fencing.is_on(),
+                revocation: self.rules.revoke_first.is_on(),
+                replicated_commits: self.rules.commit_replicated.is_on(),
+            },
+            ..group::Config::default()
+        }
+    }
+
+    /// Returns the settings of the transaction coordinators.
+    pub fn of_transactions(&self) -> txn::Config {
+        txn::Config {
+            fence_epochs: self.rules.timeout_fences.is_on().into(),
+            ..txn::Config::default()
+        }
+    }
+
+    /// Returns the version of the protocol of transactions.
+    pub fn version(&self) -> txn::Version {
+        match self.rules.txn_epoch_bump.is_on() {
+            true => txn::Version::Two,
+            false => txn::Version::One,
+        }
+    }
+}
+
+fn stored_in(all: &[Coordinated], home: Partition) -> impl Iterator<Item = u8> + '_ {
+    (0..)
+        .zip(all)
+        .filter(move |(_, own)| own.home == home)
+        .map(|(at, _)| at)
+}

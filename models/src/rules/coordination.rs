@@ -1,0 +1,126 @@
+//! Switches of coordinators, and of the leaders' checks of producers. All brokers of a cluster have the same ones.
+
+use alloc::vec::Vec;
+
+use serde::{Deserialize, Serialize};
+
+use super::switch_table;
+use super::values::{Switch, switch_values};
+
+switch_values! {
+    /// The committed offsets that expire while their group has members (KIP-211).
+    pub enum OffsetExpiry {
+        /// Each offset expires after the retention time, counted from its commit (up to 2.0).
+        SinceCommit = "since-commit",
+        /// During the first rebalance of a group that was empty, no topic counts as subscribed (2.4 to 2.8.1, KAFKA-13636).
+        InRebalance = "in-rebalance",
+        /// Only offsets of topics that no member subscribes to expire.
+        Unused = "unused",
+    }
+}
+
+switch_values! {
+    /// The first sequence number that a leader accepts from a producer without a batch in its log.
+    pub enum UnknownProducer {
+        /// Only 0. Other numbers get `UNKNOWN_PRODUCER_ID`, also after the producer's records were deleted (up to 2.4).
+        Refused = "refused",
+        /// Any number (2.5, KIP-360).
+        Accepted = "accepted",
+        /// Only 0 in a log that never had a record, and any number otherwise (KAFKA-15591).
+        UnlessEmpty = "unless-empty",
+    }
+}
+
+switch_values! {
+    /// The producer epoch that a leader requires of a marker, if each transaction has its own epoch.
+    pub enum MarkerEpoch {
+        /// At least the epoch in its log (4.0 and 4.1).
+        AtLeast = "at-least",
+        /// A greater epoch than the one in its log (KIP-1228 before KAFKA-19999).
+        Greater = "greater",
+        /// A greater epoch, or the same one if no transaction is open (4.2).
+        GreaterOrRetry = "greater-or-retry",
+    }
+}
+
+switch_table! {
+    /// The rules of groups, transactions and numbered batches.
+    pub struct Rules {
+        /// A commit of offsets needs the id and the generation of a current member.
+        commit_fencing: Switch, "0.9";
+        /// The response to a commit of offsets waits for the high watermark.
+        commit_replicated: Switch, "offsets.commit.required.acks";
+        /// A new coordinator loads its log up to the log end offset, not only up to its high watermark.
+        load_whole_log: Switch, "CoordinatorLoaderImpl";
+        /// With the consumer protocol, a partition goes to its new owner only after the old one has revoked it.
+        revoke_first: Switch, "KIP-848";
+        /// When committed offsets expire while their group has members.
+        offset_expiry: OffsetExpiry, "KIP-211, KAFKA-13636";
+        /// A leader recognizes the last five batches of a producer, not only the last one.
+        five_batches: Switch, "KAFKA-5494";
+        /// How a leader checks the first sequence number of a producer without a batch in its log.
+        unknown_producer: UnknownProducer, "KIP-360, KAFKA-15591";
+        /// The abort of a transaction after its timeout raises the producer epoch.
+        timeout_fences: Switch, "KAFKA-6119";
+        /// A leader refuses a marker if its log has one of a later coordinator.
+        coordinator_epoch: Switch, "KIP-98";
+        /// Before the first record of a transaction, a leader asks the coordinator whether the transaction has its partition.
+        txn_verification: Switch, "KIP-890";
+        /// The end of each transaction raises the producer epoch, and leaders add their partitions (`transaction.version=2`).
+        txn_epoch_bump: Switch, "KIP-890";
+        /// How a leader checks the producer epoch of a marker, if each transaction has its own epoch.
+        marker_epoch: MarkerEpoch, "KIP-1228, KAFKA-19999";
+    }
+}
+
+impl Rules {
+    /// The rules of the newest release.
+    pub const NEWEST: Self = Self {
+        commit_fencing: Switch::On,
+        commit_replicated: Switch::On,
+        load_whole_log: Switch::On,
+        revoke_first: Switch::On,
+        offset_expiry: OffsetExpiry::Unused,
+        five_batches: Switch::On,
+        unknown_producer: UnknownProducer::Accepted,
+        timeout_fences: Switch::On,
+        coordinator_epoch: Switch::On,
+        txn_verification: Switch::On,
+        txn_epoch_bump: Switch::On,
+        marker_epoch: MarkerEpoch::GreaterOrRetry,
+    };
+
+    /// Returns the rules of the release that a preset names, or those of 3.9 if it names none.
+    pub fn of_preset(name: &str) -> Self {
+        let release = name.strip_prefix("kraft-").or(name.strip_prefix("zk-"));
+        let mut numbers = release
+            .unwrap_or("3.9")
+            .split('.')
+            .map(|part| part.parse::<u8>().unwrap_or(0));
+        let release = (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0));
+        let since = |first| if release >= first { Switch::On } else { Switch::Off };
+        Self {
+            offset_expiry: match release {
+                (0 | 1, _) | (2, 0) => OffsetExpiry::SinceCommit,
+                (2, 4..=7) => OffsetExpiry::InRebalance,
+                _ => OffsetExpiry::Unused,
+            },
+            unknown_producer: match release >= (2, 5) {
+                true => UnknownProducer::Accepted,
+                false => UnknownProducer::Refused,
+            },
+            txn_verification: since((3, 6)),
+            txn_epoch_bump: since((4, 0)),
+            marker_epoch: match release >= (4, 2) {
+                true => MarkerEpoch::GreaterOrRetry,
+                false => MarkerEpoch::AtLeast,
+            },
+            ..Self::NEWEST
+        }
+    }
+
+    /// Returns true if this table has a switch of this name.
+    pub fn has(switch: &str) -> bool {
+        Self::TABLE.iter().any(|(name, ..)| *name == switch)
+    }
+}

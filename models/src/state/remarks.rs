@@ -1,0 +1,69 @@
+//! The part of the ledger that belongs to no single partition: commits of clients, and outdated metadata.
+
+use alloc::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::fact::{Ending, Progress};
+use crate::terms::{ClientId, GroupIndex, Node, Offset, Partition};
+
+/// The commits of members and of transactional producers.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct Commits {
+    /// The largest offset of each group and partition whose commit was acknowledged.
+    pub offsets: BTreeMap<(GroupIndex, Partition), Offset>,
+    /// The transactions whose commit was requested, by producer and number.
+    pub transactions: BTreeMap<(ClientId, u8), Ending>,
+}
+
+impl Commits {
+    pub(super) fn record(&mut self, node: Node, progress: Progress) {
+        let Node::Client(client) = node else { return };
+        match progress {
+            Progress::OffsetCommitted(group, partition, offset) => {
+                let known = self.offsets.entry((group, partition)).or_default();
+                *known = offset.max(*known);
+            }
+            Progress::Commit(number, ending) => {
+                self.transactions.insert((client, number), ending);
+            }
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[serde(from = "Written", into = "Written")]
+pub(super) struct Remarks {
+    /// Whether a broker has applied an outdated `UpdateMetadata` request.
+    pub(super) told_late: bool,
+    pub(super) commits: Commits,
+}
+
+/// The canonical bytes of [`Remarks`]. Without commits they are those of one `bool`, because stored runs contain such digests.
+#[derive(Serialize, Deserialize)]
+enum Written {
+    Nothing,
+    ToldLate,
+    Commits(bool, Commits),
+}
+
+impl From<Remarks> for Written {
+    fn from(Remarks { told_late, commits }: Remarks) -> Self {
+        match (told_late, commits == Commits::default()) {
+            (false, true) => Self::Nothing,
+            (true, true) => Self::ToldLate,
+            (_, false) => Self::Commits(told_late, commits),
+        }
+    }
+}
+
+impl From<Written> for Remarks {
+    fn from(written: Written) -> Self {
+        let (told_late, commits) = match written {
+            Written::Nothing => (false, Commits::default()),
+            Written::ToldLate => (true, Commits::default()),
+            Written::Commits(told_late, commits) => (told_late, commits),
+        };
+        Self { told_late, commits }
+    }
+}

@@ -1,0 +1,246 @@
+//! Puts groups, transactions and numbering producers into the slots of a world without a script and without a clock.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Workload};
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Wants};
+use models::coordinator::Outcome;
+use models::coordinator::group::assignor::Assignor;
+use models::coordinator::group::member::Strategy;
+use models::features::coordination::Rules;
+use models::ids::{Brokers, ClientId, GroupIndex, Partition, TransactionIndex};
+use models::message::Acks;
+
+use super::clients::{model_reset, partitions};
+use super::topics::{Placed, internal_topic};
+use super::{Refusal, byte, refuse};
+use crate::cluster::TRANSACTION_STATE;
+use crate::cluster::operator::GROUP_OFFSETS;
+use crate::groups::Protocol;
+use crate::scenario::names::switch_value;
+use crate::scenario::schema::{Client, IN_FLIGHT_MAX, Reset, Scenario, TransactionEnd};
+use crate::tools::java_hash::string_hash;
+
+/// The settings with the number of partitions of each internal topic.
+const COUNTS: [(&str, &str); 2] = [
+    (GROUP_OFFSETS, "offsets.topic.num.partitions"),
+    (TRANSACTION_STATE, "transaction.state.log.num.partitions"),
+];
+
+/// Returns true if the world of a scenario without a clock has coordinators or numbering producers in its slots.
+pub(crate) fn is_hosted(scenario: &Scenario) -> bool {
+    let is_application = |client: &Client| client.needs_slots() || matches!(client, Client::Group { .. });
+    !scenario.has_time() && scenario.clients.iter().any(is_application)
+}
+
+/// Returns the scenario with the internal topics that its clients need. Each has one partition, unless a setting says otherwise.
+///
+/// # Errors
+/// If a client needs slots, and the run has a clock.
+pub(super) fn with_internal_topics(scenario: &Scenario, pace: Pace) -> Result<Cow<'_, Scenario>, Refusal> {
+    let mut whole = Cow::Borrowed(scenario);
+    if pace == Pace::Clock || !is_hosted(scenario) {
+        let Some(at) = scenario.clients.iter().position(Client::needs_slots) else {
+            return Ok(whole);
+        };
+        let sentence = format!("client `{}` runs only without a clock", scenario.clients[at].id());
+        let help = "use `sim check` or `sim explore`; a script has the events `Consume` and `Transaction`";
+        return Err(Box::new(refuse(format!("clients[{at}]"), sentence).help(help)));
+    }
+    for (name, count) in COUNTS {
+        let is_needed = scenario
+            .clients
+            .iter()
+            .any(|client| internal_topic_of(client) == Some(name));
+        if is_needed && scenario.topics.iter().all(|topic| topic.name != name) {
+            let mut topic = internal_topic(scenario, name, scenario.brokers.len());
+            topic.partitions = topic
+                .partitions
+                .filter(|_| scenario.settings.contains_key(count))
+                .or(Some(1));
+            whole.to_mut().topics.push(topic);
+        }
+    }
+    Ok(whole)
+}
+
+fn internal_topic_of(client: &Client) -> Option<&'static str> {
+    match client {
+        Client::Group { .. } | Client::Member { .. } => Some(GROUP_OFFSETS),
+        Client::Transactional { .. } => Some(TRANSACTION_STATE),
+        Client::Producer { .. } | Client::Consumer { .. } | Client::Idempotent { .. } => None,
+    }
+}
+
+/// Collects the clients that talk to coordinators or number their batches.
+pub(super) struct Applications<'p> {
+    placed: &'p Placed,
+    names: BTreeSet<String>,
+    pub(super) coordination: Coordination,
+}
+
+impl<'p> Applications<'p> {
+    pub(super) fn new(scenario: &Scenario, placed: &'p Placed) -> Result<Self, Refusal> {
+        let mut rules = Rules::of_preset(&scenario.preset);
+        for (switch, value) in scenario.switches.iter().filter(|(switch, _)| Rules::has(switch)) {
+            let value = switch_value(value);
+            let wrong = |_| refuse("switches", format!("the switch `{switch}` cannot be `{value}`"));
+            rules.set(switch, &value).map_err(wrong)?;
+        }
+        Ok(Self {
+            placed,
+            names: BTreeSet::new(),
+            coordination: Coordination::new(rules),
+        })
+    }
+
+    /// Returns the clients of the model for a client of the scenario, numbered from `first`. Plain producers and consumers have none here.
+    pub(super) fn add(&mut self, client: &Client, first: usize, path: &str) -> Result<Vec<ClientConfig>, Refusal> {
+        let all = self.partitions_of(client, path)?;
+        let id = |offset: usize| ClientId((first + offset) as u16);
+        let mut added = Vec::new();
+        match client {
+            Client::Producer { .. } | Client::Consumer { .. } => {}
+            Client::Group {
+                id: group,
+                members,
+                reset,
+                ..
+            } => {
+                for number in 1..=*members {
+                    self.member(id(added.len()), group, Protocol::Classic, path)?;
+                    added.push(consumer(format!("{group}-{number}"), all[0], *reset));
+                }
+            }
+            Client::Member {
+                id: name,
+                group,
+                protocol,
+                reset,
+                ..
+            } => {
+                self.member(id(0), group, *protocol, path)?;
+                added.push(consumer(name.clone(), all[0], *reset));
+            }
+            Client::Idempotent {
+                id: name,
+                records,
+                in_flight,
+                ..
+            } => {
+                added.push(producer(name, all[0], *records));
+                self.numbering(id(0), all, in_flight.unwrap_or(IN_FLIGHT_MAX) as u8, None);
+            }
+            Client::Transactional {
+                id: name,
+                transactional_id,
+                records,
+                ends,
+                ..
+            } => {
+                let workload = self.workload(transactional_id.as_ref().unwrap_or(name), *records, ends, path)?;
+                added.push(producer(name, all[0], records * ends.len() as u32));
+                self.numbering(id(0), all, 1, Some(workload));
+            }
+        }
+        match added.iter().find(|config| !self.names.insert(config.name.clone())) {
+            Some(config) => Err(refuse(path, format!("two clients are called `{}`", config.name))),
+            None => Ok(added),
+        }
+    }
+
+    fn partitions_of(&self, client: &Client, path: &str) -> Result<Vec<Partition>, Refusal> {
+        let topic = client.topic();
+        match partitions(self.placed, topic, client.partition()) {
+            _ if COUNTS.iter().any(|(name, _)| *name == topic) => {
+                Err(refuse(path, format!("only its coordinators use `{topic}` here")))
+            }
+            all if all.is_empty() => Err(refuse(path, format!("topic `{topic}` has no such partition"))),
+            all => Ok(all),
+        }
+    }
+
+    fn member(&mut self, client: ClientId, group: &str, protocol: Protocol, path: &str) -> Result<(), Refusal> {
+        let home = self.home(GROUP_OFFSETS, group);
+        let member = MemberConfig {
+            group: GroupIndex(index(&mut self.coordination.groups, group, home, path)?),
+            strategy: match protocol {
+                Protocol::Classic => Strategy::Classic(vec![Assignor::Range]),
+                Protocol::Consumer => Strategy::Consumer(None),
+            },
+        };
+        self.coordination.members.insert(client, member);
+        Ok(())
+    }
+
+    fn workload(&mut self, id: &str, records: u32, ends: &[TransactionEnd], path: &str) -> Result<Workload, Refusal> {
+        byte(path, "a number of transactions of", ends.len() as u64)?;
+        let home = self.home(TRANSACTION_STATE, id);
+        Ok(Workload {
+            id: TransactionIndex(index(&mut self.coordination.transactions, id, home, path)?),
+            records,
+            ends: ends.iter().map(|end| outcome(*end)).collect(),
+        })
+    }
+
+    fn numbering(
+        &mut self,
+        client: ClientId,
+        partitions: Vec<Partition>,
+        in_flight: u8,
+        transactions: Option<Workload>,
+    ) {
+        let own = NumberingConfig {
+            partitions,
+            in_flight,
+            transactions,
+        };
+        self.coordination.producers.insert(client, own);
+    }
+
+    /// Returns the partition of an internal topic that stores this id. Kafka: `partitionFor`.
+    fn home(&self, topic: &str, id: &str) -> Partition {
+        let all = partitions(self.placed, topic, None);
+        all[string_hash(id).checked_abs().unwrap_or(0) as usize % all.len()]
+    }
+}
+
+/// Returns the index of a group or a transactional id, and adds it if it is new.
+fn index(known: &mut Vec<Coordinated>, name: &str, home: Partition, path: &str) -> Result<u8, Refusal> {
+    let at = known.iter().position(|own| own.name == name).unwrap_or_else(|| {
+        let name = name.to_owned();
+        known.push(Coordinated { name, home });
+        known.len() - 1
+    });
+    Ok(byte(path, "a number of groups or transactional ids of", at as u64 + 1)? - 1)
+}
+
+fn consumer(name: String, partition: Partition, reset: Reset) -> ClientConfig {
+    let kind = ClientKind::Consumer(ConsumerConfig {
+        partition,
+        reset: model_reset(reset),
+        wants: Wants::Records,
+        nearby: Brokers::new(),
+    });
+    ClientConfig { name, kind }
+}
+
+fn producer(name: &str, partition: Partition, records: u32) -> ClientConfig {
+    let kind = ClientKind::Producer(ProducerConfig {
+        partition,
+        acks: Acks::All,
+        batches: records,
+        batch_records: 1,
+        retries: u8::MAX,
+    });
+    let name = name.to_owned();
+    ClientConfig { name, kind }
+}
+
+fn outcome(end: TransactionEnd) -> Outcome {
+    match end {
+        TransactionEnd::Commit => Outcome::Commit,
+        TransactionEnd::Abort => Outcome::Abort,
+    }
+}

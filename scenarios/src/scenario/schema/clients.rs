@@ -1,0 +1,241 @@
+//! The clients of a scenario file: their kinds, fields and defaults.
+
+use serde::{Deserialize, Serialize};
+
+use super::is_default;
+use crate::command::ids::PartitionIndex;
+use crate::groups;
+use crate::scenario::event::Event;
+use crate::scenario::time_span::TimeSpan;
+
+/// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
+pub const IN_FLIGHT_MAX: u32 = 5;
+
+/// A client that runs independently of the script.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub enum Client {
+    /// Writes records `m1`, `m2`, ... to a topic.
+    Producer {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: all partitions in turn.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Replicas that must store a record before the leader responds.
+        #[serde(default)]
+        acks: Acks,
+        /// Number of records to write.
+        records: u32,
+        /// Kafka's `enable.idempotence`. Default: that of the preset.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        idempotent: Option<bool>,
+        /// Kafka's `retries`. Default: that of the preset.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        retries: Option<u32>,
+        /// Kafka's `delivery.timeout.ms`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        timeout: Option<TimeSpan>,
+        /// Number of records in a batch. Default: 1.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        batch: Option<u32>,
+    },
+    /// Reads all partitions of a topic, without a group.
+    Consumer {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it reads.
+        topic: String,
+        /// The offset at which it starts.
+        #[serde(default)]
+        reset: Reset,
+        /// The data that it requests.
+        #[serde(default, skip_serializing_if = "is_default")]
+        wants: Wants,
+        /// Kafka's `client.rack`. With `replica.selector.class`, the consumer reads from a replica in that rack.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        rack: Option<String>,
+    },
+    /// Consumers that share the partitions of a topic.
+    Group {
+        /// Kafka's `group.id`, unique in the scenario.
+        id: String,
+        /// Topic that the group reads.
+        topic: String,
+        /// Number of members.
+        members: u32,
+        /// The offset at which the group starts if it has no committed offset.
+        #[serde(default)]
+        reset: Reset,
+    },
+    /// One consumer in a group, in a world without a script.
+    Member {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Kafka's `group.id`.
+        group: String,
+        /// Topic that it subscribes to.
+        topic: String,
+        /// Kafka's `group.protocol`.
+        #[serde(default, skip_serializing_if = "is_default")]
+        protocol: groups::Protocol,
+        /// The offset at which it starts if the group has no committed offset.
+        #[serde(default)]
+        reset: Reset,
+    },
+    /// A producer that numbers its batches and retries them without a limit, in a world without a script.
+    Idempotent {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: all partitions in turn.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Number of records to write, each in a batch of its own.
+        records: u32,
+        /// Kafka's `max.in.flight.requests.per.connection`. Default: 5.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        in_flight: Option<u32>,
+    },
+    /// A producer that writes its records in transactions, in a world without a script.
+    Transactional {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: all partitions in turn.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Number of records in each transaction.
+        records: u32,
+        /// The end that it requests for each transaction. Default: one commit.
+        #[serde(default = "one_commit")]
+        ends: Vec<TransactionEnd>,
+        /// Kafka's `transactional.id`. Default: the name of the client.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        transactional_id: Option<String>,
+    },
+}
+
+/// The end that a producer requests for a transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TransactionEnd {
+    /// `commitTransaction`
+    Commit,
+    /// `abortTransaction`
+    Abort,
+}
+
+fn one_commit() -> Vec<TransactionEnd> {
+    vec![TransactionEnd::Commit]
+}
+
+impl Client {
+    /// Returns the name of the client.
+    pub fn id(&self) -> &str {
+        match self {
+            Client::Producer { id, .. } | Client::Consumer { id, .. } | Client::Group { id, .. } => id,
+            Client::Member { id, .. } | Client::Idempotent { id, .. } | Client::Transactional { id, .. } => id,
+        }
+    }
+
+    /// Returns an event for each member of a group that starts it. Other clients have no members.
+    pub fn members(&self) -> Vec<Event> {
+        let Client::Group {
+            id,
+            topic,
+            members,
+            reset,
+        } = self
+        else {
+            return Vec::new();
+        };
+        let member = |number| Event::Consume {
+            consumer: format!("{id}-{number}"),
+            group: id.clone(),
+            topics: vec![topic.clone()],
+            assignor: None,
+            protocol: Default::default(),
+            reset: *reset,
+            isolation: Default::default(),
+            session: None,
+            at: None,
+        };
+        (1..=*members).map(member).collect()
+    }
+
+    /// Returns the topic that the client writes or reads.
+    pub fn topic(&self) -> &str {
+        match self {
+            Client::Producer { topic, .. } | Client::Consumer { topic, .. } | Client::Group { topic, .. } => topic,
+            Client::Member { topic, .. } | Client::Idempotent { topic, .. } | Client::Transactional { topic, .. } => {
+                topic
+            }
+        }
+    }
+
+    /// Returns the only partition that the client writes to, if it names one.
+    pub fn partition(&self) -> Option<PartitionIndex> {
+        match self {
+            Client::Producer { partition, .. }
+            | Client::Idempotent { partition, .. }
+            | Client::Transactional { partition, .. } => *partition,
+            Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        }
+    }
+
+    /// Returns the `acks` of a producer, and the number of all its records.
+    pub fn writes(&self) -> Option<(Acks, u64)> {
+        match self {
+            Client::Producer { acks, records, .. } => Some((*acks, u64::from(*records))),
+            Client::Idempotent { records, .. } => Some((Acks::All, u64::from(*records))),
+            Client::Transactional { records, ends, .. } => Some((Acks::All, u64::from(*records) * ends.len() as u64)),
+            Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        }
+    }
+
+    /// Returns true if the client exists only in a world without a script and without a clock.
+    pub fn needs_slots(&self) -> bool {
+        matches!(
+            self,
+            Client::Member { .. } | Client::Idempotent { .. } | Client::Transactional { .. }
+        )
+    }
+}
+
+/// The data that a consumer requests.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Wants {
+    /// Records.
+    #[default]
+    Records,
+    /// Only the end offset of the log, as tools that monitor lag do.
+    EndOffset,
+}
+
+/// Kafka's `acks`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Acks {
+    /// `acks=all` (-1): all in-sync replicas have the record.
+    #[default]
+    All,
+    /// `acks=1`: the leader has the record.
+    One,
+    /// `acks=0`: the leader sends no response.
+    None,
+}
+
+/// Kafka's `auto.offset.reset`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Reset {
+    /// The first offset of the log.
+    Earliest,
+    /// The end of the log.
+    #[default]
+    Latest,
+    /// No reset: the consumer reports an error.
+    None,
+}
