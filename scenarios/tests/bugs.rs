@@ -5,6 +5,7 @@ use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
+use checker::engine::CompactVerdict;
 use checker::explore::{Found, SamplerKind};
 use checker::rest::is_at_rest;
 use checker::shrink::{Minimal, Shrinker};
@@ -13,6 +14,8 @@ use models::Kafka;
 use models::settle::settled;
 use scenarios::bugs::card::Kind;
 use scenarios::bugs::releases::{Verdict, named, under};
+use scenarios::bugs::search::search;
+use scenarios::bugs::small::Small;
 use scenarios::bugs::trial::{Effort, Explored, Reduction, trial};
 use scenarios::bugs::{Bug, Catalogue, control};
 use scenarios::build::{Built, build};
@@ -145,6 +148,36 @@ fn a_trial_is_the_same_for_every_number_of_threads() {
     assert_eq!((&one.check, &one.control), (&two.check, &two.control));
     assert!(one.explore.found > 0 && one.is_clean());
     assert_eq!(one.check.shortest_steps, Some(5));
+}
+
+#[test]
+fn a_search_finds_the_bugs_of_transactions_and_producers_only_with_their_safeguards_off() {
+    let effort = Effort {
+        check_states: 10_000,
+        ..effort(1)
+    };
+    for name in [
+        "kafka-14402",
+        "kafka-17754",
+        "kafka-6119",
+        "kafka-19446",
+        "kafka-19999",
+        "kafka-5494",
+        "kip-848-revoke",
+    ] {
+        let bug = find(name);
+        let small = Small::of(&bug).expect("its trace is valid");
+        let verdicts = [bug.scenario.clone(), control(&bug)].map(|scenario| {
+            let built = build(&small.world(&scenario), None).expect("it can be simulated");
+            let report = search(&built, &effort, "check", &mut |_, _| ControlFlow::Continue(()));
+            match report.expect("it ends").verdict {
+                CompactVerdict::Violated { property, .. } => property,
+                CompactVerdict::Holds => "holds",
+                CompactVerdict::Inconclusive(_) => "inconclusive",
+            }
+        });
+        assert_eq!(verdicts, [bug.card.property.as_str(), "holds"], "{name}");
+    }
 }
 
 #[test]
