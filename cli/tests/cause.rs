@@ -90,3 +90,14 @@ fn a_new_bug_has_the_safeguard_that_matters_and_can_be_tried_at_once() {
         assert!(tried.code <= 1, "{bug}: {}", tried.stderr);
     }
 }
+
+#[test]
+fn the_cause_of_a_bug_of_coordinators_is_its_switch() {
+    for (bug, cause) in [
+        ("kafka-19999", "marker_epoch is greater."),
+        ("commit-unreplicated", "commit_replicated is off."),
+    ] {
+        let ran = Folder::with_scenarios().line(&format!("explain scenarios/bugs/{bug}/regression.trace.ron"));
+        assert!(ran.stdout.contains(cause), "{}", ran.stdout);
+    }
+}

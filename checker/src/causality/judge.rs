@@ -31,9 +31,9 @@ impl Judge {
     pub fn named(name: &str) -> Option<Self> {
         let property = find(name)?;
         Some(Self {
-            states: property.states.into_iter().collect(),
+            states: property.states.or(property.hosted.states).into_iter().collect(),
             steps: property.steps.into_iter().collect(),
-            ends: property.end.into_iter().collect(),
+            ends: property.end.or(property.hosted.end).into_iter().collect(),
         })
     }
 

@@ -62,6 +62,10 @@ struct Script<'t, 'c> {
 /// Returns the script.
 pub fn text(opened: &Opened) -> Result<String, Refusal> {
     let tale = opened.outline()?;
+    if tale.config().coordination.is_some() {
+        let refusal = Refusal::usage("no Kafka tool repeats the requests of the members and producers of this trace");
+        return Err(refusal.help("`--to rust-test` and the diagrams work for it"));
+    }
     let (mut parts, mut suspended, mut sent) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     tale.walk(1..=tale.last(), |tale, step, _| {
         let mut script = Script {
