@@ -55,6 +55,10 @@ pub(crate) struct Calendar {
 }
 
 impl Calendar {
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "real clients compare these times with their own clocks"
+    )]
     pub(crate) fn new() -> Self {
         let today = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         Self {

@@ -216,7 +216,7 @@ mod tests {
                 &[2_u16, 0][..]
             } else if number == 4 {
                 // Values from 256 on need a long key.
-                &[1; 8]
+                &[1; 8][..]
             } else {
                 &[1]
             }
