@@ -1,5 +1,6 @@
 """Starts a cluster, writes to one partition with acks=all, and prints a row of the table: measure.py NAME COMMAND..."""
 import os
+import signal
 import statistics
 import subprocess
 import sys
@@ -7,6 +8,7 @@ import time
 
 import confluent_kafka
 
+SECONDS_MAX = 120
 RECORDS = 300_000
 VALUE = b"x" * 100
 
@@ -46,6 +48,8 @@ def measure(name, server, begin):
     print(f"| {name} | {start:.2f} s | {memory:.0f} MB | {round(rate, -3):,.0f} | {cpu:.1f} s | {latency * 1e3:.1f} ms |")
 
 
+signal.signal(signal.SIGALRM, lambda *_: sys.exit(f"{sys.argv[1]}: no result after {SECONDS_MAX} s"))
+signal.alarm(SECONDS_MAX)
 started = time.perf_counter()
 with subprocess.Popen(sys.argv[2:], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as running:
     try:
