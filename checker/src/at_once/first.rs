@@ -82,6 +82,8 @@ pub enum Uncovered {
     Command(String),
     /// Consumers read from followers, so that properties can see the metadata of a follower.
     ReadReplicas,
+    /// Members and numbering producers send requests when a response or a disconnect arrives.
+    Applications,
 }
 
 impl fmt::Display for Uncovered {
@@ -92,6 +94,7 @@ impl fmt::Display for Uncovered {
             Self::Property(name) => write!(f, "property {name}"),
             Self::Command(command) => write!(f, "command `{command}`"),
             Self::ReadReplicas => f.write_str("preferred read replicas"),
+            Self::Applications => f.write_str("groups, transactions or sequence numbers"),
         }
     }
 }
@@ -116,6 +119,9 @@ impl<'c> FirstSteps<'c> {
         }
         if config.has_redirects() {
             return Err(Uncovered::ReadReplicas);
+        }
+        if config.coordination.is_some() {
+            return Err(Uncovered::Applications);
         }
         let mut has_liveness = false;
         for name in checked {
