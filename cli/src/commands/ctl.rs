@@ -54,12 +54,11 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
 }
 
 /// Connects to the server. A script may have started it just before.
-#[expect(clippy::disallowed_methods, reason = "the server is another process")]
 fn connect(port: u16) -> io::Result<TcpStream> {
     for _ in 0..CONNECTS_MAX {
         match TcpStream::connect(("127.0.0.1", port)) {
             Err(why) if why.kind() == io::ErrorKind::ConnectionRefused && !interrupt::asked() => {
-                thread::sleep(PATIENCE)
+                thread::park_timeout(PATIENCE);
             }
             result => return result,
         }
