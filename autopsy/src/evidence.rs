@@ -1,7 +1,7 @@
 //! Observations of replicas and processes in the files of brokers.
 
-use models::ids::BrokerId;
 use models::metadata::PartitionChange;
+use models::terms::ids::BrokerId;
 use scenarios::tools::TopicId;
 
 use crate::thin;

@@ -6,9 +6,9 @@
 use models::decisions::isr::Candidate;
 use models::decisions::partition_change::{PartitionChangeBuilder, default_election, without};
 use models::decisions::reassignment::difference;
-use models::ids::{BrokerId, Brokers};
 use models::metadata::{Assignment, PartitionState, Registration};
 use models::rules::{Features, Reads, Rules};
+use models::terms::ids::{BrokerId, Brokers};
 use models::terms::{Choice, Election, UncleanElection};
 
 /// Known defects of the controller. A row has the switch, its values without and with the defect, and the name in the

@@ -1,7 +1,7 @@
 //! The metadata records that concern brokers and partitions, made from their JSON form.
 
-use models::ids::{BrokerId, Brokers};
 use models::metadata::{PartitionChange, Recovery};
+use models::terms::ids::{BrokerId, Brokers};
 use scenarios::tools::TopicId;
 use serde_json::Value;
 

@@ -20,7 +20,7 @@ use checker::spec::replication::{Bounds, Replication, Variant};
 use checker::spec::two_phase_commit::TwoPhaseCommit;
 use checker::{Findings, Search, Steps, System};
 use criterion::{Criterion, SamplingMode, Throughput};
-use models::features::Features;
+use models::rules::Features;
 use sim_benches::smallest;
 use stateright::{Checker, Model, Property};
 

@@ -8,7 +8,7 @@ use checker::shrink::Shrinker;
 use checker::watch::Watch;
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use models::config::Config;
-use models::features::Features;
+use models::rules::Features;
 use models::settle::settled;
 use sim_benches::tour;
 

@@ -7,7 +7,7 @@ use checker::properties::{REGISTERED, STEP};
 use checker::spec::Symmetry;
 use checker::spec::two_phase_commit::TwoPhaseCommit;
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use models::features::Features;
+use models::rules::Features;
 use models::settle::settled;
 use sim_benches::{smallest, tour};
 

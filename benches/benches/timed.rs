@@ -1,10 +1,10 @@
 //! Measures timed steps per second: three brokers, twelve partitions, a constant load, one core.
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-use models::actions::Event;
 use models::config::Config;
-use models::ids::{ClientId, Node, TopicIndex};
 use models::message::Command;
+use models::terms::actions::Event;
+use models::terms::ids::{ClientId, Node, TopicIndex};
 use models::{Kafka, World, latency};
 use sim_benches::steady;
 use sim_core::{Action, Harmless, Instant, Span, Timed};
@@ -55,7 +55,7 @@ fn produce(timed: &mut Timed<'_, Kafka>, clients: u16, events: u64) -> Instant {
             break;
         };
         done += 1;
-        if let Action::Deliver(models::slots::Slot::Queue(Node::Broker(_), Node::Client(client), _)) = action {
+        if let Action::Deliver(models::state::slots::Slot::Queue(Node::Broker(_), Node::Client(client), _)) = action {
             order(timed, &Action::Command(Node::Client(client), Command::SendNext));
             done += 1;
         }

@@ -1,10 +1,10 @@
 //! Cluster configurations for the benchmarks.
 
 use models::config::{Balance, ClientConfig, ClientKind, Config, Pace, PartitionConfig, ProducerConfig, Times};
-use models::faults::{Fault, Faults};
-use models::features::Features;
-use models::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use models::message::Acks;
+use models::rules::Features;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use sim_core::{Latency, Span};
 
 /// Three brokers, twelve partitions with a producer each, and a clock, for a constant load.

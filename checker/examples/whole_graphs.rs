@@ -7,9 +7,9 @@ use checker::at_once::Steps;
 use checker::cluster::interned;
 use checker::properties::{REGISTERED, STEP};
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
-use models::faults::{Fault, Faults};
-use models::features::preset;
-use models::ids::Partition;
+use models::rules::preset;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::Partition;
 
 #[path = "../tests/steps_at_once/whole.rs"]
 mod whole;

@@ -31,7 +31,6 @@ pub struct Group {
 /// The offset of a group in a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GroupOffset {
-    /// The partition.
     pub partition: String,
     /// The last commit that the coordinator has acknowledged.
     pub acked: Option<i64>,
@@ -44,9 +43,7 @@ pub struct GroupOffset {
 /// A record that a transactional producer has written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionalRecord {
-    /// The value.
     pub value: String,
-    /// The partition.
     pub partition: String,
     /// The transaction, as a number.
     pub transaction: u32,
@@ -68,8 +65,6 @@ pub enum TransactionResult {
 /// A property of clients, checked on a quiescent cluster.
 #[derive(Clone, Copy)]
 pub struct ClientProperty {
-    /// Name.
     pub name: &'static str,
-    /// Checks the clients.
     pub check: fn(&Clients) -> Result<(), Failure>,
 }

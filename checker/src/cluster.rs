@@ -10,7 +10,7 @@ use std::sync::Arc;
 use models::config::Config;
 use models::message::Msg;
 use models::settle::{goes_on, settled};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashSet};
 use sim_core::chooser::Odometer;
@@ -27,7 +27,6 @@ use crate::witness::{self, Reached};
 /// One decision of a search: an action and the answers to its choices.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Decided {
-    /// The action.
     pub action: Action<Kafka>,
     /// Answers to its choices, without trailing zeros.
     pub choices: Vec<u32>,

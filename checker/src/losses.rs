@@ -5,16 +5,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::actions::Event;
 use models::broker::Stage;
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, RecordId};
-use models::ledger::Ledger;
-use models::log::Log;
 use models::message::Acks;
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::state::ledger::Ledger;
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority};
 use sim_core::{Action, Op, Scratch};
 
@@ -38,7 +38,6 @@ pub enum Reason {
     Unclean(BrokerId),
     /// Disks lost the record.
     Disks {
-        /// The brokers.
         brokers: Brokers,
         /// The way in which the last of them lost it.
         how: DiskLoss,
@@ -54,7 +53,6 @@ pub enum Reason {
 pub enum Fate {
     /// No replica that can still lead has the record.
     Gone {
-        /// The reason.
         reason: Reason,
         /// Whether `acks` and `min.insync.replicas` promised to keep the record in this case.
         promised: bool,
@@ -66,11 +64,9 @@ pub enum Fate {
 /// An acknowledged record that consumers cannot read.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Missing {
-    /// The partition.
     pub partition: Partition,
     /// The offset in the response to the producer.
     pub offset: Offset,
-    /// The record.
     pub record: RecordId,
     /// Its state.
     pub fate: Fate,

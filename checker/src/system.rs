@@ -109,7 +109,6 @@ pub trait System {
 
 /// One step: an action, the state after it, and the findings about the step itself.
 pub struct Step<S: System + ?Sized> {
-    /// The action.
     pub action: S::Action,
     /// The state after the action.
     pub state: S::State,

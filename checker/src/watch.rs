@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use models::config::Config;
 use models::fact::Fact;
-use models::ids::Partition;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::Partition;
 use models::{Kafka, World};
 use sim_core::{Failure, Instance, Op, Registered, Scratch, StepProperty};
 
@@ -40,7 +40,6 @@ pub struct Watch {
     /// Instances that read the ledger's promises about a single partition, by partition. `by_slot` omits them for the
     /// ledger.
     by_promise: BTreeMap<Partition, Vec<usize>>,
-    /// Properties of steps.
     pub step_properties: Vec<StepProperty<Kafka>>,
     /// Liveness properties.
     pub ends: Vec<Liveness>,

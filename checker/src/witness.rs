@@ -1,12 +1,12 @@
 //! Witnesses: conditions that must occur in some run for a green result to mean anything.
 
 use models::Kafka;
-use models::cluster::LogRecord;
 use models::config::Config;
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::LeaderEpoch;
 use models::message::{Acks, FetchResult, Msg};
+use models::metadata::LogRecord;
+use models::terms::ids::LeaderEpoch;
 use sim_core::{Op, Scratch};
 
 /// Name and meaning of each witness. The index is its bit.

@@ -14,8 +14,8 @@ use checker::properties::{LIVENESS, REGISTERED, STEP};
 use checker::search::OnViolation;
 use models::Kafka;
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::Features;
+use models::rules::Features;
+use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
 
 type Found = CompactReport<Decision<Kafka>>;

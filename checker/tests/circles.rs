@@ -3,12 +3,12 @@
 use checker::cluster::interned;
 use checker::interned::{AtRest, Graph};
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::Features;
-use models::ids::{BrokerId, Node};
 use models::message::Lane;
+use models::rules::Features;
 use models::settle::{goes_on, settled};
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Node};
 use models::{Kafka, World};
 use sim_core::trace::perform;
 use sim_core::{Action, Offer, Scratch};

@@ -10,12 +10,14 @@ use models::coordinator::Outcome;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
 use models::fact::Ending;
-use models::faults::{Fault, Faults};
-use models::features::Features;
-use models::features::coordination::Rules;
-use models::ids::{BrokerId, Brokers, ClientId, GroupIndex, Node, Offset, Partition, TopicIndex, TransactionIndex};
+use models::rules::Features;
+use models::rules::coordination::Rules;
 use models::settle::{settle, settled};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{
+    BrokerId, Brokers, ClientId, GroupIndex, Node, Offset, Partition, TopicIndex, TransactionIndex,
+};
 use models::terms::{Batch, Lane, Timer};
 use models::{Kafka, World};
 use sim_core::{Action, Scratch};

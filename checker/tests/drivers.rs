@@ -3,10 +3,10 @@
 use checker::cluster::{Cluster, Decided};
 use checker::{Steps, System};
 use models::config::{Config, Control};
-use models::faults::{Fault, Faults};
-use models::features::{Features, PRESETS};
+use models::rules::{Features, PRESETS};
 use models::settle::settled;
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::faults::{Fault, Faults};
 use models::{Kafka, World, latency};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Digest, Purpose, Recorded, Scratch, Seeded, Stream, Timed, content};
@@ -128,7 +128,7 @@ fn what_the_timed_driver_decides_replays_without_a_clock() {
             let mut choices = Stream::new(seed, Purpose::Choices);
             let mut scratch = Scratch::default();
             let send = sim_core::Action::Command(
-                models::ids::Node::Client(models::ids::ClientId(0)),
+                models::terms::ids::Node::Client(models::terms::ids::ClientId(0)),
                 models::message::Command::SendNext,
             );
             let offer = timed.world.find(&send).expect("a producer can send");

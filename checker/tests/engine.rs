@@ -9,14 +9,15 @@ use checker::engine::{Compact, CompactReport, CompactVerdict, Stopped};
 use checker::interned::{Interned, InternedSystem};
 use checker::properties::{REGISTERED, STEP};
 use checker::search::OnViolation;
+use models::Kafka;
 use models::config::{Config, Control, UncleanElection};
-use models::faults::{Fault, Faults};
-use models::features::Features;
-use models::ids::{BrokerId, ControllerId};
-use models::kraft::quorum::Roster;
-use models::quorum::{self, Layer};
+use models::consensus::net::{self, Layer};
+use models::consensus::{raft, zab};
+use models::control::kraft::quorum::Roster;
+use models::rules::Features;
 use models::settle::settled;
-use models::{Kafka, raft, zab};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ControllerId};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
 
@@ -63,7 +64,7 @@ fn worlds() -> Vec<(&'static str, Config, usize)> {
     with_servers.ensemble = Some(zab::Config {
         servers: 3,
         rules: zab::Rules::ALL_ON,
-        faults: quorum::Faults::entries(0),
+        faults: net::Faults::entries(0),
         client: Layer::Absent,
     });
     vec![

@@ -3,15 +3,15 @@
 
 use checker::properties::REGISTERED;
 use models::World;
-use models::actions::Event;
 use models::config::{Config, Control};
-use models::faults::Faults;
-use models::features::{Features, Switch};
-use models::ids::{BrokerId, ServerId};
-use models::quorum::{self, Layer};
+use models::consensus::net::{self, Layer};
+use models::consensus::zab::{self, Rules};
+use models::rules::{Features, Switch};
 use models::settle::{settle, settled};
-use models::slots::{Slot, Value};
-use models::zab::{self, Rules};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::Faults;
+use models::terms::ids::{BrokerId, ServerId};
 use sim_core::{Action, Failure, Scratch};
 
 /// Three brokers and three servers of ZooKeeper, without a clock.
@@ -22,7 +22,7 @@ fn cluster(rules: Rules) -> Config {
     config.ensemble = Some(zab::Config {
         servers: 3,
         rules,
-        faults: quorum::Faults::entries(0),
+        faults: net::Faults::entries(0),
         client: Layer::Absent,
     });
     config

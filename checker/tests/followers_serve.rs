@@ -2,16 +2,16 @@
 
 use checker::properties::LIVENESS;
 use models::World;
-use models::actions::{Event, Timer};
 use models::client::{Client, Consuming, Work};
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
 use models::fact::Fact;
-use models::faults::{Fault, Faults};
-use models::features::{Features, RedirectBy, RedirectTo, Switch};
-use models::ids::{BrokerId, ClientId, Node, Offset, Partition};
 use models::message::{Command, Election, Lane};
+use models::rules::{Features, RedirectBy, RedirectTo, Switch};
 use models::settle::{next_harmless, settle, settled};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
 use sim_core::chooser::Recorded;
 use sim_core::{Action, Failure, Offer, Op, Scratch};
 

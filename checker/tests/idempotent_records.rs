@@ -1,6 +1,6 @@
 //! Properties of the records of an idempotent producer.
 
-use models::ids::ClientId;
+use models::terms::ids::ClientId;
 
 use crate::properties::{Bench, config, fails};
 

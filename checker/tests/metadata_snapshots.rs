@@ -5,11 +5,11 @@ use std::ops::ControlFlow;
 use checker::explore::{OnViolation, Plan, SamplerKind, Tried, explore};
 use checker::properties::{REGISTERED, STEP};
 use models::config::{Config, Control};
-use models::faults::{Fault, Faults};
-use models::features::{Features, Switch};
-use models::ids::{BrokerId, ControllerId};
-use models::kraft::quorum::Roster;
-use models::raft::Rules;
+use models::consensus::raft::Rules;
+use models::control::kraft::quorum::Roster;
+use models::rules::{Features, Switch};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ControllerId};
 
 /// Properties of a quorum, and properties that depend on them.
 const NAMES: [&str; 8] = [

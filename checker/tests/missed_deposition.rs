@@ -5,16 +5,16 @@
 //! `isNewLeader` is false. A record is then committed that only the leader has.
 
 use checker::properties::REGISTERED;
-use models::actions::Event;
-use models::cluster::PartitionState;
 use models::config::{Config, PartitionConfig};
-use models::faults::Faults;
-use models::features::{Features, FollowerEnds};
-use models::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
-use models::log::Log;
 use models::message::{Command, Election, Lane};
+use models::metadata::PartitionState;
+use models::rules::{Features, FollowerEnds};
 use models::settle::{next_harmless, settle, settled};
-use models::slots::{Slot, Value};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::Faults;
+use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use models::{Kafka, World};
 use sim_core::{Action, Scratch};
 

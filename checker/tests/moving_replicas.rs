@@ -1,16 +1,17 @@
 //! Operator commands about replicas, partitions and topics: their effects on a settled cluster, without a lost record.
 
 use checker::properties::{LIVENESS, REGISTERED};
-use models::actions::Event;
 use models::config::{Birth, Config, PartitionConfig};
-use models::faults::{Fault, Faults};
-use models::features::{Features, ReassignmentCompletion};
-use models::ids::{BrokerId, Brokers, ClientId, Node, Partition, TopicIndex};
-use models::log::Log;
 use models::message::{Code, Command};
+use models::metadata::PartitionState;
+use models::rules::{Features, ReassignmentCompletion};
 use models::settle::{settle, settled};
-use models::slots::{Slot, Value};
-use models::{World, cluster::PartitionState, fact::Fact};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, TopicIndex};
+use models::{World, fact::Fact};
 use sim_core::{Action, Chooser, Op, Scratch};
 
 const P: Partition = Partition(0);

@@ -7,17 +7,17 @@ use checker::causality::{
 };
 use checker::narrate::{Diff, Glyphs, Layout, LogsView, Messages, Tale, page};
 use models::Kafka;
-use models::actions::{Event, Timer};
 use models::config::{
     Balance, BrokerConfig, ClientConfig, ClientKind, Config, ConsumerConfig, Flush, MessageFormat, Pace,
     PartitionConfig, ProducerConfig, Reset, Times, TopicConfig, TopicSettings, UncleanElection, Wants,
 };
-use models::faults::{Fault, Faults};
-use models::features::{PRESETS, preset};
-use models::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use models::message::{Acks, Command, Election, Lane};
+use models::rules::{PRESETS, preset};
 use models::settle::{next_harmless, settled};
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Purpose, Scratch, Seeded, Stream};
 

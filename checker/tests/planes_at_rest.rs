@@ -5,12 +5,12 @@ use std::ops::ControlFlow;
 use checker::explore::{OnViolation, Plan, SamplerKind, explore};
 use checker::properties::LIVENESS;
 use models::config::{Config, Control};
-use models::faults::{Fault, Faults};
-use models::features::{Features, HwRecheck, Switch};
-use models::ids::{BrokerId, ControllerId};
-use models::kraft::quorum::Roster;
-use models::quorum::{self, Layer};
-use models::{raft, zab};
+use models::consensus::net::{self, Layer};
+use models::consensus::{raft, zab};
+use models::control::kraft::quorum::Roster;
+use models::rules::{Features, HwRecheck, Switch};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ControllerId};
 
 /// Three brokers and a budget of all kinds of faults.
 fn cluster(features: Features) -> Config {
@@ -96,7 +96,7 @@ fn with_servers(elected_controller_starts: Switch) -> Config {
     config.ensemble = Some(zab::Config {
         servers: 3,
         rules: zab::Rules::ALL_ON,
-        faults: quorum::Faults::entries(0),
+        faults: net::Faults::entries(0),
         client: Layer::Absent,
     });
     config

@@ -15,8 +15,8 @@ use checker::properties::{REGISTERED, STEP};
 use checker::search::OnViolation;
 use models::Kafka;
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::{Features, Switch};
+use models::rules::{Features, Switch};
+use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
 
 type Found = CompactReport<Decision<Kafka>>;

@@ -1,19 +1,19 @@
 //! Each property fails where it must, and holds in similar situations.
 
 use checker::properties::{ALL, Entry, LIVENESS, PROPERTIES, STEP, find, shared};
-use models::actions::Event;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, UncleanElection, Wants};
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::{Fact, Moved, Stored};
-use models::faults::{Fault, Faults};
-use models::features::{Features, RedirectTo, Switch};
-use models::ids::{
+use models::message::{Acks, Command};
+use models::rules::{Features, RedirectTo, Switch};
+use models::settle::{next_harmless, settle, settled};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{
     BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId, TopicId, TopicIndex,
 };
-use models::log::Log;
-use models::message::{Acks, Command};
-use models::settle::{next_harmless, settle, settled};
-use models::slots::{Slot, Value};
 use models::{Kafka, World};
 use sim_core::{Action, Failure, Model, Op, Scratch};
 
@@ -776,19 +776,19 @@ fn isr_active_fails_for_a_fenced_member_of_a_partition_that_has_a_leader() {
                 panic!("the slot of the controller holds {value:?}")
             };
             let known = *controller.cluster.broker(BrokerId(id)).expect("it is registered");
-            let next = models::cluster::Registration { state, ..known };
+            let next = models::metadata::Registration { state, ..known };
             controller
                 .cluster
-                .apply(&models::cluster::Record::Broker(BrokerId(id), next));
+                .apply(&models::metadata::Record::Broker(BrokerId(id), next));
         }
     };
     let member = settled.change(
         Slot::Controller,
-        standing(2, models::cluster::BrokerState::ShuttingDown),
+        standing(2, models::metadata::BrokerState::ShuttingDown),
     );
     let reason = "p0 has the ISR member broker 2, which is shutting down";
     fails(member.judge("isr-active"), "p0", reason);
-    let leader = member.change(Slot::Controller, standing(1, models::cluster::BrokerState::Fenced));
+    let leader = member.change(Slot::Controller, standing(1, models::metadata::BrokerState::Fenced));
     fails(
         leader.judge("isr-active"),
         "p0",

@@ -5,10 +5,10 @@ use std::ops::ControlFlow;
 use checker::explore::{OnViolation, Plan, SamplerKind, explore};
 use checker::properties::{LIVENESS, REGISTERED, STEP};
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, Reset, Wants};
-use models::faults::{Fault, Faults};
-use models::features::{Features, FollowerEnds, HwRecheck};
-use models::ids::{Offset, Partition};
 use models::message::Command;
+use models::rules::{Features, FollowerEnds, HwRecheck};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{Offset, Partition};
 
 /// Three brokers, two records, a reader, all kinds of faults, and two deletions.
 fn config(features: Features, control: Control) -> Config {

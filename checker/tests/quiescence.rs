@@ -3,11 +3,11 @@
 use checker::properties::LIVENESS;
 use checker::quiescence::{Alone, Ending, Order, let_alone};
 use models::config::{ClientKind, Config, Control};
-use models::faults::{Fault, Faults};
-use models::features::{Features, LongerFollower, Switch, preset};
-use models::ids::{BrokerId, Partition};
 use models::message::Command;
+use models::rules::{Features, LongerFollower, Switch, preset};
 use models::settle::settled;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Partition};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Purpose, Scratch, Seeded, Stream};

@@ -2,21 +2,21 @@
 //! depends on.
 
 use checker::properties::REGISTERED;
-use models::actions::Event;
-use models::actions::Timer;
 use models::config::{Config, Control};
-use models::faults::{Fault, Faults};
-use models::features::{Features, Switch};
-use models::ids::{BrokerId, ClientId, ControllerId, Node, Partition, TopicIndex};
-use models::kraft::quorum::{Committed, RaftManager, Roster};
+use models::consensus::net::{Epoch, NodeId, NodeSet};
+use models::consensus::raft::Rules;
+use models::consensus::raft::log::Content;
+use models::consensus::raft::member::Role;
+use models::consensus::raft::rules::PreVote;
+use models::control::kraft::quorum::{Committed, RaftManager, Roster};
 use models::message::{Command, Lane};
-use models::quorum::{Epoch, NodeId, NodeSet};
-use models::raft::Rules;
-use models::raft::log::Content;
-use models::raft::member::Role;
-use models::raft::rules::PreVote;
+use models::rules::{Features, Switch};
 use models::settle::{settle, settled};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::actions::Timer;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ClientId, ControllerId, Node, Partition, TopicIndex};
 use models::{Kafka, World};
 use sim_core::{Action, Failure, Recorded, Scratch};
 
@@ -117,7 +117,7 @@ fn a_leader_that_lacks_what_was_committed_before_it_is_noticed() {
         manager.member.write(state, true);
     });
     assert_eq!(judge(&later, "metadata-complete"), Ok(()));
-    let shorter = with_manager(&later, 1, |manager| manager.log.truncate(models::ids::Offset(1)));
+    let shorter = with_manager(&later, 1, |manager| manager.log.truncate(models::terms::ids::Offset(1)));
     assert!(judge(&shorter, "metadata-complete").is_err());
 }
 

@@ -8,9 +8,9 @@ use checker::properties::REGISTERED;
 use checker::watch::Watch;
 use models::Kafka;
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::Features;
+use models::rules::Features;
 use models::settle::settled;
+use models::terms::faults::{Fault, Faults};
 use sim_core::trace::perform;
 use sim_core::{Registered, Scratch};
 

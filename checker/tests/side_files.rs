@@ -1,15 +1,15 @@
 //! State that a broker finds on its disk when it starts. Each rule about it is tested off, with a failure, and on.
 
 use checker::properties::{LIVENESS, REGISTERED, STEP};
-use models::actions::Event;
 use models::config::{Config, MessageFormat};
-use models::faults::Faults;
-use models::features::{Features, LongerFollower, Switch, Truncation};
-use models::ids::{BrokerId, ClientId, Node, Offset, Partition};
-use models::log::Log;
 use models::message::{Command, Election};
+use models::rules::{Features, LongerFollower, Switch, Truncation};
 use models::settle::{next_harmless, settled};
-use models::slots::{Slot, Value};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::Faults;
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
 use models::{Kafka, World};
 use sim_core::{Action, Recorded, Scratch};
 

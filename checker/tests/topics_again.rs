@@ -2,15 +2,15 @@
 
 use checker::properties::{LIVENESS, REGISTERED};
 use models::World;
-use models::actions::{Event, Timer};
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::{Features, StrayCleanup, TopicIdentity};
-use models::ids::{BrokerId, ClientId, Node, Partition, PartitionEpoch, RecordId, TopicId, TopicIndex};
-use models::log::Log;
 use models::message::{Command, Lane};
+use models::rules::{Features, StrayCleanup, TopicIdentity};
 use models::settle::{settle, settled};
-use models::slots::{Slot, Value};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ClientId, Node, Partition, PartitionEpoch, RecordId, TopicId, TopicIndex};
 use sim_core::{Action, Failure, Scratch};
 
 const P: Partition = Partition(0);

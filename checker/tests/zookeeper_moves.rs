@@ -2,18 +2,18 @@
 //! epochs.
 
 use checker::properties::LIVENESS;
-use models::actions::{Event, Timer};
-use models::cluster::PartitionState;
 use models::config::{ClientKind, Config, Control, PartitionConfig};
 use models::fact::Fact;
-use models::faults::{Fault, Faults};
-use models::features::{Features, ReassignmentIsr, Switch};
-use models::ids::{BrokerId, Brokers, ClientId, Node, Partition, RecordId, TopicId, TopicIndex};
-use models::log::Log;
 use models::message::{Code, Command, Election, Lane};
+use models::metadata::PartitionState;
 use models::replication::Role;
+use models::rules::{Features, ReassignmentIsr, Switch};
 use models::settle::{next_harmless, settle, settled};
-use models::slots::{Slot, Value};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, RecordId, TopicId, TopicIndex};
 use models::{Kafka, World, authority};
 use sim_core::{Action, Op, Scratch};
 

@@ -1,7 +1,7 @@
 //! Applies `--preset`, `--set`, `--faults` and `--property` to a scenario.
 
 use models::config::Pace;
-use models::faults::Fault;
+use models::terms::faults::Fault;
 use scenarios::build::{CONSUMER_FAULTS, names};
 use scenarios::scenario::config_value::ConfigValue;
 use scenarios::scenario::names::did_you_mean;
@@ -60,7 +60,7 @@ pub fn both_values(scenario: &Scenario, word: &str) -> Option<String> {
     let own = if key == "preset" {
         Some(scenario.preset.clone())
     } else if names().switches.iter().any(|known| known.name == switch) {
-        let words = models::features::preset(&scenario.preset)?.features.words();
+        let words = models::rules::preset(&scenario.preset)?.features.words();
         let of_preset = words.into_iter().find(|(name, _)| *name == switch);
         let set = scenario.switches.get(&switch).map(ToString::to_string);
         set.or(of_preset.map(|(_, value)| value.to_owned()))
@@ -89,7 +89,7 @@ fn unknown(key: &str) -> Refusal {
         Some(name) => refusal.help(format!("did you mean `{name}`?")),
         None => refusal.help(format!(
             "write `sim list settings --preset {}` or `sim list switches` for all of them",
-            models::features::NEWEST
+            models::rules::NEWEST
         )),
     }
 }

@@ -86,6 +86,20 @@ fn sources_keep_the_style() {
 }
 
 #[test]
+fn the_workspace_uses_the_paths_of_the_folders_of_models() {
+    const SHORT: &str = "actions cluster controller faults features ids kafka_controller kraft ledger log quorum raft slots zab zookeeper";
+    let mut violations = Vec::new();
+    for path in files("rs").iter().filter(|path| !path.starts_with("compat/")) {
+        let text = read(path);
+        let used = SHORT
+            .split(' ')
+            .filter(|name| text.contains(&format!("models::{name}::")));
+        violations.extend(used.map(|name| format!("{path}:1: `models::{name}` is for users: see models/src/lib.rs")));
+    }
+    check(&violations);
+}
+
+#[test]
 fn documents_mention_only_paths_that_exist() {
     let mut violations = Vec::new();
     // The change log may mention files that no longer exist.

@@ -42,7 +42,6 @@ pub struct BrokerConfig {
 /// One topic.
 #[derive(Clone, Debug)]
 pub struct TopicConfig {
-    /// Its name.
     pub name: String,
     /// The initial settings.
     pub settings: TopicSettings,
@@ -65,7 +64,6 @@ pub enum MessageFormat {
 /// One partition.
 #[derive(Clone, Debug)]
 pub struct PartitionConfig {
-    /// Its topic.
     pub topic: TopicIndex,
     /// Its partition number.
     pub number: u32,
@@ -89,7 +87,6 @@ pub struct PartitionConfig {
 /// next leader epoch or the next start of its broker. Replicas that a reassignment adds continue to copy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionStart {
-    /// The leader.
     pub leader: Option<BrokerId>,
     /// In-sync replicas, in stored order.
     pub isr: Brokers,
@@ -166,7 +163,6 @@ pub enum Placement {
 /// When a partition is created.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Birth {
-    /// With its topic.
     WithTopic,
     /// Later, by a command.
     Added,
@@ -193,7 +189,6 @@ pub enum ClientKind {
 /// A producer with one request in flight. Kafka: `KafkaProducer`.
 #[derive(Clone, Debug)]
 pub struct ProducerConfig {
-    /// The partition.
     pub partition: Partition,
     /// The `acks` setting.
     pub acks: Acks,
@@ -208,7 +203,6 @@ pub struct ProducerConfig {
 /// A consumer. Kafka: `KafkaConsumer`.
 #[derive(Clone, Debug)]
 pub struct ConsumerConfig {
-    /// The partition.
     pub partition: Partition,
     /// `auto.offset.reset`.
     pub reset: Reset,
@@ -397,7 +391,7 @@ impl Config {
     ///
     /// ```
     /// use models::config::Config;
-    /// use models::features::Features;
+    /// use models::rules::Features;
     /// use models::settle::settled;
     ///
     /// let config = Config::small(Features::KRAFT_4_3, 3, 1);
@@ -453,7 +447,6 @@ impl Config {
         Rules::new(features, &self.reads)
     }
 
-    /// The rules of the controller.
     pub fn controller_rules(&self) -> Rules<'_> {
         Rules::new(&self.controller, &self.reads)
     }

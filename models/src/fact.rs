@@ -15,9 +15,7 @@ use crate::terms::{
 /// A record in a log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Stored {
-    /// Its offset.
     pub offset: Offset,
-    /// The record.
     pub record: RecordId,
     /// The epoch of its batch.
     pub epoch: LeaderEpoch,
@@ -69,11 +67,8 @@ pub enum Fact {
     Wrote(Box<LogRecord>),
     /// The controller changed the state of a partition.
     Decided {
-        /// The partition.
         partition: Partition,
-        /// Its leader.
         leader: Option<BrokerId>,
-        /// The leader epoch.
         epoch: LeaderEpoch,
         /// Replicas that may be elected cleanly from now on: ISR and ELR.
         electable: Brokers,
@@ -87,7 +82,6 @@ pub enum Fact {
     },
     /// With ZooKeeper: the controller changed the replica assignment, which is stored apart from the partition state.
     Assigned {
-        /// The partition.
         partition: Partition,
         /// Replicas that may be elected cleanly from now on.
         electable: Brokers,
@@ -96,20 +90,14 @@ pub enum Fact {
     Registered(BrokerId, BrokerEpoch),
     /// A broker became leader.
     Led {
-        /// The partition.
         partition: Partition,
-        /// The topic id.
         topic: TopicId,
-        /// The leader epoch.
         epoch: LeaderEpoch,
     },
     /// A leader raised its high watermark.
     Committed {
-        /// The partition.
         partition: Partition,
-        /// The topic id.
         topic: TopicId,
-        /// The leader epoch.
         epoch: LeaderEpoch,
         /// The size of the ISR that the controller has confirmed to the leader.
         isr: u8,
@@ -124,7 +112,6 @@ pub enum Fact {
     },
     /// A leader sent a successful response to a producer with `acks=all`.
     Promised {
-        /// The partition.
         partition: Partition,
         /// The ISR that the leader counted.
         isr: Brokers,
@@ -133,22 +120,18 @@ pub enum Fact {
     },
     /// A leader accepted records although its broker's metadata had a newer leader epoch.
     TookLate {
-        /// The partition.
         partition: Partition,
-        /// The epoch of the leader.
         epoch: LeaderEpoch,
         /// The leader epoch in the broker's metadata.
         newest: LeaderEpoch,
     },
     /// A producer received a successful response.
     Acked {
-        /// The partition.
         partition: Partition,
         /// The `acks` setting.
         acks: Acks,
         /// The offset of the first record.
         base: Offset,
-        /// The records.
         records: Records,
     },
     /// A producer failed a batch, or sent one with `acks=0`.
@@ -162,9 +145,7 @@ pub enum Fact {
     },
     /// A consumer received records.
     Delivered {
-        /// The partition.
         partition: Partition,
-        /// The topic id.
         topic: TopicId,
         /// The broker that sent them.
         from: BrokerId,
@@ -178,7 +159,6 @@ pub enum Fact {
     },
     /// A consumer's position was out of range, and was reset.
     StartedOver {
-        /// The partition.
         partition: Partition,
         /// The broker that reported it.
         from: BrokerId,
@@ -187,7 +167,6 @@ pub enum Fact {
     },
     /// A consumer continued after a record that differs from the one it had read at that offset.
     Skipped {
-        /// The partition.
         partition: Partition,
         /// The offset where it continued.
         at: Offset,
@@ -198,16 +177,13 @@ pub enum Fact {
     },
     /// A client received the end offset that it had requested.
     EndTold {
-        /// The partition.
         partition: Partition,
-        /// The end.
         end: Offset,
         /// The largest end offset that this client received earlier.
         before: Offset,
     },
     /// A replica truncated its log.
     Truncated {
-        /// The partition.
         partition: Partition,
         /// The new log end offset.
         to: Offset,
@@ -219,7 +195,6 @@ pub enum Fact {
     },
     /// A disk lost power or was wiped. The list of lost records may be empty.
     Lost {
-        /// The partition.
         partition: Partition,
         /// The offset of the first lost record.
         from: Offset,
@@ -228,7 +203,6 @@ pub enum Fact {
     },
     /// A leader proposed an ISR.
     IsrProposed {
-        /// The partition.
         partition: Partition,
         /// The proposed ISR.
         isr: Brokers,
@@ -248,14 +222,11 @@ pub enum Fact {
     WrittenBy {
         /// The epoch of that controller.
         author: ControllerEpoch,
-        /// The current controller epoch.
         current: ControllerEpoch,
     },
     /// A leader deleted records as an operator requested.
     Purged {
-        /// The partition.
         partition: Partition,
-        /// The topic id.
         topic: TopicId,
         /// The new log start offset.
         below: Offset,

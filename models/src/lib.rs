@@ -47,11 +47,49 @@ pub mod world;
 pub use kafka::{Context, Kafka, Stage, World};
 pub use world::{authority, authority_of, authority_slot, latency, settle};
 
-// Shorter paths for users of the crate.
-pub use consensus::{net as quorum, raft, zab};
-pub use control::{kraft, zk as kafka_controller, zookeeper};
+// Paths of earlier releases. The workspace uses those of the folders.
+/// Another path of [`consensus::net`].
+#[doc(no_inline)]
+pub use consensus::net as quorum;
+/// Another path of [`consensus::raft`].
+#[doc(no_inline)]
+pub use consensus::raft;
+/// Another path of [`consensus::zab`].
+#[doc(no_inline)]
+pub use consensus::zab;
+/// Another path of [`control::kraft`].
+#[doc(no_inline)]
+pub use control::kraft;
+/// Another path of [`control::zk`].
+#[doc(no_inline)]
+pub use control::zk as kafka_controller;
+/// Another path of [`control::zookeeper`].
+#[doc(no_inline)]
+pub use control::zookeeper;
+/// Another path of [`decisions`].
+#[doc(no_inline)]
 pub use decisions as controller;
+/// Another path of [`metadata`].
+#[doc(no_inline)]
 pub use metadata as cluster;
+/// Another path of [`rules`].
+#[doc(no_inline)]
 pub use rules as features;
-pub use state::{ledger, log, slots};
-pub use terms::{actions, faults, ids};
+/// Another path of [`state::ledger`].
+#[doc(no_inline)]
+pub use state::ledger;
+/// Another path of [`state::log`].
+#[doc(no_inline)]
+pub use state::log;
+/// Another path of [`state::slots`].
+#[doc(no_inline)]
+pub use state::slots;
+/// Another path of [`terms::actions`].
+#[doc(no_inline)]
+pub use terms::actions;
+/// Another path of [`terms::faults`].
+#[doc(no_inline)]
+pub use terms::faults;
+/// Another path of [`terms::ids`].
+#[doc(no_inline)]
+pub use terms::ids;

@@ -50,7 +50,6 @@ impl fmt::Display for BrokerState {
 /// A registered broker (`RegisterBrokerRecord`, `BrokerRegistrationChangeRecord`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Registration {
-    /// The broker epoch.
     pub epoch: BrokerEpoch,
     /// The broker's state.
     pub state: BrokerState,
@@ -86,7 +85,6 @@ pub struct PartitionState {
     pub elr: Brokers,
     /// The last leader, if the partition has neither a leader nor an eligible replica.
     pub last_known_elr: Brokers,
-    /// The leader.
     pub leader: Option<BrokerId>,
     /// Whether the leader has recovered from an unclean election.
     pub recovery: Recovery,

@@ -2,10 +2,10 @@
 
 use models::authority;
 use models::config::{Config, Control, TopicSettings};
-use models::features::Features;
-use models::ids::{Node, TopicIndex};
 use models::message::Command;
+use models::rules::Features;
 use models::settle::{settle, settled};
+use models::terms::ids::{Node, TopicIndex};
 use sim_core::{Action, Scratch};
 
 #[test]

@@ -1,16 +1,16 @@
 //! Tests of a KRaft quorum inside a cluster: elections, commits, and dropped uncommitted records.
 
-use models::actions::{Event, Timer};
 use models::config::{Config, Control, Pace, TopicSettings};
-use models::faults::{Fault, Faults};
-use models::features::Features;
-use models::ids::{BrokerId, ControllerId, Node, Offset, Partition, TopicIndex};
-use models::kraft::quorum::{QuorumController, RaftManager, Roster};
+use models::consensus::net::NodeId;
+use models::consensus::raft::Rules;
+use models::control::kraft::quorum::{QuorumController, RaftManager, Roster};
 use models::message::{Command, Lane};
-use models::quorum::NodeId;
-use models::raft::Rules;
+use models::rules::Features;
 use models::settle::{next_harmless, settle, settled};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ControllerId, Node, Offset, Partition, TopicIndex};
 use models::{World, authority};
 use sim_core::{Action, Offer, Scratch};
 
@@ -44,7 +44,7 @@ fn happens(world: &mut World<'_>, scratch: &mut Scratch<models::Kafka>, event: E
     world.apply_default(&offer, scratch);
 }
 
-fn image<'w>(world: &'w World<'_>, id: u32) -> &'w models::cluster::Cluster {
+fn image<'w>(world: &'w World<'_>, id: u32) -> &'w models::metadata::Cluster {
     match world.get(Slot::Image(BrokerId(id))) {
         Value::Image(image) => &image.0,
         other => panic!("the slot holds {other:?}"),
@@ -72,7 +72,7 @@ fn another_controller_takes_over_and_fences_a_broker_that_died_with_the_first_on
     let mut config = with_quorum(&[1, 2, 3]);
     config.faults.set(Fault::Kill, sim_core::Budget::Left(1));
     let mut world = settled(&config);
-    assert_eq!(controller(&world, 1).active, Some(models::quorum::Epoch(1)));
+    assert_eq!(controller(&world, 1).active, Some(models::consensus::net::Epoch(1)));
     let mut scratch = Scratch::default();
     happens(&mut world, &mut scratch, Event::Kill(BrokerId(1)));
     settle(&mut world, &mut scratch);

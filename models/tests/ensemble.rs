@@ -1,18 +1,19 @@
 //! Tests of individually simulated ZooKeeper servers: they decide as the ideal server does, with any of them as the
 //! leader.
 
-use models::actions::Event;
 use models::config::{Config, Control, Pace};
-use models::faults::Faults;
-use models::features::Features;
-use models::ids::{BrokerId, Node, Partition, ServerId, TopicIndex};
+use models::consensus::net::Layer;
+use models::consensus::{net, zab};
+use models::control::zookeeper::ZooKeeper;
+use models::control::zookeeper::ensemble::ZkServer;
 use models::message::Command;
-use models::quorum::Layer;
+use models::rules::Features;
 use models::settle::{settle, settled};
-use models::slots::{Slot, Value};
-use models::zookeeper::ZooKeeper;
-use models::zookeeper::ensemble::ZkServer;
-use models::{Kafka, World, authority, latency, quorum, zab};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::Faults;
+use models::terms::ids::{BrokerId, Node, Partition, ServerId, TopicIndex};
+use models::{Kafka, World, authority, latency};
 use sim_core::{Action, Harmless, Scratch, Span, Timed};
 
 /// Three brokers and three ZooKeeper servers, which are simulated individually or as one ideal server.
@@ -24,7 +25,7 @@ fn config(is_real: bool) -> Config {
     config.ensemble = is_real.then(|| zab::Config {
         servers: 3,
         rules: zab::Rules::ALL_ON,
-        faults: quorum::Faults::entries(0),
+        faults: net::Faults::entries(0),
         client: Layer::Absent,
     });
     config

@@ -1,16 +1,17 @@
 //! Tests that a world which grows later equals a world with all room from the start, under every control plane and any faults.
 
-use models::actions::Event;
 use models::config::{
     Birth, BrokerConfig, ClientConfig, ClientKind, Config, Control, Pace, PartitionConfig, ProducerConfig, Roster,
 };
-use models::faults::Faults;
-use models::features::Features;
-use models::ids::{BrokerId, ClientId, ControllerId, Node, Partition, RecordId, TopicIndex};
+use models::consensus::net::Layer;
+use models::consensus::{net, raft, zab};
 use models::message::{Acks, Command, Knowledge};
-use models::quorum::Layer;
-use models::slots::{Slot, Value};
-use models::{Kafka, World, authority, latency, quorum, raft, zab};
+use models::rules::Features;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::faults::Faults;
+use models::terms::ids::{BrokerId, ClientId, ControllerId, Node, Partition, RecordId, TopicIndex};
+use models::{Kafka, World, authority, latency};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Harmless, Purpose, Scratch, Shared, Span, Stream, Timed};
 
@@ -37,12 +38,12 @@ fn planes() -> Vec<(&'static str, Config)> {
         ensemble: Some(zab::Config {
             servers: 3,
             rules: zab::Rules::ALL_ON,
-            faults: quorum::Faults::entries(0),
+            faults: net::Faults::entries(0),
             client: Layer::Absent,
         }),
         ..zookeeper(features)
     };
-    let old = models::features::preset("zk-2.5").expect("it is a release").features;
+    let old = models::rules::preset("zk-2.5").expect("it is a release").features;
     vec![
         ("controller", timed(Features::KRAFT_4_3, Control::Kraft)),
         ("quorum", quorum([101, 102, 103])),
@@ -54,7 +55,7 @@ fn planes() -> Vec<(&'static str, Config)> {
     ]
 }
 
-fn ids(ids: &[u32]) -> models::ids::Brokers {
+fn ids(ids: &[u32]) -> models::terms::ids::Brokers {
     ids.iter().copied().map(BrokerId).collect()
 }
 
@@ -194,7 +195,7 @@ impl Twins<'_> {
 }
 
 /// Runs a cluster that grows in these stages, with so many faults before each. Returns its last metadata.
-fn run((name, small): &(&str, Config), stages: &[usize], faults: usize, seed: u64) -> models::cluster::Cluster {
+fn run((name, small): &(&str, Config), stages: &[usize], faults: usize, seed: u64) -> models::metadata::Cluster {
     let mut whole = small.clone();
     stages.iter().for_each(|stage| drop(enlarge(&mut whole, *stage)));
     let mut twins = Twins {

@@ -2,9 +2,9 @@
 
 use models::authority;
 use models::config::{Config, Control};
-use models::features::PRESETS;
-use models::ids::{BrokerId, Partition};
+use models::rules::PRESETS;
 use models::settle::settled;
+use models::terms::ids::{BrokerId, Partition};
 
 #[test]
 fn every_preset_settles_with_all_replicas_in_sync() {

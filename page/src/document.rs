@@ -1,6 +1,6 @@
 //! Puts pages together: each is one HTML file with its style, its program and its data.
 
-use models::features::PRESETS;
+use models::rules::PRESETS;
 use serde::Serialize;
 
 use crate::lesson::Course;
@@ -42,7 +42,6 @@ macro_rules! assets {
 /// The parts of a file.
 #[derive(Clone, Copy)]
 pub struct Document<'d> {
-    /// The title.
     pub title: &'d str,
     /// The directives of the content security policy for programs, forms and requests.
     pub policy: &'d str,

@@ -21,7 +21,6 @@ impl Cause {
     }
 }
 
-/// Returns the name of a node.
 pub fn node_name(film: &Film, id: u32) -> Words {
     match film.nodes.get(&id).and_then(|node| node.last()) {
         Some(NodeState { is_broker: true, .. }) => brokers(&[id]),

@@ -1,7 +1,7 @@
 //! The producers that keep a cluster of the page busy: `a1`, `a2` for the first partition, `b1` for the second.
 
-use models::ids::ClientId;
 use models::message::Acks;
+use models::terms::ids::ClientId;
 use scenarios::cluster::Cluster;
 use scenarios::tools::TopicPartition;
 use scenarios::view::Seen;

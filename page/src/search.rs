@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use models::cluster::PartitionState;
+use models::metadata::PartitionState;
 use scenarios::scenario::schema::{Control, NodeId};
 use scenarios::tools::TopicPartition;
 use scenarios::view::Seen;

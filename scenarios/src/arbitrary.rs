@@ -23,7 +23,7 @@
 
 use std::ops::RangeInclusive;
 
-use models::features::PRESETS;
+use models::rules::PRESETS;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy};
 use proptest::sample::{select, subsequence};

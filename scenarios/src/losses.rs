@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use checker::losses::{DiskLoss, Fate, Missing, Reason};
 use models::config::Config;
-use models::ids::{BrokerId, RecordId};
+use models::terms::ids::{BrokerId, RecordId};
 use serde::Serialize;
 
 /// Maximum number of records that a sentence names.
@@ -23,11 +23,9 @@ pub enum State {
 /// A record with its place.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 pub struct LostRecord {
-    /// The partition.
     pub partition: String,
     /// The offset that its producer got.
     pub offset: u32,
-    /// The value.
     pub value: String,
 }
 
@@ -38,7 +36,6 @@ pub struct Loss {
     pub state: State,
     /// Whether Kafka promised to keep them. Always true for records that are only unreadable.
     pub promised: bool,
-    /// The reason.
     pub reason: String,
     /// The records, by partition and offset.
     pub records: Vec<LostRecord>,

@@ -4,7 +4,7 @@
 use checker::causality::{Causality, Explanation, Finding, Judge, Rival, counterfactuals, explain};
 use checker::narrate::Tale;
 use models::config::Pace;
-use models::features::PRESETS;
+use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
 use scenarios::build::build;
 use scenarios::cause::causes;

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use models::features::{Features, Planes, preset};
+use models::rules::{Features, Planes, preset};
 
 const START: &str = "<!-- The test `documented_switches` writes this table. -->\n";
 const END: &str = "<!-- End of the table. -->";

@@ -13,7 +13,6 @@
 //! The crate is `no_std` with `alloc`, so that clocks, threads, files and hash maps are not available.
 
 #![no_std]
-#![warn(missing_docs)]
 extern crate alloc;
 
 pub mod budget;

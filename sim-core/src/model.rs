@@ -52,7 +52,6 @@ pub trait Model: Copy + Clone + Eq + Ord + Hash + Debug + Serialize + Deserializ
     type Command: State + Display + DeserializeOwned;
     /// The events of the environment, such as starts, stops and network faults.
     type Event: Name;
-    /// The names of timers.
     type Timer: Name;
     /// The names of moments from which a timer may run. Drivers with a clock store their times.
     type Moment: Name;

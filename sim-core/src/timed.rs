@@ -80,7 +80,6 @@ struct Deadline {
 /// A world with a virtual clock.
 #[derive(Clone)]
 pub struct Timed<'m, M: Model> {
-    /// The world.
     pub world: World<'m, M>,
     /// The effects of the last action.
     pub scratch: Scratch<M>,

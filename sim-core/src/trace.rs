@@ -18,7 +18,6 @@ use crate::world::{Scratch, World};
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(bound = "")]
 pub struct Decision<M: Model> {
-    /// The action.
     pub action: Action<M>,
     /// The answers to its choices. Trailing zeros may be omitted.
     #[serde(default)]
@@ -65,7 +64,6 @@ pub enum Misfit {
     },
     /// The action had other effects.
     OtherDigest {
-        /// The recorded digest.
         recorded: Digest,
         /// The actual digest.
         now: Digest,

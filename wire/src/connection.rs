@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use crate::api::{self, Call, Poll, Reply};
 use crate::edge::Edge;

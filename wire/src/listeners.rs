@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 /// The address of all ports.
 pub(crate) const HOST: &str = "127.0.0.1";

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use models::ids::{BrokerId, Offset, Partition, RecordId};
-use models::log::Log;
 use models::message::Relayed;
+use models::state::log::Log;
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use scenarios::cluster::admin::Admin;
 use scenarios::cluster::outside::is_internal;
 

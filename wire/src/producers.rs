@@ -6,9 +6,9 @@ use std::ops::Range;
 use models::coordinator::Outcome;
 use models::coordinator::txn::ProducerEntry;
 use models::decisions::sequence::{BATCHES_RETAINED, Numbered, place};
-use models::ids::{LeaderEpoch, Offset, RecordId, TopicId};
-use models::log::Log;
 use models::message::Sequence;
+use models::state::log::Log;
+use models::terms::ids::{LeaderEpoch, Offset, RecordId, TopicId};
 
 use crate::batch::Batch;
 use crate::coordinator::Place;
@@ -145,7 +145,7 @@ impl Producers {
         self.stable = unstable.map_or(log.high_watermark(), |offset| offset.min(log.high_watermark()));
     }
 
-    fn apply(&mut self, stored: &Batch, batch: &models::log::Batch) {
+    fn apply(&mut self, stored: &Batch, batch: &models::state::log::Batch) {
         let Some((producer, numbered)) = stored.producer else {
             return;
         };

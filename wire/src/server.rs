@@ -6,7 +6,7 @@ use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use scenarios::tools::ToolOutput;
 use sim_core::Span;
 
@@ -55,7 +55,7 @@ pub(crate) struct Server {
     /// The first violation of each property.
     pub(crate) violations: Vec<String>,
     /// The leader of each partition before the last command that changed the cluster.
-    pub(crate) leaders_before: BTreeMap<models::ids::Partition, Option<BrokerId>>,
+    pub(crate) leaders_before: BTreeMap<models::terms::ids::Partition, Option<BrokerId>>,
     /// The virtual time that earlier clusters at these ports have run.
     earlier: Span,
     options: Options,

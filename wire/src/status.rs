@@ -3,7 +3,7 @@
 use std::fmt;
 
 use models::broker::Stage;
-use models::ids::{BrokerId, Listed};
+use models::terms::ids::{BrokerId, Listed};
 use scenarios::losses::Loss;
 use serde::Serialize;
 

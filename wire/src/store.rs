@@ -6,7 +6,7 @@ use std::fmt::Write;
 
 use models::coordinator::group::Entry;
 use models::coordinator::txn::{Marker, Metadata, Producer};
-use models::ids::RecordId;
+use models::terms::ids::RecordId;
 use scenarios::cluster::outside::{BATCH_RECORDS_MAX, RECORDS_END};
 
 use crate::batch::Batch;
@@ -80,12 +80,12 @@ impl Store {
     }
 
     /// Returns the content of a batch of a log.
-    pub(crate) fn get(&self, batch: &models::log::Batch) -> Option<&Stored> {
+    pub(crate) fn get(&self, batch: &models::state::log::Batch) -> Option<&Stored> {
         self.batches.get(batch.records.first()?)
     }
 
     /// Returns a batch of a log as a consumer gets it.
-    pub(crate) fn bytes(&self, simulation: &Simulation, batch: &models::log::Batch) -> Cow<'_, Batch> {
+    pub(crate) fn bytes(&self, simulation: &Simulation, batch: &models::state::log::Batch) -> Cow<'_, Batch> {
         match self.get(batch) {
             Some(Stored::Batch(stored)) => Cow::Borrowed(stored),
             Some(Stored::Entries(entries)) if !entries.is_empty() => Cow::Owned(match entries[..] {

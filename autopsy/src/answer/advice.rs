@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::decisions::reassignment::difference;
-use models::ids::{BrokerId, Brokers};
 use models::terms::UncleanElection;
+use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 
 use super::condition::{Case, Condition};
@@ -35,7 +35,6 @@ pub struct Election {
 /// The effects of a clean stop of a broker at this moment.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Restart {
-    /// The broker.
     pub broker: BrokerId,
     /// Partitions that would lose committed records.
     pub loses: Vec<String>,

@@ -1,8 +1,8 @@
 //! Determines the current condition of a partition, and how near it is to a loss.
 
-use models::ids::{BrokerId, Brokers};
 use models::metadata::{Assignment, PartitionState};
 use models::terms::UncleanElection;
+use models::terms::ids::{BrokerId, Brokers};
 
 use super::Verdict;
 use super::words::{brokers, by_count};

@@ -1,6 +1,6 @@
 //! Describes the records that are gone, and the decisions of the controller that break a rule.
 
-use models::ids::{BrokerId, Brokers};
+use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 
 use super::words::{self, brokers, capital, ids, joined, offsets};
@@ -34,7 +34,6 @@ pub struct Lost {
     pub written_after: Option<Time>,
     /// The time before which they were written.
     pub written_before: Option<Time>,
-    /// The cause.
     pub cause: Cause,
     /// The defect of Kafka, if the cause is one.
     pub defect: Option<&'static str>,
@@ -49,7 +48,6 @@ pub struct Lost {
 /// A decision of the controller that no rule allows, or that has a known defect.
 #[derive(Clone, Debug, Serialize)]
 pub struct Decision {
-    /// The partition.
     pub partition: String,
     /// The offset in the metadata log.
     pub record: Option<i64>,

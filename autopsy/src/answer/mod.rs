@@ -8,7 +8,7 @@ mod text;
 mod unknown;
 mod words;
 
-use models::ids::{BrokerId, Brokers};
+use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 
 use crate::history::{History, Place};
@@ -59,13 +59,10 @@ pub struct Trouble {
     pub verdict: Verdict,
     /// The problem in one sentence.
     pub sentence: String,
-    /// The leader.
     pub leader: Option<BrokerId>,
     /// The replicas. Empty if the files do not show the state.
     pub replicas: Brokers,
-    /// The ISR.
     pub isr: Brokers,
-    /// The ELR.
     pub elr: Brokers,
     /// The fewest brokers that have to stop, or to lose their disks, before committed records can be lost.
     pub faults_to_loss: Option<usize>,

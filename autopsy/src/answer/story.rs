@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::BrokerId;
 use models::metadata::{Assignment, PartitionState};
+use models::terms::ids::BrokerId;
 use serde::Serialize;
 
 use super::words::{self, brokers, ids};
@@ -18,7 +18,6 @@ const EFFECTS_MAX: usize = 2;
 /// The time between the record of a broker and a change that it causes, if they are from different files.
 const CAUSE_TIME: i64 = 15 * SECOND;
 
-/// A line of the story.
 #[derive(Clone, Debug, Serialize)]
 pub struct StoryLine {
     /// The time of the event.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use super::condition::Case;
 use super::words::{brokers, some};

@@ -1,7 +1,7 @@
 //! Phrases that several parts of an answer share.
 
-use models::ids::BrokerId;
 use models::metadata::PartitionState;
+use models::terms::ids::BrokerId;
 
 use crate::offsets::End;
 

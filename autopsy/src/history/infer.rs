@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use models::ids::{BrokerId, Brokers};
 use models::metadata::{BrokerState, PartitionState, Recovery};
 use models::terms::Choice;
+use models::terms::ids::{BrokerId, Brokers};
 
 use super::replay::Context;
 use super::{Broker, Change, Doubt, History, Lack, Partition, Reason, Source, Step, Stop, blank};

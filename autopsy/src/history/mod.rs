@@ -8,9 +8,9 @@ mod replay;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use models::ids::BrokerId;
 use models::metadata::PartitionState;
 use models::terms::UncleanElection;
+use models::terms::ids::BrokerId;
 use scenarios::tools::TopicId;
 
 use crate::evidence::Process;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use models::ids::{BrokerId, Brokers};
 use models::metadata::{Assignment, PartitionState, Recovery};
+use models::terms::ids::{BrokerId, Brokers};
 use models::terms::{LeaderEpoch, PartitionEpoch};
 use scenarios::tools::TopicId;
 

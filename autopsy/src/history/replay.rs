@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use models::ids::BrokerId;
 use models::metadata::{BrokerState, PartitionState, Recovery};
+use models::terms::ids::BrokerId;
 use models::terms::{Choice, UncleanElection};
 use scenarios::tools::TopicId;
 

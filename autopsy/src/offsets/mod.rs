@@ -7,7 +7,7 @@ mod walk;
 
 use std::collections::BTreeMap;
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use serde::Serialize;
 
 use crate::history::{Doubt, Lack, Place};

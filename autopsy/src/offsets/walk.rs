@@ -1,6 +1,6 @@
 //! Follows the log of one replica through its observations: its end in each leader epoch, and the records that it drops.
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use crate::evidence::{Life, Replica, Role, Seen};
 use crate::history::{Place, Step};

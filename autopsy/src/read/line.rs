@@ -3,8 +3,8 @@
 use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
-use models::ids::BrokerId;
 use models::metadata::{PartitionChange, Recovery};
+use models::terms::ids::BrokerId;
 use scenarios::tools::TopicId;
 
 use super::words::{after, broker, first_word, list, value, word};

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use models::ids::BrokerId;
 use models::metadata::{PartitionChange, Recovery};
+use models::terms::ids::BrokerId;
 use scenarios::tools::TopicId;
 
 use super::Clusters;

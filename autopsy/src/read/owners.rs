@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use super::files;
 

@@ -3,8 +3,8 @@
 use std::io;
 use std::path::Path;
 
-use models::ids::{BrokerId, Brokers};
 use models::metadata::PartitionState;
+use models::terms::ids::{BrokerId, Brokers};
 use scenarios::tools::pasted;
 use scenarios::tools::view::PartitionView;
 

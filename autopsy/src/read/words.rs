@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use models::ids::{BrokerId, Brokers};
+use models::terms::ids::{BrokerId, Brokers};
 
 /// Returns the text after the first `key`.
 pub(super) fn after<'t>(text: &'t str, key: &str) -> Option<&'t str> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use crate::evidence::{FileIndex, Logged};
 use crate::time::{MINUTE, SECOND, Time};

@@ -4,8 +4,8 @@ mod script;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::BrokerId;
 use models::metadata::{Assignment, PartitionState};
+use models::terms::ids::BrokerId;
 use scenarios::player::{Options, Played, play};
 use scenarios::scenario::config_value::ConfigValue;
 use scenarios::scenario::diagnostic::Diagnostic;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::{BrokerId, Brokers};
 use models::metadata::{Assignment, PartitionState};
+use models::terms::ids::{BrokerId, Brokers};
 use scenarios::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use scenarios::scenario::schema::{PartitionIndex, Scenario};
 use scenarios::scenario::time_span::TimeSpan;

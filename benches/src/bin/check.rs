@@ -11,8 +11,8 @@ use checker::engine::Compact;
 use checker::properties::{REGISTERED, STEP};
 use checker::search::OnViolation;
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::Features;
+use models::rules::Features;
+use models::terms::faults::{Fault, Faults};
 
 /// Returns the processor time of this process in hundredths of a second. Zero without `/proc`.
 fn processor() -> u64 {

@@ -3,11 +3,11 @@
 use std::fmt;
 
 use models::Kafka;
-use models::cluster::BrokerState;
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::features::{Features, LongerFollower};
 use models::message::Command;
+use models::metadata::BrokerState;
+use models::rules::{Features, LongerFollower};
+use models::terms::faults::{Fault, Faults};
 use sim_core::Registered;
 
 use crate::interned::at_once::READS_MAX;
@@ -104,7 +104,7 @@ impl Class {
         Self::ToIdleProducer,
     ];
 
-    /// The kinds of slots that the steps change, by [`Slot::kind`](models::slots::Slot::kind).
+    /// The kinds of slots that the steps change, by [`Slot::kind`](models::state::slots::Slot::kind).
     const fn changes(self) -> &'static [&'static str] {
         match self {
             Self::Unfenced | Self::Registration => &["queue", "life"],

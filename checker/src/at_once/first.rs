@@ -15,15 +15,15 @@
 
 use std::fmt;
 
-use models::actions::{Event, Local};
 use models::config::{ClientKind, Config};
 use models::fact::Fact;
-use models::faults::{Fault, Faults};
-use models::features::Features;
-use models::ids::{BrokerId, Node, Partition};
 use models::message::{Command, FetchResult, Lane, Msg};
 use models::replication::{Replica, Role};
-use models::slots::{Slot, Value};
+use models::rules::Features;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Local};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Node, Partition};
 use models::{Kafka, World};
 use sim_core::{Action, Input, Offer};
 

@@ -1,11 +1,11 @@
 //! Metadata that leaves the role of a broker as it is.
 
 use models::broker::{Life, Stage};
-use models::cluster::{BrokerState, Cluster, PartitionState, Record, Recovery, Registration};
 use models::config::Config;
-use models::faults::{Fault, Faults};
-use models::ids::{BrokerId, Partition};
+use models::metadata::{BrokerState, Cluster, PartitionState, Record, Recovery, Registration};
 use models::replication::{Leading, Proposal, Replica, Role};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Partition};
 
 use super::Class;
 

@@ -19,12 +19,12 @@ mod trace;
 use std::fmt;
 
 use models::Kafka;
-use models::actions::Timer;
 use models::config::{Config, Control, Pace};
-use models::faults::{Fault, Faults};
-use models::ids::Node;
 use models::message::{Lane, Msg, Standing};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::Node;
 use sim_core::{Action, Input, Offer, Registered};
 
 use crate::interned::at_once::{AtOnce, READS_MAX};

@@ -2,10 +2,10 @@
 
 use models::broker::{Life, Stage};
 use models::client::{Client, Work};
-use models::faults::Faults;
-use models::log::Log;
 use models::message::{Altered, FetchResult, Fetched};
 use models::replication::{FetchState, Replica, Role};
+use models::state::log::Log;
+use models::terms::faults::Faults;
 
 use super::{Class, is_over};
 

@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 use models::config::Config;
 use models::settle::settled;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
@@ -74,9 +74,7 @@ pub enum Outcome {
 /// One row of the table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Counterfactual {
-    /// The change.
     pub change: TraceChange,
-    /// The outcome.
     pub outcome: Outcome,
     /// Steps of the trace that no longer fitted and were skipped.
     pub skipped: Vec<usize>,

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use models::controller::partition_change::Choice;
-use models::ids::BrokerId;
+use models::decisions::partition_change::Choice;
 use models::message::Acks;
+use models::terms::ids::BrokerId;
 
 use super::loss::{Committed, Gone, Loss, PassedBy, Vanished, loss_of};
 use super::text::{Paragraph, brokers};

@@ -1,12 +1,12 @@
 //! Reconstructs how a promised record was lost: its commit, the loss of its copies, and the election that made it
 //! final.
 
-use models::actions::Event;
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
 use models::message::{Acks, FetchResult, Lane, Msg};
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
 use sim_core::Action;
 
 use super::{Causality, LostMessage};
@@ -17,7 +17,6 @@ use crate::narrate::{Step, Tale, holders, is_up, log_of, partition_state, promis
 pub struct Committed {
     /// Step number.
     pub step: usize,
-    /// The leader.
     pub leader: BrokerId,
     /// Replicas that the leader counted, including itself.
     pub quorum: Vec<BrokerId>,
@@ -28,7 +27,6 @@ pub struct Committed {
 /// A follower that held the record at the time of the promise, without the new high watermark.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unaware {
-    /// Broker ID.
     pub broker: BrokerId,
     /// Its high watermark at that time.
     pub high_watermark: Offset,
@@ -50,7 +48,6 @@ pub enum Vanished {
     Divergence {
         /// Truncation offset.
         to: Offset,
-        /// The leader.
         leader: BrokerId,
     },
     /// The record was not flushed before a power failure.
@@ -88,7 +85,6 @@ pub struct PassedBy {
 /// A copy on a broker that is not electable.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stranded {
-    /// Broker ID.
     pub broker: BrokerId,
     /// Whether its process was down.
     pub down: bool,
@@ -101,7 +97,6 @@ pub struct Sealed {
     pub step: usize,
     /// The elected broker.
     pub leader: BrokerId,
-    /// Its leader epoch.
     pub epoch: LeaderEpoch,
     /// Kind of election.
     pub choice: Choice,
@@ -110,11 +105,8 @@ pub struct Sealed {
 /// History of a lost record.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Loss {
-    /// The record.
     pub record: RecordId,
-    /// Its partition.
     pub partition: Partition,
-    /// Its offset.
     pub offset: Offset,
     /// Its commit by a leader, if there was one.
     pub committed: Option<Committed>,

@@ -22,9 +22,9 @@ mod why;
 
 use std::collections::BTreeMap;
 
-use models::actions::Timer;
-use models::ids::Node;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::Timer;
+use models::terms::ids::Node;
 use petgraph::Direction;
 use petgraph::graph::{DiGraph, NodeIndex};
 use petgraph::visit::EdgeRef;
@@ -113,7 +113,6 @@ pub struct LostMessage {
     pub sent: usize,
     /// The step that lost it with its connection.
     pub lost: usize,
-    /// Its queue.
     pub queue: Slot,
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use models::Kafka;
 use models::message::Msg;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
 use sim_core::{Model, Op};
 
 use super::{Cause, LostMessage};

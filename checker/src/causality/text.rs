@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Write};
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use crate::narrate::joined;
 

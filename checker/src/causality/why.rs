@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use models::client::Work;
-use models::ids::{BrokerId, ClientId, Partition};
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, ClientId, Partition};
 
 use super::{Causality, Cause, in_brackets};
 use crate::narrate::coordination::application;
@@ -57,7 +57,6 @@ pub struct Branch {
 /// Explanation of a value at the end of a tale.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Why {
-    /// The path.
     pub path: String,
     /// The value at the end.
     pub value: String,
@@ -253,7 +252,7 @@ fn believed(tale: &Tale<'_>, id: BrokerId, partition: Partition, field: Field, a
     let Some(Value::Replica(replica)) = tale.value(Slot::Replica(id, partition), after) else {
         return "no replica".into();
     };
-    let log_text = |text: fn(&models::log::Log) -> String| log.map_or_else(String::new, text);
+    let log_text = |text: fn(&models::state::log::Log) -> String| log.map_or_else(String::new, text);
     match (field, &replica.role) {
         (Field::Isr, Role::Leader(leading)) => listed(&leading.isr),
         (Field::Isr, Role::Follower(_) | Role::Offline) => match tale.value(Slot::Image(id), after) {

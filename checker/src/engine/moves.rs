@@ -36,7 +36,6 @@ pub(super) fn set(slots: impl IntoIterator<Item = u16>) -> u64 {
     slots.into_iter().fold(0, |set, slot| set | 1 << (slot % 64))
 }
 
-/// A move.
 #[derive(Clone, Copy)]
 pub(super) struct Move {
     /// The difference of the fingerprints for the first outcome.
@@ -51,7 +50,6 @@ pub(super) struct Move {
     pub(super) outcomes: u16,
     /// The offering slot.
     pub(super) slot: u16,
-    /// The offer.
     pub(super) offer: u32,
     /// The kind of its action.
     pub(super) kind: u8,

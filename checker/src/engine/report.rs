@@ -8,7 +8,6 @@ use crate::system::System;
 /// Verdict and counts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CompactReport<A> {
-    /// The verdict.
     pub verdict: CompactVerdict<A>,
     /// Number of distinct states.
     pub states: u64,
@@ -69,7 +68,6 @@ pub enum Stopped {
 /// Violations of one property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Counted {
-    /// Its name.
     pub name: &'static str,
     /// Number of distinct states that violate it.
     pub violating_states: u64,

@@ -1,9 +1,9 @@
 //! Extracts the client history from a replayed trace: what clients sent and received.
 
 use models::fact::Fact;
-use models::ids::{ClientId, Node, Offset, Partition, RecordId};
 use models::message::{Acks, Code, Command, Msg};
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::ids::{ClientId, Node, Offset, Partition, RecordId};
 use sim_core::Action;
 
 use super::{ClientEvent, What};

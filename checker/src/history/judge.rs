@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::{Offset, RecordId};
 use models::message::Acks;
+use models::terms::ids::{Offset, RecordId};
 
 use super::{Anomaly, ClientEvent, Kind, What};
 

@@ -12,8 +12,8 @@ mod judge;
 
 use std::fmt;
 
-use models::ids::{Offset, RecordId};
 use models::message::{Acks, Code};
+use models::terms::ids::{Offset, RecordId};
 
 pub use gather::history_of;
 pub use judge::judge;

@@ -17,7 +17,6 @@ use sim_core::{Model, Offer};
 
 /// A step that meets the general conditions, with the values that determine it.
 pub struct Unobserved<'v, M: Model> {
-    /// The offer.
     pub offer: &'v Offer<M>,
     /// The slots of its footprints and operations, with their values before the step.
     pub touched: Vec<(M::Slot, &'v M::Value)>,

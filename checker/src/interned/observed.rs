@@ -35,7 +35,6 @@ pub struct Missed {
     pub facts: usize,
     /// Quiescent states.
     pub quiescent: usize,
-    /// Witnesses.
     pub witnesses: usize,
 }
 

@@ -20,7 +20,6 @@ pub struct Ids {
 /// An action and its number among the successors of the state.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Numbered<M: Model> {
-    /// The action.
     pub action: Action<M>,
     number: u16,
 }

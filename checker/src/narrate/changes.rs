@@ -2,15 +2,15 @@
 
 use models::broker::{Disk, Life, Stage};
 use models::client::{Client, Work};
-use models::cluster::{BrokerState, Cluster, PartitionState};
 use models::config::Config;
-use models::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, RecordId, ServerId};
-use models::log::Log;
+use models::consensus::zab::member::Role as ServerRole;
+use models::control::zookeeper::ZooKeeper;
+use models::control::zookeeper::ensemble::ZkServer;
+use models::metadata::{BrokerState, Cluster, PartitionState};
 use models::replication::{Leading, Replica, Role};
-use models::slots::{Slot, Value};
-use models::zab::member::Role as ServerRole;
-use models::zookeeper::ZooKeeper;
-use models::zookeeper::ensemble::ZkServer;
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, RecordId, ServerId};
 use models::{Kafka, authority_of, authority_slot};
 use sim_core::{Model, Op};
 
@@ -25,13 +25,11 @@ pub enum Subject {
     Broker(BrokerId),
     /// A broker's replica of a partition.
     Replica(BrokerId, Partition),
-    /// The controller.
     Controller,
     /// ZooKeeper's tree.
     ZooKeeper,
     /// A server of ZooKeeper.
     Server(ServerId),
-    /// A client.
     Client(ClientId),
 }
 

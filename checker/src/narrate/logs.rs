@@ -2,11 +2,11 @@
 
 use std::fmt;
 
-use models::cluster::PartitionState;
-use models::ids::{BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition};
-use models::log::{Batch, Log};
+use models::metadata::PartitionState;
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::state::log::{Batch, Log};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition};
 use models::{World, authority};
 
 use super::names::{joined, or_none};
@@ -25,7 +25,6 @@ pub enum Mark {
 /// One replica.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReplicaLog {
-    /// Broker ID.
     pub broker: BrokerId,
     /// Its role in its own view.
     pub mark: Mark,
@@ -46,11 +45,8 @@ pub struct PartitionLogs {
     pub name: String,
     /// Leader epoch of the controller's latest decision.
     pub epoch: LeaderEpoch,
-    /// Its leader.
     pub leader: Option<BrokerId>,
-    /// Its ISR.
     pub isr: Brokers,
-    /// Its ELR.
     pub elr: Brokers,
     /// `min.insync.replicas`.
     pub min_isr: u8,

@@ -1,11 +1,11 @@
 //! Margin notes: where a record is committed or acknowledged, and where copies of it are lost.
 
-use models::actions::{Event, Timer};
 use models::fact::{Ending, Fact, Progress, Stored};
-use models::ids::{BrokerId, Listed, Node, Offset, Partition, RecordId};
-use models::ledger::Promises;
 use models::message::Acks;
-use models::slots::{Slot, Value};
+use models::state::ledger::Promises;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition, RecordId};
 use sim_core::Action;
 
 use super::changes::Subject;

@@ -5,15 +5,15 @@ mod deliveries;
 mod metadata;
 mod zookeeper;
 
-use models::actions::{Event, Timer};
-use models::cluster::PartitionState;
 use models::config::UncleanElection;
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::{BrokerId, ControllerId, LeaderEpoch, Listed, Node, Offset, Partition, TopicIndex};
 use models::message::{Command, Election, FetchResult, Msg};
+use models::metadata::PartitionState;
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::ids::{BrokerId, ControllerId, LeaderEpoch, Listed, Node, Offset, Partition, TopicIndex};
 use models::{authority_of, authority_slot};
 use sim_core::{Action, Input};
 

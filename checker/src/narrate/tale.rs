@@ -4,12 +4,12 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use models::actions::{Event, Timer};
 use models::config::Config;
 use models::fact::Fact;
-use models::ids::Node;
 use models::message::Msg;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::ids::Node;
 use models::{Kafka, World};
 use sim_core::trace::{Decision, Misfit, deed, perform};
 use sim_core::{Action, Choice, Digest, Input, Op, Scratch};
@@ -34,7 +34,6 @@ pub struct SlotChange {
 pub struct Step {
     /// Step number, from 1.
     pub number: usize,
-    /// The action.
     pub action: Action<Kafka>,
     /// Inputs of each node, in order. They include the delivered message.
     pub inputs: Vec<(Node, Input<Kafka>)>,

@@ -27,7 +27,6 @@ pub enum Need {
     Consumer,
     /// A partition with more than one replica.
     Followers,
-    /// A reassignment.
     Reassignment,
     /// A controlled shutdown.
     Shutdown,

@@ -3,8 +3,8 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::ids::{BrokerId, Partition};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::Failure;
 
 use super::About;

@@ -2,12 +2,12 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::Kafka;
-use models::cluster::Cluster;
 use models::config::Config;
-use models::kraft::quorum::{Committed, QuorumController};
-use models::quorum::NodeId;
-use models::raft::log::Content;
-use models::slots::{Slot, Value};
+use models::consensus::net::NodeId;
+use models::consensus::raft::log::Content;
+use models::control::kraft::quorum::{Committed, QuorumController};
+use models::metadata::Cluster;
+use models::state::slots::{Slot, Value};
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -7,8 +7,8 @@
 use models::Kafka;
 use models::config::Config;
 use models::fact::Fact;
-use models::ids::{BrokerId, Node, Offset, Partition};
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -3,10 +3,10 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::ids::ServerId;
-use models::slots::{Slot, Value};
-use models::zookeeper::ZooKeeper;
-use models::zookeeper::ensemble::{Agreed, ZkServer};
+use models::control::zookeeper::ZooKeeper;
+use models::control::zookeeper::ensemble::{Agreed, ZkServer};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::ServerId;
 use sim_core::{Failure, Property};
 
 use super::About;

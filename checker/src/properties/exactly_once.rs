@@ -8,7 +8,7 @@ use models::config::Config;
 use models::coordinator::Outcome;
 use models::decisions::producers::decided;
 use models::fact::Ending;
-use models::ids::{BrokerId, ClientId, Partition, RecordId};
+use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;

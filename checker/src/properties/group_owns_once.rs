@@ -4,8 +4,8 @@
 use models::Kafka;
 use models::client::Client;
 use models::config::Config;
-use models::ids::ClientId;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::ClientId;
 use sim_core::{Failure, Property};
 
 use super::About;

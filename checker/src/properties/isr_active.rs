@@ -1,10 +1,10 @@
 //! If a partition has a leader, the leader and all ISR members are unfenced and not in controlled shutdown.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use models::cluster::{Cluster, PartitionState};
 use models::config::Config;
-use models::ids::{BrokerId, Partition};
-use models::slots::{Slot, Value};
+use models::metadata::{Cluster, PartitionState};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Partition};
 use models::{Kafka, authority_of, authority_slot};
 use sim_core::{Failure, Property, View};
 

@@ -2,10 +2,10 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::config::Config;
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::{Listed, Node};
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::ids::{Listed, Node};
 use sim_core::Failure;
 
 use super::About;

@@ -2,9 +2,9 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::cluster::PartitionState;
 use models::config::UncleanElection;
-use models::ids::{BrokerId, Partition};
+use models::metadata::PartitionState;
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::Failure;
 
 use super::About;

@@ -3,7 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::quorum::NodeId;
+use models::consensus::net::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;

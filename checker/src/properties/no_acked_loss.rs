@@ -4,7 +4,7 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::ids::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -3,9 +3,9 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::controller::partition_change::Choice;
-use models::ids::{BrokerId, Partition};
-use models::ledger::Promise;
+use models::decisions::partition_change::Choice;
+use models::state::ledger::Promise;
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -3,9 +3,9 @@
 
 use models::config::Config;
 use models::fact::{Fact, Stored};
-use models::ids::Node;
-use models::ledger::{Commitment, Promises};
-use models::slots::Value;
+use models::state::ledger::{Commitment, Promises};
+use models::state::slots::Value;
+use models::terms::ids::Node;
 use sim_core::Failure;
 
 use super::About;

@@ -4,11 +4,11 @@
 use models::Kafka;
 use models::config::Config;
 use models::hosting::stored_group;
-use models::ids::{BrokerId, Partition};
-use models::ledger::Ledger;
-use models::log::Log;
-use models::slots::{Slot, Value};
 use models::state::coordinator::Coordinator;
+use models::state::ledger::Ledger;
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;

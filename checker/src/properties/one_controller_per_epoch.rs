@@ -3,8 +3,8 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::kraft::quorum::Committed;
-use models::slots::{Slot, Value};
+use models::control::kraft::quorum::Committed;
+use models::state::slots::{Slot, Value};
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -2,10 +2,10 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::cluster::PartitionState;
 use models::config::UncleanElection;
-use models::ids::{BrokerId, Listed, Partition};
-use models::slots::Slot;
+use models::metadata::PartitionState;
+use models::state::slots::Slot;
+use models::terms::ids::{BrokerId, Listed, Partition};
 use sim_core::Failure;
 
 use super::About;

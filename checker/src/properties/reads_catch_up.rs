@@ -2,13 +2,13 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::actions::Timer;
 use models::client::{Client, Consuming, Work};
 use models::config::{ClientKind, Pace, Wants};
-use models::ids::{ClientId, Node, Offset};
 use models::message::Command;
 use models::settle::settle;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::ids::{ClientId, Node, Offset};
 use sim_core::{Action, Failure, Input, Offer, Scratch};
 
 use super::About;

@@ -2,8 +2,8 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::controller::reassignment::Assignment;
-use models::ids::Listed;
+use models::decisions::reassignment::Assignment;
+use models::terms::ids::Listed;
 use sim_core::Failure;
 
 use super::About;

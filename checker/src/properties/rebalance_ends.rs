@@ -3,7 +3,7 @@
 
 use models::World;
 use models::coordinator::group::member::Stage;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
 use sim_core::Failure;
 
 use super::About;

@@ -4,16 +4,17 @@ use std::ops::Range;
 
 use models::broker::{Life, Stage};
 use models::client::{Client, Work};
-use models::cluster::{Cluster, PartitionState};
 use models::config::Config;
-use models::controller::partition_change::Choice;
-use models::ids::{BrokerId, Offset, Partition, RecordId, TopicId};
-use models::ledger::{Ledger, Promises};
-use models::log::Log;
+use models::consensus::raft;
+use models::decisions::partition_change::Choice;
+use models::metadata::{Cluster, PartitionState};
 use models::replication::{Leading, Replica, Role};
-use models::slots::{Slot, Value};
 use models::state::application::{Job, Subscriber};
-use models::{Kafka, World, authority, raft};
+use models::state::ledger::{Ledger, Promises};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId, TopicId};
+use models::{Kafka, World, authority};
 use sim_core::{Failure, Model};
 
 sim_core::view! { Kafka, Slot, Value;

@@ -27,7 +27,6 @@ pub struct About {
 /// A liveness property, checked on the final world of a run.
 #[derive(Clone, Copy)]
 pub struct Liveness {
-    /// Name.
     pub name: &'static str,
     /// Claim in one sentence.
     pub claim: &'static str,

@@ -4,8 +4,8 @@
 use models::World;
 use models::coordinator::txn::{Metadata, TransactionState};
 use models::decisions::producers::{last_stable_offset, states};
-use models::ids::Partition;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::Partition;
 use sim_core::Failure;
 
 use super::About;

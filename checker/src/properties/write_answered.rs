@@ -3,9 +3,9 @@
 
 use models::World;
 use models::client::{Client, Sending, Work};
-use models::ids::{BrokerId, ClientId};
 use models::message::Acks;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, ClientId};
 use sim_core::Failure;
 
 use super::About;

@@ -3,8 +3,8 @@
 
 use models::config::Config;
 use models::fact::Fact;
-use models::ids::Node;
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::ids::Node;
 use sim_core::Failure;
 
 use super::About;

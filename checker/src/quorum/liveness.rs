@@ -2,10 +2,10 @@
 //! majority. The search proceeds in rounds. A round is a timeout or a fault with all its consequences, because timeouts
 //! are far longer than round trips.
 
-use models::quorum::{Epoch, Healing, Layer, Links, NodeId, Slot};
-use models::raft::member::Role;
-use models::raft::settle::{goes_on, settled};
-use models::raft::{Config, Raft, Timer, Value, World};
+use models::consensus::net::{Epoch, Healing, Layer, Links, NodeId, Slot};
+use models::consensus::raft::member::Role;
+use models::consensus::raft::settle::{goes_on, settled};
+use models::consensus::raft::{Config, Raft, Timer, Value, World};
 use sim_core::{Action, Model, Offer, Op, Scratch};
 
 use super::rule_tests::Answer;
@@ -60,7 +60,7 @@ impl<'c> Rounds<'c> {
     }
 }
 
-fn member(world: &World<'_>, id: NodeId) -> models::raft::Member {
+fn member(world: &World<'_>, id: NodeId) -> models::consensus::raft::Member {
     match world.get(Slot::Member(id)) {
         Value::Member(member) => member.clone(),
         other => panic!("the slot of a member holds {other:?}"),

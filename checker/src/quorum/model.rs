@@ -2,7 +2,7 @@
 
 use std::ops::{ControlFlow, Range};
 
-use models::quorum::Quorum;
+use models::consensus::net::Quorum;
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Arrival, Input, Op, Registered, Scratch, StepProperty, World};
 
@@ -15,9 +15,9 @@ use crate::search::Progress;
 /// A quorum that can be searched.
 pub enum QuorumModel {
     /// The metadata quorum.
-    Raft(models::raft::Config),
+    Raft(models::consensus::raft::Config),
     /// The ZooKeeper ensemble.
-    Zab(models::zab::Config),
+    Zab(models::consensus::zab::Config),
 }
 
 #[doc(hidden)]
@@ -36,7 +36,6 @@ pub struct Searched {
 /// One step of a counterexample.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
-    /// The action.
     pub action: String,
     /// Facts that the action announces.
     pub facts: Vec<String>,
@@ -92,7 +91,7 @@ impl QuorumModel {
     /// Whether two voters are interchangeable.
     pub fn has_alike(&self) -> bool {
         match self {
-            Self::Raft(config) => models::raft::mirror::Mirror::of(config).is_some(),
+            Self::Raft(config) => models::consensus::raft::mirror::Mirror::of(config).is_some(),
             // Server IDs break ties in elections.
             Self::Zab(_) => false,
         }
@@ -103,11 +102,11 @@ impl QuorumModel {
     pub fn sample(&self, only: Option<&str>, draw: Draw, seeds: Range<u64>) -> Sampled {
         match self {
             Self::Raft(config) => {
-                let start = models::raft::settle::settled(config);
+                let start = models::consensus::raft::settle::settled(config);
                 sample_quorum(&start, &raft::judged(config).restricted(only), draw, seeds)
             }
             Self::Zab(config) => {
-                let start = models::zab::settle::settled(config);
+                let start = models::consensus::zab::settle::settled(config);
                 sample_quorum(&start, &zab::judged(config).restricted(only), draw, seeds)
             }
         }
@@ -127,11 +126,11 @@ impl QuorumModel {
         let reduced = reduced.into();
         match self {
             Self::Raft(config) => {
-                let start = models::raft::settle::settled(config);
+                let start = models::consensus::raft::settle::settled(config);
                 search(start, raft::judged(config).restricted(only), reduced, bounds, watch)
             }
             Self::Zab(config) => {
-                let start = models::zab::settle::settled(config);
+                let start = models::consensus::zab::settle::settled(config);
                 search(start, zab::judged(config).restricted(only), reduced, bounds, watch)
             }
         }

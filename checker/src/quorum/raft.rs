@@ -1,13 +1,13 @@
 //! Properties and witnesses of the metadata quorum.
 
-use models::ids::Offset;
-use models::quorum::{Lane, Layer, NodeId, Slot};
-use models::raft;
-use models::raft::ledger::Committed;
-use models::raft::log::{Content, entries};
-use models::raft::member::Role;
-use models::raft::settle::goes_on;
-use models::raft::{Config, Controller, Fact, Ledger, Log, Member, Raft, Value, World};
+use models::consensus::net::{Lane, Layer, NodeId, Slot};
+use models::consensus::raft;
+use models::consensus::raft::ledger::Committed;
+use models::consensus::raft::log::{Content, entries};
+use models::consensus::raft::member::Role;
+use models::consensus::raft::settle::goes_on;
+use models::consensus::raft::{Config, Controller, Fact, Ledger, Log, Member, Raft, Value, World};
+use models::terms::ids::Offset;
 use sim_core::{Action, Failure, Offer, Op, Property, Registered, StepProperty, register, view};
 
 use super::model::Judged;

@@ -2,10 +2,10 @@
 
 use std::ops::{ControlFlow, Range};
 
-use models::features::Switch;
-use models::quorum::{Faults, Healing, Kind, Layer};
-use models::raft::{Config, Rules};
-use models::zab;
+use models::consensus::net::{Faults, Healing, Kind, Layer};
+use models::consensus::raft::{Config, Rules};
+use models::consensus::zab;
+use models::rules::Switch;
 
 use super::{Draw, Grain, QuorumModel, Sampled, liveness};
 use crate::engine::{Compact, CompactReport, CompactVerdict, Trouble};

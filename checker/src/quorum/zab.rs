@@ -1,9 +1,9 @@
 //! Properties and witnesses of a ZooKeeper ensemble: all servers apply one sequence of transactions.
 
-use models::quorum::{Lane, Layer, NodeId, Slot};
-use models::zab::member::{Role, Stage, Txn, txns};
-use models::zab::settle::goes_on;
-use models::zab::{Config, Fact, Ledger, Log, Member, Value, Zab};
+use models::consensus::net::{Lane, Layer, NodeId, Slot};
+use models::consensus::zab::member::{Role, Stage, Txn, txns};
+use models::consensus::zab::settle::goes_on;
+use models::consensus::zab::{Config, Fact, Ledger, Log, Member, Value, Zab};
 use sim_core::{Action, Failure, Offer, Op, Property, StepProperty, register, view};
 
 use super::model::Judged;

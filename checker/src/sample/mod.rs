@@ -48,8 +48,8 @@ pub fn sample<R: Run, B>(
 ///
 /// use checker::sample::strategy::Uniform;
 /// use checker::sample::{WorldRun, sample};
-/// use models::quorum::Faults;
-/// use models::raft::{Config, Rules, settle::settled};
+/// use models::consensus::net::Faults;
+/// use models::consensus::raft::{Config, Rules, settle::settled};
 ///
 /// let config = Config::new(3, Rules::NEWEST, Faults::entries(1));
 /// let mut world = settled(&config);

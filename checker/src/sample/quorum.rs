@@ -2,7 +2,7 @@
 
 use std::ops::{ControlFlow, Range};
 
-use models::quorum::Quorum;
+use models::consensus::net::Quorum;
 use sim_core::{Instance, Sampler, World};
 
 use super::strategy::{QuorumSwarm, Uniform};

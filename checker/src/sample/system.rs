@@ -15,7 +15,6 @@ use crate::system::{Findings, Steps, System};
 /// Each step takes one of the possible actions with equal probability. A seed gives the same walk on every machine.
 #[derive(Clone, Debug)]
 pub struct Sampling {
-    /// The seeds.
     pub seeds: Range<u64>,
     /// Maximum number of steps in a walk.
     pub steps_max: usize,
@@ -35,9 +34,7 @@ pub struct Sampled<S: System> {
 
 /// A walk that ends in a violation.
 pub struct Violating<S: System> {
-    /// Its seed.
     pub seed: u64,
-    /// The property.
     pub property: &'static str,
     /// The walk.
     pub trace: Trace<S>,

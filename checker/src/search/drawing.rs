@@ -25,7 +25,6 @@ pub struct Edge {
     pub from: usize,
     /// The target state.
     pub to: usize,
-    /// The action.
     pub action: String,
     /// Properties that the step itself violates.
     pub violates: Vec<&'static str>,

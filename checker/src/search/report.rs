@@ -79,7 +79,6 @@ pub enum Why {
 
 /// The violations of one property.
 pub struct Judged<S: System> {
-    /// Its name.
     pub name: &'static str,
     /// Distinct states that violate it.
     pub violating_states: u64,
@@ -92,7 +91,6 @@ pub struct Judged<S: System> {
 /// The first occurrence of one witness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reached {
-    /// Its name.
     pub name: &'static str,
     /// Its distance from the start. `None` if it was never reached.
     pub depth: Option<usize>,

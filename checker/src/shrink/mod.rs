@@ -1,8 +1,8 @@
 //! Shrinks traces: finds a smaller trace that violates the same property about the same kind of object.
 
-use models::actions::Event;
 use models::config::Config;
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::actions::Event;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};

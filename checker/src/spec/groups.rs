@@ -71,7 +71,6 @@ pub struct Groups {
 /// A group whose coordinator may fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Failover {
-    /// The group.
     pub group: Groups,
     /// Number of times that another broker may become the coordinator.
     pub changes: u8,

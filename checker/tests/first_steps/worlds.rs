@@ -6,11 +6,11 @@ use checker::interned::{Interned, Missed};
 use checker::properties::{Entry, PROPERTIES};
 use models::Kafka;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, PartitionConfig, Reset, Wants};
-use models::faults::{Fault, Faults};
-use models::features::{Features, is_readable, preset};
-use models::ids::{BrokerId, ClientId, Partition, TopicIndex};
 use models::message::{Acks, Command, Election};
+use models::rules::{Features, is_readable, preset};
 use models::terms::UncleanElection;
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, ClientId, Partition, TopicIndex};
 use sim_core::{Purpose, Stream};
 
 const PRESETS: [&str; 9] = [

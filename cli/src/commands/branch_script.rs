@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use scenarios::player::{Options, Played, Until, play};
 use scenarios::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use scenarios::scenario::schema::Scenario;

@@ -23,7 +23,6 @@ use crate::{crash, input, overrides, traces};
 enum Experiment {
     /// The decisions of a trace.
     Trace(Box<TraceFile>),
-    /// The script of a scenario.
     Script(Box<Scenario>),
 }
 

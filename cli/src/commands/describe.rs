@@ -2,8 +2,8 @@
 
 use models::World;
 use models::config::Pace;
-use models::ids::BrokerId;
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::ids::BrokerId;
 use scenarios::build::{Built, build};
 use scenarios::builtin;
 use scenarios::player::{Entry, Options, Until, play};

@@ -6,8 +6,8 @@ use checker::causality::{Causality, Explanation, Judge, Rival, counterfactuals, 
 use checker::narrate::{Layout, Tale, entry, short};
 use checker::properties;
 use models::config::{Config, Pace, UncleanElection};
-use models::features::PRESETS;
-use models::ids::RecordId;
+use models::rules::PRESETS;
+use models::terms::ids::RecordId;
 use scenarios::build::build;
 use scenarios::cause::{Cause, Causes, causes};
 use scenarios::compare::under_preset;

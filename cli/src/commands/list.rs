@@ -2,10 +2,10 @@
 
 use checker::explore::SAMPLERS;
 use checker::{properties, witness};
-use models::faults::Fault;
-use models::features::coordination;
-use models::features::{Features, PRESETS};
-use models::{raft, zab};
+use models::consensus::{raft, zab};
+use models::rules::coordination;
+use models::rules::{Features, PRESETS};
+use models::terms::faults::Fault;
 use scenarios::build::CONSUMER_FAULTS;
 use scenarios::builtin::{self, Builtin};
 use scenarios::scenario::event_list::EVENTS;
@@ -210,7 +210,7 @@ fn property_items(lang: Lang) -> Vec<Item> {
 /// Lists the switches of nodes, of a KRaft quorum, of ZooKeeper servers and of coordinators. With a preset, shows their values in that
 /// preset.
 fn switches(call: &Call<'_>) -> Vec<Item> {
-    let preset = call.settings.preset().and_then(models::features::preset);
+    let preset = call.settings.preset().and_then(models::rules::preset);
     let of_quorum = preset.map(|preset| raft::Rules::of_preset(preset.name).words());
     let of_servers = preset.map(|_| zab::Rules::ALL_ON.words());
     let mut items = Vec::new();
@@ -332,7 +332,7 @@ fn property(name: &str) -> Option<Item> {
 }
 
 fn preset(name: &str) -> Option<Item> {
-    let preset = models::features::preset(name)?;
+    let preset = models::rules::preset(name)?;
     let words = preset
         .features
         .words()

@@ -37,7 +37,6 @@ pub struct Coordinated {
 /// A member of a group.
 #[derive(Clone, Debug)]
 pub struct MemberConfig {
-    /// Its group.
     pub group: GroupIndex,
     /// Its protocol and assignors.
     pub strategy: Strategy,

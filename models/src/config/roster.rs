@@ -25,7 +25,7 @@ pub enum Voters {
 /// Members of a quorum. Controllers come first, then the brokers that are not controllers.
 #[derive(Clone, Debug)]
 pub struct Roster {
-    /// Configuration of the [`crate::raft`] model.
+    /// Configuration of the [`crate::consensus::raft`] model.
     pub raft: raft::Config,
     /// Source of the voter set.
     pub voters: Voters,

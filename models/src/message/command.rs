@@ -19,9 +19,7 @@ pub enum Command {
     SendNext,
     /// A client sends these records and waits for the response.
     Send {
-        /// The partition.
         partition: Partition,
-        /// The records.
         records: Records,
         /// The `acks` setting.
         acks: Acks,

@@ -37,13 +37,10 @@ pub enum Standing {
 /// An ISR proposal of a leader (`AlterPartitionRequest`).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct AlterPartition {
-    /// The partition.
     pub partition: Partition,
-    /// The topic id.
     pub topic: TopicId,
     /// The broker epoch of the leader.
     pub broker_epoch: BrokerEpoch,
-    /// The leader epoch.
     pub leader_epoch: LeaderEpoch,
     /// The partition epoch that the proposal is based on.
     pub partition_epoch: PartitionEpoch,
@@ -84,7 +81,6 @@ impl fmt::Display for AlterPartition {
 /// Differs from Kafka: there the response of a former controller is lost with its closed connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ProposalId {
-    /// The leader epoch.
     pub leader_epoch: LeaderEpoch,
     /// How many times the leader had switched to another controller.
     pub turn: u8,
@@ -93,9 +89,7 @@ pub struct ProposalId {
 /// The response to an ISR proposal.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Altered {
-    /// The partition.
     pub partition: Partition,
-    /// The proposal.
     pub to: ProposalId,
     /// The new ISR and partition epoch, or the error.
     pub result: Result<(Brokers, PartitionEpoch), Code>,

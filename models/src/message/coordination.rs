@@ -46,7 +46,6 @@ pub struct Verification {
     pub client: ClientId,
     /// The partition of the batch.
     pub partition: Partition,
-    /// Its record.
     pub record: RecordId,
     /// Its numbers.
     pub stamp: Stamp,
@@ -61,7 +60,6 @@ pub struct Marking {
     pub id: TransactionIndex,
     /// The partition that gets the marker.
     pub partition: Partition,
-    /// The marker.
     pub marker: txn::Marker,
     /// The epoch of the coordinator, which is the leader epoch of its partition.
     pub coordinator: LeaderEpoch,

@@ -51,9 +51,7 @@ pub enum Msg {
     Metadata(Vec<Record>),
     /// A broker reports the directory of a replica (`AssignReplicasToDirs`). New metadata is the response.
     AssignDirectory {
-        /// The broker epoch.
         epoch: BrokerEpoch,
-        /// The partition.
         partition: Partition,
         /// The directory id of its disk.
         directory: Directory,
@@ -68,16 +66,13 @@ pub enum Msg {
     Fetched(Box<Fetched>),
     /// A producer sends a batch.
     Produce {
-        /// The partition.
         partition: Partition,
-        /// The records.
         records: Records,
         /// The `acks` setting.
         acks: Acks,
     },
     /// The response to a produce request.
     Produced {
-        /// The partition.
         partition: Partition,
         /// The first record of the batch.
         first: RecordId,
@@ -88,7 +83,6 @@ pub enum Msg {
     },
     /// A consumer fetches records.
     Read {
-        /// The partition.
         partition: Partition,
         /// The consumer's leader epoch.
         epoch: Option<LeaderEpoch>,
@@ -97,7 +91,6 @@ pub enum Msg {
     },
     /// The response to a consumer's fetch.
     ReadAnswer {
-        /// The partition.
         partition: Partition,
         /// The fetch offset of the request.
         from: Offset,
@@ -110,16 +103,13 @@ pub enum Msg {
     Who(Partition),
     /// The metadata response: the leader according to this broker.
     Leader {
-        /// The partition.
         partition: Partition,
         /// The leader and its epoch.
         leader: Option<(BrokerId, LeaderEpoch)>,
-        /// The topic id.
         topic: TopicId,
     },
     /// A follower requests the end offset of its last epoch (`OffsetsForLeaderEpoch`; before KIP-595).
     AskEpochEnd {
-        /// The partition.
         partition: Partition,
         /// The follower's leader epoch, if such requests carry one.
         current: Option<LeaderEpoch>,
@@ -128,7 +118,6 @@ pub enum Msg {
     },
     /// The response to `AskEpochEnd`.
     EpochEnded {
-        /// The partition.
         partition: Partition,
         /// The leader epoch of the request.
         current: Option<LeaderEpoch>,
@@ -139,7 +128,6 @@ pub enum Msg {
     },
     /// A consumer requests the end offset of the epoch of its last record (`OffsetsForLeaderEpoch`; KIP-320).
     Validate {
-        /// The partition.
         partition: Partition,
         /// The consumer's leader epoch.
         current: LeaderEpoch,
@@ -148,7 +136,6 @@ pub enum Msg {
     },
     /// The response to `Validate`.
     Validated {
-        /// The partition.
         partition: Partition,
         /// The epoch that the request asked for.
         asked: LeaderEpoch,
@@ -157,14 +144,12 @@ pub enum Msg {
     },
     /// A client requests the end offset (`ListOffsets`, latest).
     AskEnd {
-        /// The partition.
         partition: Partition,
         /// The client's leader epoch.
         current: LeaderEpoch,
     },
     /// The response to `AskEnd`.
     End {
-        /// The partition.
         partition: Partition,
         /// The high watermark, or the error.
         result: Result<Offset, Code>,

@@ -10,7 +10,6 @@ use crate::terms::{Batch, BrokerEpoch, BrokerId, Code, LeaderEpoch, Offset, Part
 /// A follower's fetch of one partition (`FetchRequest`).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Fetch {
-    /// The partition.
     pub partition: Partition,
     /// The topic id (KIP-516).
     pub topic: TopicId,
@@ -47,15 +46,12 @@ impl fmt::Display for Fetch {
 /// The response to a fetch of one partition.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Fetched {
-    /// The partition.
     pub partition: Partition,
-    /// The topic id.
     pub topic: TopicId,
     /// The fetch offset of the request.
     pub from: Offset,
     /// The leader epoch of the request, if it had one.
     pub epoch: Option<LeaderEpoch>,
-    /// The result.
     pub result: FetchResult,
 }
 
@@ -83,7 +79,6 @@ impl fmt::Display for Fetched {
     }
 }
 
-/// The result of a fetch.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum FetchResult {
     /// Batches from the fetch offset on. The high watermark is from before this fetch was counted.

@@ -14,7 +14,6 @@ use crate::terms::{
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Sender {
     pub controller: BrokerId,
-    /// Controller epoch.
     pub epoch: ControllerEpoch,
     /// Epoch of the receiving broker, if requests include it (KIP-380).
     pub broker_epoch: Option<BrokerEpoch>,

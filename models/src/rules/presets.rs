@@ -251,7 +251,6 @@ impl Features {
 /// A named set of switch values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Preset {
-    /// Its name.
     pub name: &'static str,
     /// The description.
     pub about: &'static str,

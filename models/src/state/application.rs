@@ -50,7 +50,6 @@ pub struct Subscriber {
     pub started: bool,
     /// Its side of the rebalance protocol.
     pub member: Member,
-    /// Its partitions.
     pub positions: BTreeMap<Partition, Position>,
     /// The request that is in flight, or that waits for a leader.
     pub task: Option<Task>,
@@ -119,9 +118,7 @@ pub struct Sequences {
 /// A batch of one record without a result.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Unacked {
-    /// The partition.
     pub partition: Partition,
-    /// The record.
     pub record: RecordId,
     /// The sequence number.
     pub sequence: i32,

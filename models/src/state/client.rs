@@ -65,9 +65,7 @@ pub struct Relay {
 /// A batch that a relay has passed on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct InFlight {
-    /// The broker.
     pub to: BrokerId,
-    /// The first record.
     pub first: RecordId,
     /// The number of records.
     pub count: u32,
@@ -123,9 +121,7 @@ impl Client {
 /// The current batch of a producer.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Sending {
-    /// The partition.
     pub partition: Partition,
-    /// The records.
     pub records: Records,
     /// The `acks` setting.
     pub acks: Acks,

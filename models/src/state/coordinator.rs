@@ -15,7 +15,6 @@ use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Offset, Partitio
 pub struct Coordinator {
     /// The leader epoch in which it coordinates.
     pub epoch: Option<LeaderEpoch>,
-    /// Its groups.
     pub groups: BTreeMap<GroupIndex, HostedGroup>,
     /// Its transactional ids.
     pub transactions: BTreeMap<TransactionIndex, HostedTransaction>,
@@ -28,7 +27,6 @@ pub struct Coordinator {
 /// The group or the transactional id that waits for an append.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Owner {
-    /// A group.
     Group(GroupIndex),
     /// A transactional id.
     Transaction(TransactionIndex),

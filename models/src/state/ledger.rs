@@ -40,7 +40,6 @@ impl Copies {
 /// A record that must not be lost.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Promise {
-    /// The record.
     pub record: RecordId,
     /// The copies behind the promise.
     pub copies: Copies,

@@ -134,7 +134,6 @@ impl Waiting {
 pub struct Following {
     /// The leader to fetch from.
     pub leader: Option<BrokerId>,
-    /// The state of its fetch.
     pub fetch: FetchState,
     /// Log end offsets of the other replicas from when this replica led. A follower redirects consumers by them (before
     /// KAFKA-13778).

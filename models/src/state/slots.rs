@@ -52,7 +52,6 @@ pub enum Slot {
     Replica(BrokerId, Partition),
     /// A broker's log of one partition.
     Log(BrokerId, Partition),
-    /// A client.
     Client(ClientId),
     /// One direction of a connection.
     Queue(Node, Node, Lane),

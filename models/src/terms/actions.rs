@@ -85,7 +85,6 @@ pub enum Event {
     StopController(ControllerId),
     /// Suspends a controller.
     PauseController(ControllerId),
-    /// Resumes a controller.
     ResumeController(ControllerId),
     /// Replaces a prefix of this controller's or broker's metadata log by a snapshot.
     Snapshot(Node),

@@ -201,7 +201,6 @@ impl ControllerEpoch {
 pub enum Node {
     /// The active controller.
     Controller,
-    /// A broker.
     Broker(#[serde(with = "in_trace")] BrokerId),
     /// A producer or a consumer.
     Client(ClientId),

@@ -23,7 +23,6 @@ use crate::{Kafka, World};
 
 /// A cluster that is being prepared, with or without a clock.
 pub trait Preparation {
-    /// Returns the world.
     fn world(&self) -> &World<'_>;
     /// Replaces the values of all slots. Queues keep their messages.
     fn set_values(&mut self, values: Vec<Value>);

@@ -5,7 +5,6 @@ use std::fmt;
 /// The number of faults and planned stops in a row up to which all orders are tried.
 pub const ALL_ORDERS_MAX: usize = 3;
 
-/// A kind of fault.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum FaultKind {
     /// An operator stops the broker, which hands its partitions over first. Its data survives.
@@ -49,7 +48,6 @@ impl FaultKind {
 /// A fault of one broker.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Fault {
-    /// The kind.
     pub kind: FaultKind,
     /// The id of the broker.
     pub broker: u32,

@@ -1,7 +1,7 @@
 //! The rules of a release that decide what a condition means.
 
 use models::config::Pace;
-use models::features::ReassignmentCompletion;
+use models::rules::ReassignmentCompletion;
 
 use crate::cluster::build::{Refusal, build};
 use crate::scenario::schema::{Control, Scenario};

@@ -1,7 +1,7 @@
 //! Removes the steps of a run that its effect does not need.
 
 use checker::watch::{Violation, Watch};
-use models::slots::Value;
+use models::state::slots::Value;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};

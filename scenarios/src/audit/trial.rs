@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::World;
-use models::ids::Partition;
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::ids::Partition;
 use models::world::start_state::earlier_record;
 
 use super::condition::Condition;
@@ -220,7 +220,7 @@ impl Trial<'_> {
         world.set_values(values.to_vec());
         let view = View::new(&played.built, &world, Seen::ByController);
         let live = view.live_brokers();
-        let is_live = |id: &models::ids::BrokerId| live.contains(id);
+        let is_live = |id: &models::terms::ids::BrokerId| live.contains(id);
         let state = view.partitions().next().map(|(_, state)| state);
         let has_leader = state.is_some_and(|state| state.leader.as_ref().is_some_and(is_live));
         let in_sync = state.map_or(0, |state| state.isr.iter().filter(|id| is_live(id)).count());

@@ -88,7 +88,6 @@ pub enum Layer {
     Disk,
     /// Elections, registrations, fencing.
     Controller,
-    /// Consumers.
     Consumer,
     /// Client histories.
     History,

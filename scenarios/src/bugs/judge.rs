@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use checker::explore::SAMPLERS;
 use models::config::Pace;
-use models::faults::Fault;
-use models::features::{Features, coordination, preset};
-use models::{raft, zab};
+use models::consensus::{raft, zab};
+use models::rules::{Features, coordination, preset};
+use models::terms::faults::Fault;
 
 use super::Bug;
 use super::card::{Budgets, Kind as BugKind};

@@ -67,7 +67,6 @@ const FOLDERS: &[Embedded] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 pub struct Bug {
     /// Name of its folder and of its scenario.
     pub name: String,
-    /// Its card.
     pub card: Card,
     /// The scenario with the safeguard off.
     pub scenario: Scenario,

@@ -1,6 +1,6 @@
 //! Compares the affected releases on a card with the results of its scenario under the rules of each release.
 
-use models::features::{PRESETS, Preset};
+use models::rules::{PRESETS, Preset};
 
 use super::Bug;
 use super::card::{Layer, Releases};

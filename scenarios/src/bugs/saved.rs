@@ -5,7 +5,7 @@ use std::time::Duration;
 use checker::explore::SAMPLERS;
 use checker::properties;
 use models::config::Pace;
-use models::faults::Fault;
+use models::terms::faults::Fault;
 use serde::{Deserialize, Serialize};
 
 use super::Bug;

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use checker::watch::Violation;
 use models::Kafka;
 use models::config::Pace;
-use models::faults::Fault;
-use models::ids::{ClientId, Node};
 use models::message::Command;
+use models::terms::faults::Fault;
+use models::terms::ids::{ClientId, Node};
 use sim_core::trace::perform;
 use sim_core::{Action, Scratch};
 

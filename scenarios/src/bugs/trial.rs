@@ -9,7 +9,7 @@ use checker::explore::{Found, OnViolation, Plan, SAMPLERS, SamplerKind, Series, 
 use checker::properties::applies::NotApplicable;
 use models::Kafka;
 use models::config::Pace;
-use models::faults::Fault;
+use models::terms::faults::Fault;
 use sim_core::trace::Decision;
 
 use super::Bug;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::config::{Config, Control};
-use models::features::{Features, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, coordination, is_readable, preset};
-use models::{raft, zab};
+use models::consensus::{raft, zab};
+use models::rules::{Features, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, coordination, is_readable, preset};
 
 use crate::bugs::switch_of;
 use crate::build::UNCLEAN;

@@ -1,14 +1,14 @@
 //! Requests of Kafka's admin clients. Unlike tools, they take no time to start, and get an error code instead of a text.
 
-use models::ids::{BrokerId, Node, Offset, Partition};
 use models::message::{Code, Command, Election};
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use serde::{Deserialize, Serialize};
 use sim_core::Action;
 
 use super::build::{MIN_ISR, UNCLEAN};
+use super::execute::NotModelled;
 use super::names;
 use super::operator::{FLUSH, GROUP_OFFSETS, Undone, check_settings};
-use super::request::NotModelled;
 use super::session::configs;
 use super::view::controlled;
 use super::{Cluster, TRANSACTION_STATE};
@@ -37,7 +37,6 @@ pub enum Admin {
     DeleteTopic(String),
     /// `IncrementalAlterConfigs`
     AlterConfigs {
-        /// The topic.
         topic: Option<String>,
         /// The broker. Without a topic and a broker, the defaults of all brokers.
         broker: Option<BrokerId>,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use checker::clients::{Clients, Group, GroupOffset, TransactionResult, TransactionalRecord};
 use checker::losses::Missing;
 use checker::watch::Violation;
-use models::ids::{Offset, Partition, RecordId};
+use models::terms::ids::{Offset, Partition, RecordId};
 
 use super::Cluster;
 use super::driver::Guide;

@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use models::actions::Timer;
 use models::client::{Client, Work as Progress};
 use models::config::ClientKind;
 use models::fact::Fact;
-use models::ids::{ClientId, Node, Partition, RecordId};
-use models::log;
 use models::message::{Code, Command, Lane};
-use models::slots::{Slot, Value};
+use models::state::log;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::ids::{ClientId, Node, Partition, RecordId};
 use sim_core::{Action, Instant, Span};
 
 use super::Cluster;
 use super::driver::{Guide, Work};
-use super::request::{Reply, Ticket};
+use super::execute::{Reply, Ticket};
 use super::transactions::Mark;
 use crate::command::ProduceResult;
 use crate::command::ids::Offset;
@@ -222,7 +222,7 @@ impl Clients {
     pub(super) fn stored(&self, batch: &log::Batch, time: i64) -> StoredBatch {
         let first = batch.offsets().next().map(|(_, record)| record);
         let mark = first.and_then(|record| self.marked(record));
-        let record = |(offset, record): (models::ids::Offset, RecordId)| {
+        let record = |(offset, record): (models::terms::ids::Offset, RecordId)| {
             let content = self.content(record);
             StoredRecord {
                 offset: i64::from(offset.0),

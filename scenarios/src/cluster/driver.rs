@@ -1,19 +1,19 @@
 //! The virtual clock of a cluster: performs actions, advances the time, and does the work that is due.
 
 use models::Kafka;
-use models::actions::Timer;
 use models::broker::{Life, Stage};
 use models::fact::Fact;
-use models::ids::{BrokerId, ClientId, Node, Offset, Partition, RecordId, TopicIndex};
-use models::log::Log;
 use models::message::{Code, Command};
-use models::slots::Slot;
+use models::state::log::Log;
+use models::state::slots::Slot;
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition, RecordId, TopicIndex};
 use sim_core::{Action, Instant, Offer, Op, Scratch, Span, Timed};
 
 use super::Cluster;
 use super::build::Built;
+use super::execute::{NotModelled, Reply, Ticket};
 use super::operator::Order;
-use super::request::{NotModelled, Reply, Ticket};
 use super::state;
 use super::view::{controlled, log};
 use crate::scenario::event::Event;
@@ -34,7 +34,6 @@ pub enum Goal {
     Time,
     /// Only periodic work happens.
     Settled,
-    /// This action is possible.
     Possible(Action<Kafka>),
     /// The controller has responded to the last order.
     Answered,
@@ -61,7 +60,6 @@ pub enum Goal {
 /// Something to do at a certain time.
 #[derive(Clone, Debug)]
 pub(crate) enum Work {
-    /// Performs an action.
     Perform(Action<Kafka>),
     /// Sends the request of a tool.
     Order(Order),
@@ -70,7 +68,10 @@ pub(crate) enum Work {
     /// Lets a producer send the next batch that waits.
     Write(ClientId),
     /// Lets an event of the scenario happen that was planned for this time.
-    Event { event: Box<Event>, time: Instant },
+    Event {
+        event: Box<Event>,
+        time: Instant,
+    },
 }
 
 /// How long an operator waits for the controller.

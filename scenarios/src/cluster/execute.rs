@@ -1,22 +1,38 @@
 //! Executes commands. Scripts, the shell, recordings and plans all come to the match in [`Cluster::apply`].
 
-use models::ids::BrokerId;
 use models::message::Code;
+use models::terms::ids::BrokerId;
 use sim_core::Span;
 
 use super::driver::{Goal, Guide};
 use super::operator::{Order, unanswered};
 use super::transactions::problem;
 use super::view::live;
-use super::{Cluster, NotModelled, Reply, state, view};
-use crate::command::Command;
+use super::{Cluster, state, view};
 use crate::command::client::ClientCommand;
 use crate::command::tools::{Tool, ToolCall};
+use crate::command::{Command, ProduceResult};
 use crate::tools::records::renamed_flags;
 use crate::tools::{ToolOutput, features};
 
 /// The maximum time for which a tool runs.
 const TOOL_PATIENCE: Span = Span::from_s(90);
+
+/// The reason why the simulator cannot do or show something, as one sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NotModelled(pub String);
+
+/// A submitted request. Its response may be pending.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Ticket(pub usize);
+
+/// The response to a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reply {
+    Tool(ToolOutput),
+    /// The result for one record.
+    Produced(ProduceResult),
+}
 
 /// The reason why a command has no output.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! Growth of a running cluster: commands get room for topics, partitions, replicas and clients when they need it.
 
-use models::actions::Event;
-use models::ids::{BrokerId, ClientId, Node, Partition};
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, ClientId, Node, Partition};
 
 use super::build::internal_topic;
 use super::driver::Guide;
-use super::request::NotModelled;
+use super::execute::NotModelled;
 use super::view::controlled;
 use super::{Cluster, ProcessChange, names};
 use crate::scenario::room::Room;

@@ -1,8 +1,8 @@
 //! Skips the time in which a cluster does nothing but periodic work, such as heartbeats and empty fetches.
 
-use models::actions::{Moment, Timer};
 use models::config::Pace;
-use models::ids::Node;
+use models::terms::actions::{Moment, Timer};
+use models::terms::ids::Node;
 use sim_core::{Instant, Span};
 
 use super::Cluster;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::Offset;
+use models::terms::ids::Offset;
 use sim_core::{Instant, Span};
 
 use super::driver::{Goal, Guide};

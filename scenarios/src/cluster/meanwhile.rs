@@ -1,7 +1,7 @@
 //! Events that happen at their time while a script goes on.
 
-use models::actions::Event as Happening;
 use models::broker::Stage;
+use models::terms::actions::Event as Happening;
 use sim_core::{Action, Instant, Span};
 
 use super::driver::{Guide, Work};

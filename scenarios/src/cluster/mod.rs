@@ -20,7 +20,7 @@
 //! | `idle`, `rest` | skip periodic work that changes nothing |
 //! | `session`, `saved` | opens the cluster of a scenario; goes back to an earlier state |
 //! | `journal` | makes the random choices of a seed, checks properties, notes what happens |
-//! | `request`, `names`, `state` | types and small functions of the others |
+//! | `names`, `state` | types and small functions of the others |
 //! | `transactions` | transactional producers and their coordinator |
 //! | `writers` | the clients and the topics of coordinators |
 //! | [`view`] | the state as Kafka's tools show it |
@@ -46,7 +46,6 @@ pub(crate) mod operator;
 pub mod outside;
 pub(crate) mod processes;
 mod producers;
-pub(crate) mod request;
 mod rest;
 mod saved;
 pub(crate) mod sending;
@@ -59,8 +58,8 @@ mod writers;
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::Kafka;
-use models::ids::{Node, RecordId, TopicIndex};
 use models::message::Code;
+use models::terms::ids::{Node, RecordId, TopicIndex};
 use sim_core::{Action, Instant, Span, Timed};
 
 use crate::scenario::schema::NodeId;
@@ -70,21 +69,21 @@ use build::Stillness;
 use clients::{Clients, Workload};
 use driver::{Goal, Guide, Patience, Work};
 pub(crate) use execute::Origin;
+pub(crate) use execute::Reply;
+use execute::Ticket;
 use files::Files;
 use groups::Groups;
-pub(crate) use request::Reply;
-use request::Ticket;
 use transactions::Transactions;
 
 pub use crate::command::files::LogFile;
 pub use crate::command::process::ProcessChange;
 #[doc(hidden)]
 pub use crate::shell as typed;
+pub use execute::NotModelled;
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, Outage, Watched, sentences,
 };
 pub use operator::timed_out;
-pub use request::NotModelled;
 pub use saved::Saved;
 pub(crate) use transactions::{STATE_PARTITIONS, TRANSACTION_STATE, TRANSACTIONS, transactions_client};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::config::Config;
-use models::ids::{Partition, RecordId, TopicIndex};
+use models::terms::ids::{Partition, RecordId, TopicIndex};
 
 use crate::tools::TopicPartition;
 

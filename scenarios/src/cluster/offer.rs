@@ -1,7 +1,7 @@
 //! Sends records while other things happen: the caller does not wait for the response.
 
-use models::ids::{ClientId, Node};
 use models::message::{Acks, Command, Knowledge};
+use models::terms::ids::{ClientId, Node};
 use sim_core::Action;
 
 use super::driver::Guide;

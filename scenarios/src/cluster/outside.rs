@@ -6,9 +6,9 @@ use checker::watch::Violation;
 use models::World;
 use models::client::Work;
 use models::coordinator::txn::Version;
-use models::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use models::message::{Command, Lane, Msg, Relayed};
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use sim_core::{Action, Instant, Span};
 
 use super::build::internal_topic;

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use models::actions::Event;
 use models::broker::Stage;
-use models::ids::{BrokerId, ControllerId, Node};
-use models::kraft::quorum::Roster;
-use models::slots::{Slot, Value, lanes_between};
+use models::control::kraft::quorum::Roster;
+use models::state::slots::{Slot, Value, lanes_between};
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, ControllerId, Node};
 use sim_core::{Action, Span};
 
 use super::Cluster;
 use super::driver::Guide;
-use super::request::NotModelled;
+use super::execute::NotModelled;
 use super::state::{links, tree};
 use crate::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
 use crate::tools::ToolOutput;

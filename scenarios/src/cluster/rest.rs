@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::Kafka;
-use models::actions::{Event, Moment, Timer};
-use models::ids::{BrokerId, Node, Partition};
 use models::message::Command;
 use models::replication::Role;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::{Event, Moment, Timer};
+use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::{Action, Instant, Op, Timed};
 
 use super::state::replica;

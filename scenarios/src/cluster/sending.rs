@@ -1,12 +1,12 @@
 //! A producer with Kafka's properties: it chooses partitions, and sends batches through a client of the model.
 
-use models::ids::ClientId;
 use models::message::{Acks, Command, Knowledge};
+use models::terms::ids::ClientId;
 use sim_core::Span;
 
 use super::build::{FRESH, NEVER};
 use super::driver::{Goal, Guide};
-use super::request::Ticket;
+use super::execute::Ticket;
 use super::view::{controlled, live};
 use super::{Cluster, NotModelled, Reply, names};
 use crate::command::ProduceResult;

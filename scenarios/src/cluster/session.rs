@@ -1,8 +1,8 @@
 //! Opens the cluster of a scenario, for a script or for a live session.
 
 use models::config::ClientKind;
-use models::ids::TopicIndex;
 use models::message::Acks;
+use models::terms::ids::TopicIndex;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
@@ -10,8 +10,8 @@ use sim_core::{Instant, Shared, Span, Timed};
 use super::build::{Built, Refusal, SETTLE_MAX, Stillness, build_session};
 use super::clients::{Clients, PRODUCER_PAUSE, Workload};
 use super::driver::{Goal, Guide, Patience, Settings};
+use super::execute::NotModelled;
 use super::journal::{AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, Watched};
-use super::request::NotModelled;
 use super::view::{Seen, View, edition};
 use super::{Cluster, Parts};
 use crate::command::ProduceResult;

@@ -2,12 +2,12 @@
 
 use models::World;
 use models::broker::{Life, Stage};
-use models::cluster::Cluster;
-use models::ids::{BrokerId, Node, Partition};
-use models::quorum::NodeId as Member;
+use models::consensus::net::NodeId as Member;
+use models::control::zookeeper::ZooKeeper;
+use models::metadata::Cluster;
 use models::replication::Replica;
-use models::slots::{Links, Slot, Value};
-use models::zookeeper::ZooKeeper;
+use models::state::slots::{Links, Slot, Value};
+use models::terms::ids::{BrokerId, Node, Partition};
 
 /// Returns the process of a broker.
 pub(crate) fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {

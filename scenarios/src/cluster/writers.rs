@@ -1,15 +1,15 @@
 //! The clients and the topics of the coordinators of groups and of transactions.
 
 use models::config::{ClientConfig, ClientKind, ProducerConfig};
-use models::ids::{BrokerId, Node, Partition, RecordId};
 use models::message::{Acks, Command, Knowledge};
+use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use sim_core::Span;
 
 use super::Cluster;
 use super::build::NEVER;
 use super::driver::Guide;
+use super::execute::NotModelled;
 use super::names::topic;
-use super::request::NotModelled;
 use super::state::is_working;
 use super::view::controlled;
 use crate::tools::Edition;

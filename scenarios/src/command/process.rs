@@ -41,7 +41,6 @@ impl FromStr for Process {
 /// Something that happens to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProcessChange {
-    /// It starts.
     Start,
     /// It shuts down cleanly.
     Stop,

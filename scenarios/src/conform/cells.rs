@@ -103,7 +103,6 @@ impl FromStr for Kinds {
 /// Something that lines of a recording are about.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Thing {
-    /// A topic.
     Topic(String),
     /// A consumer group.
     Group(String),

@@ -18,7 +18,7 @@ use super::recorded::{all_rows, outlast_next_step};
 use super::report::{Difference, FileReport};
 use super::simulated::{SimulatedCluster, Until};
 use super::tally::{Tally, Touched};
-use crate::cluster::request::{NotModelled, Reply, Ticket};
+use crate::cluster::execute::{NotModelled, Reply, Ticket};
 use crate::cluster::sending::Producing;
 use crate::command::process::{ProcessChange, ProcessCommand};
 use crate::recording::{

@@ -3,7 +3,6 @@
 /// A committed offset with its time and the lag at that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Commit {
-    /// The offset.
     pub offset: i64,
     /// Seconds since any moment.
     pub at: i64,

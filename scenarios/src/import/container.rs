@@ -24,7 +24,6 @@ const OF_NODES: [&str; 9] = [
 /// The value of settings that an image demands and a tool does not need.
 const IGNORED: &str = "ignored";
 
-/// A container.
 #[derive(Default)]
 pub(super) struct Container {
     pub name: String,

@@ -30,7 +30,7 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::features::NEWEST;
+use models::rules::NEWEST;
 
 use crate::bugs::releases::plane;
 use crate::encoding::plain;
@@ -67,7 +67,6 @@ pub struct Files {
 /// A scenario, and the parts of it that the files do not determine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Imported {
-    /// The scenario.
     pub scenario: Scenario,
     /// The release with its source, if a file names it.
     pub release: Option<String>,

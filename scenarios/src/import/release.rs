@@ -121,7 +121,7 @@ pub(super) fn known_format(setting: &Setting, version: &str) -> Option<&'static 
 pub(super) fn preset(plane: ControlPlane, line: (u32, u32)) -> &'static str {
     preset_of(plane, line).unwrap_or(match plane {
         ControlPlane::ZooKeeper => "zk-3.9",
-        ControlPlane::Kraft => models::features::NEWEST,
+        ControlPlane::Kraft => models::rules::NEWEST,
     })
 }
 
@@ -157,7 +157,7 @@ mod tests {
     fn each_release_has_a_preset() {
         assert_eq!(preset(ControlPlane::Kraft, (3, 4)), "kraft-3.3");
         assert_eq!(preset(ControlPlane::ZooKeeper, (3, 4)), "zk-3.9");
-        assert_eq!(preset(ControlPlane::Kraft, (9, 0)), models::features::NEWEST);
+        assert_eq!(preset(ControlPlane::Kraft, (9, 0)), models::rules::NEWEST);
     }
 
     #[test]

@@ -16,7 +16,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::features::preset;
+use models::rules::preset;
 
 use super::NAMES_MAX;
 use crate::scenario::names::listed;

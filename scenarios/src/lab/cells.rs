@@ -18,7 +18,6 @@ pub enum Style {
 pub struct Cell {
     /// The row: a partition, a topic, a replica, or `line 3`.
     pub row: String,
-    /// The column.
     pub column: String,
     /// Content of the cell.
     pub value: String,
@@ -27,11 +26,8 @@ pub struct Cell {
 /// A cell that differs from the expected one.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct CellDifference {
-    /// The table.
     pub table: String,
-    /// The row.
     pub row: String,
-    /// The column.
     pub column: String,
     /// Expected content. `None` if the cell should not exist.
     pub expected: Option<String>,

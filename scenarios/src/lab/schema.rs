@@ -25,7 +25,6 @@ pub struct Words {
 pub struct Lab {
     /// Number of the lab.
     pub number: u16,
-    /// Its title.
     pub title: Words,
     /// Target audience.
     pub level: Level,
@@ -112,7 +111,6 @@ pub enum Question {
         ask: Words,
         /// The cell with the answer.
         found: Found,
-        /// The answer.
         answer: String,
     },
     /// Choose one option.
@@ -129,7 +127,6 @@ pub enum Question {
         /// The cells to count, if a table has the answer.
         #[serde(default)]
         found: Option<Found>,
-        /// The answer.
         answer: i64,
     },
     /// List all items.
@@ -139,7 +136,6 @@ pub enum Question {
         /// The cells whose rows are the answer, if a table has it.
         #[serde(default)]
         found: Option<Found>,
-        /// The answer.
         answer: Vec<String>,
     },
     /// Sort the items.
@@ -155,7 +151,6 @@ pub enum Question {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Found {
-    /// The table.
     pub table: See,
     /// Row name. By default, all rows match.
     #[serde(default)]
@@ -186,7 +181,6 @@ pub struct Choosable {
 pub enum See {
     /// `kafka-topics --describe`.
     Describe {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,
@@ -196,7 +190,6 @@ pub enum See {
     },
     /// The same, from the metadata of one broker.
     Broker {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,
@@ -205,21 +198,18 @@ pub enum See {
     },
     /// Partitions with their epochs.
     Partitions {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,
     },
     /// Every replica's log.
     Logs {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,
     },
     /// Events between two moments, with the time since the first.
     Events {
-        /// The play.
         play: String,
         /// The label of the first moment, or `start`.
         from: String,
@@ -228,14 +218,12 @@ pub enum See {
     },
     /// `kafka-metadata-quorum describe --status`.
     Quorum {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,
     },
     /// `kafka-consumer-groups --describe`.
     Group {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,
@@ -244,7 +232,6 @@ pub enum See {
     },
     /// Records acknowledged with `acks=all`, and those of them that are missing from the leader's log.
     Missing {
-        /// The play.
         play: String,
         /// The label of the moment, or `end`.
         at: String,

@@ -5,9 +5,9 @@ use std::fmt;
 use std::fmt::Write;
 
 use models::World;
-use models::ids::{BrokerId, Listed};
-use models::ledger::Ledger;
-use models::slots::{Slot, Value};
+use models::state::ledger::Ledger;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Listed};
 
 use super::cells::Style;
 use super::own::own_scenario;
@@ -262,7 +262,7 @@ fn missing(played: &Played, values: &[Value]) -> String {
     let mut out = String::new();
     for (partition, state) in controlled(&world).partitions() {
         let acked = &ledger.promises(partition).acked;
-        let kept = |offset: models::ids::Offset, record| {
+        let kept = |offset: models::terms::ids::Offset, record| {
             state.leader.is_some_and(|leader| {
                 let log = log(&world, leader, partition);
                 log.records(log.start(), log.end())

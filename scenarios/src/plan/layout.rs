@@ -10,7 +10,6 @@ use crate::tools::view::{PartitionView, TopicView};
 /// A partition with its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Partition {
-    /// Its topic.
     pub topic: String,
     /// Its name, such as `orders-0`.
     pub name: String,

@@ -77,7 +77,6 @@ pub struct FailingPlay {
     pub scenario: Scenario,
     /// The seed with which [`play`](super::play) shows the violation.
     pub play_seed: u64,
-    /// The violation.
     pub violation: Violation,
     /// Its reason, with the names of partitions.
     pub reason: String,

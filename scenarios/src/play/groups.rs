@@ -1,8 +1,8 @@
 //! Consumers and transactional producers of a script.
 
 use super::Player;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::execute::Origin;
-use crate::cluster::request::NotModelled;
 use crate::command::Command;
 use crate::command::client::ClientCommand;
 use crate::scenario::event::Event;

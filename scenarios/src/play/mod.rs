@@ -13,9 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use checker::watch::Violation;
 use checker::witness::Reached;
 use models::config::Pace;
-use models::controller::partition_change::Choice;
-use models::ids::{ClientId, Partition};
-use models::slots::{Slot, Value};
+use models::decisions::partition_change::Choice;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{ClientId, Partition};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Shared, Span};
@@ -71,9 +71,7 @@ pub enum Until {
 pub struct Played {
     /// The cluster.
     pub built: Built,
-    /// The scenario.
     pub scenario: Scenario,
-    /// The seed.
     pub seed: u64,
     /// The journal.
     pub entries: Vec<Entry>,

@@ -1,6 +1,6 @@
 //! Processes on a disk that was formatted for another cluster. The cluster rejects them, so that their nodes are down in the model.
 
-use models::actions::Event as Happening;
+use models::terms::actions::Event as Happening;
 use sim_core::Action;
 
 use super::Player;

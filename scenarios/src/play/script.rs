@@ -1,10 +1,10 @@
 //! The events of a script: the actions that execute them, and their lines.
 
-use models::actions::Event as Happening;
 use models::broker::Stage;
-use models::ids::Node;
-use models::kraft::quorum::Roster;
+use models::control::kraft::quorum::Roster;
 use models::message::{Command, Knowledge};
+use models::terms::actions::Event as Happening;
+use models::terms::ids::Node;
 use sim_core::{Action, Span};
 
 use super::Player;

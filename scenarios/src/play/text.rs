@@ -5,8 +5,8 @@ use std::fmt::Write;
 use checker::properties::applies::summary;
 use checker::properties::{no_acked_loss, no_committed_loss};
 use checker::watch::Watch;
-use models::ids::RecordId;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::RecordId;
 use models::{Kafka, World};
 use sim_core::{Span, register};
 

@@ -35,7 +35,6 @@ pub enum BatchKind {
 pub enum LogRecord {
     /// `offset:value`, or `offset:key=value`.
     Data {
-        /// Its offset.
         offset: Offset,
         /// Its key. A value without a key looks like a value with a key if it contains `=`.
         key: Option<String>,

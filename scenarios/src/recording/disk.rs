@@ -15,7 +15,6 @@ pub type Fields = Map<String, Value>;
 pub enum Disk {
     /// A checkpoint file of a node.
     Checkpoint {
-        /// Id of the node.
         node: NodeId,
         /// The kind of checkpoint file.
         checkpoint: Checkpoint,
@@ -24,29 +23,21 @@ pub enum Disk {
     },
     /// The `leader-epoch-checkpoint` file of a replica.
     LeaderEpochs {
-        /// Id of the node.
         node: NodeId,
-        /// The partition.
         partition: TopicPartition,
-        /// Its entries.
         entries: Vec<EpochEntry>,
     },
     /// A segment of a replica's log.
     Log {
-        /// Id of the node.
         node: NodeId,
-        /// The partition.
         partition: TopicPartition,
         /// The base offset in its file name.
         base_offset: Offset,
-        /// Its batches.
         batches: Vec<Batch>,
     },
     /// Names and sizes of the files of a replica.
     Files {
-        /// Id of the node.
         node: NodeId,
-        /// The partition.
         partition: TopicPartition,
         /// Describes the moment of the listing.
         label: String,
@@ -54,17 +45,10 @@ pub enum Disk {
         files: Vec<(String, u64)>,
     },
     /// The `quorum-state` file of a controller.
-    QuorumState {
-        /// Id of the node.
-        node: NodeId,
-        /// Its fields.
-        fields: Fields,
-    },
+    QuorumState { node: NodeId, fields: Fields },
     /// A record of the metadata log.
     Metadata(MetadataRecord),
-    /// A znode.
     Znode {
-        /// Its path.
         path: String,
         /// Version and content. `None` if the znode does not exist.
         content: Option<(u32, Value)>,
@@ -73,7 +57,6 @@ pub enum Disk {
     Assignment {
         /// Name of the member's client.
         member: String,
-        /// Its partitions.
         partitions: Vec<TopicPartition>,
     },
     /// The records that a group member has read since the last such line.
@@ -110,7 +93,6 @@ pub enum Checkpoint {
 /// An entry of a `leader-epoch-checkpoint` file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EpochEntry {
-    /// The epoch.
     pub epoch: LeaderEpoch,
     /// The offset of its first record.
     pub start_offset: Offset,
@@ -138,11 +120,9 @@ pub struct MetadataRecord {
 /// The subject of a metadata record. Records with the same key are compared in their order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RecordKey {
-    /// A partition.
     Partition(TopicPartition),
     /// A whole topic.
     Topic(String),
-    /// A broker.
     Broker(NodeId),
     /// A feature of the cluster.
     Feature(String),

@@ -71,7 +71,6 @@ pub struct Block {
     pub line: usize,
     /// Its start time. A remark has the time of the block before it.
     pub at: Span,
-    /// Its content.
     pub content: Content,
 }
 
@@ -82,7 +81,6 @@ pub enum Content {
     Process(ProcessCommand),
     /// `== relabel`: changes the cluster id in the `meta.properties` file of a stopped node.
     Relabel {
-        /// Id of the node.
         node: NodeId,
         /// The previous cluster id.
         from: String,
@@ -101,7 +99,6 @@ pub enum Content {
     Disk(Disk),
     /// `|`: a line of a node's log.
     LogLine {
-        /// Id of the node.
         node: NodeId,
         /// The line, starting with its log level.
         text: String,

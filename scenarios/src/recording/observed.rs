@@ -35,11 +35,9 @@ impl fmt::Display for PartitionState {
 pub enum Observed {
     /// The leader, the epoch or the ISR of a partition changed.
     Change {
-        /// The partition.
         partition: TopicPartition,
         /// The previous state.
         old: PartitionState,
-        /// The new state.
         new: PartitionState,
     },
     /// A group member has called its rebalance listener, or has failed.
@@ -49,7 +47,6 @@ pub enum Observed {
         /// The call, such as `revoked t-0 t-1` or `fails FENCED_INSTANCE_ID`.
         call: String,
     },
-    /// A process ended.
     Ended(Process),
     /// A process still runs after an order to stop.
     StillRuns(Process),

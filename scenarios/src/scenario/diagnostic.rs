@@ -103,13 +103,11 @@ pub struct Mark {
     pub column: u32,
     /// Number of characters. At least one is marked.
     pub len: u32,
-    /// The style of the mark.
     pub style: MarkStyle,
     /// The text next to the mark.
     pub label: Option<Text>,
 }
 
-/// The style of a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MarkStyle {
     /// `^^^`: the problem.

@@ -22,7 +22,6 @@ pub use admin::AdminCommand;
 pub enum Event {
     /// Ends the process of a broker.
     Stop {
-        /// Id of the broker.
         broker: NodeId,
         /// How the process ends.
         how: StopKind,
@@ -32,7 +31,6 @@ pub enum Event {
     },
     /// Starts a stopped broker.
     Start {
-        /// Id of the broker.
         broker: NodeId,
         /// The content of its disk.
         #[serde(default)]
@@ -43,7 +41,6 @@ pub enum Event {
     },
     /// Suspends the process of a broker (`SIGSTOP`). Its connections stay open.
     Pause {
-        /// Id of the broker.
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -51,7 +48,6 @@ pub enum Event {
     },
     /// Resumes a paused broker (`SIGCONT`).
     Resume {
-        /// Id of the broker.
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -269,7 +265,6 @@ pub enum Event {
     },
     /// An operator adds a controller to the voters (`kafka-metadata-quorum add-controller`).
     AddController {
-        /// Id of the controller.
         controller: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -277,7 +272,6 @@ pub enum Event {
     },
     /// An operator removes a controller from the voters (`kafka-metadata-quorum remove-controller`).
     RemoveController {
-        /// Id of the controller.
         controller: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -359,7 +353,6 @@ pub enum Event {
     ChangeConsumer {
         /// Name of the consumer.
         consumer: String,
-        /// The change.
         change: ConsumerChange,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -411,7 +404,6 @@ pub enum Event {
     },
     /// The log directory of a broker fails.
     DirFail {
-        /// Id of the broker.
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -419,7 +411,6 @@ pub enum Event {
     },
     /// The disk of a broker is full.
     FullDisk {
-        /// Id of the broker.
         broker: NodeId,
         /// Earliest virtual time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -427,7 +418,6 @@ pub enum Event {
     },
     /// The disk of a broker becomes slow.
     SlowDisk {
-        /// Id of the broker.
         broker: NodeId,
         /// Additional time for each write and flush. Default: writes and flushes stall.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -563,19 +553,16 @@ pub enum Transacting {
         /// The partition. Default: the first partition.
         #[serde(default, skip_serializing_if = "is_first")]
         partition: PartitionIndex,
-        /// The value.
         value: String,
     },
     /// Adds an offset of a consumer group. The group gets it if the transaction is committed.
     Offset {
-        /// The group.
         group: String,
         /// Name of the topic.
         topic: String,
         /// The partition. Default: the first partition.
         #[serde(default, skip_serializing_if = "is_first")]
         partition: PartitionIndex,
-        /// The offset.
         offset: u32,
     },
     /// Commits the transaction.

@@ -30,7 +30,6 @@ const FINDINGS_MAX: usize = 4 * PROBLEMS_MAX;
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
-    /// The scenario.
     pub scenario: Scenario,
     /// The warnings about it.
     pub warnings: Vec<Diagnostic>,

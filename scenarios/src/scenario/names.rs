@@ -9,11 +9,8 @@ use crate::scenario::text::Text;
 /// Names that a scenario may use and that other crates define.
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a> {
-    /// Presets.
     pub presets: &'a [&'a str],
-    /// Properties.
     pub properties: &'a [&'a str],
-    /// Witnesses.
     pub witnesses: &'a [&'a str],
     /// Switches with their values.
     pub switches: &'a [SwitchName<'a>],

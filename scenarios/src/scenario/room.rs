@@ -26,7 +26,6 @@ pub enum Room {
         topic: String,
         /// The number of the partition.
         partition: PartitionIndex,
-        /// The brokers.
         brokers: Vec<NodeId>,
     },
     /// A producer without a workload. Commands give it records for any partition.

@@ -16,7 +16,7 @@ use crate::scenario::start_state::StartState;
 use crate::scenario::time_span::TimeSpan;
 
 /// The newest release preset, which is the default of a scenario.
-pub const NEWEST_PRESET: &str = models::features::NEWEST;
+pub const NEWEST_PRESET: &str = models::rules::NEWEST;
 
 /// The format version of scenario files that this build reads and writes.
 pub const FORMAT_VERSION: u32 = 1;
@@ -264,7 +264,6 @@ pub struct Faults {
     /// A log directory fails.
     #[serde(skip_serializing_if = "is_default")]
     pub dir_fail: u8,
-    /// A disk is full.
     #[serde(skip_serializing_if = "is_default")]
     pub full_disk: u8,
     /// A timeout expires: of a lease, a session, a replica's lag, or a request.

@@ -33,7 +33,6 @@ pub enum Text {
     Plain(String),
     /// A message with the values of its placeholders.
     Keyed {
-        /// The message.
         message: &'static Message,
         /// The value of each placeholder.
         args: Vec<(&'static str, String)>,

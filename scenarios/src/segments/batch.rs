@@ -10,9 +10,7 @@ pub(crate) const MARKER: (u64, u64) = (4, 6);
 /// A record of a batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredRecord {
-    /// Its offset.
     pub offset: i64,
-    /// Its key.
     pub key: Option<String>,
     /// Its value. `None` is a tombstone.
     pub value: Option<String>,

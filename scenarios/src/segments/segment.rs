@@ -76,7 +76,6 @@ impl Segment {
         self.size
     }
 
-    /// Returns the batches.
     pub fn batches(&self) -> &[StoredBatch] {
         &self.batches
     }

@@ -124,7 +124,6 @@ impl Terminal {
         gone.flat_map(Loss::sentences).collect()
     }
 
-    /// Returns the cluster.
     pub fn cluster(&self) -> &Cluster<'static> {
         &self.cluster
     }

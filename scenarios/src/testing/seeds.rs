@@ -43,7 +43,6 @@ pub struct Passed {
 pub struct Failed {
     /// Name or path of the scenario, as given.
     pub subject: String,
-    /// The seeds.
     pub seeds: Range<u64>,
     /// Reason for the failure.
     pub why: Why,

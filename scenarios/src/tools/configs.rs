@@ -49,7 +49,6 @@ pub struct Synonym {
     pub source: ConfigSource,
     /// The name of the setting at this source.
     pub name: String,
-    /// The value.
     pub value: String,
 }
 
@@ -58,7 +57,6 @@ pub struct Synonym {
 pub struct DescribedConfig {
     /// Name of the setting.
     pub name: String,
-    /// Its value.
     pub value: String,
     /// All its values, the effective one first.
     pub synonyms: Vec<Synonym>,
@@ -82,7 +80,6 @@ pub type Refusal = ConfigRefusal;
 pub enum ConfigRefusal {
     /// `--add-config` names a setting that topics do not have.
     UnknownTopicConfig {
-        /// The name.
         name: String,
         /// The arguments of the command, joined by spaces.
         arguments: String,

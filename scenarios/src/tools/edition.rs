@@ -97,7 +97,6 @@ pub enum Edition {
     Kraft4_2,
     /// 4.3.
     Kraft4_3,
-    /// 4.4.
     Kraft4_4,
 }
 

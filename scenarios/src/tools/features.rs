@@ -12,7 +12,6 @@ const KRAFT_VERSION: &str = "kraft.version";
 /// A feature that the brokers of a release support.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Feature {
-    /// Its name.
     pub name: &'static str,
     /// Lowest level that the brokers support.
     pub min_version: u16,

@@ -14,7 +14,6 @@ pub use super::group_offsets::{Undeleted, adjusted, reset_unsaid};
 pub struct GroupView {
     /// `group.id`
     pub name: String,
-    /// The state.
     pub state: GroupState,
     /// The address of the coordinator with its id, such as `localhost:9092  (1)`.
     pub coordinator: String,
@@ -26,13 +25,11 @@ pub struct GroupView {
     pub is_classic: bool,
     /// The name of the assignor. `None` for a classic group that is not stable.
     pub strategy: Option<&'static str>,
-    /// The members.
     pub members: Vec<MemberView>,
     /// The partitions with a committed offset or an owner.
     pub partitions: BTreeMap<TopicPartition, Progress>,
 }
 
-/// The state of a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GroupState {
     /// No members.
@@ -58,7 +55,6 @@ pub struct MemberView {
     pub instance: Option<String>,
     /// `client.id`
     pub client: String,
-    /// Its partitions.
     pub partitions: BTreeSet<TopicPartition>,
     /// With the consumer protocol: its epoch, and the partitions that it should have.
     pub target: Option<(i32, BTreeSet<TopicPartition>)>,

@@ -9,18 +9,14 @@ use super::{BrokerId, ToolOutput, TopicPartition};
 /// A replica with the size of its log in bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaSize {
-    /// The partition.
     pub partition: TopicPartition,
-    /// The size.
     pub size: u64,
 }
 
 /// A log directory with its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Directory {
-    /// Its path.
     pub path: String,
-    /// Its replicas.
     pub replicas: Vec<ReplicaSize>,
 }
 

@@ -6,7 +6,6 @@ use crate::tools::output::{ToolOutput, comma_list};
 /// A partition and the logs of its replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PartitionLogs {
-    /// The partition.
     pub partition: TopicPartition,
     /// Epoch of the leader that the controller elected last.
     pub leader_epoch: LeaderEpoch,
@@ -23,13 +22,11 @@ pub struct PartitionLogs {
 /// The log of one replica as its broker holds it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ReplicaLog {
-    /// The broker.
     pub broker: BrokerId,
     /// The role of the replica according to its broker.
     pub role: Role,
     /// Its records by offset.
     pub records: Vec<LogRecord>,
-    /// The log end offset.
     pub log_end_offset: Offset,
     /// The high watermark of the replica.
     pub high_watermark: Offset,
@@ -49,7 +46,6 @@ pub enum Role {
 /// One record of a log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LogRecord {
-    /// Its offset.
     pub offset: Offset,
     /// Its value as a short text.
     pub value: String,

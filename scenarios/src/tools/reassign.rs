@@ -39,7 +39,6 @@ pub type FolderOf<'f> = dyn Fn(&TopicPartition, BrokerId) -> Option<String> + 'f
 /// The progress of a partition that an operator has reassigned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The partition.
     pub partition: TopicPartition,
     /// The target replicas.
     pub wanted: Vec<BrokerId>,

@@ -64,16 +64,13 @@ pub struct Listed {
     pub partition: u32,
     /// The id of its producer.
     pub producer: u32,
-    /// The state.
     pub state: TransactionState,
 }
 
 /// A row of `describe-producers`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProducerState {
-    /// The id.
     pub id: u32,
-    /// The epoch.
     pub epoch: u16,
     /// The epoch of the coordinator that wrote the last marker.
     pub coordinator_epoch: Option<i32>,
@@ -122,7 +119,6 @@ pub struct Described {
     pub coordinator: u32,
     /// The id and the epoch of its producer.
     pub producer: (u32, u16),
-    /// The state.
     pub state: TransactionState,
     /// `transaction.timeout.ms`
     pub timeout: i64,
@@ -192,9 +188,7 @@ pub fn describe_producers(producers: &[ProducerState], first_time: i64) -> ToolO
 /// An open transaction without a coordinator that will end it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hanging {
-    /// The partition.
     pub partition: TopicPartition,
-    /// Its producer.
     pub producer: ProducerState,
     /// Minutes since its last record.
     pub minutes: i64,

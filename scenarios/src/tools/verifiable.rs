@@ -13,9 +13,7 @@ pub struct Events(Vec<String>);
 /// A record of a verifiable client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<'r> {
-    /// Its key.
     pub key: Option<&'r str>,
-    /// Its value.
     pub value: &'r str,
 }
 

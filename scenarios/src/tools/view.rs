@@ -10,7 +10,6 @@ pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
 /// One topic as a broker's metadata shows it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TopicView {
-    /// Its name.
     pub name: String,
     /// Its id. `None` before 2.8.
     pub id: Option<TopicId>,

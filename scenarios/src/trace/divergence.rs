@@ -33,7 +33,6 @@ pub struct Recorder {
     pub build: String,
     /// Preset of the trace.
     pub preset: String,
-    /// Revision of the rules.
     pub rules_revision: u32,
 }
 

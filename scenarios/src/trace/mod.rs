@@ -13,8 +13,8 @@ use std::collections::BTreeMap;
 
 use checker::watch::Violation;
 use models::config::Pace;
-use models::faults::Fault;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::faults::Fault;
 use models::{Kafka, World};
 use ron::value::RawValue;
 use serde::{Deserialize, Serialize};
@@ -112,7 +112,6 @@ pub struct Run<'r> {
     pub scenario: &'r Scenario,
     /// Whether the run had a clock.
     pub pace: Pace,
-    /// The seed.
     pub seed: u64,
     /// All decisions.
     pub decisions: &'r [Decision<Kafka>],

@@ -1,12 +1,12 @@
 //! Replays a trace decision by decision, until one no longer fits.
 
 use checker::watch::{Violation, Watch};
-use models::actions::{Event, Timer};
 use models::config::Pace;
-use models::ids::{Node, Partition, TopicIndex};
-use models::kraft::quorum::Roster;
+use models::control::kraft::quorum::Roster;
 use models::message::Command;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::ids::{Node, Partition, TopicIndex};
 use models::{Kafka, World};
 use sim_core::trace::{Misfit, deed, perform};
 use sim_core::{Action, Model, Scratch};
@@ -30,7 +30,6 @@ pub struct Replay<'t> {
 pub struct Stepped<'t> {
     /// Step number, from 1.
     pub number: usize,
-    /// The recorded step.
     pub recorded: &'t TraceStep,
     /// Current text of the action, and of the message that it delivered.
     pub what: String,
@@ -195,7 +194,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                 }
                 Command::AddPartitions(topic, _) | Command::DeleteTopic(topic) => has_topic(topic),
                 Command::Reassign(partition, target) => {
-                    let hosts = |id: &models::ids::BrokerId| config.placed(*partition).hosts.contains(id);
+                    let hosts = |id: &models::terms::ids::BrokerId| config.placed(*partition).hosts.contains(id);
                     has_partition(partition) && target.iter().all(hosts)
                 }
                 Command::AddController(id) | Command::RemoveController(id) => {

@@ -1,8 +1,8 @@
 //! Settings and scripts at the limits of the simulator.
 
 use models::Kafka;
-use models::actions::{self, Timer};
 use models::config::Pace;
+use models::terms::actions::{self, Timer};
 use scenarios::build::build;
 use scenarios::player::{Ended, Until};
 use scenarios::scenario::event::{Event, StopKind};

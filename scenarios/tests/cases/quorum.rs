@@ -1,6 +1,6 @@
 //! Cases about the quorum of controllers.
 
-use models::slots::Value;
+use models::state::slots::Value;
 use scenarios::player::Until;
 use sim_core::Span;
 

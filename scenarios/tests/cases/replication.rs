@@ -1,9 +1,9 @@
 //! Cases about leaders, followers and the KRaft controller.
 
 use models::World;
-use models::ids::{BrokerId, Offset, Partition};
-use models::log::Log;
-use models::slots::{Slot, Value};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Offset, Partition};
 use scenarios::player::Played;
 use scenarios::scenario::config_value::ConfigValue;
 use scenarios::scenario::schema::Expectation;

@@ -2,9 +2,9 @@
 
 use checker::properties::applies::Need;
 use models::World;
-use models::ids::{BrokerId, Partition};
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Partition};
 use scenarios::build::build;
 use scenarios::player::{Entry, Played};
 use scenarios::scenario::config_value::ConfigValue;

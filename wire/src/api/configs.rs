@@ -12,8 +12,8 @@ use kafka_protocol::messages::{
     ListConfigResourcesResponse, alter_configs_response, incremental_alter_configs_response,
 };
 use kafka_protocol::protocol::StrBytes;
-use models::ids::BrokerId;
 use models::message::Code;
+use models::terms::ids::BrokerId;
 use scenarios::cluster::admin::{Admin, AdminError, NOT_MODELLED};
 use scenarios::tools::configs::{ConfigSource, DescribedConfig, Entity, Synonym, is_dynamic, type_number};
 

@@ -9,9 +9,9 @@ use kafka_protocol::messages::fetch_response::{
     AbortedTransaction, FetchableTopicResponse, NodeEndpoint, PartitionData,
 };
 use kafka_protocol::messages::{FetchRequest, FetchResponse};
-use models::ids::{BrokerId, LeaderEpoch, Offset, Partition};
-use models::log::Log;
 use models::message::{Code, Msg, Relayed};
+use models::state::log::Log;
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition};
 
 use super::{Call, Header, Reply, leader_epoch, node, number};
 use crate::producers::Ended;
@@ -126,7 +126,7 @@ fn read(
         .unwrap_or(0)
         .min(limit.saturating_sub(used));
     let last_stable = call.edge.producers_of((broker, partition)).last_stable();
-    let is_visible = |batch: &&models::log::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
+    let is_visible = |batch: &&models::state::log::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
     let log = call
         .edge
         .simulation
@@ -168,7 +168,7 @@ fn read(
 }
 
 /// Returns the batches that consumers can read, from the one with an offset on.
-pub(super) fn committed(log: &Log, from: Offset) -> impl Iterator<Item = &models::log::Batch> {
+pub(super) fn committed(log: &Log, from: Offset) -> impl Iterator<Item = &models::state::log::Batch> {
     let readable = log.journal().readable();
     let first = readable.partition_point(|batch| batch.end() <= from);
     readable[first..]

@@ -172,7 +172,7 @@ pub(super) fn find_coordinator(
 }
 
 /// Kafka: `KafkaApis.getCoordinator`.
-fn coordinator(call: &mut Call<'_>, key: &str, key_type: i8) -> Result<models::ids::BrokerId, ResponseError> {
+fn coordinator(call: &mut Call<'_>, key: &str, key_type: i8) -> Result<models::terms::ids::BrokerId, ResponseError> {
     let topic = match key_type {
         0 => OFFSETS_TOPIC,
         1 => TRANSACTIONS_TOPIC,

@@ -14,8 +14,8 @@ use kafka_protocol::messages::{
     MetadataRequest, MetadataResponse, TopicName,
 };
 use kafka_protocol::protocol::StrBytes;
-use models::ids::BrokerId;
 use models::metadata::{Cluster as Metadata, PartitionState};
+use models::terms::ids::BrokerId;
 use scenarios::cluster::outside::is_internal;
 use uuid::Uuid;
 

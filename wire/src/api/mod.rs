@@ -24,10 +24,10 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
 use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Encodable, HeaderVersion, Request, StrBytes};
-use models::actions::Disk;
 use models::coordinator::txn::Version;
-use models::ids::{BrokerId, LeaderEpoch};
 use models::message::Code;
+use models::terms::actions::Disk;
+use models::terms::ids::{BrokerId, LeaderEpoch};
 use scenarios::cluster::admin::AdminError;
 
 use crate::decode::decode;

@@ -5,9 +5,9 @@ use kafka_protocol::messages::offset_for_leader_epoch_response::{EpochEndOffset,
 use kafka_protocol::messages::{
     ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
 };
-use models::ids::{LeaderEpoch, Offset};
-use models::log::Log;
 use models::message::{Code, EpochEnd, Msg, Relayed};
+use models::state::log::Log;
+use models::terms::ids::{LeaderEpoch, Offset};
 
 use super::fetch::{READ_COMMITTED, committed};
 use super::{Call, Header, Reply, leader_epoch, number};

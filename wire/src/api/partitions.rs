@@ -19,8 +19,8 @@ use kafka_protocol::messages::{
     DeleteRecordsResponse, DescribeLogDirsRequest, DescribeLogDirsResponse, ElectLeadersRequest, ElectLeadersResponse,
     ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse,
 };
-use models::ids::{BrokerId, Offset, Partition};
 use models::message::{Code, Election};
+use models::terms::ids::{BrokerId, Offset, Partition};
 use scenarios::cluster::admin::{Admin, AdminError};
 use scenarios::segments::LogSettings;
 
@@ -224,7 +224,7 @@ fn delete_below(
     };
     call.administer(Admin::DeleteRecords(broker, partition, below))?;
     let log = call.edge.simulation.log(broker, partition);
-    Ok((partition, log.map_or(Offset::ZERO, models::log::Log::start)))
+    Ok((partition, log.map_or(Offset::ZERO, models::state::log::Log::start)))
 }
 
 pub(super) fn describe_log_dirs(

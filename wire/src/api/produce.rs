@@ -8,8 +8,8 @@ use kafka_protocol::messages::produce_response::{NodeEndpoint, PartitionProduceR
 use kafka_protocol::messages::{ProduceRequest, ProduceResponse, TopicName};
 use models::coordinator::txn::{Producer, Request};
 use models::coordinator::{Partitions, TopicPartition};
-use models::ids::{BrokerId, Partition, RecordId};
 use models::message::{Acks, Msg, Relayed, Sequence};
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use scenarios::cluster::outside::is_internal;
 use scenarios::segments::LogSettings;
 use uuid::Uuid;

@@ -12,8 +12,8 @@ use kafka_protocol::messages::{
     CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteTopicsRequest,
     DeleteTopicsResponse,
 };
-use models::ids::BrokerId;
 use models::message::Code;
+use models::terms::ids::BrokerId;
 use scenarios::cluster::admin::{Admin, AdminError, NOT_MODELLED};
 use scenarios::cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};
 use scenarios::scenario::config_value::ConfigValue;

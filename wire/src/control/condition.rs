@@ -1,7 +1,7 @@
 //! The conditions that a test can wait for.
 
 use models::coordinator::group::Phase;
-use models::ids::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition};
 
 use super::{broker, known};
 use crate::Error;

@@ -1,6 +1,6 @@
 //! Faults of the network between clients and a broker. The simulated cluster sees only their results.
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use sim_core::Span;
 
 use super::{broker, known, span};

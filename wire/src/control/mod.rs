@@ -10,7 +10,7 @@ use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use scenarios::losses::Loss;
 use scenarios::scenario::schema::Scenario;
 use scenarios::scenario::time_span::TimeSpan;

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use kafka_protocol::ResponseError;
 use models::coordinator::CoordinatorError;
 use models::coordinator::txn::{Request, Response};
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use scenarios::cluster::outside::TRANSACTIONS_TOPIC;
 
 use super::{APPEND_TIMEOUT, Pending};

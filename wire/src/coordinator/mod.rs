@@ -12,9 +12,9 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use models::ids::{BrokerId, Partition};
-use models::log::{Batch, Log};
 use models::message::{Acks, Relayed, Sequence};
+use models::state::log::{Batch, Log};
+use models::terms::ids::{BrokerId, Partition};
 use scenarios::tools::java_hash::string_hash;
 
 use crate::edge::Edge;

@@ -9,9 +9,9 @@ use models::coordinator::RequestId;
 use models::coordinator::txn::{
     Config, Context, Effect, Input, Metadata, Request, Response, Timer, Transaction, TransactionState,
 };
-use models::ids::{BrokerId, Offset};
-use models::log::Log;
 use models::message::{Code, Msg};
+use models::state::log::Log;
+use models::terms::ids::{BrokerId, Offset};
 use scenarios::cluster::admin::Admin;
 use scenarios::cluster::outside::{TRANSACTIONS_TOPIC, TransactionRules};
 

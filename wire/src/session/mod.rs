@@ -11,8 +11,8 @@ use std::io::{BufWriter, Write};
 use std::path::Path;
 
 use models::config::Pace;
-use models::ids::{BrokerId, Partition, RecordId};
 use models::message::Relayed;
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use scenarios::build::names;
 use scenarios::cluster::Cluster;
 use scenarios::cluster::admin::Admin;

@@ -1,10 +1,10 @@
 //! A part of a session as a trace that begins with the state of its time. The steps before it are not kept.
 
 use models::config::Pace;
-use models::ids::{BrokerId, Offset, Partition, RecordId};
-use models::log::Log;
 use models::message::Relayed;
-use models::slots::{Slot, Value};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use models::{World, authority};
 use scenarios::build::build;
 use scenarios::losses::{Loss, LostRecord};

@@ -1,11 +1,11 @@
 //! Describes the steps of coordinators and of their clients in words.
 
-use models::actions::{CoordinatorTimer, Mark, Timer};
 use models::client::Work;
-use models::ids::{BrokerId, Node};
 use models::message::Msg;
 use models::message::coordination::Call;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{CoordinatorTimer, Mark, Timer};
+use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Op};
 
 use super::Teller;

@@ -1,12 +1,12 @@
 //! Describes in words how a receiver handles a message.
 
+use models::consensus::raft::message::{Msg as RaftMsg, Notice};
 use models::fact::Fact;
-use models::ids::{BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
 use models::message::{
     AlterPartition, Altered, Code, EpochEnd, Fetch, FetchResult, Fetched, Msg, Standing, Visible, Wish,
 };
-use models::raft::message::{Msg as RaftMsg, Notice};
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::ids::{BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
 
 use super::super::names::records;
 use super::Teller;

@@ -1,11 +1,11 @@
 //! Describes in words how a broker applies metadata, and the roles that it gets.
 
-use models::cluster::Record;
 use models::fact::Fact;
-use models::features::Truncation;
-use models::ids::{BrokerId, Listed, Node, Offset, Partition};
+use models::metadata::Record;
 use models::replication::{Replica, Role};
-use models::slots::{Slot, Value};
+use models::rules::Truncation;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition};
 
 use super::super::names::{count, log_of, or_none};
 use super::Teller;

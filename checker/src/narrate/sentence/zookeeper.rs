@@ -1,9 +1,9 @@
 //! Describes in words the messages of ZooKeeper mode: sessions, the controller's requests, controlled shutdown.
 
-use models::ids::{Listed, Node};
-use models::kafka_controller::Fate;
+use models::control::zk::Fate;
+use models::control::zookeeper::{Request, Watch, Write, ZkResponse};
 use models::message::{Code, Msg};
-use models::zookeeper::{Request, Watch, Write, ZkResponse};
+use models::terms::ids::{Listed, Node};
 
 use super::Teller;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use models::faults::Fault;
-use models::features::readable;
+use models::rules::readable;
+use models::terms::faults::Fault;
 
 use super::run::{Found, Outcome, Runner};
 use super::{OnViolation, Plan};

@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use models::Kafka;
 use models::config::Config;
 use models::settle::settled;
-use models::slots::Value;
+use models::state::slots::Value;
 use sim_core::{Registered, StepProperty};
 
 use crate::properties::{Liveness, REGISTERED, STEP};
@@ -86,13 +86,11 @@ pub struct Plan<'p> {
     pub config: &'p Config,
     /// Properties of states.
     pub properties: &'p [Registered<Kafka>],
-    /// Properties of steps.
     pub step_properties: &'p [StepProperty<Kafka>],
     /// Liveness properties. If there are any, each run ends with a phase without new faults.
     pub liveness: &'p [Liveness],
     /// Sampling strategy.
     pub sampler: SamplerKind,
-    /// The first seed.
     pub first_seed: u64,
     /// Number of seeds.
     pub runs: u64,

@@ -4,11 +4,11 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-use models::actions::Event;
 use models::config::Config;
-use models::faults::Fault;
 use models::settle::{ends_a_fault, settled};
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::actions::Event;
+use models::terms::faults::Fault;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Candidate, Fingerprint, Purpose, Sampler, Scratch, Stream};
@@ -42,7 +42,6 @@ fn collects_states(at: u64) -> bool {
 /// A violation and the decisions that led to it.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// The violation.
     pub violation: Violation,
     /// All decisions up to the violation, inclusive.
     pub decisions: Vec<Decision<Kafka>>,

@@ -4,10 +4,10 @@
 use std::mem::{Discriminant, discriminant};
 
 use models::Kafka;
-use models::actions::{Event, Timer};
-use models::faults::Fault;
 use models::message::Lane;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::Fault;
 use sim_core::{Action, Candidate, Sampler, Stream};
 
 /// Picks among the enabled classes with equal probability, and then among the actions of the class.

@@ -3,7 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::faults::Fault;
+use models::terms::faults::Fault;
 use sim_core::{Budget, Candidate, Purpose, Stream};
 
 /// Possible numbers of faults in a run. Most real bugs need few.
@@ -100,8 +100,8 @@ fn positions(candidates: &[&Candidate<Kafka>], wanted: impl Fn(&Candidate<Kafka>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use models::faults::Faults;
-    use models::features::Features;
+    use models::rules::Features;
+    use models::terms::faults::Faults;
     use sim_core::Action;
 
     fn plan(kills: u8, seed: u64) -> FaultPlan {
@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn a_run_ends_where_nothing_goes_on_and_nothing_is_planned() {
         let kill = Candidate {
-            action: Action::Environment(models::actions::Event::Kill(models::ids::BrokerId(1))),
+            action: Action::Environment(models::terms::actions::Event::Kill(models::terms::ids::BrokerId(1))),
             spends: Some(Fault::Kill),
         };
         let mut plan = plan(0, 0);

@@ -5,7 +5,7 @@
 use std::hash::{Hash, Hasher};
 
 use models::replication::{Replica, Role};
-use models::slots::Value;
+use models::state::slots::Value;
 use models::{Kafka, World, authority_of};
 use rustc_hash::{FxHashSet, FxHasher};
 use sim_core::trace::Decision;

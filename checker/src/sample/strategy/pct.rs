@@ -8,10 +8,10 @@
 //! all other chains.
 
 use models::Kafka;
-use models::actions::Event;
 use models::config::Config;
-use models::ids::Node;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::Event;
+use models::terms::ids::Node;
 use sim_core::{Action, Candidate, Purpose, Sampler, Stream};
 
 use super::fault_plan::{FaultPlan, NextAction};
@@ -26,7 +26,6 @@ const PASSED_OVER_MAX: u32 = 40;
 /// Events that run one after the other.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Chain {
-    /// A queue.
     Queue(Slot),
     /// Timers and commands of a node.
     Node(Node),

@@ -4,8 +4,8 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::ids::Node;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::ids::Node;
 use sim_core::{Action, Candidate, Sampler, Stream};
 
 use super::fault_plan::{FaultPlan, NextAction};

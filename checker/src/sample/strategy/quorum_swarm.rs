@@ -1,6 +1,6 @@
 //! Swarm sampling for quorums: each run draws a weight for each kind of action.
 
-use models::quorum::{Fault, Quorum};
+use models::consensus::net::{Fault, Quorum};
 use sim_core::{Action, Candidate, Purpose, Sampler, Stream};
 
 /// Number of kinds of actions. Actions of one kind share a weight.

@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::actions::{Event, Timer};
 use models::config::Config;
-use models::faults::Fault;
-use models::ids::Node;
 use models::message::Lane;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::{Event, Timer};
+use models::terms::faults::Fault;
+use models::terms::ids::Node;
 use sim_core::{Action, Candidate, Purpose, Sampler, Stream};
 
 /// Number of action classes with their own weight.

@@ -21,12 +21,13 @@ pub enum Action {
     /// The producer stops waiting for a response.
     GiveUp,
     /// The producer ends its transaction.
-    End { commits: bool },
+    End {
+        commits: bool,
+    },
     /// The producer sends the end again on another connection.
     Repeat,
     /// The producer gets a new epoch.
     Restart,
-    /// A message arrives.
     Arrive(Message),
     /// The transaction reaches its timeout.
     Expire,

@@ -10,7 +10,7 @@ use checker::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Sto
 use checker::interned::InternedSystem;
 use checker::search::{OnViolation, Progress as Come, Search, Traces};
 use models::Kafka;
-use models::slots::Slot;
+use models::state::slots::Slot;
 use scenarios::build::Built;
 use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use sim_core::trace::Decision;

@@ -6,7 +6,7 @@ use checker::properties::applies::{NotApplicable, summary};
 use checker::search::Traces;
 use checker::witness;
 use models::config::ClientKind;
-use models::features::{Features, Truncation};
+use models::rules::{Features, Truncation};
 use models::settle::settled;
 use scenarios::build::uncounted_losses;
 use serde::Serialize;
@@ -191,7 +191,7 @@ fn judgement(call: &mut Call<'_>, args: &Check, searched: &Searched<'_>) {
         call.out
             .line(format_args!("           NOT expected: the expected result is {claim}"));
     }
-    let rules = models::features::preset(&searched.scenario.preset).map(|preset| preset.features.truncation);
+    let rules = models::rules::preset(&searched.scenario.preset).map(|preset| preset.features.truncation);
     let holds = matches!(searched.answer.report.verdict, CompactVerdict::Holds);
     if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
         call.out

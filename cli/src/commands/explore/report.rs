@@ -6,7 +6,7 @@ use checker::explore::{Run, Tried};
 use checker::properties::applies::{NotApplicable, summary};
 use checker::properties::no_acked_loss;
 use checker::witness;
-use models::faults::Fault;
+use models::terms::faults::Fault;
 use scenarios::bugs::Catalogue;
 use scenarios::build::{corrected, uncounted_losses};
 use scenarios::losses::Loss;
@@ -326,7 +326,7 @@ fn next(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
     if args.scenario.is_none() && row.exit == Exit::Expected && args.faults.is_empty() {
         call.out.line(format_args!(
             "  for sure    sim check --preset {}",
-            models::features::NEWEST
+            models::rules::NEWEST
         ));
     }
 }

@@ -1,7 +1,7 @@
 //! Selects the sets of rules to explore: the scenario's own, or those of the tour.
 
 use models::config::Pace;
-use models::features::Truncation;
+use models::rules::Truncation;
 use scenarios::builtin;
 use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::schema::{Expectation, Faults, Scenario, Start};
@@ -126,7 +126,7 @@ const LOSS: &str = "no-committed-loss";
 
 /// Sets the claim for the tour. Rules that truncate logs to the high watermark lose records; all others hold.
 pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (Expected, &'static str) {
-    let features = models::features::preset(&scenario.preset).map(|preset| preset.features);
+    let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
     let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
     scenario.expect = if loses {
         Expectation::Violates(LOSS.to_owned())

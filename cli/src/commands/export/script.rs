@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::fmt::{Display, Write};
 
 use checker::narrate::{Step, Tale, metadata_change, short};
-use models::actions::{Event, Timer};
 use models::fact::Fact;
-use models::ids::{BrokerId, Node, Partition, RecordId};
 use models::message::{Command as Order, Msg};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use scenarios::command::{Command, Input, Words};
 use sim_core::Action;
 

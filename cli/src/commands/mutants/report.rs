@@ -2,7 +2,7 @@
 //! commands.
 
 use checker::properties::applies::{NotApplicable, summary};
-use models::faults::Fault;
+use models::terms::faults::Fault;
 use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::{Card, Kind};
 use scenarios::bugs::trial::{Checked, Controlled, Effort, Explored};

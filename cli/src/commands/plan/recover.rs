@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use scenarios::import::{Files, Imported};
 use scenarios::plan::recover::{Case, Recovery, Start, recover};
 use scenarios::scenario::names::listed;

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use checker::narrate::{Step, Tale, entry};
-use models::actions::Event;
 use models::config::Config;
-use models::ids::{BrokerId, Node, Partition, RecordId};
 use models::message::Lane;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use scenarios::trace::TraceStep;
 use sim_core::Action;
 

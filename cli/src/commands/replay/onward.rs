@@ -5,7 +5,7 @@ use checker::narrate::Tale;
 use checker::watch::Violation;
 use models::config::Pace;
 use models::settle::next_harmless;
-use models::slots::Value;
+use models::state::slots::Value;
 use models::{Kafka, World};
 use scenarios::builtin;
 use scenarios::scenario::shell::quoted;

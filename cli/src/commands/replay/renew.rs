@@ -3,7 +3,7 @@
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
 use models::config::Pace;
-use models::slots::Value;
+use models::state::slots::Value;
 use scenarios::build::{Built, build, names};
 use scenarios::scenario::schema::{Expectation, Scenario};
 use scenarios::scenario::shell::quoted;

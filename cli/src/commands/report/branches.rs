@@ -3,7 +3,7 @@
 use checker::causality::{Causality, Counterfactual, Explanation, Judge, Outcome, TraceChange, counterfactuals};
 use checker::narrate::Tale;
 use models::config::Config;
-use models::slots::Value;
+use models::state::slots::Value;
 
 use super::cells::Known;
 use super::course::Teller;

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::narrate::{PartitionLogs, ReplicaLog, Step, Tale, metadata_change, stage};
 use models::config::Config;
-use models::ids::{BrokerId, Offset, Partition};
-use models::log::{Batch, Log};
-use models::slots::{Slot, Value};
+use models::state::log::{Batch, Log};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Offset, Partition};
 use models::{World, authority};
 use scenarios::build::Built;
 use scenarios::tools::describe::Filter;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use checker::causality::{Causality, Cause, principal};
 use checker::narrate::{Step, Tale, entry};
-use models::ids::Node;
 use models::message::Lane;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::ids::Node;
 use scenarios::build::Built;
 use sim_core::Action;
 

@@ -1,11 +1,11 @@
 //! Names the action of a step by a word and its subjects, from which the page makes a sentence in other languages.
 
 use checker::narrate::Step;
-use models::actions::{CoordinatorTimer, Event, Timer};
 use models::config::Config;
-use models::ids::{BrokerId, Node};
 use models::message::Command;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::{CoordinatorTimer, Event, Timer};
+use models::terms::ids::{BrokerId, Node};
 use sim_core::Action;
 
 use super::lanes::name;

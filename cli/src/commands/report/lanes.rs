@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::narrate::Tale;
 use models::config::Config;
-use models::ids::Node;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::ids::Node;
 
 use super::data::Lane;
 

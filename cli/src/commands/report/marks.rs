@@ -1,10 +1,10 @@
 //! Finds the moments to see at a glance: acknowledgements, commits, truncations, losses, elections, stopped brokers.
 
 use checker::narrate::{Step, Tale, metadata_change, stage};
-use models::actions::Event;
 use models::fact::{Fact, Stored};
-use models::ids::{Node, Partition, RecordId};
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Event;
+use models::terms::ids::{Node, Partition, RecordId};
 use sim_core::Action;
 
 use super::data::Mark;

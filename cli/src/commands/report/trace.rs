@@ -3,7 +3,7 @@
 use checker::causality::{Causality, Explanation, Loss};
 use checker::narrate::Tale;
 use checker::properties;
-use models::ids::Node;
+use models::terms::ids::Node;
 
 use super::branches::branches;
 use super::cells::{Known, has_views};

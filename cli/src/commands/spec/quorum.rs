@@ -2,10 +2,10 @@
 
 use checker::engine::{Compact, CompactReport, CompactVerdict, Stopped};
 use checker::quorum::{Grain, Reduced, Searched, Step, Subject, Voters};
-use models::features::{NotASwitch, Switch};
-use models::quorum::{Faults, Kind, Layer};
-use models::raft::Flushing;
-use models::{raft, zab};
+use models::consensus::net::{Faults, Kind, Layer};
+use models::consensus::raft::Flushing;
+use models::consensus::{raft, zab};
+use models::rules::{NotASwitch, Switch};
 use scenarios::scenario::names::did_you_mean;
 use sim_core::Budget;
 

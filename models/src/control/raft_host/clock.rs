@@ -1,4 +1,4 @@
-//! Timers of a quorum member, for runs with a clock. The [`crate::raft`] model has none: there the role of a member determines which
+//! Timers of a quorum member, for runs with a clock. The [`crate::consensus::raft`] model has none: there the role of a member determines which
 //! timers can fire.
 
 use sim_core::{Since, Span};

@@ -1,4 +1,4 @@
-//! The raft member of a process: runs the handlers of the [`crate::raft`] model, and translates their effects.
+//! The raft member of a process: runs the handlers of the [`crate::consensus::raft`] model, and translates their effects.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;

@@ -1,4 +1,4 @@
-//! The KRaft quorum of a cluster. Each process runs the handlers of [`crate::raft`]; controllers and brokers use its metadata log. Kafka:
+//! The KRaft quorum of a cluster. Each process runs the handlers of [`crate::consensus::raft`]; controllers and brokers use its metadata log. Kafka:
 //! `SharedServer`, `RaftManager`, `QuorumController`, `NodeToControllerChannelManager`.
 //!
 //! | module | content |

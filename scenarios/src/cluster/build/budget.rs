@@ -1,6 +1,6 @@
 //! Owns the way from a kind of fault to its number in the budget of a scenario, and back.
 
-use models::faults::Fault;
+use models::terms::faults::Fault;
 
 use crate::scenario::schema::Faults;
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Reset, Wants};
-use models::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 use models::message::Acks;
+use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 
 use super::coordination::{Applications, is_hosted};
 use super::topics::{Placed, uses_transactions};

@@ -8,9 +8,9 @@ use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pac
 use models::coordinator::Outcome;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
-use models::features::coordination::Rules;
-use models::ids::{Brokers, ClientId, GroupIndex, Partition, TransactionIndex};
 use models::message::Acks;
+use models::rules::coordination::Rules;
+use models::terms::ids::{Brokers, ClientId, GroupIndex, Partition, TransactionIndex};
 
 use super::clients::{model_reset, partitions};
 use super::topics::{Placed, internal_topic};

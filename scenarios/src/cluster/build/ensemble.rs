@@ -1,7 +1,7 @@
 //! Owns the servers of ZooKeeper of a scenario, where they are real ones, and their rules.
 
-use models::quorum::{Faults, Layer};
-use models::zab::{Config, Rules};
+use models::consensus::net::{Faults, Layer};
+use models::consensus::zab::{Config, Rules};
 
 use super::{Refusal, byte, refuse};
 use crate::scenario::names::switch_value;

@@ -24,11 +24,11 @@ use checker::properties::Liveness;
 use checker::properties::applies::NotApplicable;
 use checker::watch::{Violation, Watch};
 use models::config::{Balance, BrokerConfig, Config, Flush, Pace};
-use models::faults::{Fault, Faults};
-use models::features::Reads;
-use models::ids::{BrokerId, Brokers, ControllerId, Offset, Partition, RecordId, TopicIndex};
+use models::rules::Reads;
 use models::settle::settled;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Brokers, ControllerId, Offset, Partition, RecordId, TopicIndex};
 use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Budget, Registered, Scratch, StepProperty};
@@ -239,7 +239,7 @@ impl Built {
             .config
             .quorum
             .iter()
-            .flat_map(models::kraft::quorum::Roster::separate);
+            .flat_map(models::control::kraft::quorum::Roster::separate);
         separate.find(|(_, other)| *other == id).map(|(_, id)| id)
     }
 

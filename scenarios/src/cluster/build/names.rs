@@ -9,8 +9,8 @@ use checker::properties::{Checked, Entry, Liveness, PROPERTIES};
 use checker::witness;
 use models::Kafka;
 use models::config::Pace;
-use models::features::{Features, PRESETS, coordination};
-use models::{raft, zab};
+use models::consensus::{raft, zab};
+use models::rules::{Features, PRESETS, coordination};
 use sim_core::{Registered, StepProperty};
 
 use crate::build::coordination::is_hosted;

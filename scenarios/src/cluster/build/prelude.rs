@@ -1,10 +1,10 @@
 //! Owns the settled cluster with a clock: what the same handlers reach from a cold start. It is no part of a trace.
 
-use models::actions::Event;
-use models::ids::{Node, TopicIndex};
-use models::kraft::quorum::Roster;
+use models::control::kraft::quorum::Roster;
 use models::message::Command;
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::actions::Event;
+use models::terms::ids::{Node, TopicIndex};
 use models::world::clock;
 use models::world::start_state::{self, Preparation};
 use models::{Kafka, World, latency};

@@ -1,11 +1,11 @@
 //! Owns the KRaft quorum of a scenario: its controllers, whether they are brokers as well, and the rules of its release.
 
 use models::config::{Config, Pace};
-use models::features::{Features, ShutdownTarget, UnfenceAt};
-use models::ids::{BrokerId, ControllerId};
-use models::kraft::quorum::Roster;
-use models::kraft::quorum::roster::MEMBERS_MAX;
-use models::raft::Rules;
+use models::consensus::raft::Rules;
+use models::control::kraft::quorum::Roster;
+use models::control::kraft::quorum::roster::MEMBERS_MAX;
+use models::rules::{Features, ShutdownTarget, UnfenceAt};
+use models::terms::ids::{BrokerId, ControllerId};
 
 use super::{Refusal, refuse};
 use crate::scenario::names::switch_value;

@@ -4,9 +4,9 @@ use models::config::{
     Birth, BrokerConfig, ClientConfig, ClientKind, Config, Flush, PartitionConfig, Placement, ProducerConfig,
     ProducerTimes,
 };
-use models::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
-use models::kraft::quorum::roster::MEMBERS_MAX;
+use models::control::kraft::quorum::roster::MEMBERS_MAX;
 use models::message::Acks;
+use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
 
 use super::topics::{self, Placed};
 use super::{Built, Refusal, names, refuse};

@@ -1,9 +1,9 @@
 //! Gives the partitions of the model their state at the start.
 
-use models::actions::End;
 use models::config::{Config, PartitionStart};
-use models::features::Features;
-use models::ids::{Partition, RecordId};
+use models::rules::Features;
+use models::terms::actions::End;
+use models::terms::ids::{Partition, RecordId};
 use models::world::start_state::earlier_record;
 
 use super::topics::{Placed, ids};

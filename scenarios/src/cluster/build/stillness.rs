@@ -4,12 +4,12 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::actions::Timer;
 use models::client::Work;
-use models::cluster::Cluster;
-use models::ids::{BrokerId, Node, Offset};
+use models::metadata::Cluster;
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, Node, Offset};
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
 use super::times::NEVER;

@@ -1,7 +1,7 @@
 //! The switches of each node: its preset with the changes of the scenario.
 
-use models::features::{ExpiredController, Features, NotASwitch, ZkWriteFencing, coordination, preset};
-use models::ids::BrokerId;
+use models::rules::{ExpiredController, Features, NotASwitch, ZkWriteFencing, coordination, preset};
+use models::terms::ids::BrokerId;
 
 use super::ensemble::is_of_ensemble;
 use super::quorum::is_of_quorum;

@@ -1,9 +1,9 @@
 //! Tests the switches, placements and fault budgets of built scenarios.
 
 use models::config::Pace;
-use models::faults::Fault;
-use models::features::{IsrOrder, Switch};
-use models::ids::{BrokerId, Partition, RecordId};
+use models::rules::{IsrOrder, Switch};
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::Budget;
 
 use super::{Built, build, names};
@@ -34,7 +34,7 @@ const SAMPLE: &str = r#"(
 #[test]
 fn switches_override_every_preset_of_the_cluster() {
     let built = built(SAMPLE, None);
-    let switched = |features: models::features::Features| (features.elr, features.isr_order, features.fenced_sessions);
+    let switched = |features: models::rules::Features| (features.elr, features.isr_order, features.fenced_sessions);
     assert_eq!(
         switched(built.config.controller),
         (Switch::On, IsrOrder::Hashed, Switch::Off)

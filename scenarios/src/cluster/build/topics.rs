@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use models::config::{
     Birth, Config, Flush, MessageFormat, PartitionConfig, TopicConfig, TopicSettings, UncleanElection,
 };
-use models::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use models::message::{Command, Election};
+use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 
 use super::{Refusal, flag, flush, refuse};
 use crate::cluster::names::topic as topic_index;
@@ -413,7 +413,7 @@ fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec
 ///
 /// Differs from Kafka: it begins with the first broker, and further rounds go along ascending ids, too.
 fn striped(brokers: &[BrokerId], partitions: u32, replication: usize) -> Vec<Brokers> {
-    models::controller::placement::striped(brokers, partitions as usize, replication, &mut |_, _| 0)
+    models::decisions::placement::striped(brokers, partitions as usize, replication, &mut |_, _| 0)
 }
 
 fn value<'s>(scenario: &'s Scenario, topic: &'s Topic, name: &str) -> Option<&'s ConfigValue> {

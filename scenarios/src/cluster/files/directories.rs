@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use models::ids::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition};
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;

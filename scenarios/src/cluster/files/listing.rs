@@ -1,11 +1,11 @@
 //! The files of a broker, for `ls` and `kafka-dump-log`.
 
-use models::ids::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition};
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::names::{name, partition};
-use crate::cluster::request::NotModelled;
 use crate::command::files::{Directory, Ls, SegmentPath};
 use crate::command::tools::nodes::DumpLog;
 use crate::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};

@@ -21,9 +21,9 @@ mod upkeep;
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
-use models::log::Batch;
-use models::slots::Value;
+use models::state::log::Batch;
+use models::state::slots::Value;
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
 use sim_core::{Instant, Timed};
 
 use super::Cluster;

@@ -1,6 +1,6 @@
 //! The times of records, and the offsets that belong to times. All times are in milliseconds since 1970.
 
-use models::log::Batch;
+use models::state::log::Batch;
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;

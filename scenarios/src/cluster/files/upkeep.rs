@@ -1,7 +1,7 @@
 //! Applies retention and compaction at the times at which a broker does.
 
-use models::ids::{BrokerId, Node, Offset, Partition};
 use models::message::Command;
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Action, Instant, Span};
 
 use crate::cluster::Cluster;

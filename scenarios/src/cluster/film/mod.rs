@@ -43,7 +43,6 @@ pub type Link = (u32, Option<u32>);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeState {
-    /// Its process.
     pub process: Process,
     /// False for a separate controller.
     pub is_broker: bool,
@@ -95,7 +94,6 @@ pub struct PartitionFilm {
     pub logs: BTreeMap<u32, Track<LogEnd>>,
 }
 
-/// The state of a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionState {
@@ -105,7 +103,6 @@ pub struct PartitionState {
     pub elected: Option<u32>,
     /// The kind of the latest election.
     pub election: Election,
-    /// The replicas.
     pub replicas: Vec<u32>,
     /// The in-sync replicas.
     pub isr: Vec<u32>,
@@ -145,7 +142,6 @@ pub struct LogEnd {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Gone {
-    /// The partition.
     pub partition: String,
     /// The number of records.
     pub count: usize,
@@ -171,7 +167,6 @@ pub struct Group {
 /// A `transactional.id`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Transaction {
-    /// The id.
     pub id: String,
     /// Such as `Ongoing`.
     pub state: &'static str,

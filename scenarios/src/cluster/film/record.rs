@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::actions::Event;
 use models::broker::Stage;
-use models::controller::partition_change::Choice;
+use models::control::kraft::quorum::Roster;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::{BrokerId, Node, Offset, Partition, RecordId};
-use models::kraft::quorum::Roster;
 use models::replication::Role;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use models::{Kafka, authority_slot};
 use sim_core::{Action, Op};
 

@@ -26,12 +26,12 @@ use models::config::ClientConfig;
 use models::coordinator::group::member::{Member, Settings};
 use models::coordinator::group::{Entry, Group, Request, Response, Timer};
 use models::coordinator::{self, PartitionCounts, Partitions, RequestId};
-use models::ids::{BrokerId, Partition, RecordId};
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Instant, Span};
 
 use super::Cluster;
 use super::driver::{Goal, Guide};
-use super::request::{NotModelled, Ticket};
+use super::execute::{NotModelled, Ticket};
 use super::writers::writer;
 use crate::tools::TopicPartition;
 
@@ -70,13 +70,9 @@ pub(super) fn responded(partition: &coordinator::TopicPartition) -> TopicPartiti
 /// A record that a consumer has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Received {
-    /// The partition.
     pub partition: TopicPartition,
-    /// The offset.
     pub offset: i64,
-    /// The key.
     pub key: Option<String>,
-    /// The value.
     pub value: String,
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use checker::clients::GroupOffset;
 use models::coordinator::Partitions;
 use models::coordinator::group::{Commit, Committed, Fetched, Request};
-use models::ids::{BrokerId, Offset, Partition};
+use models::terms::ids::{BrokerId, Offset, Partition};
 
 use super::{Consumer, ConsumerSettings, POLL, Positions, Purpose, Reading, Received, requested, responded};
 use crate::cluster::Cluster;

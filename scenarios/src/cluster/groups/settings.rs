@@ -6,11 +6,10 @@ use sim_core::Span;
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::groups::{Assignor, Library, Protocol, Times};
 use crate::scenario::event::Isolation;
 
-/// The settings of a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsumerSettings {
     /// `client.id`
@@ -19,7 +18,6 @@ pub struct ConsumerSettings {
     pub group: String,
     /// `group.instance.id`
     pub instance: Option<String>,
-    /// The topics.
     pub topics: Vec<String>,
     /// `group.protocol`
     pub protocol: Protocol,

@@ -1,14 +1,14 @@
 //! The records of `__consumer_offsets`: writes the entries of coordinators, and loads them for a new coordinator.
 
 use models::coordinator::group::{Entry, Group, Input, Membership, Phase};
-use models::ids::{BrokerId, Partition, RecordId};
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::Action;
 
 use super::{COORDINATOR, Groups, POLL, responded};
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
+use crate::cluster::execute::{NotModelled, Reply};
 use crate::cluster::operator::GROUP_OFFSETS;
-use crate::cluster::request::{NotModelled, Reply};
 use crate::cluster::writers::write;
 use crate::command::ProduceResult;
 

@@ -89,7 +89,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             || owned.any(|partition| partition.topic == topic)
     }
 
-    /// Returns all groups.
     pub fn all_groups(&self) -> Vec<GroupView> {
         let names = self.group_names().into_iter();
         names.filter_map(|name| self.group(&name)).collect()

@@ -1,10 +1,10 @@
 //! Describes the changes of an action in sentences: metadata, processes, logs, and responses to clients.
 
-use models::cluster::{BrokerState, Cluster, LogRecord, PartitionState};
-use models::controller::partition_change::Choice;
+use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::ids::{BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
 use models::message::{Acks, Code};
+use models::metadata::{BrokerState, Cluster, LogRecord, PartitionState};
+use models::terms::ids::{BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op, Scratch};
 
@@ -187,7 +187,7 @@ fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action:
             records: list,
             ..
         } if !list.is_empty() => {
-            let names: Vec<models::ids::RecordId> = list.iter().map(|(_, record)| *record).collect();
+            let names: Vec<models::terms::ids::RecordId> = list.iter().map(|(_, record)| *record).collect();
             Some(format!("{who}: read {} from {}", records(&names), partition(p)))
         }
         Fact::Truncated {
@@ -196,7 +196,7 @@ fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action:
             records: list,
             ..
         } if !list.is_empty() => {
-            let names: Vec<models::ids::RecordId> = list.iter().map(|stored| stored.record).collect();
+            let names: Vec<models::terms::ids::RecordId> = list.iter().map(|stored| stored.record).collect();
             Some(format!(
                 "{}  {who} cuts its log to offset {to}: {} goes",
                 partition(p),

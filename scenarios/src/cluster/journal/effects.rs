@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::Config;
-use models::ids::Partition;
+use models::terms::ids::Partition;
 use serde::Serialize;
 use sim_core::Span;
 
@@ -23,7 +23,6 @@ const SENTENCES_MAX: usize = 2;
 /// The effect on one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Effect {
-    /// The partition.
     pub partition: String,
     /// How long it had no working leader, in microseconds.
     pub leaderless_us: u64,

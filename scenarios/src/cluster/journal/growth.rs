@@ -6,7 +6,7 @@ use sim_core::{Shared, Timed};
 use super::Journal;
 use crate::cluster::build::properties;
 use crate::cluster::driver::FIXED;
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::scenario::room::Room;
 
 impl<'c> Journal<'c, '_> {

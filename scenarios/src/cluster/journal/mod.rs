@@ -11,9 +11,9 @@ use std::collections::BTreeMap;
 use checker::losses::Acknowledged;
 use checker::watch::{Violation, Watch};
 use checker::witness::Reached;
-use models::actions::Event as Happening;
-use models::ids::{BrokerId, RecordId, TopicIndex};
-use models::slots::Value;
+use models::state::slots::Value;
+use models::terms::actions::Event as Happening;
+use models::terms::ids::{BrokerId, RecordId, TopicIndex};
 use models::world::clock;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
@@ -23,9 +23,9 @@ use super::Cluster;
 use super::TRANSACTION_STATE;
 use super::build::{Built, NEVER};
 use super::driver::{Goal, Guide};
+use super::execute::NotModelled;
 use super::film::Recorder;
 use super::operator::GROUP_OFFSETS;
-use super::request::NotModelled;
 use crate::scenario::event::Event;
 use crate::scenario::room::Room;
 use crate::scenario::schema::Scenario;
@@ -83,7 +83,6 @@ pub enum Entry {
         step: usize,
         /// The virtual time since the beginning.
         time: Span,
-        /// Its name.
         name: String,
         /// The state at that moment.
         values: Vec<Value>,

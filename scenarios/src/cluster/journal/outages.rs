@@ -4,10 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::cluster::{Cluster, PartitionState};
-use models::ids::{BrokerId, Partition};
+use models::metadata::{Cluster, PartitionState};
 use models::replication::Role;
-use models::slots::Slot;
+use models::state::slots::Slot;
+use models::terms::ids::{BrokerId, Partition};
 use models::{World, authority_slot};
 use sim_core::Span;
 
@@ -17,7 +17,6 @@ use crate::cluster::view::controlled;
 /// A time in which a partition lacks something: its leader, unless stated otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
-    /// The partition.
     pub partition: Partition,
     /// The begin.
     pub from: Span,
@@ -145,7 +144,7 @@ impl Outages {
 /// Returns the partitions of topics whose settings have changed.
 fn with_new_settings(world: &World<'_>, cluster: &Cluster, seen: &Cluster) -> Vec<Partition> {
     let config = world.config();
-    let topics = (0..config.topics.len()).map(|at| models::ids::TopicIndex(at as u16));
+    let topics = (0..config.topics.len()).map(|at| models::terms::ids::TopicIndex(at as u16));
     let changed = topics.filter(|topic| cluster.topic(*topic) != seen.topic(*topic));
     changed.flat_map(|topic| config.partitions_of(topic)).collect()
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::actions::Timer;
-use models::ids::{BrokerId, Node};
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Purpose, Span, Stream, Timed};
 
 /// Delays sessions that expire at the same time, in random order.

@@ -1,14 +1,14 @@
 //! `kafka-configs`: changes and describes the settings of topics and brokers.
 
 use models::config::{TopicSettings, UncleanElection};
-use models::ids::{BrokerId, TopicIndex};
 use models::message::Command;
+use models::terms::ids::{BrokerId, TopicIndex};
 
 use crate::cluster::Cluster;
 use crate::cluster::build::{MIN_ISR, UNCLEAN, holding, is_followed, min_isr_order};
 use crate::cluster::driver::Guide;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::names::topic;
-use crate::cluster::request::NotModelled;
 use crate::cluster::view::{controlled, live};
 use crate::command::tools::admin::Configs;
 use crate::tools;

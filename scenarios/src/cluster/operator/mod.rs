@@ -10,15 +10,15 @@ mod records;
 mod storage;
 mod topics;
 
-use models::ids::{BrokerId, TopicIndex};
 use models::message::Command;
+use models::terms::ids::{BrokerId, TopicIndex};
 use sim_core::{Action, Span};
 
 use super::Cluster;
 use super::driver::{Guide, Settings, Work};
 use super::execute::Origin;
+use super::execute::{NotModelled, Reply, Ticket};
 use super::outside::is_internal;
-use super::request::{NotModelled, Reply, Ticket};
 use super::state::{has_controller, has_lost_zookeeper, is_working};
 use super::view::controlled;
 use crate::command::ids::{NodeId, TopicPartition};
@@ -109,7 +109,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Sends an order that changes settings. The output of the tool does not depend on the response.
     fn apply_setting(&mut self, command: Command) {
-        use models::ids::Node;
+        use models::terms::ids::Node;
         match self.patience.settings {
             Settings::Committed => {
                 self.order(command);

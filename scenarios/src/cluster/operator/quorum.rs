@@ -1,7 +1,7 @@
 //! `kafka-metadata-quorum`
 
-use models::ids::ControllerId;
 use models::message::Command;
+use models::terms::ids::ControllerId;
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;

@@ -1,8 +1,8 @@
 //! `kafka-reassign-partitions`: proposes, starts, verifies, cancels and lists reassignments.
 
-use models::controller::reassignment::difference;
-use models::ids::Brokers;
+use models::decisions::reassignment::difference;
 use models::message::{Code, Command};
+use models::terms::ids::Brokers;
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;

@@ -1,7 +1,7 @@
 //! The tools that find or delete records: `kafka-get-offsets`, `kafka-delete-records`.
 
-use models::ids::{BrokerId, Node, Offset, Partition};
 use models::message::{Code, Command};
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Action, Span};
 
 use crate::cluster::Cluster;

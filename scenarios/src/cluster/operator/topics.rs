@@ -1,14 +1,14 @@
 //! `kafka-topics`: creates, changes, deletes, lists and describes topics.
 
 use models::config::{PartitionConfig, Placement as Placed};
-use models::ids::{BrokerId, TopicIndex};
 use models::message::{Code, Command};
+use models::terms::ids::{BrokerId, TopicIndex};
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::execute::{Executed, NoOutput};
 use crate::cluster::names::topic;
-use crate::cluster::request::NotModelled;
 use crate::cluster::view::{View, controlled, live, moving};
 use crate::command::tools::admin::Topics;
 use crate::scenario::config_value::ConfigValue;
@@ -169,7 +169,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         })
     }
 
-    /// Deletes a topic.
     pub(crate) fn delete_topic(&mut self, name: &str) -> Result<(), Undone> {
         let unknown = || Undone::Refused(TopicRefusal::DoesNotExist { topic: name.to_owned() });
         let index = topic(self.timed.world.config(), name).ok_or_else(unknown)?;

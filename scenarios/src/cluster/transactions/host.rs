@@ -2,7 +2,7 @@
 
 use models::coordinator::txn::{Config, Context, Effect, Input, Marker, Request, Response, Timer, Transaction};
 use models::coordinator::{CoordinatorError, RequestId, TopicPartition};
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use sim_core::{Instant, Span};
 
 use super::storage::{TRANSACTION_STATE, Task, Write};

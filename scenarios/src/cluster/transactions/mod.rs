@@ -20,10 +20,10 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use models::config::ClientConfig;
 use models::coordinator::txn::{Metadata, Response, Timer, Transaction};
 use models::coordinator::{Outcome, RequestId};
-use models::ids::{BrokerId, Partition, RecordId};
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Instant, Span};
 
-use super::request::Ticket;
+use super::execute::Ticket;
 use super::writers::writer;
 
 pub(super) use command::problem;

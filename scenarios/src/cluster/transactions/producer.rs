@@ -4,16 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::coordinator::txn::{Request, Version};
 use models::coordinator::{CoordinatorError, Outcome};
-use models::ids::Partition;
+use models::terms::ids::Partition;
 use sim_core::Span;
 
 use super::storage::{TRANSACTION_STATE, Task, Write};
 use super::{Mark, Producer, TIMEOUT, TRANSACTIONS, Written};
 use crate::cluster::Cluster;
 use crate::cluster::driver::{Goal, Guide};
+use crate::cluster::execute::NotModelled;
 use crate::cluster::groups::requested;
 use crate::cluster::names;
-use crate::cluster::request::NotModelled;
 use crate::groups::Library;
 use crate::tools::TopicPartition;
 use crate::tools::transactions::Answer;

@@ -1,16 +1,16 @@
 //! The records of `__transaction_state`, and the order in which coordinators write states, records and markers.
 
 use models::coordinator::txn::{Input, Metadata};
-use models::ids::{Partition, RecordId};
+use models::terms::ids::{Partition, RecordId};
 use sim_core::Action;
 
 use super::{Mark, TRANSACTIONS};
 use crate::cluster::Cluster;
 use crate::cluster::build::MIN_ISR;
 use crate::cluster::driver::Guide;
+use crate::cluster::execute::Reply;
 use crate::cluster::groups::requested;
 use crate::cluster::names::{name, topic};
-use crate::cluster::request::Reply;
 use crate::cluster::writers::write;
 use crate::command::ProduceResult;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::coordinator::txn::ProducerEntry;
-use models::ids::{BrokerId, Offset, Partition, RecordId};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_core::{Instant, Span};
 
 use super::storage::{TRANSACTION_STATE, Task, Write};

@@ -4,17 +4,17 @@ pub mod proposal;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::cluster::{Cluster, PartitionState};
 use models::config::{Config, TopicSettings, UncleanElection};
-use models::features::Switch;
-use models::ids::{BrokerId, Brokers, Node, Partition, RecordId, TopicIndex};
-use models::kraft::quorum::roster::Voters;
-use models::log::Log;
+use models::consensus::net::NodeId as Member;
+use models::consensus::raft::member::Role as Raft;
+use models::control::kraft::quorum::roster::Voters;
 use models::message::Code;
-use models::quorum::NodeId as Member;
-use models::raft::member::Role as Raft;
+use models::metadata::{Cluster, PartitionState};
 use models::replication::Role;
-use models::slots::{Slot, Value};
+use models::rules::Switch;
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Brokers, Node, Partition, RecordId, TopicIndex};
 use models::{World, authority, authority_slot};
 
 use super::build::{Built, MIN_ISR, UNCLEAN};
@@ -126,7 +126,7 @@ pub fn quorum(world: &World<'_>, cluster_id: &str, address: impl Fn(i32) -> Stri
     let Raft::Leader(leading) = &manager(leader).member.role else {
         return None;
     };
-    let offset = |offset: models::ids::Offset| i64::from(offset.0);
+    let offset = |offset: models::terms::ids::Offset| i64::from(offset.0);
     let log = &manager(leader).log;
     let end_of = |id: Member| match id == leader {
         true => Some(offset(log.end())),

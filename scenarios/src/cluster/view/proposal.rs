@@ -1,8 +1,8 @@
 //! Simulates `kafka-reassign-partitions --generate`. The tool reads the current assignment and places the replicas itself.
 
-use models::cluster::Cluster;
-use models::controller::placement::{Choose, shifted, striped};
-use models::ids::{BrokerId, Brokers, Partition};
+use models::decisions::placement::{Choose, shifted, striped};
+use models::metadata::Cluster;
+use models::terms::ids::{BrokerId, Brokers, Partition};
 
 use super::{brokers, live};
 use crate::tools::edition::{Edition, Release};

@@ -4,7 +4,7 @@ use sim_core::Span;
 
 use super::members::joining;
 use super::{Awaited, CLIENT_PATIENCE, Run};
-use crate::cluster::request::{NotModelled, Reply};
+use crate::cluster::execute::{NotModelled, Reply};
 use crate::cluster::sending::Producing;
 use crate::command::client::ClientCommand;
 use crate::command::{Command, ProduceResult};

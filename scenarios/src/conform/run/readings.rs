@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Run;
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::conform::cells::Row;
 use crate::conform::changes;
 use crate::conform::recorded::{block_rows, change_row, ended_row, is_shown, process_row, seen, shows_settings};

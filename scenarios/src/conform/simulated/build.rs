@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use models::config::Config;
-use models::ids::{Partition, TopicIndex};
+use models::terms::ids::{Partition, TopicIndex};
 
 use super::configuration::{built, scenario};
 use crate::cluster::build::Built;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::names;
-use crate::cluster::request::NotModelled;
 use crate::command::client::ClientCommand;
 use crate::command::tools::Tool;
 use crate::command::tools::values::FolderMove;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use models::features::{Features, Switch, Truncation};
+use models::rules::{Features, Switch, Truncation};
 
 use crate::cluster::build::{Built, build_session};
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::conform::preset::{INTER_BROKER_PROTOCOL, Preset, TurnedBack};
 use crate::conform::request;
 use crate::recording::{Content, Head, Mode, NodeId, Recording};

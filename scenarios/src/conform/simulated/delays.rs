@@ -5,18 +5,18 @@
 
 use std::collections::BTreeMap;
 
-use models::actions::Timer;
 use models::broker::Stage;
-use models::cluster::{BrokerState, LogRecord};
-use models::ids::{BrokerId, ControllerEpoch, ControllerId, Node, Partition};
-use models::kraft::Controller;
+use models::consensus::net::NodeId as Member;
+use models::consensus::raft::member::Role as RaftRole;
+use models::consensus::raft::rules::PreVote;
+use models::control::kraft::Controller;
+use models::control::zookeeper::{Request, Write};
 use models::message::{Lane, Msg, Wish};
-use models::quorum::NodeId as Member;
-use models::raft::member::Role as RaftRole;
-use models::raft::rules::PreVote;
+use models::metadata::{BrokerState, LogRecord};
 use models::replication::{Leading, Role};
-use models::slots::{Slot, Value};
-use models::zookeeper::{Request, Write};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, ControllerEpoch, ControllerId, Node, Partition};
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Queue, Span, Timed};
 

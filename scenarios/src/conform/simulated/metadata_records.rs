@@ -1,7 +1,7 @@
 //! Converts records of the metadata log to the form of a recording.
 
-use models::cluster::{BrokerState, LogRecord, PartitionChange, PartitionState, Recovery};
-use models::ids::BrokerId;
+use models::metadata::{BrokerState, LogRecord, PartitionChange, PartitionState, Recovery};
+use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
 
 use super::build::Blueprint;

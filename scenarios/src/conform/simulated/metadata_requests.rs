@@ -1,6 +1,6 @@
 //! Chooses the broker that a client asks for metadata.
 
-use models::ids::Partition;
+use models::terms::ids::Partition;
 use models::{World, authority};
 use sim_core::Chooser;
 

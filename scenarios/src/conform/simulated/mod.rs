@@ -16,7 +16,7 @@ mod zookeeper;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::ids::{BrokerId, Node};
+use models::terms::ids::{BrokerId, Node};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
@@ -28,7 +28,7 @@ use self::quorum::Votes;
 use super::preset::edition;
 use crate::cluster::build::Built;
 use crate::cluster::driver::{Goal, Guide, Patience, Settings};
-use crate::cluster::request::{NotModelled, Ticket};
+use crate::cluster::execute::{NotModelled, Ticket};
 use crate::cluster::{Cluster, Parts};
 use crate::recording::{NodeId, PartitionState, Process, TopicPartition};
 use crate::scenario::room::Room;
@@ -46,7 +46,6 @@ pub type SimulatedCluster<'b> = Cluster<'b, RecordingGuide>;
 /// A new state of a partition, as brokers report it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateChange {
-    /// The partition.
     pub partition: TopicPartition,
     /// Leader, epoch and ISR.
     pub state: PartitionState,

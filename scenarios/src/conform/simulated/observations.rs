@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use models::cluster::{LogRecord, PartitionState};
+use models::consensus::raft::log::Content;
 use models::fact::Fact;
-use models::ids::{BrokerId, Node, Partition};
-use models::raft::log::Content;
-use models::slots::{Slot, Value};
+use models::metadata::{LogRecord, PartitionState};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Node, Partition};
 use models::{Kafka, World};
 use sim_core::Timed;
 

@@ -1,14 +1,14 @@
 //! Automatic placement with the random choices of a recording.
 
 use models::config::PartitionConfig;
-use models::controller::placement::{cached, shifted, striped};
-use models::ids::{BrokerId, Brokers};
+use models::decisions::placement::{cached, shifted, striped};
+use models::terms::ids::{BrokerId, Brokers};
 use models::{Kafka, World};
 use sim_core::{Shared, Timed};
 
 use super::{Blueprint, RecordingGuide, SimulatedCluster};
+use crate::cluster::execute::NotModelled;
 use crate::cluster::names;
-use crate::cluster::request::NotModelled;
 use crate::cluster::view::controlled;
 use crate::recording::NodeId;
 use crate::scenario::room::Room;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use models::World;
-use models::ids::{ControllerId, Offset};
-use models::kraft::quorum::roster::Voters;
-use models::quorum::{Epoch, NodeId as Member};
-use models::slots::{Slot, Value};
+use models::consensus::net::{Epoch, NodeId as Member};
+use models::control::kraft::quorum::roster::Voters;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{ControllerId, Offset};
 use serde_json::{Value as Json, json};
 
 use super::build::Blueprint;
@@ -43,7 +43,7 @@ impl Votes {
 /// Returns the fields of the quorum-state file of a controller.
 pub(super) fn state(blueprint: &Blueprint, world: &World<'_>, votes: &Votes, node: NodeId) -> Option<Fields> {
     let roster = blueprint.config().quorum.as_ref()?;
-    let id = models::ids::ControllerId(node.0);
+    let id = models::terms::ids::ControllerId(node.0);
     let (me, _) = roster.controllers().find(|(_, other)| *other == id)?;
     let Value::RaftManager(manager) = world.get(Slot::RaftManager(me)) else {
         return None;

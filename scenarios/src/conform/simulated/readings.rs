@@ -1,9 +1,9 @@
 //! Reads the state and the history of the simulated cluster in the form of a recording.
 
-use models::log::Log;
+use models::state::log::Log;
 
 use super::{SimulatedCluster, StateChange, quorum, zookeeper};
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::recording::{
     Batch, EpochEntry, Fields, LeaderEpoch, MetadataRecord, NodeId, Offset, Process, TopicPartition,
 };
@@ -57,7 +57,7 @@ impl SimulatedCluster<'_> {
 
     /// Returns the leader-epoch-checkpoint of a replica.
     pub(in crate::conform) fn leader_epochs(&self, node: NodeId, partition: &TopicPartition) -> Vec<EpochEntry> {
-        let entry = |(epoch, start): &(models::ids::LeaderEpoch, models::ids::Offset)| EpochEntry {
+        let entry = |(epoch, start): &(models::terms::ids::LeaderEpoch, models::terms::ids::Offset)| EpochEntry {
             epoch: LeaderEpoch(i32::from(epoch.0)),
             start_offset: Offset(i64::from(start.0)),
         };

@@ -1,14 +1,14 @@
 //! Sends the requests of a recording: commands of Kafka's tools, and records of clients.
 
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use sim_core::Span;
 
 use super::SimulatedCluster;
 use super::metadata_requests::{Asking, leaders_differ};
 use crate::cluster::Origin;
 use crate::cluster::driver::Work;
+use crate::cluster::execute::{NotModelled, Reply, Ticket};
 use crate::cluster::operator::{CALL_TIMEOUT, Order, timed_out};
-use crate::cluster::request::{NotModelled, Reply, Ticket};
 use crate::cluster::sending::Producing;
 use crate::cluster::state::{is_working, life};
 use crate::command::ProduceResult;

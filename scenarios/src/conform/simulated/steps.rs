@@ -1,10 +1,10 @@
 //! Performs the steps of a recording: starts and stops processes, cuts and slows links, formats disks.
 
-use models::actions::{Event, Moment};
-use models::ids::Node;
+use models::terms::actions::{Event, Moment};
+use models::terms::ids::Node;
 
 use super::{RecordingGuide, SimulatedCluster, zookeeper};
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::state::tree;
 use crate::command::process::{LinkChange, ProcessChange, ProcessCommand};
 use crate::recording::{NodeId, Process};
@@ -97,7 +97,6 @@ impl SimulatedCluster<'_> {
         Ok(())
     }
 
-    /// Changes a link.
     fn change_link(&mut self, change: LinkChange, from: NodeId, to: NodeId) -> Result<(), NotModelled> {
         let is_known =
             |id| self.is_broker(id) || self.is_controller(id) || zookeeper::is_server(&self.guide.blueprint, id);

@@ -1,7 +1,7 @@
 //! Chooses the brokers and placements that Kafka's tools chose in a recording.
 
 use models::World;
-use models::ids::BrokerId;
+use models::terms::ids::BrokerId;
 
 use super::RecordingGuide;
 use super::placement::proposed_as;

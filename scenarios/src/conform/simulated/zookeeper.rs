@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::broker::Stage;
-use models::cluster::{Cluster, PartitionState};
-use models::ids::{BrokerId, LeaderEpoch, Node, Partition, PartitionEpoch};
+use models::control::zookeeper::{Path, Request, Znode};
 use models::message::{Lane, Msg};
-use models::slots::Slot;
-use models::zookeeper::{Path, Request, Znode};
+use models::metadata::{Cluster, PartitionState};
+use models::state::slots::Slot;
+use models::terms::ids::{BrokerId, LeaderEpoch, Node, Partition, PartitionEpoch};
 use models::{Kafka, World};
 use serde_json::{Value as Json, json};
 use sim_core::Timed;
@@ -16,7 +16,7 @@ use super::StateChange;
 use super::build::Blueprint;
 use super::delays::head;
 use super::observations::shown;
-use crate::cluster::request::NotModelled;
+use crate::cluster::execute::NotModelled;
 use crate::cluster::state::{image, life, tree};
 use crate::recording::NodeId;
 
@@ -63,7 +63,7 @@ pub(super) fn znode(world: &World<'_>, blueprint: &Blueprint, path: &str) -> Res
                 "leader_epoch": state.leader_epoch.0,
                 "isr": isr,
             });
-            if state.recovery == models::cluster::Recovery::Recovering && !old {
+            if state.recovery == models::metadata::Recovery::Recovering && !old {
                 fields["leader_recovery_state"] = json!(1);
             }
             Some((u32::from(state.partition_epoch.0), fields))

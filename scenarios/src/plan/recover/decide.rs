@@ -1,10 +1,10 @@
 //! Asks the rules of the controller which replica leads a partition after a broker has started.
 
-use models::cluster::{Assignment, PartitionState, Recovery};
-use models::controller::partition_change::{Choice, PartitionChangeBuilder, default_election, without};
-use models::controller::zk_election;
-use models::features::{Features, Reads, Rules, UncleanShutdown};
-use models::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
+use models::decisions::partition_change::{Choice, PartitionChangeBuilder, default_election, without};
+use models::decisions::zk_election;
+use models::metadata::{Assignment, PartitionState, Recovery};
+use models::rules::{Features, Reads, Rules, UncleanShutdown};
+use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
 use models::terms::{Election, UncleanElection};
 
 use super::{Ended, Leaderless};

@@ -11,8 +11,8 @@ mod trial;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::controller::partition_change::Choice;
-use models::features::{Features, preset};
+use models::decisions::partition_change::Choice;
+use models::rules::{Features, preset};
 use models::terms::UncleanElection;
 
 use crate::cluster::build::Refusal;
@@ -57,7 +57,6 @@ pub struct Leaderless {
 /// A broker that brings a leader back.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Start {
-    /// The broker.
     pub broker: u32,
     /// The election after a clean shutdown of this broker. `None`: the partition stays without a leader.
     pub after_clean: Option<Choice>,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::fact::Fact;
 use models::message::{Code, Msg};
-use models::slots::Slot;
+use models::state::slots::Slot;
 use models::{Kafka, authority, authority_slot};
 use sim_core::trace::perform;
 use sim_core::{Op, Scratch, Span};

@@ -76,13 +76,7 @@ pub enum AdminCommand {
         below: Option<u32>,
     },
     /// See [`Event::AddController`](super::Event::AddController).
-    AddController {
-        /// Id of the controller.
-        controller: NodeId,
-    },
+    AddController { controller: NodeId },
     /// See [`Event::RemoveController`](super::Event::RemoveController).
-    RemoveController {
-        /// Id of the controller.
-        controller: NodeId,
-    },
+    RemoveController { controller: NodeId },
 }

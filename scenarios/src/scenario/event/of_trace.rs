@@ -1,10 +1,10 @@
 //! Converts the orders and faults of a trace to the commands that people type.
 
 use models::Kafka;
-use models::actions::Event as Happening;
 use models::config::Config;
-use models::ids::{Partition, TopicIndex};
 use models::message::{Command as Order, Election};
+use models::terms::actions::Event as Happening;
+use models::terms::ids::{Partition, TopicIndex};
 use sim_core::Action;
 
 use super::{ElectionKind, Event};

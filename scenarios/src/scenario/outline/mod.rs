@@ -75,7 +75,6 @@ impl Bracket {
 pub struct Item {
     /// Bytes of the key, quotes included.
     pub key: Option<Range<usize>>,
-    /// The value.
     pub value: Node,
     /// Offset of the comma after the element.
     pub comma: Option<usize>,

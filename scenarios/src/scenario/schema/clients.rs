@@ -209,7 +209,6 @@ impl Client {
 /// The data that a consumer requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Wants {
-    /// Records.
     #[default]
     Records,
     /// Only the end offset of the log, as tools that monitor lag do.

@@ -84,9 +84,7 @@ pub enum Scope {
     Topic,
     /// A broker or a controller.
     Node,
-    /// A producer.
     Producer,
-    /// A consumer.
     Consumer,
 }
 

@@ -53,7 +53,6 @@ pub struct Finding {
 pub enum Point {
     /// The value itself.
     Value,
-    /// Its key.
     Key,
 }
 

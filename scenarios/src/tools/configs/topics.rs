@@ -21,7 +21,6 @@ pub(super) enum Kind {
     Text,
 }
 
-/// A setting of topics.
 pub(super) struct TopicSetting {
     pub(super) name: &'static str,
     /// The broker setting that sets it for all topics.

@@ -8,7 +8,6 @@ use crate::tools::output::ToolOutput;
 /// A call to the cluster that got no response within 60 s.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timeout {
-    /// The call.
     pub call: AdminCall,
     /// The state of the call at the timeout.
     pub waited: Waited,

@@ -1,4 +1,4 @@
-//! Election timeouts of the servers. The [`crate::zab`] model has no clock, so this module derives them from the server's role.
+//! Election timeouts of the servers. The [`crate::consensus::zab`] model has no clock, so this module derives them from the server's role.
 
 use sim_core::{Since, Span};
 

@@ -1,4 +1,4 @@
-//! A ZooKeeper ensemble of several servers instead of the single tree. Each server runs the handlers of [`crate::zab`], and applies
+//! A ZooKeeper ensemble of several servers instead of the single tree. Each server runs the handlers of [`crate::consensus::zab`], and applies
 //! committed transactions to its own tree. The ZooKeeper client of a broker is connected to one of the servers.
 //!
 //! | module | content |

@@ -1,4 +1,4 @@
-//! A server of the ensemble. It runs the handlers of the [`crate::zab`] model, and applies committed transactions to its tree.
+//! A server of the ensemble. It runs the handlers of the [`crate::consensus::zab`] model, and applies committed transactions to its tree.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
