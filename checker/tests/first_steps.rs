@@ -27,7 +27,9 @@ fn searched(space: &Interned<'_, Kafka>, threads: usize) -> CompactReport<Decisi
         threads,
         ..Compact::default()
     };
-    search(&bounds, space, &mut |_| ControlFlow::Continue(())).expect("the search writes no file")
+    let report = search(&bounds, space, &mut |_| ControlFlow::Continue(())).expect("the search writes no file");
+    // The memory is a measurement. It depends on the order in which threads number the moves.
+    CompactReport { memory: 0, ..report }
 }
 
 #[test]
