@@ -50,7 +50,7 @@ fn recorded_tables_are_printed_again_from_what_was_read() {
         *tables.entry(table.edition).or_default() += 1;
     }
     assert_eq!(tables.keys().copied().collect::<Vec<_>>(), Edition::ALL);
-    assert_eq!(tables.values().sum::<usize>(), 805);
+    assert_eq!(tables.values().sum::<usize>(), 807);
 }
 
 #[test]
