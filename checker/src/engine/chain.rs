@@ -1,7 +1,7 @@
 //! Follows the steps that go first after a move. The search stores only the state at the end of such a *chain*.
 //!
 //! The next step of a chain is the first one in the order of slots and offers. A chain also ends if it returns to one of its states, or
-//! after [`CHAIN_MAX`] steps. The search takes all steps of each stored state, so an endless chain cannot postpone a step for ever.
+//! after [`CHAIN_MAX`] steps. The search takes all steps of each stored state, so an endless chain cannot postpone a step indefinitely.
 
 use super::moves::{Moves, Outcome};
 use super::recent::Recent;

@@ -93,7 +93,7 @@ pub type Witnessing<M> = fn(&<M as Model>::Config, &Op<M>) -> u32;
 pub type Answers<M> = fn(&Offer<M>, &Offer<M>) -> bool;
 
 /// The properties of quiescent states, in which no step happens by itself and no fault lasts. Each fair run without further faults ends
-/// in such a state, or repeats a cycle for ever.
+/// in such a state, or repeats a cycle indefinitely.
 pub struct AtRest<M: Model> {
     /// Whether an offer happens by itself, or ends a fault.
     pub goes_on: fn(&Offer<M>) -> bool,

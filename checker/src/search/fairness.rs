@@ -1,4 +1,4 @@
-//! Finds the parts of a graph in which a weakly fair run can stay for ever. States and duties are numbers that the caller assigns.
+//! Finds the parts of a graph in which a weakly fair run can stay indefinitely. States and duties are numbers that the caller assigns.
 
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::{DiGraph, NodeIndex};
@@ -9,7 +9,7 @@ use rustc_hash::FxHashMap;
 pub struct Arc {
     /// The target state.
     pub to: u32,
-    /// Its duty. If steps of a duty stay possible for ever, a fair run takes one of them.
+    /// Its duty. If steps of a duty stay possible indefinitely, a fair run takes one of them.
     pub duty: Option<u16>,
 }
 
@@ -57,7 +57,7 @@ impl Arcs {
         (0..self.of(from).len()).map(move |number| Edge { from, number })
     }
 
-    /// Returns the largest parts of these states in which a fair run can stay for ever. A part is strongly connected, and each duty is
+    /// Returns the largest parts of these states in which a fair run can stay indefinitely. A part is strongly connected, and each duty is
     /// done within it or impossible in one of its states. This is exact for weak fairness, because a smaller cycle satisfies fewer
     /// duties. A state without duties is such a part, too. Calls `within` only for states in which a run can stay.
     pub fn fair_parts(&self, mut within: impl FnMut(usize) -> bool) -> Vec<Vec<usize>> {

@@ -37,7 +37,7 @@ pub enum Goal<'g, T> {
     LeadsTo(&'g dyn Fn(&T) -> bool, &'g dyn Fn(&T) -> bool),
 }
 
-/// A fair run on which the goal never comes: first `stem`, then `cycle` for ever.
+/// A fair run on which the goal never comes: first `stem`, then `cycle` indefinitely.
 pub struct Lasso<S: System> {
     /// From an initial state to the first state of the cycle.
     pub stem: Trace<S>,
@@ -78,7 +78,7 @@ impl<S: System> Graph<S> {
         self.states.len()
     }
 
-    /// Returns a fair run with the shortest stem on which the goal fails. If actions of one `class` stay possible for ever, a fair run
+    /// Returns a fair run with the shortest stem on which the goal fails. If actions of one `class` stay possible indefinitely, a fair run
     /// takes one of them. An action without a class need not be taken. An action that leaves the state as it is does not count as
     /// possible.
     pub fn violation<C: Ord>(
