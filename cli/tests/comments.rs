@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::repository::{contains_word, files, read};
 
-const CRATES: [&str; 9] = [
+const CRATES: [&str; 10] = [
     "autopsy",
     "sim-core",
     "models",
     "checker",
     "scenarios",
     "wire",
+    "real",
     "page",
     "cli",
     "benches",

@@ -1,0 +1,284 @@
+//! Finds or fetches the jars of a release of Kafka, and compiles Java sources against them.
+
+use std::ffi::OsString;
+use std::hash::{BuildHasher, Hash};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{env, fs};
+
+use rustc_hash::FxBuildHasher;
+
+use crate::Error;
+
+/// Flags with which a short-lived JVM needs the least CPU time.
+const QUICK: [&str; 4] = [
+    "-XX:TieredStopAtLevel=1",
+    "-XX:+UseSerialGC",
+    "-XX:-UsePerfData",
+    "-Xshare:auto",
+];
+const NEEDS_JDK: &str = "install a JDK, 17 or newer, and put it on PATH or set JAVA_HOME; \
+                         only the commands that run real Kafka need it";
+
+/// The jars of one release.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Kafka {
+    version: String,
+    libs: PathBuf,
+}
+
+impl Kafka {
+    /// Finds the Kafka that `--kafka` names: an unpacked release, a folder of jars, or a version such as `4.4.0`.
+    ///
+    /// Maven fetches a version that is not in the [`cache`]. Before that, `progress` gets a line for the user.
+    ///
+    /// # Errors
+    /// If there is no such Kafka, or the JDK or Maven is missing.
+    pub fn find(name: &str, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
+        let kafka = match Path::new(name) {
+            folder if folder.is_dir() => Self::in_folder(folder)?,
+            _ if is_version(name) => Self::of_version(&full_version(name), progress)?,
+            _ => {
+                let error = Error::new(format!("`{name}` is neither a folder nor a version of Kafka"));
+                return Err(error.help("name an unpacked release, a folder of its jars, or a version such as 4.4.0"));
+            }
+        };
+        jdk("java")?;
+        Ok(kafka)
+    }
+
+    /// Returns the Kafka in an unpacked release or in a folder of jars.
+    ///
+    /// # Errors
+    /// If the jars of a broker are not there.
+    pub fn in_folder(folder: &Path) -> Result<Self, Error> {
+        let inner = folder.join("libs");
+        let libs = if inner.is_dir() { &inner } else { folder };
+        let entries = fs::read_dir(libs).map_err(Error::at(libs))?.flatten();
+        let mut versions: Vec<String> = entries
+            .filter_map(|entry| broker_version(&entry.file_name().to_string_lossy()))
+            .collect();
+        versions.sort();
+        match &versions[..] {
+            [version] => Ok(Self {
+                version: version.clone(),
+                libs: std::path::absolute(libs).map_err(Error::at(libs))?,
+            }),
+            [] => Err(Error::new(format!("{} has no jar of a broker", libs.display()))
+                .help("a binary release has one, such as libs/kafka_2.13-4.4.0.jar")),
+            several => Err(Error::new(format!(
+                "{} has the jars of several releases: {}",
+                libs.display(),
+                several.join(", ")
+            ))),
+        }
+    }
+
+    /// Returns the version, such as `4.4.0`.
+    pub fn version(&self) -> &str {
+        &self.version
+    }
+
+    /// Returns the first two numbers of the version.
+    pub fn release(&self) -> (u32, u32) {
+        let mut numbers = self.version.split('.').map(|number| number.parse().unwrap_or(0));
+        (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0))
+    }
+
+    /// Returns the folder of the jars.
+    pub fn libs(&self) -> &Path {
+        &self.libs
+    }
+
+    /// Returns a `java` command with Kafka's jars and `classes` on its class path. Add further flags and the main class.
+    ///
+    /// # Errors
+    /// If there is no JDK.
+    pub fn java(&self, classes: Option<&Path>) -> Result<Command, Error> {
+        let mut command = Command::new(jdk("java")?);
+        command.args(QUICK).arg("-cp").arg(self.class_path(classes));
+        Ok(command)
+    }
+
+    /// Compiles Java sources, each a file name with its text, and returns the folder of their classes.
+    ///
+    /// The [`cache`] keeps the result for these sources and these jars.
+    ///
+    /// # Errors
+    /// If there is no JDK, or the sources do not compile against this release.
+    pub fn compile(&self, name: &str, sources: &[(&str, &str)]) -> Result<PathBuf, Error> {
+        let classes = self.cached(name, sources)?;
+        if classes.is_dir() {
+            return Ok(classes);
+        }
+        let work = beside(&classes)?;
+        let mut javac = Command::new(jdk("javac")?);
+        javac.args(QUICK.map(|flag| format!("-J{flag}")));
+        javac.args(["-nowarn", "-proc:none", "-encoding", "UTF-8", "-d", "classes", "-cp"]);
+        javac.arg(self.class_path(None)).current_dir(work.path());
+        for (file, text) in sources {
+            let path = work.path().join(file);
+            let folder = path.parent().unwrap_or(work.path());
+            let written = fs::create_dir_all(folder).and_then(|()| fs::write(&path, text));
+            written.map_err(Error::at(&path))?;
+            javac.arg(file);
+        }
+        finish(javac).map_err(|why| {
+            Error::new(format!(
+                "the {name} does not compile against Kafka {}:\n{why}",
+                self.version
+            ))
+        })?;
+        publish(&work.path().join("classes"), &classes)?;
+        Ok(classes)
+    }
+
+    /// Returns the path in the [`cache`] of something that is made from these jars and from `inputs`.
+    ///
+    /// # Errors
+    /// If the cache has no place.
+    pub fn cached(&self, name: &str, inputs: impl Hash) -> Result<PathBuf, Error> {
+        let digest = FxBuildHasher.hash_one((&self.libs, inputs));
+        let name = format!("{}-{digest:016x}", name.replace(' ', "-"));
+        Ok(cache()?.join(&self.version).join(name))
+    }
+
+    fn class_path(&self, classes: Option<&Path>) -> OsString {
+        let mut path = self.libs.join("*").into_os_string();
+        if let Some(classes) = classes {
+            path.push(if cfg!(windows) { ";" } else { ":" });
+            path.push(classes);
+        }
+        path
+    }
+
+    fn of_version(version: &str, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
+        let libs = cache()?.join(version).join("libs");
+        if !libs.is_dir() {
+            jdk("java")?;
+            let maven = on_path(if cfg!(windows) { "mvn.cmd" } else { "mvn" }).ok_or_else(|| {
+                Error::new(format!("Kafka {version} must be fetched, and there is no `mvn`"))
+                    .help("install Maven, or name an unpacked release: --kafka FOLDER")
+            })?;
+            progress(&format!("Maven fetches Kafka {version} into {}", libs.display()));
+            fetch(&maven, version, &libs)?;
+        }
+        Self::in_folder(&libs)
+    }
+}
+
+/// Returns the folder of fetched releases and compiled classes: `REAL_KAFKA_HOME`, or else `~/.cache/real-kafka`.
+///
+/// # Errors
+/// If neither that variable nor a home folder is set.
+pub fn cache() -> Result<PathBuf, Error> {
+    let named = env::var_os("REAL_KAFKA_HOME").filter(|name| !name.is_empty());
+    let at_home = || Some(env::home_dir()?.join(".cache").join("real-kafka"));
+    let folder = named.map(PathBuf::from).or_else(at_home);
+    let folder = folder.ok_or_else(|| Error::new("there is no home folder").help("set REAL_KAFKA_HOME to a folder"))?;
+    std::path::absolute(&folder).map_err(Error::at(&folder))
+}
+
+/// Returns the path of a program on `PATH`.
+pub(crate) fn on_path(program: &str) -> Option<PathBuf> {
+    let folders = env::var_os("PATH")?;
+    let mut paths = env::split_paths(&folders).map(|folder| folder.join(program));
+    paths.find(|path| path.is_file())
+}
+
+/// Runs a program to its end. The error has the first lines that it printed.
+pub(crate) fn finish(mut command: Command) -> Result<(), String> {
+    let output = command.stdin(Stdio::null()).output().map_err(|why| why.to_string())?;
+    if output.status.success() {
+        return Ok(());
+    }
+    let printed = [output.stdout, output.stderr].concat();
+    let text = String::from_utf8_lossy(&printed);
+    Err(text.lines().take(12).collect::<Vec<_>>().join("\n"))
+}
+
+/// Returns the path of a program of the JDK.
+fn jdk(program: &str) -> Result<PathBuf, Error> {
+    let file = format!("{program}{}", env::consts::EXE_SUFFIX);
+    let at_home = env::var_os("JAVA_HOME").map(|home| Path::new(&home).join("bin").join(&file));
+    let found = at_home.filter(|path| path.is_file()).or_else(|| on_path(&file));
+    found.ok_or_else(|| Error::new(format!("real Kafka needs a JDK, and there is no `{program}`")).help(NEEDS_JDK))
+}
+
+fn is_version(name: &str) -> bool {
+    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
+    (2..=3).contains(&name.split('.').count()) && name.split('.').all(is_number)
+}
+
+/// Completes `4.4` to `4.4.0`.
+fn full_version(name: &str) -> String {
+    match name.split('.').count() {
+        2 => format!("{name}.0"),
+        _ => name.to_owned(),
+    }
+}
+
+/// Returns the version in a name such as `kafka_2.13-4.4.0.jar`.
+fn broker_version(file: &str) -> Option<String> {
+    let (_, version) = file.strip_prefix("kafka_")?.strip_suffix(".jar")?.split_once('-')?;
+    is_version(version.trim_end_matches("-SNAPSHOT")).then(|| version.to_owned())
+}
+
+/// Returns a temporary folder on the file system of `target`.
+fn beside(target: &Path) -> Result<tempfile::TempDir, Error> {
+    let parent = target.parent().expect("it is inside the cache");
+    let made = fs::create_dir_all(parent).and_then(|()| tempfile::tempdir_in(parent));
+    made.map_err(Error::at(parent))
+}
+
+/// Moves a complete folder into the cache. Another process may have done so first.
+fn publish(made: &Path, target: &Path) -> Result<(), Error> {
+    match fs::rename(made, target) {
+        Err(why) if !target.is_dir() => Err(Error::at(target)(why)),
+        _ => Ok(()),
+    }
+}
+
+fn fetch(maven: &Path, version: &str, libs: &Path) -> Result<(), Error> {
+    let work = beside(libs)?;
+    let file = work.path().join("pom.xml");
+    fs::write(&file, pom(version)).map_err(Error::at(&file))?;
+    let mut command = Command::new(maven);
+    command.args(["--quiet", "--batch-mode", "dependency:copy-dependencies"]);
+    command.args(["-DoutputDirectory=libs", "-DincludeScope=runtime"]);
+    command.current_dir(work.path());
+    if let Err(why) = finish(command) {
+        drop(work);
+        // The folder of the version goes only if it is empty.
+        let _ = libs.parent().map(fs::remove_dir);
+        let first = why.lines().next().unwrap_or_default();
+        return Err(Error::new(format!("Maven cannot fetch Kafka {version}: {first}"))
+            .help("check the version and the network, or name an unpacked release: --kafka FOLDER"));
+    }
+    publish(&work.path().join("libs"), libs)
+}
+
+/// Returns a Maven project that depends on the broker, its tools, and the logging of its release.
+fn pom(version: &str) -> String {
+    let logging: &[(&str, &str, &str)] = match version.split('.').next() {
+        Some("2") => &[("org.slf4j", "slf4j-log4j12", "1.7.30")],
+        Some("3") => &[("org.slf4j", "slf4j-reload4j", "1.7.36")],
+        _ => &[
+            ("org.apache.logging.log4j", "log4j-slf4j-impl", "2.24.3"),
+            ("org.apache.logging.log4j", "log4j-core", "2.24.3"),
+        ],
+    };
+    let kafka = ["kafka_2.13", "kafka-tools"].map(|name| ("org.apache.kafka", name, version));
+    let dependencies = kafka.iter().chain(logging).map(|(group, name, version)| {
+        format!(
+            "<dependency><groupId>{group}</groupId><artifactId>{name}</artifactId>\
+             <version>{version}</version></dependency>\n"
+        )
+    });
+    format!(
+        "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\n\
+         <groupId>real</groupId><artifactId>kafka</artifactId><version>1</version>\n\
+         <dependencies>\n{}</dependencies></project>\n",
+        dependencies.collect::<String>()
+    )
+}
