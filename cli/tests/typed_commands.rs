@@ -47,6 +47,7 @@ fn notes_of_real_sessions_print_their_transcripts() {
 #[test]
 fn client_tools_and_faults_print_their_transcripts() {
     expect_file!["sessions/client-tools.txt"].assert_eq(&transcript("client-tools", "--preset kraft-4.4"));
+    expect_file!["sessions/machines.txt"].assert_eq(&transcript("machines", "--preset zk-2.5"));
     expect_file!["sessions/faults.txt"].assert_eq(&transcript("faults", "--preset kraft-4.4"));
 }
 

@@ -143,6 +143,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Command::Tool(call) => return self.apply_tool(call, origin),
             Command::Process(command) => self.change_processes(command)?,
             Command::Ls(ls) => self.ls(ls)?,
+            Command::Inspect(inspect) => self.inspect(&inspect.target)?,
             Command::Wait(span) => self.sleep(*span),
             Command::Client(ClientCommand::Produce(produce)) => self.produce_batches(produce)?,
             Command::Client(ClientCommand::Consume(partition, isolation)) => {

@@ -6,6 +6,7 @@
 //! | `driver` | advances the time, performs actions, waits |
 //! | `processes` | starts and stops processes, cuts and slows links |
 //! | `execute` | the one match over commands |
+//! | `inspect` | shows containers and the nodes of ZooKeeper |
 //! | `meanwhile` | events that happen while a script goes on |
 //! | `operator` | the admin tools |
 //! | `producers`, `consumers`, `jobs` | the tools that write and read records |
@@ -37,6 +38,7 @@ pub mod film;
 pub mod groups;
 mod grow;
 mod idle;
+mod inspect;
 mod jobs;
 pub(crate) mod journal;
 pub(crate) mod meanwhile;

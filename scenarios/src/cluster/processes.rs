@@ -116,6 +116,23 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 }
                 (LinkChange::Slow(_), ..) => Vec::new(),
             },
+            ProcessCommand::Links(change, id) => {
+                let controllers = config
+                    .quorum
+                    .iter()
+                    .flat_map(Roster::separate)
+                    .map(|(_, id)| Node::Voter(id));
+                let keeper = Some(config.keeper()).filter(|_| !config.has_quorum());
+                let (own, all) = (
+                    self.node(id.0),
+                    config.broker_ids().map(Node::Broker).chain(controllers),
+                );
+                let event = |other: Node| match change {
+                    LinkChange::Heal => Event::Heal(own.min(other), own.max(other)),
+                    _ => Event::Cut(own, other),
+                };
+                all.chain(keeper).filter(|other| *other != own).map(event).collect()
+            }
             ProcessCommand::HealAll => {
                 let cut = links(&self.timed.world).cut().iter();
                 let pairs: BTreeSet<(Node, Node)> = cut.map(|(from, to)| (*from.min(to), *from.max(to))).collect();
@@ -177,7 +194,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             ProcessCommand::Link(LinkChange::Slow(by), from, to) => {
                 self.slow_link(self.node(from.0), self.node(to.0), (*by).min(super::build::NEVER))
             }
-            ProcessCommand::Link(LinkChange::Reset, ..) | ProcessCommand::HealAll => {
+            ProcessCommand::Link(LinkChange::Reset, ..) | ProcessCommand::Links(..) | ProcessCommand::HealAll => {
                 for event in self.happenings(command) {
                     self.happen(event);
                 }

@@ -14,10 +14,10 @@ const PROGRAMS: [&str; 7] = [
 ];
 
 /// Interpreters and launchers of programs that a simulated cluster cannot run.
-const LAUNCHERS: &str = "python python3 java node go cargo mvn gradle ruby perl dotnet npm pip";
+const LAUNCHERS: &str = "python python3 java node go cargo mvn gradle ruby perl dotnet npm";
 
 /// Programs that are not modelled, with the way that works instead.
-const INSTEAD: [(&str, &str); 12] = [
+const INSTEAD: [(&str, &str); 15] = [
     (
         "help",
         "enter a command of Kafka such as `kafka-topics --list`, or `docker stop kafka1`",
@@ -47,12 +47,21 @@ const INSTEAD: [(&str, &str); 12] = [
         "`.events` prints the decisions of the controller",
     ),
     (
-        "zookeeper-shell",
-        "`kafka-topics --describe` shows the state of partitions",
+        "curl",
+        "no server responds here; `sim lag` judges consumers as Burrow does",
+    ),
+    ("nc telnet", "`netstat -nlp` lists the ports of the running brokers"),
+    (
+        "tree find",
+        "`ls kafka-1` lists a log directory, and `ls kafka-1/t-0` a partition",
+    ),
+    (
+        "xxd hexdump strings",
+        "`kafka-dump-log --print-data-log --files` prints a segment",
     ),
     ("kafka-replica-verification", "`.logs` prints the logs of all replicas"),
     (
-        "kcat",
+        "kcat kafkacat",
         "use Kafka's tools here, or `sim serve --kafka` for real programs",
     ),
     ("du", "`kafka-log-dirs --describe` prints the size of each replica"),
@@ -75,7 +84,10 @@ pub(super) fn script_of(class: &str) -> Result<&'static str, String> {
 /// Describes an unknown program.
 pub(super) fn unknown(name: &str) -> String {
     let problem = format!("{name} is not modelled");
-    if let Some((_, instead)) = INSTEAD.iter().find(|(known, _)| *known == name) {
+    if let Some((_, instead)) = INSTEAD
+        .iter()
+        .find(|(names, _)| names.split(' ').any(|known| known == name))
+    {
         return format!("{problem}: {instead}");
     }
     if LAUNCHERS.split(' ').any(|launcher| launcher == name) {

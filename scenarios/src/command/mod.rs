@@ -7,6 +7,7 @@
 //! | [`process`] | processes, disks and links |
 //! | [`client`] | single actions of producers and consumers |
 //! | [`files`] | the files of a broker |
+//! | [`inspect`] | shows containers, small files and the nodes of ZooKeeper |
 //! | `names` | finds the node that a container, a folder or an address means |
 //! | `hints` | suggests a program in place of an unknown one |
 //!
@@ -16,6 +17,7 @@ pub mod client;
 pub mod files;
 mod hints;
 pub mod ids;
+pub mod inspect;
 mod names;
 pub mod process;
 mod produced;
@@ -31,6 +33,7 @@ use sim_core::Span;
 use client::ClientCommand;
 use files::Ls;
 use ids::NodeId;
+use inspect::Inspect;
 use process::ProcessCommand;
 use tools::ToolCall;
 
@@ -67,6 +70,8 @@ pub enum Command {
     Client(ClientCommand),
     /// `ls` in the log directory of a broker.
     Ls(Ls),
+    /// `docker ps`, and other commands that only show something.
+    Inspect(Inspect),
     /// `sleep`
     Wait(Span),
 }
@@ -107,6 +112,9 @@ impl Command {
     pub fn parse(words: Words, context: &Context<'_>) -> Result<Self, String> {
         if let Some(command) = client::parse(&words) {
             return command.map(Self::Client);
+        }
+        if let Some(command) = inspect::parse(&words, context) {
+            return command.map(Self::Inspect);
         }
         if let Some(command) = process::parse(&words, context) {
             return command.map(Self::Process);
@@ -166,6 +174,7 @@ impl fmt::Display for Command {
             Self::Process(command) => command.fmt(f),
             Self::Client(command) => command.fmt(f),
             Self::Ls(ls) => ls.fmt(f),
+            Self::Inspect(inspect) => inspect.words.fmt(f),
             Self::Wait(span) => {
                 let (seconds, rest) = (span.as_us() / 1_000_000, span.as_us() % 1_000_000);
                 let time = format!("{seconds}.{rest:06}");

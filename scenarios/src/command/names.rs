@@ -40,6 +40,11 @@ impl Nodes {
         &self.all
     }
 
+    /// Returns the brokers in order.
+    pub fn brokers(&self) -> &[NodeId] {
+        &self.brokers
+    }
+
     /// Returns the node whose id is at the end of a name, such as `kafka2`.
     pub fn node(&self, name: &str) -> Option<NodeId> {
         named(name, &self.all)

@@ -97,6 +97,8 @@ pub enum ProcessCommand {
     Disk(DiskChange, NodeId),
     /// `.cut kafka1 kafka2`
     Link(LinkChange, NodeId, NodeId),
+    /// `.cut kafka1`: cuts or restores the links of a node to all other nodes.
+    Links(LinkChange, NodeId),
     /// `.heal`: restores all cut links.
     HealAll,
     /// `.snapshot kafka1`: replaces the start of a node's metadata log by a snapshot.
@@ -123,7 +125,10 @@ const DISKS: [(&str, DiskChange); 4] = [
 pub const FAULTS: [(&str, &str); 7] = [
     (".power kafka1", "a host loses power; `.power all` for all hosts"),
     (".disk full kafka1", "also fail, stall, resume and wipe"),
-    (".cut kafka1 kafka2", "drop packets; add `one-way` for one direction"),
+    (
+        ".cut kafka1 kafka2",
+        "drop packets; one name: all its links; or `one-way`",
+    ),
     (".heal kafka1 kafka2", "restore a cut link; all links without names"),
     (".reset kafka1 kafka2", "break the connections"),
     (".slow kafka1 kafka2 200ms", "add latency; 0 removes it"),
@@ -146,7 +151,15 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
     };
     Some(match words.program.as_str() {
         "docker" | "docker-compose" | "podman" => container_command(words, context.nodes),
-        "kill" => signal(&words.args).and_then(of_meant),
+        "kill" => signal(&words.args).and_then(|change| match with_process_ids(words, context.nodes) {
+            several if several.len() > 1 => Ok(ProcessCommand::Change(change, several, Vec::new())),
+            _ => of_meant(change),
+        }),
+        "zkServer" => match words.args.first().map(String::as_str) {
+            Some("start" | "start-foreground") => of_zookeeper(ProcessChange::Start),
+            Some("stop") => of_zookeeper(ProcessChange::Stop),
+            _ => Err("zkServer has start and stop here: `zkCli get /controller` shows whether it responds".to_owned()),
+        },
         "rm" => wipe(words, context.nodes),
         "kafka-server-start" => of_meant(ProcessChange::Start),
         "kafka-server-stop" => of_meant(ProcessChange::Stop),
@@ -181,6 +194,8 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
         },
         (".cut", [from, to]) => link(LinkChange::Cut, from, to)?,
         (".cut", [from, to, "one-way"]) => link(LinkChange::CutOneWay, from, to)?,
+        (".cut", [name]) => ProcessCommand::Links(LinkChange::Cut, nodes.id(name)?),
+        (".heal", [name]) => ProcessCommand::Links(LinkChange::Heal, nodes.id(name)?),
         (".heal", []) => ProcessCommand::HealAll,
         (".heal", [from, to]) => link(LinkChange::Heal, from, to)?,
         (".reset", [from, to]) => link(LinkChange::Reset, from, to)?,
@@ -212,6 +227,15 @@ fn meant(words: &Words, context: &Context<'_>) -> Result<NodeId, String> {
     node.ok_or_else(|| format!("{} names no broker: write `# broker 1` behind it", words.program))
 }
 
+/// Returns the nodes whose process ids are among the arguments.
+fn with_process_ids(words: &Words, nodes: &Nodes) -> Vec<Process> {
+    let known = words
+        .args
+        .iter()
+        .filter_map(|word| nodes.of_process(word.parse().ok()?));
+    known.map(Process::Node).collect()
+}
+
 /// Returns the change that the signal of `kill` causes.
 pub(super) fn signal(args: &[String]) -> Result<ProcessChange, String> {
     let mut flags = args.iter().skip_while(|word| !word.starts_with('-'));
@@ -231,29 +255,41 @@ pub(super) fn signal(args: &[String]) -> Result<ProcessChange, String> {
     }
 }
 
+/// Returns the verb of a command of Docker, and the arguments behind it.
+pub(super) fn docker_verb<'a>(mut args: &'a [&'a str]) -> (&'a str, &'a [&'a str]) {
+    loop {
+        args = match args {
+            ["compose" | "container", rest @ ..] | ["-f" | "--file" | "-p", _, rest @ ..] => rest,
+            [verb, rest @ ..] => return (verb, rest),
+            [] => return ("", args),
+        };
+    }
+}
+
 /// `docker stop kafka1`, `docker compose start kafka1`
 fn container_command(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, String> {
     let program = &words.program;
-    let mut args = words.args.iter().map(String::as_str).peekable();
-    let is_compose = args.next_if_eq(&"compose").is_some() || program == "docker-compose";
-    args.next_if_eq(&"container");
-    while args.next_if(|flag| ["-f", "--file", "-p"].contains(flag)).is_some() {
-        args.next();
-    }
-    let verb = args.next().unwrap_or_default();
-    let known = VERBS.iter().find(|(name, _)| *name == verb);
-    let mut change = match (known, verb) {
-        (Some((_, change)), _) => *change,
-        (None, "up" | "restart") => ProcessChange::Start,
-        (None, "ps" | "ls") => {
-            let others = "`kafka-topics --describe` shows which brokers lead and which are in sync";
-            return Err(format!("{program} {verb} is not modelled: {others}"));
+    let args: Vec<&str> = words.args.iter().map(String::as_str).collect();
+    let is_compose = args.first() == Some(&"compose") || program == "docker-compose";
+    let (verb, rest) = docker_verb(&args);
+    let refusal = |instead: &str| Err(format!("{program} {verb} is not modelled: {instead}"));
+    let mut change = match (VERBS.iter().find(|(name, _)| *name == verb), verb, rest) {
+        (Some((_, change)), ..) => *change,
+        (None, "up" | "restart", _) => ProcessChange::Start,
+        (None, "down", []) => ProcessChange::Stop,
+        (None, "network", ["disconnect", .., name]) => {
+            return Ok(ProcessCommand::Links(LinkChange::Cut, nodes.id(name)?));
         }
-        (None, _) => {
-            let verbs = "it has start, stop, restart, kill, pause and unpause here";
-            return Err(format!("{program} {verb} is not modelled: {verbs}"));
+        (None, "network", ["connect", .., name]) => {
+            return Ok(ProcessCommand::Links(LinkChange::Heal, nodes.id(name)?));
         }
+        (None, "down" | "rm" | "volume", _) => {
+            return refusal("`docker compose stop` stops all brokers, and `.disk wipe kafka1` empties a disk");
+        }
+        (None, "logs", _) => return refusal("`.events` prints what has happened in the cluster"),
+        (None, ..) => return refusal("it has ps, start, stop, restart, kill, pause and unpause here"),
     };
+    let mut args = rest.iter().copied();
     let (mut processes, mut names) = (Vec::new(), Vec::new());
     while let Some(word) = args.next() {
         match word {
@@ -318,6 +354,8 @@ impl fmt::Display for ProcessCommand {
             Self::Link(LinkChange::Slow(by), from, to) => {
                 format!(".slow kafka{from} kafka{to} {}", TimeSpan::from_micros(by.as_us()))
             }
+            Self::Links(LinkChange::Heal, id) => format!(".heal kafka{id}"),
+            Self::Links(_, id) => format!(".cut kafka{id}"),
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
         })

@@ -1,13 +1,13 @@
 //! Runs one program of a script: a command of the shell itself, a text tool, a script, or a command for the cluster.
 
-use super::Shell;
 use super::expand::with_escapes;
 use super::filters;
 use super::programs::{has_no_effect, is_own};
 use super::script::{Flow, Script, Stop, Stream, refused};
 use super::stdin::Stdin;
-use crate::command::ids::NodeId;
-use crate::command::{Command, Context, Input, Nodes, Words, is_for_cluster, program_name as name};
+use super::{Place, Shell};
+use crate::command::inspect::DataFile;
+use crate::command::{Command, Context, Input, Words, is_for_cluster, program_name as name};
 use crate::tools::ToolOutput;
 
 /// Programs that run the command behind them.
@@ -93,12 +93,27 @@ impl Script<'_> {
             return self.run_script(&script, args.to_vec());
         }
         let name = name(&words[0]).to_owned();
-        if self.builtin(&name, args)? || self.text_tool(&name, args)? {
+        if self.launch(&name, args, comment)? {
+            return Ok(());
+        }
+        let read = match name == "cat" || filters::is_tool(&name) {
+            true => self.read_data_files(args, comment)?,
+            false => Vec::new(),
+        };
+        let is_local = self
+            .builtin(&name, args)
+            .and_then(|is_one| Ok(is_one || self.text_tool(&name, args)?));
+        read.iter().for_each(|path| drop(self.shell.files.remove(path)));
+        if is_local? {
             return Ok(());
         }
         let output = match &self.container {
             _ if is_own(&name) && !is_for_cluster(&name) => self.machine.own(&words),
-            Some((container, broker)) if !self.machine.runs(*broker) => {
+            Some(Place {
+                name: container,
+                broker,
+                is_container: true,
+            }) if !self.machine.runs(*broker) => {
                 let error = format!("Error response from daemon: container {container} is not running");
                 Ok(ToolOutput::failure(Vec::new(), vec![error]))
             }
@@ -112,6 +127,20 @@ impl Script<'_> {
             self.print(Stream::Terminal, line + "\n");
         }
         Ok(())
+    }
+
+    /// Adds the text files of brokers that these arguments name to the files of the shell. Returns their paths.
+    fn read_data_files(&mut self, args: &[String], comment: &str) -> Flow<Vec<String>> {
+        let is_new = |path: &&String| DataFile::at(path).is_some() && self.shell.file(path).is_err();
+        let paths: Vec<String> = args.iter().filter(is_new).cloned().collect();
+        let mut texts = Vec::new();
+        for path in &paths {
+            let command = self.parse(Words::new("cat", [path]), comment);
+            let output = command.and_then(|command| self.machine.execute(&command));
+            texts.push(output.map_err(refused)?.stdout_text());
+        }
+        self.shell.files.extend(paths.iter().cloned().zip(texts));
+        Ok(paths)
     }
 
     /// Parses a program for the cluster. Only a console producer reads the standard input.
@@ -128,7 +157,7 @@ impl Script<'_> {
         let shell: &Shell = self.shell;
         let context = Context {
             nodes: &shell.nodes,
-            container: self.container.as_ref().map(|(_, broker)| *broker),
+            container: self.local_broker(),
             comment,
             read_file: &|name| shell.file(name),
         };
@@ -136,7 +165,7 @@ impl Script<'_> {
     }
 
     /// Reads the rest of the standard input.
-    fn read_all(&mut self) -> Option<String> {
+    pub(super) fn read_all(&mut self) -> Option<String> {
         self.input.take().map(|input| input.rest().to_owned())
     }
 
@@ -164,6 +193,10 @@ impl Script<'_> {
             }
             if WRAPPERS.contains(&program.as_str()) && words.len() > 1 {
                 self.unwrap_flags(&program, words);
+                // `watch` passes its words to a shell.
+                if program == "watch" && words.len() == 1 {
+                    words.splice(0..0, ["sh".to_owned(), "-c".to_owned()]);
+                }
                 continue;
             }
             let is_compose = words.get(1).is_some_and(|word| word == "compose");
@@ -175,7 +208,11 @@ impl Script<'_> {
             let place = container_name(words, verb + 1);
             let place = place.ok_or_else(|| refused(format!("{program} exec names no container")))?;
             let broker = self.shell.nodes.broker(&words[place]);
-            self.container = broker.map(|broker| (words[place].clone(), broker));
+            self.container = broker.map(|broker| Place {
+                name: words[place].clone(),
+                broker,
+                is_container: true,
+            });
             words.drain(..=place);
             words.retain(|word| word != "--");
             if words.is_empty() {
@@ -278,7 +315,8 @@ impl Script<'_> {
             }
             "export" | "declare" | "local" | "readonly" | "typeset" => self.shell.variables.extend(assignments(args)),
             "alias" => self.shell.aliases.extend(assignments(args)),
-            "cp" | "mv" => self.copy(args),
+            "cp" | "mv" | "scp" => self.copy(args),
+            "docker" | "kubectl" if args.first().is_some_and(|verb| verb == "cp") => self.copy(args),
             "unset" => args.iter().for_each(|name| drop(self.shell.variables.remove(name))),
             "let" => {
                 let text = args.join(",");
@@ -305,9 +343,11 @@ impl Script<'_> {
                 let text = crate::tools::files::clock(self.machine.time(), args.first().map(String::as_str));
                 self.print(Stream::Output, text + "\n");
             }
-            "ps" | "jps" | "pgrep" => status = self.processes(name, args),
-            _ if has_no_effect(name) => {}
-            _ => return Ok(false),
+            _ if has_no_effect(name, args) => {}
+            _ => match self.list_processes(name, args) {
+                Some(listed) => status = listed,
+                None => return Ok(false),
+            },
         }
         self.shell.status = status;
         Ok(true)
@@ -386,7 +426,9 @@ impl Script<'_> {
         if let [.., from, to] = args
             && let Some(text) = self.shell.files.get(from).cloned()
         {
-            self.shell.files.insert(to.clone(), text);
+            let path = to.split_once(':').map_or(to.as_str(), |(_host, path)| path);
+            let file = if path.ends_with('/') { from } else { "" };
+            self.shell.files.insert(format!("{path}{file}"), text);
         }
     }
 
@@ -434,8 +476,26 @@ impl Script<'_> {
         Ok(())
     }
 
+    /// `sed -i`. A file that the session does not have belongs to an installation, which is not simulated.
+    fn edit_in_place(&mut self, args: &[String], file: &str) -> Flow<()> {
+        let unknown =
+            |_| format!("{file} is no file of this session, so sed changes nothing: `--set` changes settings");
+        let text = self.shell.file(file).map_err(unknown).map_err(refused)?;
+        if let Some(filtered) = filters::run("sed", args, &|_| Ok(text.clone())) {
+            self.shell
+                .files
+                .insert(file.to_owned(), filtered.map_err(refused)?.text);
+        }
+        Ok(())
+    }
+
     /// Runs a text tool. Returns false if the program is none.
     fn text_tool(&mut self, name: &str, args: &[String]) -> Flow<bool> {
+        if let ("sed", [flag, rest @ .., file]) = (name, args)
+            && flag.starts_with("-i")
+        {
+            return self.edit_in_place(rest, file).map(|()| true);
+        }
         let input = self.input.clone().unwrap_or_default();
         let shell: &Shell = self.shell;
         let read = |file: Option<&str>| match file {
@@ -449,46 +509,6 @@ impl Script<'_> {
         self.shell.status = filtered.status;
         self.print(Stream::Output, filtered.text);
         Ok(true)
-    }
-
-    /// Lists the processes of the brokers as `ps`, `jps` and `pgrep` do. Returns 1 if `pgrep` finds none.
-    fn processes(&mut self, name: &str, args: &[String]) -> u8 {
-        let flags: String = args
-            .iter()
-            .filter(|word| word.len() < 5)
-            .map(|word| word.trim_start_matches('-'))
-            .collect();
-        let all = self.shell.nodes.all().iter().copied();
-        let running: Vec<NodeId> = all.filter(|node| self.machine.runs(*node)).collect();
-        let has_users = flags.contains('u') || flags.contains('f');
-        let line = |id: &NodeId| {
-            let (process, file) = (Nodes::process_id(*id), format!("config/server-{id}.properties"));
-            match name {
-                "jps" if flags.contains('l') || flags.contains('m') => format!("{process} kafka.Kafka {file}\n"),
-                "jps" => format!("{process} Kafka\n"),
-                _ if has_users => format!("kafka {process} 0.5 3.1 ? Sl 00:00 java -Xmx1G kafka.Kafka {file}\n"),
-                _ => format!("{process} ? Sl 0:15 java -Xmx1G kafka.Kafka {file}\n"),
-            }
-        };
-        if name != "pgrep" {
-            self.print(Stream::Output, running.iter().map(line).collect::<String>());
-            return 0;
-        }
-        let pattern = args
-            .iter()
-            .rfind(|word| !word.starts_with('-'))
-            .map_or("", String::as_str);
-        let meant = self.shell.nodes.node(pattern);
-        let is_any = ["kafka", "java", "kafka.Kafka"].contains(&pattern);
-        let found: Vec<NodeId> = running.into_iter().filter(|id| is_any || meant == Some(*id)).collect();
-        self.print(
-            Stream::Output,
-            found
-                .iter()
-                .map(|id| format!("{}\n", Nodes::process_id(*id)))
-                .collect::<String>(),
-        );
-        u8::from(found.is_empty())
     }
 }
 

@@ -1,6 +1,9 @@
 //! Text tools that people put behind commands: `grep`, `head`, `wc`, `awk` and others, as functions of their input.
 
 use regex_lite::Regex;
+use serde_json::Value;
+
+use super::awk::awk;
 
 /// The output of a text tool.
 #[derive(Debug, PartialEq, Eq)]
@@ -10,7 +13,7 @@ pub(super) struct Filtered {
 }
 
 impl Filtered {
-    fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>) -> Self {
+    pub(super) fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>) -> Self {
         let text = lines
             .into_iter()
             .flat_map(|line| [line.as_ref().to_owned(), "\n".to_owned()]);
@@ -22,15 +25,15 @@ impl Filtered {
 }
 
 /// The words of a call: flags with their values, and the others.
-struct Call<'a> {
+pub(super) struct Call<'a> {
     program: &'a str,
     flags: Vec<(char, Option<&'a str>)>,
-    others: Vec<&'a str>,
+    pub(super) others: Vec<&'a str>,
 }
 
 impl<'a> Call<'a> {
     /// Splits the arguments. The letters of `with_value` are flags with a value, those of `alone` have none.
-    fn of(program: &'a str, args: &'a [String], alone: &str, with_value: &str) -> Result<Self, String> {
+    pub(super) fn of(program: &'a str, args: &'a [String], alone: &str, with_value: &str) -> Result<Self, String> {
         let (mut flags, mut others) = (Vec::new(), Vec::new());
         let mut args = args.iter().map(String::as_str);
         while let Some(word) = args.next() {
@@ -65,7 +68,7 @@ impl<'a> Call<'a> {
         self.flags.iter().any(|(flag, _)| *flag == letter)
     }
 
-    fn value(&self, letter: char) -> Option<&'a str> {
+    pub(super) fn value(&self, letter: char) -> Option<&'a str> {
         self.flags
             .iter()
             .find_map(|(flag, value)| value.filter(|_| *flag == letter))
@@ -94,14 +97,20 @@ pub(super) fn run(program: &str, args: &[String], read: &Read<'_>) -> Option<Res
         "cut" => cut(args, read),
         "tr" => translate(args, read),
         "awk" | "gawk" => awk(args, read),
+        "jq" => jq(args, read),
         "sed" => sed(args, read),
         "less" | "more" | "column" | "tac" | "rev" => pages(program, args, read),
         _ => return None,
     })
 }
 
+/// Returns true if a program is a text tool.
+pub(super) fn is_tool(program: &str) -> bool {
+    run(program, &[], &|_| Ok(String::new())).is_some()
+}
+
 /// Returns the content of all files, or the standard input.
-fn input(files: &[&str], read: &Read<'_>) -> Result<String, String> {
+pub(super) fn input(files: &[&str], read: &Read<'_>) -> Result<String, String> {
     match files {
         [] => read(None),
         files => files.iter().map(|file| read(Some(file))).collect(),
@@ -137,7 +146,7 @@ fn extended(pattern: &str) -> String {
     converted
 }
 
-fn regex(pattern: &str, ignores_case: bool) -> Result<Regex, String> {
+pub(super) fn regex(pattern: &str, ignores_case: bool) -> Result<Regex, String> {
     let prefix = if ignores_case { "(?i)" } else { "" };
     Regex::new(&format!("{prefix}{pattern}")).map_err(|_| format!("the pattern `{pattern}` is not modelled"))
 }
@@ -384,70 +393,32 @@ fn translate(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
     })
 }
 
-/// Decides by its number and its text whether a line is wanted.
-type Wanted = Box<dyn Fn(usize, &str) -> bool>;
-
-/// Runs an `awk` program of the form `PATTERN {print $1, "text", $NF}`.
-fn awk(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
-    let call = Call::of("awk", args, "", "Fv")?;
-    let refusal = || "awk is modelled for `{print $1, $2}` with `/word/` or `NR>1` before it".to_owned();
-    let (program, files) = call.others.split_first().ok_or_else(refusal)?;
-    let (pattern, action) = program.split_once('{').unwrap_or((program, "print}"));
-    let action = action
-        .trim()
-        .strip_suffix('}')
-        .ok_or_else(refusal)?
-        .trim()
-        .trim_end_matches(';');
-    let items = action.strip_prefix("print").ok_or_else(refusal)?;
-    let pattern = pattern.trim();
-    let number = |text: &str| text.trim().parse::<usize>().map_err(|_| refusal());
-    let wanted: Wanted = if pattern.is_empty() {
-        Box::new(|_, _| true)
-    } else if let Some(word) = pattern.strip_prefix('/').and_then(|pattern| pattern.strip_suffix('/')) {
-        let word = regex(word, false)?;
-        Box::new(move |_, line| word.is_match(line))
-    } else if let Some(line) = pattern.strip_prefix("NR==") {
-        let line = number(line)?;
-        Box::new(move |at, _| at == line)
-    } else if let Some(line) = pattern.strip_prefix("NR>") {
-        let line = number(line)?;
-        Box::new(move |at, _| at > line)
-    } else {
-        return Err(refusal());
-    };
-    let text = input(files, read)?;
-    let mut lines = Vec::new();
-    for (at, line) in text.lines().enumerate().filter(|(at, line)| wanted(at + 1, line)) {
-        let fields: Vec<&str> = match call.value('F') {
-            Some(separator) => line.split(separator).collect(),
-            None => line.split_whitespace().collect(),
-        };
-        let item = |item: &str| -> Option<String> {
-            let item = item.trim();
-            let text = item.strip_prefix('"').and_then(|item| item.strip_suffix('"'));
-            Some(match item {
-                "" | "$0" => line.to_owned(),
-                "NR" => (at + 1).to_string(),
-                "NF" => fields.len().to_string(),
-                "$NF" => fields.last().copied().unwrap_or_default().to_owned(),
-                _ => match text {
-                    Some(text) => text.to_owned(),
-                    None => {
-                        let number: usize = item.strip_prefix('$')?.parse().ok()?;
-                        fields
-                            .get(number.checked_sub(1)?)
-                            .copied()
-                            .unwrap_or_default()
-                            .to_owned()
-                    }
-                },
-            })
-        };
-        let parts: Option<Vec<String>> = items.split(',').map(item).collect();
-        lines.push(parts.ok_or_else(refusal)?.join(" "));
+/// Runs `jq` with a path such as `.` or `.brokers[0].logDirs[]`.
+fn jq(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+    let call = Call::of("jq", args, "rcM", "")?;
+    let (path, files) = call.others.split_first().unwrap_or((&".", &[]));
+    let is_plain = |letter: char| letter.is_alphanumeric() || "._[]".contains(letter);
+    if !path.starts_with('.') || !path.chars().all(is_plain) {
+        return Err("jq is modelled for paths such as `.` and `.brokers[0].logDirs[]`".to_owned());
     }
-    Ok(Filtered::lines(lines))
+    let text = input(files, read)?;
+    let parsed: Result<Vec<Value>, _> = serde_json::Deserializer::from_str(&text).into_iter().collect();
+    let mut values = parsed.map_err(|why| format!("jq gets no JSON: {why}"))?;
+    for step in path.split(['.', '[']).filter(|step| !step.is_empty()) {
+        let inner = |value: Value| match (step.strip_suffix(']').map(str::parse::<usize>), value) {
+            (None, value) => vec![value[step].clone()],
+            (Some(Ok(at)), value) => vec![value[at].clone()],
+            (Some(Err(_)), Value::Array(items)) => items,
+            (Some(Err(_)), Value::Object(fields)) => fields.into_values().collect(),
+            (Some(Err(_)), _) => Vec::new(),
+        };
+        values = values.into_iter().flat_map(inner).collect();
+    }
+    Ok(Filtered::lines(values.iter().map(|value| match value {
+        Value::String(text) if call.has('r') => text.clone(),
+        _ if call.has('c') => value.to_string(),
+        _ => format!("{value:#}"),
+    })))
 }
 
 /// Runs `sed s/one/two/g`, `sed -n 2,5p` and `sed 1d`.
@@ -521,6 +492,12 @@ mod tests {
         check("tr a-z A-Z", table, "A 3\nB 20\nA 3\n");
         check("tr -d \\n", table, "a 3b 20a 3");
         check("awk NR>1{print_$2,\"of\",$1}", table, "20 of b\n3 of a\n");
+        check("awk {sum_+=_$2}_END_{print_\"all:_\"_sum}", table, "all: 26\n");
+        check("awk $2>3", table, "b 20\n");
+        check("awk $1==\"a\"{n++}END{print_n}", table, "2\n");
+        check("awk -F: /t/{print_$NF}", "t:0:7\nu:0:1\n", "7\n");
+        check("jq -r .a[].b", r#"{"a":[{"b":"x"},{"b":2}]}"#, "x\n2\n");
+        check("jq .", r#"{"a":1}"#, "{\n  \"a\": 1\n}\n");
         check("sed s/\\(.\\)_3/<\\1>/", table, "<a>\nb 20\n<a>\n");
         check("sed -n 2,3p", table, "b 20\na 3\n");
         check("sed 1d", table, "b 20\na 3\n");

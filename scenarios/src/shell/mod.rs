@@ -3,20 +3,23 @@
 //! | module | job |
 //! |---|---|
 //! | `notes` | finds the commands in scripts, Markdown files and transcripts |
-//! | `rewrite` | replaces aliases and `systemctl` by the commands that they stand for |
+//! | `rewrite` | replaces aliases, `systemctl`, `ssh` and `xargs` by the commands that they stand for |
 //! | `script` | executes lists, pipes, redirections, loops, conditions and functions |
 //! | `expand`, `arithmetic`, `conditions` | the parts of a command line that a shell replaces |
 //! | `builtins` | finds the program of a command, and runs the commands of a shell |
-//! | `filters` | text tools such as `grep` |
+//! | `filters`, `awk` | text tools such as `grep` |
+//! | `hosts` | lists and signals the processes of brokers |
 //! | `programs` | the names of programs that notes contain |
 //! | `stdin` | the unread input of a command |
 //! | [`terminal`] | executes the commands on a simulated cluster |
 
 mod arithmetic;
+mod awk;
 mod builtins;
 mod conditions;
 mod expand;
 mod filters;
+mod hosts;
 mod notes;
 mod programs;
 mod rewrite;
@@ -40,8 +43,17 @@ pub use notes::{Entered, Lines, commands};
 /// Shell variables with their values.
 type Variables = BTreeMap<String, String>;
 
-/// The name of a container and its broker. `None` for other machines.
-pub type Container = Option<(String, NodeId)>;
+/// The container or the host of a broker.
+#[derive(Clone)]
+struct Place {
+    name: String,
+    broker: NodeId,
+    /// Whether it ends with its broker.
+    is_container: bool,
+}
+
+/// The place in which a command runs. `None` for other machines.
+type Container = Option<Place>;
 
 /// The cluster on which commands run.
 pub trait Machine {
@@ -91,7 +103,7 @@ pub struct Shell {
     arguments: Vec<String>,
     /// The exit status of the last command.
     status: u8,
-    /// The shells that are open in containers (`docker exec -it kafka1 bash`), each with its broker.
+    /// The shells that are open in containers (`docker exec -it kafka1 bash`) and on hosts (`ssh kafka1`).
     inside: Vec<Container>,
 }
 
@@ -146,7 +158,15 @@ impl Shell {
             .get(name)
             .or_else(|| self.files.get(name.trim_start_matches("./")));
         let content = written.cloned().or_else(|| (self.read_file)(name));
-        content.ok_or_else(|| format!("there is no file {name}"))
+        content.ok_or_else(|| match name.rsplit('/').next() {
+            Some("server.log" | "controller.log" | "state-change.log") => {
+                format!("there is no file {name}: `.events` prints what has happened in the cluster")
+            }
+            _ if name.contains("server") && name.ends_with(".properties") => {
+                format!("there is no file {name}: `kafka-configs --describe --all --broker 1` prints the settings")
+            }
+            _ => format!("there is no file {name}"),
+        })
     }
 
     /// Returns a script that earlier commands have written.

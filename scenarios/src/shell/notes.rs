@@ -299,6 +299,9 @@ fn waits_for_records(program: &Program) -> bool {
 
 /// Returns the text after a prompt, such as `$ `, `[root@host ~]# ` or `C:\kafka>`. A single `#` begins a comment.
 fn after_prompt(line: &str) -> Option<&str> {
+    if let Some((_, command)) = line.strip_prefix("[zk: ").and_then(|rest| rest.split_once("] ")) {
+        return Some(command);
+    }
     let at = line.find(['$', '#', '%', '>'])?;
     let (head, rest) = (line[..at].trim(), &line[at + 1..]);
     let is_prompt = match &line[at..=at] {
@@ -424,6 +427,7 @@ mod tests {
             "me@mac kafka % ",
             "PS C:\\kafka> ",
             "C:\\kafka>",
+            "[zk: localhost:2181(CONNECTED) 0] ",
         ] {
             check(
                 &format!("{prompt}kafka-topics --list\norders\n"),

@@ -12,6 +12,7 @@ use brush_parser::{ParseError, Parser, ParserOptions};
 use super::expand::Unset;
 use super::stdin::Stdin;
 use super::{Container, Machine, Shell};
+use crate::command::ids::NodeId;
 
 /// Maximum number of commands that one line or script executes.
 const COMMANDS_MAX: usize = 1_000_000;
@@ -145,6 +146,11 @@ impl<'s> Script<'s> {
             depth: 0,
             commands: 0,
         }
+    }
+
+    /// Returns the broker of the container or the host in which the command runs.
+    pub(super) fn local_broker(&self) -> Option<NodeId> {
+        self.container.as_ref().map(|place| place.broker)
     }
 
     /// Adds text to a stream.

@@ -70,7 +70,7 @@ pub fn is_quick(command: &Command) -> bool {
         Command::Tool(call) => matches!(call.tool, Tool::DumpLog(_) | Tool::Help(_)) || call.words.has("random-uuid"),
         other => matches!(
             other,
-            Command::Wait(_) | Command::Ls(_) | Command::Client(ClientCommand::Jobs)
+            Command::Wait(_) | Command::Ls(_) | Command::Inspect(_) | Command::Client(ClientCommand::Jobs)
         ),
     }
 }

@@ -5,6 +5,7 @@
 //! The output is based on recordings of real clusters. Comments mark the parts that are based only on Kafka's source.
 
 pub mod configs;
+pub(crate) mod containers;
 pub mod describe;
 pub mod dump_log;
 pub mod edition;

@@ -89,7 +89,9 @@ impl Machine for Remote<'_> {
             }
             Command::Wait(span) => self.control.sleep(*span).map(|()| ToolOutput::default()),
             Command::Process(ProcessCommand::Restart(processes, names)) => self.restart(processes, names),
-            Command::Process(_) | Command::Tool(_) | Command::Client(_) | Command::Ls(_) => self.send(command),
+            Command::Process(_) | Command::Tool(_) | Command::Client(_) | Command::Ls(_) | Command::Inspect(_) => {
+                self.send(command)
+            }
         };
         self.has_failed = output.as_ref().is_ok_and(|output| output.exit_code != 0);
         output.map_err(|why| why.0)
@@ -130,6 +132,6 @@ fn needs_real_client(command: &Command) -> bool {
                 | Tool::DumpLog(_)
         ),
         Command::Client(_) => true,
-        Command::Process(_) | Command::Ls(_) | Command::Wait(_) => false,
+        Command::Process(_) | Command::Ls(_) | Command::Inspect(_) | Command::Wait(_) => false,
     }
 }

@@ -6,14 +6,16 @@ use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
 use crate::cluster::execute::NotModelled;
 use crate::cluster::names::{name, partition};
+use crate::cluster::view::CLUSTER_ID;
 use crate::command::files::{Directory, Ls, SegmentPath};
+use crate::command::inspect::DataFile;
 use crate::command::tools::nodes::DumpLog;
 use crate::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};
 use crate::segments::{Segment, StoredBatch};
 use crate::tools::dump_log::{dump, dump_index, without_horizons};
 use crate::tools::edition::Release;
 use crate::tools::files::{File, Listed, list};
-use crate::tools::{ToolOutput, TopicPartition};
+use crate::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 
 /// The files of a log directory that belong to no partition.
 const CHECKPOINTS: [&str; 5] = [
@@ -32,6 +34,53 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let Directory { broker, partition } = &ls.directory;
         let listed = self.list_files((*broker, &ls.path), partition.as_ref(), ls.form);
         listed.ok_or_else(|| NotModelled(format!("broker {broker} has no such directory")))
+    }
+
+    /// `cat` of a text file in a log directory.
+    ///
+    /// Differs from Kafka: partitions are in the order of their creation, and `meta.properties` has no comments.
+    pub(in crate::cluster) fn data_file(&mut self, at: &Directory, file: DataFile) -> Result<ToolOutput, NotModelled> {
+        let (id, places) = (at.broker, self.places(at.broker));
+        let config = self.timed.world.config();
+        let place = at.partition.as_ref().and_then(|name| partition(config, name));
+        let place = place.filter(|place| places.contains_key(place));
+        let checkpoint = |rows: Vec<String>| [vec!["0".to_owned(), rows.len().to_string()], rows].concat();
+        let lines = match (
+            file,
+            &at.partition,
+            place.and_then(|place| Some((place, self.log(id, place)?))),
+        ) {
+            (DataFile::LeaderEpochs, _, Some((_, log))) => checkpoint(
+                log.epochs()
+                    .iter()
+                    .map(|(epoch, start)| format!("{} {}", epoch.0, start.0))
+                    .collect(),
+            ),
+            (DataFile::PartitionMetadata, _, Some((place, _))) => {
+                let topic = TopicId::from_index(u32::from(config.placed(place).topic.0));
+                vec!["version: 0".to_owned(), format!("topic_id: {topic}")]
+            }
+            (DataFile::HighWatermarks, None, _) => {
+                let row = |place: &Partition| {
+                    let (name, offset) = (name(config, *place), self.log(id, *place)?.checkpoint());
+                    Some(format!("{} {} {}", name.topic, name.partition, offset.0))
+                };
+                checkpoint(places.keys().filter_map(row).collect())
+            }
+            (DataFile::MetaProperties, None, _) if !self.blank_disks.contains(&id) => {
+                let (version, key) = match self.edition.control_plane() {
+                    ControlPlane::Kraft => (1, "node.id"),
+                    ControlPlane::ZooKeeper => (0, "broker.id"),
+                };
+                vec![
+                    format!("{key}={id}"),
+                    format!("version={version}"),
+                    format!("cluster.id={CLUSTER_ID}"),
+                ]
+            }
+            _ => return Err(NotModelled(format!("broker {id} has no such file"))),
+        };
+        Ok(ToolOutput::success(lines))
     }
 
     /// `kafka-dump-log`

@@ -218,6 +218,11 @@ pub(super) fn parse(mut words: Words, context: &Context<'_>) -> Result<ToolCall,
             call.tool = Tool::Help(help.render().to_string());
             return Ok(call);
         }
+        Err(_) if name == "kafka-topics" && call.words.has("--alter") && call.words.has("--config") => {
+            return Err(
+                "kafka-topics --alter changes no settings: use `kafka-configs --alter --add-config`".to_owned(),
+            );
+        }
         Err(error) => return Err(explained(&name, &error)),
     };
     let given = matches.subcommand_matches(&name).expect("the tool is the only verb");
