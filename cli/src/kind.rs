@@ -1,6 +1,7 @@
 //! Recognises files that a command does not accept, and suggests the command that accepts them.
 
 use scenarios::import::Form;
+use scenarios::input::outer_fields;
 use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::shell::quoted;
 use scenarios::tools::pasted;
@@ -83,7 +84,7 @@ impl File {
             .lines()
             .find(code)
             .filter(|line| line.trim_start().starts_with(['(', '{']))
-            .and_then(|_| of_fields(&fields(text)))
+            .and_then(|_| of_fields(&outer_fields(text)))
         {
             return Some(file);
         }
@@ -262,34 +263,6 @@ fn is_answer(text: &str) -> bool {
     schema.is_some_and(|schema| schema.starts_with("sim."))
 }
 
-/// Returns the names of the outermost fields of a RON text. Finds only names at the start of a line.
-fn fields(text: &str) -> Vec<&str> {
-    let mut depth = 0_usize;
-    let mut names = Vec::new();
-    for line in text.lines() {
-        let code = line.split("//").next().unwrap_or_default();
-        let inner = code.trim_start().trim_start_matches(['(', '{']);
-        if depth <= 1
-            && let Some((name, _)) = inner.split_once(':')
-            && !name.trim().is_empty()
-            && name
-                .trim()
-                .chars()
-                .all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
-        {
-            names.push(name.trim());
-        }
-        for letter in code.chars() {
-            match letter {
-                '(' | '[' | '{' => depth += 1,
-                ')' | ']' | '}' => depth = depth.saturating_sub(1),
-                _ => {}
-            }
-        }
-    }
-    names
-}
-
 fn of_fields(names: &[&str]) -> Option<File> {
     let has = |wanted: &[&str]| wanted.iter().all(|name| names.contains(name));
     let setting = |name: &&str| SETTINGS.iter().any(|setting| setting.name.replace('-', "_") == **name);
@@ -328,6 +301,10 @@ mod tests {
         for (text, kind) in [
             (
                 "(\n name: \"x\",\n control: Kraft(controllers: [1]),\n)",
+                File::Scenario,
+            ),
+            (
+                r#"(name: "x: (", brokers: [1], script: [Produce(topic: "t", partition: 0)])"#,
                 File::Scenario,
             ),
             ("(\n    format: 1,\n    steps: [],\n)", File::Trace),

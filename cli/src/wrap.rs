@@ -1,6 +1,6 @@
 //! Wraps text to the width of the terminal.
 
-use unicode_width::UnicodeWidthStr;
+use scenarios::input::wrap::{columns, lines};
 
 /// Minimum width of a wrapped cell. A cell with less space moves to the next line.
 const COLUMNS_MIN: usize = 24;
@@ -122,35 +122,9 @@ fn arranged(cells: &[Cell], width: usize) -> String {
 
 /// Appends words from the column `indent` on, and returns the column of their end.
 fn push_wrapped(out: &mut String, text: &str, indent: usize, width: usize) -> usize {
-    let mut used = indent;
-    for piece in pieces(text, width.saturating_sub(indent)) {
-        let size = columns(&piece);
-        if used > indent && used + 1 + size > width {
-            *out += &format!("\n{:indent$}{piece}", "");
-            used = indent + size;
-        } else {
-            let gap = if used > indent { " " } else { "" };
-            *out += &format!("{gap}{piece}");
-            used += gap.len() + size;
-        }
-    }
-    used
-}
-
-/// Splits a text at spaces, except within a command in backticks and around an arrow.
-fn pieces(text: &str, width: usize) -> Vec<String> {
-    let mut pieces: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        let joins = |last: &&mut String| {
-            let is_open = last.matches('`').count() % 2 == 1;
-            (is_open || word == "->" || last.ends_with(" ->")) && columns(last) + 1 + columns(word) <= width
-        };
-        match pieces.last_mut().filter(joins) {
-            Some(last) => *last += &format!(" {word}"),
-            None => pieces.push(word.to_owned()),
-        }
-    }
-    pieces
+    let lines = lines(text, width.saturating_sub(indent));
+    *out += &lines.join(&format!("\n{:indent$}", ""));
+    indent + lines.last().map_or(0, |line| columns(line))
 }
 
 /// Whether a cell is a sentence, and not a command or a log.
@@ -169,11 +143,6 @@ fn is_drawn(line: &str) -> bool {
 
 fn leading_spaces(text: &str) -> usize {
     text.len() - text.trim_start_matches(' ').len()
-}
-
-/// Returns the width of a text without its colours.
-fn columns(text: &str) -> usize {
-    plain(text).width()
 }
 
 /// Returns a text without its colours.

@@ -1,4 +1,4 @@
-//! Checks that the files and the layers of `models`, and the layers of `cli`, have no import circles.
+//! Checks that the files and the layers of `models`, and the layers of `scenarios` and `cli`, have no import circles.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -31,7 +31,7 @@ fn files_of_the_models_have_no_import_circles() {
 
 #[test]
 fn layers_have_no_import_circles() {
-    for name in ["models", "cli"] {
+    for name in ["models", "scenarios", "cli"] {
         assert_no_circles(&format!("layers of {name}"), &layers_of(name));
     }
 }
@@ -132,6 +132,9 @@ impl Sources {
                 .to_string_lossy()
                 .into_owned();
             let inner = join(module, std::slice::from_ref(&name));
+            if name == "tests" {
+                continue;
+            }
             if path.is_dir() {
                 self.read(&path, &inner);
                 continue;

@@ -245,15 +245,15 @@ fn signs_of_a_word_processor_and_control_characters_are_named() {
             error[scenario]: this id has the control character U+001B
              --> control-characters.ron:3:22
               |
-            3 | clients:[Producer(id:"A\u{1b}[31mRED\u{1b}]0;title\u{7}\"q\" <b>&x; =1+1 ...
-              |                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            3 | ...cer(id:"A\u{1b}[31mRED\u{1b}]0;title\u{7}\"q\" <b>&x; =1+1 \\ \n- fake...
+              |           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
               = help: remove the control character
 
             error[scenario]: this rack has the control character U+001B
              --> control-characters.ron:4:10
               |
             4 | racks:{1:"A\u{1b}[31mRED\u{1b}]0;title\u{7}\"q\" <b>&x; =1+1 \\ \n- fake:...
-              |          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+              |          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
               = help: remove the control character
             exit 4
         "#]],

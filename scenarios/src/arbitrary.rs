@@ -24,6 +24,7 @@
 use std::ops::RangeInclusive;
 
 use models::rules::PRESETS;
+use models::terms::faults::Fault;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy};
 use proptest::sample::{select, subsequence};
@@ -191,50 +192,16 @@ pub fn faults(most: Faults) -> impl Strategy<Value = Faults> {
     let admin = most.admin.clone();
     let count = admin.len();
     let commands = subsequence(admin, 0..=count);
-    let processes = (
-        0..=most.kill,
-        0..=most.power,
-        0..=most.power_all,
-        0..=most.wipe,
-        0..=most.pause,
-        0..=most.stop,
-    );
-    let network = (
-        0..=most.reset,
-        0..=most.cut,
-        0..=most.cut_one_way,
-        0..=most.late,
-        0..=most.expiry,
-    );
-    let disks = (
-        0..=most.slow_disk,
-        0..=most.dir_fail,
-        0..=most.full_disk,
-        0..=most.snapshot,
-    );
-    (processes, network, disks, commands).prop_map(|(processes, network, disks, admin)| {
-        let (kill, power, power_all, wipe, pause, stop) = processes;
-        let (reset, cut, cut_one_way, late, expiry) = network;
-        let (slow_disk, dir_fail, full_disk, snapshot) = disks;
-        Faults {
-            kill,
-            power,
-            power_all,
-            wipe,
-            pause,
-            stop,
-            reset,
-            cut,
-            cut_one_way,
-            late,
-            slow_disk,
-            dir_fail,
-            full_disk,
-            expiry,
-            snapshot,
+    let numbers: Vec<_> = Fault::ALL.iter().map(|fault| 0..=most.number(*fault)).collect();
+    (numbers, commands).prop_map(|(numbers, admin)| {
+        let mut faults = Faults {
             admin,
             ..Faults::default()
+        };
+        for (fault, number) in Fault::ALL.iter().zip(numbers) {
+            faults.number_mut(*fault).into_iter().for_each(|field| *field = number);
         }
+        faults
     })
 }
 
@@ -270,7 +237,7 @@ mod tests {
 
     use super::{Size, presets, scenarios};
     use crate::build::{build, names};
-    use crate::scenario::diagnostic::Severity;
+    use crate::input::diagnostic::Severity;
     use crate::scenario::load::{check, load, to_ron};
     use crate::scenario::schema::{Faults, Scenario};
     use crate::testing::{Subject, Why, try_seeds};

@@ -1,6 +1,5 @@
 //! The scenarios and recordings that are embedded in the program, and the rule sets of the tour.
 
-use crate::bugs;
 use crate::build::names;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::load::load;
@@ -114,10 +113,21 @@ impl Builtin {
     }
 }
 
+/// An embedded folder of the catalogue of bugs.
+pub(crate) struct Embedded {
+    pub(crate) name: &'static str,
+    pub(crate) card: Option<&'static str>,
+    pub(crate) scenario: Option<Builtin>,
+    pub(crate) regression: Option<&'static str>,
+}
+
+/// All embedded folders, ordered by name. The build script lists them.
+pub(crate) const FOLDERS: &[Embedded] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
+
 /// Returns the scenario with this name or folder. Includes those of the catalogue of bugs.
 pub fn find(name: &str) -> Option<&'static Builtin> {
     ALL.iter()
-        .chain(bugs::scenarios())
+        .chain(FOLDERS.iter().filter_map(|folder| folder.scenario.as_ref()))
         .find(|builtin| builtin.folder == name || builtin.name() == name)
 }
 

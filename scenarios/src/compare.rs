@@ -15,10 +15,10 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch, Span};
 
 use crate::build::{Refusal, build};
+use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::losses::{Loss, losses};
 use crate::player::{About, Ended, Entry, Options, Played, play};
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
 use crate::scenario::schema::{Control, NodeId, Scenario};
 
 pub use apart::{Counted, Difference, acts_apart, steps_apart};

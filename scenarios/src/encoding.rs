@@ -2,12 +2,11 @@
 
 use std::borrow::Cow;
 
-use crate::scenario::diagnostic::{Diagnostic, Kind};
-use crate::scenario::messages as say;
-use crate::scenario::outline::quoted_or_comment;
-use crate::scenario::source::Source;
-use crate::scenario::syntax::pointed;
-use crate::scenario::text::Text;
+use crate::input::diagnostic::{Diagnostic, Kind};
+use crate::input::messages as say;
+use crate::input::outline::quoted_or_comment;
+use crate::input::source::{Source, pointed};
+use crate::input::text::Text;
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 const ESCAPE: char = '\u{1b}';

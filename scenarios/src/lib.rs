@@ -11,10 +11,12 @@
 //! | [`command`] | one value for a typed line, a line of a recording, an event of a script, and a fault of a plan |
 //! | [`compare`] | one experiment under several rules |
 //! | [`segments`] | the files of a log: segments, indexes, retention, compaction |
-//! | [`scenario`] | the scenario file: schema, loader, validation, messages |
+//! | [`scenario`] | the scenario file: schema, loader, validation |
 //! | [`encoding`] | decodes text files |
 //! | [`expect`] | compares a verdict with the expectation of a scenario |
 //! | [`groups`] | consumer groups: assignors, the rebalance protocol, and lag |
+//! | [`ids`] | nodes, partitions, offsets and epochs |
+//! | [`input`] | texts that people write, and their problems |
 //! | [`import`] | makes a scenario from the files of a real cluster |
 //! | [`lab`] | lessons: scenarios, steps in two languages, expected tables |
 //! | [`losses`] | acknowledged records that are gone, in words |
@@ -44,7 +46,9 @@ pub mod conform;
 pub mod encoding;
 pub mod expect;
 pub mod groups;
+pub mod ids;
 pub mod import;
+pub mod input;
 pub mod lab;
 pub mod losses;
 pub mod plan;

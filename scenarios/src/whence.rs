@@ -6,8 +6,8 @@ mod sample;
 mod search;
 
 use crate::cluster::build::Refusal;
+use crate::input::spelling::listed;
 use crate::scenario::event::{Event, StopKind};
-use crate::scenario::names::listed;
 use crate::scenario::schema::{NodeId, Scenario};
 use crate::tools::view::TopicView;
 use sample::Tables;

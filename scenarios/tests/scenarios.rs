@@ -24,4 +24,5 @@ mod regressions;
 mod scenario;
 mod session;
 mod start_state;
+mod texts;
 mod whence;

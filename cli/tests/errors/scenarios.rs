@@ -271,8 +271,8 @@ fn control_planes_that_are_not_modelled() {
             error[scenario]: controllers and brokers in 128 processes are more than can be simulated
              --> quorum.ron:3:30
               |
-            3 |  control: Kraft(controllers: [101, 102, 103, 104, 105, 106, 107, 108, 109...
-              |                              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            3 | ...llers: [101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 11...
+              |           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
               = help: use at most 127 processes, or one controller:
                       `Kraft(controllers: [101])`
             exit 4
@@ -293,13 +293,13 @@ fn what_is_far_too_large_is_refused_at_once() {
         &folder,
         "explore many.ron",
         expect![[r#"
-        error[scenario]: 10000 brokers are more than the 100 that can be simulated
-         --> many.ron:4:11
-          |
-        4 |  brokers: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18,...
-          |           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-        exit 4
-    "#]],
+            error[scenario]: 10000 brokers are more than the 100 that can be simulated
+             --> many.ron:4:11
+              |
+            4 |  brokers: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18,...
+              |           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            exit 4
+        "#]],
     );
     // The file is sparse, and needs no space on the disk.
     let large = std::fs::File::create(folder.path().join("large.ron")).expect("the folder can be written");

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::condition::groups;
 use crate::import::replicas;
-use crate::scenario::names::listed;
+use crate::input::spelling::listed;
 use crate::tools::view::{PartitionView, TopicView};
 
 /// Number of names that a warning lists.

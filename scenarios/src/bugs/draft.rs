@@ -18,12 +18,13 @@ use sim_core::trace::{Decision, perform};
 
 use super::card::{Budgets, Layer};
 use super::judge::{ineffective, with_beyond};
-use crate::build::{Built, Refusal, build, has_quorum, is_hosted};
+use crate::build::{Built, Refusal, build, is_hosted};
 use crate::cause::{Causes, causes};
+use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
 use crate::scenario::event::AdminCommand;
 use crate::scenario::load::to_ron;
+use crate::scenario::nodes::has_quorum;
 use crate::scenario::ron_options;
 use crate::scenario::schema::{Control, Expectation, Faults, Scenario};
 use crate::trace::{Run, TraceFile, what_is_spent};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use checker::explore::SAMPLERS;
 use models::config::Pace;
-use models::consensus::{raft, zab};
-use models::rules::{Features, coordination, preset};
+use models::consensus::raft;
+use models::rules::preset;
 use models::terms::faults::Fault;
 
 use super::Bug;
@@ -14,10 +14,12 @@ use super::read::FileText;
 use super::releases::{has, presets};
 use crate::build::{names, not_applicable, properties, step_properties};
 use crate::builtin;
+use crate::input::diagnostic::{Diagnostic, Kind, Severity};
+use crate::input::spelling::{Listing, did_you_mean, unknown_name};
+use crate::scenario::changes::{changed, is_switch, switch_of, switches};
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::diagnostic::{Diagnostic, Kind, Severity};
 use crate::scenario::load::check;
-use crate::scenario::names::{Listing, did_you_mean, switch_value, unknown_name};
+use crate::scenario::names::switch_value;
 use crate::scenario::ron_options;
 use crate::scenario::schema::{Faults, Scenario, Start};
 use crate::scenario::settings::topic_setting;
@@ -331,51 +333,7 @@ fn no_change(scenario: &Scenario, key: &str, value: &ConfigValue) -> Option<Diag
     })
 }
 
-fn is_switch(key: &str) -> bool {
-    switches().any(|name| name == key)
-}
-
-/// Returns all switches: of nodes, of a quorum of controllers, of ZooKeeper's servers, and of coordinators.
-fn switches() -> impl Iterator<Item = &'static str> {
-    let all = Features::TABLE
-        .iter()
-        .chain(raft::Rules::TABLE)
-        .chain(zab::Rules::TABLE)
-        .chain(coordination::Rules::TABLE);
-    all.map(|(name, ..)| *name)
-}
-
-/// Returns the value of a switch in a scenario, for switches of nodes and of quorums.
-pub fn switch_of(scenario: &Scenario, key: &str) -> Option<String> {
-    if let Some(value) = scenario.switches.get(key) {
-        return Some(switch_value(value));
-    }
-    let of_nodes = preset(&scenario.preset)?.features.words();
-    let of_quorums = raft::Rules::of_preset(&scenario.preset).words().into_iter();
-    let of_others = of_quorums
-        .chain(zab::Rules::ALL_ON.words())
-        .chain(coordination::Rules::of_preset(&scenario.preset).words());
-    let mut words = of_nodes.into_iter().chain(of_others);
-    let (_, word) = words.find(|(name, _)| *name == key)?;
-    Some(word.to_owned())
-}
-
 /// Returns the scenario of the control run, which has the safeguard on.
 pub fn control(bug: &Bug) -> Scenario {
     changed(&bug.scenario, &bug.card.safeguard)
-}
-
-/// Returns the scenario with these switches and topic settings.
-pub fn changed(scenario: &Scenario, changes: &BTreeMap<String, ConfigValue>) -> Scenario {
-    let mut scenario = scenario.clone();
-    for (key, value) in changes {
-        if is_switch(key) {
-            scenario.switches.insert(key.clone(), value.clone());
-            continue;
-        }
-        for topic in &mut scenario.topics {
-            topic.config.insert(key.clone(), value.clone());
-        }
-    }
-    scenario
 }

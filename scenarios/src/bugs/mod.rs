@@ -26,15 +26,14 @@ pub mod trial;
 use std::fs;
 use std::path::Path;
 
-use crate::builtin::Builtin;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::builtin::{Builtin, FOLDERS};
+use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::scenario::schema::Scenario;
 use crate::trace::TraceFile;
 
 use card::{Budgets, Card};
 pub use judge::control;
 use judge::judge;
-pub(crate) use judge::{changed, switch_of};
 pub(crate) use read::{FileText, parse, scenario};
 use read::{budgets, card, regression};
 
@@ -50,17 +49,6 @@ const REGRESSION_FILE: &str = "regression.trace.ron";
 
 /// Embedded budgets.
 pub const BUDGETS: &str = include_str!("../../bugs/budgets.ron");
-
-/// An embedded folder.
-struct Embedded {
-    name: &'static str,
-    card: Option<&'static str>,
-    scenario: Option<Builtin>,
-    regression: Option<&'static str>,
-}
-
-/// All embedded folders, ordered by name. The build script lists them.
-const FOLDERS: &[Embedded] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 
 /// One entry.
 #[derive(Clone, Debug)]

@@ -9,13 +9,13 @@ use serde::de::DeserializeOwned;
 use super::card::{Budgets, Card};
 use crate::build::{build, names};
 use crate::encoding;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::input::diagnostic::{Diagnostic, Kind};
+use crate::input::outline::Outline;
+use crate::input::source::Source;
 use crate::scenario::explain::{Fault, explain};
 use crate::scenario::load::{load, placed};
-use crate::scenario::outline::Outline;
 use crate::scenario::ron_options;
 use crate::scenario::schema::Scenario;
-use crate::scenario::source::Source;
 use crate::scenario::syntax::explain_flaw;
 use crate::trace::TraceFile;
 

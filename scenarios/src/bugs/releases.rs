@@ -4,10 +4,11 @@ use models::rules::{PRESETS, Preset};
 
 use super::Bug;
 use super::card::{Layer, Releases};
-use super::judge::{changed, control};
+use super::judge::control;
 use super::small::Small;
 use super::trial::{Checked, Effort, Explored, Unfinished, Watching, checked, explored, only, sampler};
 use crate::compare::{Plane, under_preset};
+use crate::scenario::changes::changed;
 use crate::scenario::schema::{Control, Scenario};
 use crate::scenario::validate::needed_plane;
 

@@ -19,9 +19,9 @@ use checker::narrate::Tale;
 use models::config::Pace;
 use serde::Serialize;
 
-use crate::bugs::changed;
 use crate::build::build;
 use crate::compare::{Side, follow};
+use crate::scenario::changes::changed;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::Scenario;
 use crate::trace::TraceFile;

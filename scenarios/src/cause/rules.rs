@@ -6,8 +6,8 @@ use models::config::{Config, Control};
 use models::consensus::{raft, zab};
 use models::rules::{Features, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, coordination, is_readable, preset};
 
-use crate::bugs::switch_of;
 use crate::build::UNCLEAN;
+use crate::scenario::changes::switch_of;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::Scenario;
 

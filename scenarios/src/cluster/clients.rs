@@ -17,7 +17,7 @@ use super::driver::{Guide, Work};
 use super::execute::{Reply, Ticket};
 use super::transactions::Mark;
 use crate::command::ProduceResult;
-use crate::command::ids::Offset;
+use crate::ids::Offset;
 use crate::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 
 /// The interval between two batches of a workload.

@@ -9,9 +9,9 @@ use super::driver::Guide;
 use super::execute::NotModelled;
 use super::view::controlled;
 use super::{Cluster, ProcessChange, names};
+use crate::input::time_span::TimeSpan;
 use crate::scenario::room::Room;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
-use crate::scenario::time_span::TimeSpan;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Appends room to the configuration. No time passes, and the rest of the cluster stays as it is.

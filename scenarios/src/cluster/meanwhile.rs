@@ -11,8 +11,8 @@ use super::{Cluster, Origin};
 use crate::cluster::build::NEVER;
 use crate::command::Command;
 use crate::command::client::ClientCommand;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::event::{ConsumerChange, Event, StopKind};
-use crate::scenario::time_span::TimeSpan;
 
 /// The interval between two tries of an event that is not possible yet.
 const RETRY: Span = Span::from_ms(500);

@@ -21,11 +21,12 @@
 //! | `idle`, `rest` | skip periodic work that changes nothing |
 //! | `session`, `saved` | opens the cluster of a scenario; goes back to an earlier state |
 //! | `journal` | makes the random choices of a seed, checks properties, notes what happens |
-//! | `names`, `state` | types and small functions of the others |
+//! | `names`, `state`, `action_text` | types and small functions of the others |
 //! | `transactions` | transactional producers and their coordinator |
 //! | `writers` | the clients and the topics of coordinators |
 //! | [`view`] | the state as Kafka's tools show it |
 
+pub(crate) mod action_text;
 pub mod admin;
 pub mod build;
 mod client_state;

@@ -229,7 +229,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             match (change, runs, process) {
                 (ProcessChange::Wipe, _, Named::Node(id)) if is_done => drop(self.blank_disks.insert(*id)),
                 _ if is_done => {}
-                (ProcessChange::Stop, false, _) if names.is_empty() => {
+                (ProcessChange::Stop, false, _) if names.is_empty() && processes.len() == 1 => {
                     return Ok(ToolOutput::failure(
                         Vec::new(),
                         vec!["No kafka server to stop".to_owned()],

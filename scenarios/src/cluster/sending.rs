@@ -12,7 +12,7 @@ use super::{Cluster, NotModelled, Reply, names};
 use crate::command::ProduceResult;
 use crate::command::client::{Produce, Properties};
 use crate::command::tools::values;
-use crate::scenario::time_span::TimeSpan;
+use crate::input::time_span::TimeSpan;
 use crate::segments::{BATCH_BYTES, record_bytes};
 use crate::tools::partitioner::partition_of_key;
 use crate::tools::{Offset, ToolOutput, TopicPartition};

@@ -14,12 +14,12 @@ use super::execute::NotModelled;
 use super::journal::{AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, Watched};
 use super::view::{Seen, View, edition};
 use super::{Cluster, Parts};
+use crate::cluster::action_text::what;
 use crate::command::ProduceResult;
 use crate::scenario::schema::{Control, Scenario, Start, Topic};
 use crate::scenario::settings::node_setting;
 use crate::tools::configs::Given;
 use crate::tools::{BrokerId, Offset, TopicPartition};
-use crate::trace::what;
 
 /// `default.api.timeout.ms` of the admin client.
 const ORDER_TIMEOUT: Span = Span::from_s(60);

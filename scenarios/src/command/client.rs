@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::Words;
-use super::ids::TopicPartition;
 use super::process::{ProcessChange, signal};
+use super::steps::{ConsumerChange, Isolation, Transacting};
 use super::tools::values::setting;
-use crate::scenario::event::{ConsumerChange, Isolation, Transacting};
+use crate::ids::TopicPartition;
 
 /// Kafka's properties of a client, each with its name and its value.
 pub type Properties = Vec<(String, String)>;

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use super::ids::{NodeId, TopicPartition};
 use super::{Context, Words};
-use crate::scenario::shell::quoted;
+use crate::ids::{NodeId, TopicPartition};
+use crate::input::quote::quoted;
 use crate::tools::dump_log::Index;
 use crate::tools::files::Listed;
 

@@ -1,6 +1,6 @@
 //! Suggests a program in place of an unknown one.
 
-use crate::scenario::names::did_you_mean;
+use crate::input::spelling::did_you_mean;
 
 /// The programs besides Kafka's tools that notes contain most often.
 const PROGRAMS: [&str; 7] = [

@@ -1,8 +1,8 @@
 //! Commands that show the machines of a cluster and change nothing: containers, small files of brokers, and ZooKeeper's nodes.
 
 use super::files::Directory;
-use super::ids::NodeId;
 use super::{Context, Words};
+use crate::ids::NodeId;
 
 /// A command that only shows something.
 #[derive(Clone, Debug, PartialEq, Eq)]

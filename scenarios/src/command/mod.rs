@@ -2,10 +2,10 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`ids`] | nodes, partitions, offsets and epochs |
 //! | [`tools`] | Kafka's tools: one struct with the flags of each |
 //! | [`process`] | processes, disks and links |
 //! | [`client`] | single actions of producers and consumers |
+//! | `steps` | the actions of clients that scenario files store, too |
 //! | [`files`] | the files of a broker |
 //! | [`inspect`] | shows containers, small files and the nodes of ZooKeeper |
 //! | `names` | finds the node that a container, a folder or an address means |
@@ -16,11 +16,10 @@
 pub mod client;
 pub mod files;
 mod hints;
-pub mod ids;
 pub mod inspect;
 mod names;
 pub mod process;
-mod produced;
+pub(crate) mod steps;
 pub mod tools;
 mod words;
 
@@ -30,15 +29,16 @@ use std::str::FromStr;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use sim_core::Span;
 
+use crate::ids::NodeId;
 use client::ClientCommand;
 use files::Ls;
-use ids::NodeId;
 use inspect::Inspect;
 use process::ProcessCommand;
 use tools::ToolCall;
 
+pub use crate::ids;
+pub use crate::tools::produced::ProduceResult;
 pub use names::Nodes;
-pub use produced::ProduceResult;
 pub(crate) use words::program_name;
 pub use words::{Input, Words};
 
@@ -226,7 +226,7 @@ fn time(word: &str) -> Option<Span> {
         digit if digit.is_ascii_digit() => format!("{word}s"),
         _ => word.to_owned(),
     };
-    let time: crate::scenario::time_span::TimeSpan = text.parse().ok()?;
+    let time: crate::input::time_span::TimeSpan = text.parse().ok()?;
     Some(Span::from_us(time.micros()))
 }
 

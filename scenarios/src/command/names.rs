@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::ids::NodeId;
 use super::process::Process;
-use crate::scenario::schema::{Control, Scenario};
+use crate::ids::NodeId;
 
 /// The nodes of a cluster. The default accepts every id.
 #[derive(Clone, Debug, Default)]
@@ -19,18 +18,14 @@ pub struct Nodes {
 }
 
 impl Nodes {
-    /// Returns the nodes of a scenario.
-    pub fn of(scenario: &Scenario) -> Self {
-        let mut brokers = scenario.brokers.clone();
+    /// Returns these brokers and dedicated controllers. `None` is a cluster with ZooKeeper.
+    pub fn new(brokers: &[NodeId], controllers: Option<&[NodeId]>) -> Self {
+        let mut brokers = brokers.to_vec();
         brokers.sort_unstable();
-        let mut all = brokers.clone();
-        if let Control::Kraft { controllers } = &scenario.control {
-            all.extend(controllers);
-        }
         Self {
+            all: [&brokers, controllers.unwrap_or_default()].concat(),
             brokers,
-            all,
-            is_kraft: !matches!(scenario.control, Control::ZooKeeper { .. }),
+            is_kraft: controllers.is_some(),
             processes: BTreeMap::new(),
         }
     }

@@ -5,9 +5,9 @@ use std::str::FromStr;
 
 use sim_core::Span;
 
-use super::ids::NodeId;
 use super::{Context, Nodes, Words};
-use crate::scenario::time_span::TimeSpan;
+use crate::ids::NodeId;
+use crate::input::time_span::TimeSpan;
 
 /// A process of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

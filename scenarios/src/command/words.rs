@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::scenario::shell::quoted;
+use crate::input::quote::quoted;
 
 /// A program with its arguments and its input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -14,8 +14,8 @@ use super::cells::Thing;
 use super::history::{History, history, records};
 use super::output_rows::{Output, output_rows};
 use crate::command::client::{ClientCommand, Produce};
-use crate::command::ids::PartitionIndex;
 use crate::command::process::{ProcessChange, ProcessCommand};
+use crate::ids::PartitionIndex;
 use crate::recording::{
     Block, ClientRun, Content, Disk, Leader, LeaderEpoch, LogRecord, MetadataRecord, Mode, NodeId, Observed, Offset,
     PartitionState, Process, ProduceResult, Recording, ToolRun, TopicPartition, shorten,

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use serde::Serialize;
 
-use crate::scenario::shell::quoted;
+use crate::input::quote::quoted;
 
 /// A cell that is not equal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -3,17 +3,18 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::NAMES_MAX;
 use super::commands::declared;
-use super::given::Document;
-use super::{NAMES_MAX, properties};
 use crate::groups::coordinator::Protocol;
+use crate::input::diagnostic::Diagnostic;
+use crate::input::given::Document;
+use crate::input::properties;
+use crate::input::spelling::listed;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::event::{Event, Isolation};
-use crate::scenario::names::listed;
 use crate::scenario::schema::{Acks, Client, Reset, Scenario};
 use crate::scenario::settings::client_setting;
-use crate::scenario::time_span::TimeSpan;
 
 /// Records that an imported producer writes.
 const RECORDS: u32 = 10;

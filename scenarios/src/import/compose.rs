@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::container::Container;
-use super::given::{Document, Given};
 use super::nodes::Numbering;
 use super::yaml::{self, Yaml};
 use super::{Found, Neighbours, environment, variables};
-use crate::scenario::diagnostic::Diagnostic;
+use crate::input::diagnostic::Diagnostic;
+use crate::input::given::{Document, Given};
 
 /// Maximum services that extend each other.
 const EXTENDS_MAX: usize = 16;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::Found;
-use super::given::{Document, Given};
 use super::nodes::Node;
-use crate::scenario::diagnostic::{Diagnostic, Place};
+use crate::input::diagnostic::{Diagnostic, Place};
+use crate::input::given::{Document, Given};
 
 /// The subject of a heading such as `Dynamic configs for broker 1 are:`.
 #[derive(Clone, Debug, PartialEq, Eq)]

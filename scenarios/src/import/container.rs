@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use super::given::Given;
 use super::nodes::{Node, Numbering};
-use super::{commands, properties, release, variables};
-use crate::scenario::diagnostic::Diagnostic;
+use super::{commands, release, variables};
+use crate::input::diagnostic::Diagnostic;
+use crate::input::given::Given;
+use crate::input::properties;
 use crate::scenario::schema::Topic;
 
 /// Settings that only nodes of a cluster have. Other programs use variables with `KAFKA_`, too.
@@ -99,7 +100,10 @@ impl Container {
     }
 
     /// Adds the settings of a properties file that the container reads.
-    pub(super) fn add_properties(&mut self, document: &Rc<super::given::Document>) -> Result<(), Box<Diagnostic>> {
+    pub(super) fn add_properties(
+        &mut self,
+        document: &Rc<crate::input::given::Document>,
+    ) -> Result<(), Box<Diagnostic>> {
         let read = properties::parse(document)?;
         self.settings.extend(read.into_iter().map(|one| (one.name, one.value)));
         Ok(())

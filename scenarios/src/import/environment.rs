@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use super::commands::{Command, commands, option, options};
 use super::container::Container;
-use super::given::{Document, Given};
 use super::words::{Part, split};
 use super::{Found, Neighbours, variables};
-use crate::scenario::diagnostic::{Diagnostic, Place};
+use crate::input::diagnostic::{Diagnostic, Place};
+use crate::input::given::{Document, Given};
 
 /// Parses an environment file: `NAME=value` lines, also with `export`, quotes and comments.
 pub(super) fn lines(document: &Rc<Document>) -> Vec<(String, Given)> {

@@ -3,7 +3,7 @@
 use super::Found;
 use super::container::Container;
 use super::yaml::Yaml;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::input::diagnostic::Diagnostic;
 
 /// Returns true for a list of containers.
 pub(super) fn is_inspected(document: &Yaml) -> bool {
@@ -18,7 +18,7 @@ pub(super) fn read(document: &Yaml, found: &mut Found) -> Result<(), Box<Diagnos
         let host = one.text(&["Config", "Hostname"]).map(|host| host.text);
         let variables = one.at(&["Config", "Env"]).map_or(&[][..], Yaml::list);
         let variables = variables.iter().filter_map(|pair| pair.given());
-        let pair = |given: super::given::Given| {
+        let pair = |given: crate::input::given::Given| {
             let (name, value) = given.text.split_once('=')?;
             Some((name.to_owned(), given.with(value.to_owned())))
         };

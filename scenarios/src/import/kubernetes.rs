@@ -5,12 +5,13 @@ use std::rc::Rc;
 
 use super::commands::{add_configs, declared};
 use super::container::Container;
-use super::given::{Document, Given};
 use super::nodes::Numbering;
 use super::strimzi::Pool;
 use super::yaml::Yaml;
-use super::{Found, properties, variables};
-use crate::scenario::diagnostic::Diagnostic;
+use super::{Found, variables};
+use crate::input::diagnostic::Diagnostic;
+use crate::input::given::{Document, Given};
+use crate::input::properties;
 
 /// Maximum depth of lists of resources.
 const LISTS_MAX: usize = 4;

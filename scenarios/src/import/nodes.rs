@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::NAMES_MAX;
-use super::given::Given;
 use super::release::{self, Release};
 use crate::conform::INTER_BROKER_PROTOCOL;
+use crate::input::diagnostic::Diagnostic;
+use crate::input::given::Given;
+use crate::input::spelling::listed;
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::names::listed;
 use crate::scenario::schema::Scenario;
 use crate::scenario::settings::{self, Support, Unit, node_setting};
 

@@ -1,9 +1,9 @@
 //! Plans for `kafka-reassign-partitions`: the file, or the output of `--generate`.
 
-use super::given::Document;
 use crate::command::tools::values::Plan;
+use crate::input::diagnostic::{Diagnostic, Place};
+use crate::input::given::Document;
 use crate::recording::TopicPartition;
-use crate::scenario::diagnostic::{Diagnostic, Place};
 use crate::scenario::schema::NodeId;
 
 /// The heading of the current assignment in the output of the tool.

@@ -6,12 +6,13 @@ use std::rc::Rc;
 
 use super::clients::{self, Settings};
 use super::container::Container;
-use super::given::{Document, Given};
 use super::nodes::Node;
 use super::strimzi::Strimzi;
 use super::yaml::{self, Yaml};
-use super::{compose, configs, environment, inspect, kubernetes, plan, properties};
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use super::{compose, configs, environment, inspect, kubernetes, plan};
+use crate::input::diagnostic::{Diagnostic, Kind};
+use crate::input::given::{Document, Given};
+use crate::input::properties;
 use crate::scenario::schema::Topic;
 use crate::scenario::settings::node_setting;
 

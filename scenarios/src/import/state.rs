@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::rules::preset;
 
 use super::NAMES_MAX;
-use crate::scenario::names::listed;
+use crate::input::spelling::listed;
 use crate::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
 use crate::scenario::start_state::PartitionStart;
 use crate::tools::BrokerId;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::given::Given;
 use super::kubernetes::{name, number, texts};
 use super::nodes::{Node, Numbering};
 use super::release::{Release, of_version};
 use super::yaml::Yaml;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::input::diagnostic::Diagnostic;
+use crate::input::given::Given;
 
 /// Marks a node pool with the name of its cluster.
 const CLUSTER: &str = "strimzi.io/cluster";

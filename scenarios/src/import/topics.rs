@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::commands::add_configs;
 use super::read::Found;
 use super::{NAMES_MAX, state};
+use crate::input::spelling::listed;
 use crate::recording::TopicPartition;
-use crate::scenario::names::listed;
 use crate::scenario::schema::{NodeId, Scenario, Topic};
 use crate::tools::view::TopicView;
 

@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use saphyr_parser::{Event, Marker, Parser, ScalarStyle};
 
-use super::given::{Document, Given};
-use crate::scenario::diagnostic::{Diagnostic, Place};
+use crate::input::diagnostic::{Diagnostic, Place};
+use crate::input::given::{Document, Given};
 
 /// Maximum depth of a document.
 const DEPTH_MAX: usize = 64;

@@ -10,7 +10,7 @@ use super::views::{Plays, Unplayable};
 use crate::bugs::{FileText, parse, scenario};
 use crate::builtin;
 use crate::encoding;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::scenario::schema::Scenario;
 use crate::whole_file;
 

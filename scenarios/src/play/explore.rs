@@ -12,10 +12,10 @@ use sim_core::Span;
 use super::random_faults::random_faults;
 use super::{AfterViolation, Ended, Options, Until, play_and};
 use crate::build::Refusal;
+use crate::input::time_span::TimeSpan;
 use crate::losses::{Loss, gone};
 use crate::scenario::event::Event;
 use crate::scenario::schema::{Expectation, Faults, Scenario};
-use crate::scenario::time_span::TimeSpan;
 
 /// The plays to try.
 #[derive(Clone, Copy, Debug)]

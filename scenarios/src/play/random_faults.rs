@@ -2,9 +2,9 @@
 
 use sim_core::{Purpose, Span, Stream};
 
+use crate::input::time_span::TimeSpan;
 use crate::scenario::event::{ConsumerChange, Disk, Event, StopKind};
 use crate::scenario::schema::{Client, Control, Faults, NodeId, Scenario};
-use crate::scenario::time_span::TimeSpan;
 
 /// The longest times that a fault lasts, in milliseconds. Each one is as likely as the others.
 const LASTS_MAX: [u64; 4] = [1_000, 5_000, 20_000, 60_000];

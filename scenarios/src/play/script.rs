@@ -17,9 +17,9 @@ use crate::cluster::view::name;
 use crate::cluster::{Cluster, Journal, ProcessChange};
 use crate::command::Command as AnyCommand;
 use crate::command::process::{LinkChange, ProcessCommand};
+use crate::input::time_span::TimeSpan;
 use crate::scenario::event::{Disk, Event, StopKind};
 use crate::scenario::schema::{NodeId, Start};
-use crate::scenario::time_span::TimeSpan;
 
 /// The maximum time to wait until a broker or a client is ready for an event.
 const PATIENCE: Span = Span::from_s(600);

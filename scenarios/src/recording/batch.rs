@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::command::ids::{LeaderEpoch, Offset};
+use crate::ids::{LeaderEpoch, Offset};
 
 /// One batch of a log: `[2-2 epoch 1] 2:c-new`.
 #[derive(Clone, Debug, PartialEq, Eq)]

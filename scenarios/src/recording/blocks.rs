@@ -8,7 +8,7 @@ use crate::encoding;
 
 use super::error::{Problem, RecordingError};
 use super::{Block, Content, Recording, client, command, disk, head, observed, verb};
-use crate::command::ids::NodeId;
+use crate::ids::NodeId;
 
 /// Parses a whole recording.
 pub(super) fn parse(text: &str) -> Result<Recording, Box<RecordingError>> {

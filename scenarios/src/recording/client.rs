@@ -2,9 +2,9 @@
 
 use super::value::{expand, quoted};
 use crate::command::client::{ClientCommand, Produce};
-use crate::command::ids::TopicPartition;
 use crate::command::tools::values::setting;
 use crate::command::{Command, ProduceResult, Words};
+use crate::ids::TopicPartition;
 
 /// `batch.size` of librdkafka.
 const BATCH_BYTES: u32 = 1_000_000;

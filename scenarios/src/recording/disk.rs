@@ -5,7 +5,7 @@ use std::fmt;
 use serde_json::{Map, Value};
 
 use super::batch::{self, Batch};
-use crate::command::ids::{LeaderEpoch, NodeId, Offset, TopicPartition, list};
+use crate::ids::{LeaderEpoch, NodeId, Offset, TopicPartition, list};
 
 /// Names and values of a record's fields, in the recorded order.
 pub type Fields = Map<String, Value>;

@@ -7,7 +7,7 @@ use crate::scenario::config_value::ConfigValue;
 use crate::scenario::settings::{Unit, node_setting};
 
 use super::error::{Problem, RecordingError};
-use crate::command::ids::{NodeId, list};
+use crate::ids::{NodeId, list};
 
 /// A release of Kafka, such as `3.9.1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

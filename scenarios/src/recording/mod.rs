@@ -28,10 +28,10 @@ pub use sim_core::Span as Micros;
 
 #[doc(hidden)]
 pub use crate::command::ProduceResult as Answer;
-pub use crate::command::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};
 pub use crate::command::process::Process;
 use crate::command::process::ProcessCommand;
 pub use crate::command::{Input, ProduceResult};
+pub use crate::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};
 pub use crate::scenario::event::Isolation;
 pub use models::message::Acks;
 

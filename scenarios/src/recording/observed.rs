@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::command::ids::{Leader, LeaderEpoch, NodeId, TopicPartition, list};
 use crate::command::process::Process;
+use crate::ids::{Leader, LeaderEpoch, NodeId, TopicPartition, list};
 use crate::tools::output::comma_list;
 
 /// Leader, epoch and ISR of a partition, as in a broker's Metadata response.

@@ -1,8 +1,8 @@
 //! Parses the changes of processes, disks and links in a recording (`==`).
 
 use super::Content;
-use crate::command::ids::{NodeId, list};
 use crate::command::process::{LinkChange, Process, ProcessChange, ProcessCommand};
+use crate::ids::{NodeId, list};
 
 /// The verbs that are followed by a list of processes.
 const CHANGES: [(&str, ProcessChange); 7] = [

@@ -1,11 +1,11 @@
 //! Finds control characters, such as terminal escape codes, in the names that every answer prints.
 
-use crate::scenario::diagnostic::Severity;
+use crate::input::diagnostic::Severity;
+use crate::input::messages as say;
+use crate::input::path::Path;
+use crate::input::text::Text;
 use crate::scenario::event::Event;
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
 use crate::scenario::schema::Scenario;
-use crate::scenario::text::Text;
 use crate::scenario::validate::{Finding, Point};
 
 /// Returns the names and the values of settings with a control character.

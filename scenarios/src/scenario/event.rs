@@ -9,11 +9,13 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::command::steps::is_first;
 use crate::groups::coordinator::Protocol;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{Acks, NodeId, PartitionIndex, Reset, Topic};
-use crate::scenario::time_span::TimeSpan;
 
+pub use crate::command::steps::{ConsumerChange, Isolation, Transacting};
 pub use admin::AdminCommand;
 
 /// One event of a script. Events happen in the order of the file. `at` delays an event until that virtual time.
@@ -511,66 +513,6 @@ pub enum StopKind {
     PowerLoss,
 }
 
-/// Kafka's `isolation.level`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Isolation {
-    /// All records, also those of open and aborted transactions.
-    #[default]
-    ReadUncommitted,
-    /// Records up to the first open transaction, without those of aborted transactions.
-    ReadCommitted,
-}
-
-/// A change of a consumer's process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ConsumerChange {
-    /// It commits, leaves its group, and ends.
-    Close,
-    /// It is killed.
-    Kill,
-    /// It is suspended (`SIGSTOP`).
-    Pause,
-    /// It continues (`SIGCONT`).
-    Resume,
-}
-
-/// An action of a transactional producer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub enum Transacting {
-    /// Registers a `transactional.id`. This fences older clients with the same id, and aborts their transaction.
-    Init {
-        /// `transactional.id`
-        id: String,
-        /// `transaction.timeout.ms`
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        timeout: Option<TimeSpan>,
-    },
-    /// Writes a record. The first one begins a transaction.
-    Write {
-        /// Name of the topic.
-        topic: String,
-        /// The partition. Default: the first partition.
-        #[serde(default, skip_serializing_if = "is_first")]
-        partition: PartitionIndex,
-        value: String,
-    },
-    /// Adds an offset of a consumer group. The group gets it if the transaction is committed.
-    Offset {
-        group: String,
-        /// Name of the topic.
-        topic: String,
-        /// The partition. Default: the first partition.
-        #[serde(default, skip_serializing_if = "is_first")]
-        partition: PartitionIndex,
-        offset: u32,
-    },
-    /// Commits the transaction.
-    Commit,
-    /// Aborts the transaction.
-    Abort,
-}
-
 /// The content of the disk of a starting broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Disk {
@@ -613,8 +555,4 @@ fn yes() -> bool {
 
 fn is_yes(value: &bool) -> bool {
     *value
-}
-
-fn is_first(partition: &PartitionIndex) -> bool {
-    *partition == PartitionIndex::default()
 }

@@ -5,17 +5,17 @@ use std::ops::Range;
 use ron::error::SpannedError;
 use serde::de::DeserializeOwned;
 
-use crate::scenario::diagnostic::{Diagnostic, Place};
+use crate::input::diagnostic::{Diagnostic, Place};
+use crate::input::messages as say;
+use crate::input::outline::Outline;
+use crate::input::path::{Path, Segment};
+use crate::input::source::{Source, pointed};
+use crate::input::spelling::{did_you_mean, listed};
+use crate::input::text::Text;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::event::{AdminCommand, Disk, ElectionKind, Event, StopKind};
-use crate::scenario::messages as say;
-use crate::scenario::names::{did_you_mean, listed};
-use crate::scenario::outline::Outline;
-use crate::scenario::path::{Path, Segment};
 use crate::scenario::schema::{Acks, Client, Clock, Control, Expectation, Reset, Start};
-use crate::scenario::source::Source;
-use crate::scenario::syntax::{pointed, ron_options};
-use crate::scenario::text::Text;
-use crate::scenario::time_span::TimeSpan;
+use crate::scenario::syntax::ron_options;
 
 /// Maximum number of field names in a help line.
 const FIELDS_SHOWN: usize = 6;

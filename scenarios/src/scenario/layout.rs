@@ -1,6 +1,6 @@
 //! Formats the text of a scenario. Puts each value on one line if it fits.
 
-use crate::scenario::outline::{Bracket, Item, Node, Outline, Shape};
+use crate::input::outline::{Bracket, Item, Node, Outline, Shape};
 
 /// Maximum columns of a line.
 const WIDTH: usize = 110;

@@ -5,18 +5,18 @@ use std::io::Read;
 use std::path::Path as FilePath;
 
 use crate::encoding;
+use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place, Severity};
+use crate::input::messages as say;
+use crate::input::outline::Outline;
+use crate::input::path::Path;
+use crate::input::quote::quoted;
+use crate::input::source::Source;
 use crate::scenario::control_characters::control_characters;
-use crate::scenario::diagnostic::{Diagnostic, Kind, MarkStyle, Place, Severity};
 use crate::scenario::event::Event;
 use crate::scenario::gaps::Gaps;
 use crate::scenario::layout::{layout, line};
-use crate::scenario::messages as say;
 use crate::scenario::names::Names;
-use crate::scenario::outline::Outline;
-use crate::scenario::path::Path;
 use crate::scenario::schema::Scenario;
-use crate::scenario::shell::quoted;
-use crate::scenario::source::Source;
 use crate::scenario::syntax::{PROBLEMS_MAX, parse, ron_options};
 use crate::scenario::validate::{Finding, Point, validate};
 

@@ -1,4 +1,4 @@
-//! The scenario file: schema, loader, validation, and diagnostics.
+//! The scenario file: schema, loader and validation.
 //!
 //! ```
 //! use scenarios::scenario::load::load;
@@ -32,30 +32,27 @@
 //! );
 //! ```
 
+pub(crate) mod changes;
 pub mod config_value;
 mod constructors;
 pub(crate) mod control_characters;
-pub mod diagnostic;
 pub mod event;
 pub mod event_list;
 pub(crate) mod explain;
+mod faults;
 pub mod gaps;
 mod layout;
 pub mod load;
-pub mod messages;
 pub mod names;
-pub(crate) mod outline;
-pub mod path;
-pub mod render;
+pub(crate) mod nodes;
 pub mod room;
 pub mod schema;
 pub mod settings;
-pub mod shell;
-pub mod source;
 pub mod start_state;
 pub(crate) mod syntax;
-pub mod text;
-pub mod time_span;
 pub mod validate;
 
+/// The paths of these modules in earlier releases. They are in [`input`](crate::input).
+pub use crate::input::{diagnostic, messages, path, quote as shell, render, source, text, time_span};
+pub use faults::CONSUMER_FAULTS;
 pub use syntax::{PROBLEMS_MAX, ron_options};

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::input::time_span::TimeSpan;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
-use crate::scenario::time_span::TimeSpan;
 
 /// An addition to the configuration of a running cluster. It is unused until a command uses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

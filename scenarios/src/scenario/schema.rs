@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::input::time_span::TimeSpan;
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::event::{AdminCommand, Event};
+use crate::scenario::event::Event;
 use crate::scenario::room::Room;
 use crate::scenario::start_state::StartState;
-use crate::scenario::time_span::TimeSpan;
 
 /// The newest release preset, which is the default of a scenario.
 pub const NEWEST_PRESET: &str = models::rules::NEWEST;
@@ -21,7 +21,8 @@ pub const NEWEST_PRESET: &str = models::rules::NEWEST;
 /// The format version of scenario files that this build reads and writes.
 pub const FORMAT_VERSION: u32 = 1;
 
-pub use crate::command::ids::{NodeId, PartitionIndex};
+pub use super::faults::Faults;
+pub use crate::ids::{NodeId, PartitionIndex};
 pub use clients::{Acks, Client, IN_FLIGHT_MAX, Reset, TransactionEnd, Wants};
 
 /// One scenario: cluster, topics, clients, script, fault budget, properties and expectation.
@@ -222,65 +223,6 @@ pub enum Clock {
     On,
     /// An armed timer may fire at any time.
     Off,
-}
-
-/// Maximum number of faults of each kind. Default: 0.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct Faults {
-    /// Ends a process at once. Its page cache survives.
-    #[serde(skip_serializing_if = "is_default")]
-    pub kill: u8,
-    /// A host loses power, and its unflushed data is lost.
-    #[serde(skip_serializing_if = "is_default")]
-    pub power: u8,
-    /// All hosts lose power at once.
-    #[serde(skip_serializing_if = "is_default")]
-    pub power_all: u8,
-    /// A stopped broker's disk is emptied.
-    #[serde(skip_serializing_if = "is_default")]
-    pub wipe: u8,
-    /// Suspends a process for longer than a lease.
-    #[serde(skip_serializing_if = "is_default")]
-    pub pause: u8,
-    /// A controlled shutdown.
-    #[serde(skip_serializing_if = "is_default")]
-    pub stop: u8,
-    /// Breaks a connection. In-flight messages are lost.
-    #[serde(skip_serializing_if = "is_default")]
-    pub reset: u8,
-    /// Drops all packets between two nodes.
-    #[serde(skip_serializing_if = "is_default")]
-    pub cut: u8,
-    /// Drops all packets from one node to another, but not those back.
-    #[serde(skip_serializing_if = "is_default")]
-    pub cut_one_way: u8,
-    /// Delivers a message after its connection has ended.
-    #[serde(skip_serializing_if = "is_default")]
-    pub late: u8,
-    /// A disk becomes slow.
-    #[serde(skip_serializing_if = "is_default")]
-    pub slow_disk: u8,
-    /// A log directory fails.
-    #[serde(skip_serializing_if = "is_default")]
-    pub dir_fail: u8,
-    #[serde(skip_serializing_if = "is_default")]
-    pub full_disk: u8,
-    /// A timeout expires: of a lease, a session, a replica's lag, or a request.
-    #[serde(skip_serializing_if = "is_default")]
-    pub expiry: u8,
-    /// Replaces the start of a node's metadata log by a snapshot.
-    #[serde(skip_serializing_if = "is_default")]
-    pub snapshot: u8,
-    /// Kills a consumer of a group, and starts it again.
-    #[serde(skip_serializing_if = "is_default")]
-    pub consumer_kill: u8,
-    /// Suspends a consumer of a group.
-    #[serde(skip_serializing_if = "is_default")]
-    pub consumer_pause: u8,
-    /// Operator commands. Each happens at most once, at a moment that the search chooses.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub admin: Vec<AdminCommand>,
 }
 
 /// The limits of a run or a search. Default: no limit.

@@ -6,16 +6,15 @@ use std::ops::Range;
 
 use ron::extensions::Extensions;
 
-use crate::scenario::diagnostic::{Diagnostic, Kind, MarkStyle};
+use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle};
+use crate::input::messages as say;
+use crate::input::outline::{Bracket, DEPTH_MAX, Flaw, Item, Node, Outline, Shape, key_of, repeated_keys};
+use crate::input::path::{Path, Segment};
+use crate::input::source::{Source, pointed};
+use crate::input::spelling::did_you_mean;
 use crate::scenario::explain::{self, Fault, Part};
 use crate::scenario::gaps::Gaps;
-use crate::scenario::messages as say;
-use crate::scenario::names::did_you_mean;
-use crate::scenario::outline::{Bracket, DEPTH_MAX, Flaw, Item, Node, Outline, Shape, key_of, repeated_keys};
-use crate::scenario::path::{Path, Segment};
 use crate::scenario::schema::Scenario;
-use crate::scenario::source::Source;
-use crate::scenario::text::Text;
 
 /// Maximum number of reported problems in one file.
 pub const PROBLEMS_MAX: usize = 50;
@@ -292,14 +291,6 @@ pub(crate) fn explain_flaw(source: &Source<'_>, flaw: &Flaw) -> Diagnostic {
         Flaw::NoValue { span } => pointed(source, (&say::NO_VALUE).into(), span.clone()),
         Flaw::TooDeep { open } => pointed(source, say::TOO_DEEP.with(&[("max", &DEPTH_MAX)]), *open..*open + 1),
     }
-}
-
-/// Returns an error at these bytes, with the line on which they start.
-pub(crate) fn pointed(source: &Source<'_>, message: Text, span: Range<usize>) -> Diagnostic {
-    Diagnostic::error(Kind::Scenario, message)
-        .in_file(source.file)
-        .at(source.place(span.start))
-        .show(source.line(span.start, span.end, MarkStyle::Caret, None))
 }
 
 fn key_twice(source: &Source<'_>, item: &Item) -> Diagnostic {

@@ -2,7 +2,7 @@
 
 use super::script::{Flow, Script, Stream};
 use crate::command::Nodes;
-use crate::command::ids::NodeId;
+use crate::ids::NodeId;
 
 /// The port of the first broker. The next brokers have the next ports.
 const FIRST_PORT: usize = 9092;

@@ -32,8 +32,8 @@ use std::sync::Arc;
 
 use brush_parser::ast::FunctionBody;
 
-use crate::command::ids::NodeId;
 use crate::command::{Command, Nodes};
+use crate::ids::NodeId;
 use crate::scenario::schema::Scenario;
 use crate::tools::ToolOutput;
 use script::{Script, Stop, Stream};
@@ -206,6 +206,3 @@ fn placeholder(script: &str) -> Option<&str> {
     let end = script[at..].find('>')?;
     Some(&script[at..=at + end])
 }
-
-#[cfg(test)]
-mod tests;

@@ -2,7 +2,7 @@
 
 use super::Place;
 use super::script::{Flow, Script, refused};
-use crate::scenario::shell::quoted;
+use crate::input::quote::quoted;
 
 impl Script<'_> {
     /// Runs an alias with these arguments. Returns false if the name is none. Within its own text, the name is no alias.

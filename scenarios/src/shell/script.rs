@@ -12,7 +12,7 @@ use brush_parser::{ParseError, Parser, ParserOptions};
 use super::expand::Unset;
 use super::stdin::Stdin;
 use super::{Container, Machine, Shell};
-use crate::command::ids::NodeId;
+use crate::ids::NodeId;
 
 /// Maximum number of commands that one line or script executes.
 const COMMANDS_MAX: usize = 1_000_000;

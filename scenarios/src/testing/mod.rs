@@ -24,7 +24,7 @@ use std::path::{Path, PathBuf};
 
 use crate::build::names;
 use crate::builtin;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::input::diagnostic::Diagnostic;
 use crate::scenario::load::{check, load_file};
 use crate::scenario::schema::Scenario;
 
@@ -52,7 +52,7 @@ impl fmt::Display for Unusable {
 impl From<&Scenario> for Subject {
     /// Validates the scenario like one from a file, because a scenario made in code can have the same problems.
     fn from(scenario: &Scenario) -> Self {
-        use crate::scenario::diagnostic::Severity;
+        use crate::input::diagnostic::Severity;
         let problems = check(scenario, &names());
         let wrong = problems.iter().any(|problem| problem.severity == Severity::Error);
         Self {

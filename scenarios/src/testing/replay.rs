@@ -8,8 +8,8 @@ use checker::watch::Violation;
 
 use crate::build::Built;
 use crate::encoding;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
-use crate::scenario::shell::quoted;
+use crate::input::diagnostic::{Diagnostic, Kind};
+use crate::input::quote::quoted;
 use crate::trace::{Replay, TraceFile, Violated};
 
 /// Ending of the file names of traces.

@@ -17,9 +17,9 @@ use sim_core::{Registered, StepProperty};
 use super::{Subject, Unusable};
 use crate::build::{Built, Refusal, build};
 use crate::expect::{Meeting, Verdict, meets};
+use crate::input::quote::quoted;
 use crate::player::{AfterViolation, Options, Until, play_and};
 use crate::scenario::schema::{Expectation, Scenario, Start};
-use crate::scenario::shell::quoted;
 use crate::trace::{Run, TraceFile};
 
 /// Default maximum number of steps in a run.

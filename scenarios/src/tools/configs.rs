@@ -7,7 +7,7 @@ mod topics;
 
 use std::fmt;
 
-use crate::command::ids::BrokerId;
+use crate::ids::BrokerId;
 use crate::tools::edition::{Dialect, Edition, Release};
 use crate::tools::output::ToolOutput;
 use crate::tools::view::MIN_INSYNC_REPLICAS;
@@ -252,7 +252,7 @@ pub fn unknown_broker(edition: Edition, id: BrokerId, arguments: &str) -> ToolOu
 #[cfg(test)]
 mod tests {
     use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Listing, Synonym, alter, describe};
-    use crate::command::ids::BrokerId;
+    use crate::ids::BrokerId;
 
     #[test]
     fn brokers_and_their_defaults_are_named() {

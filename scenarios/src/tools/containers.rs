@@ -2,7 +2,6 @@
 
 use super::ToolOutput;
 
-/// The state of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ContainerState {
     Running,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::command::ids::{BrokerId, TopicId};
+use crate::ids::{BrokerId, TopicId};
 use crate::tools::edition::Dialect;
 use crate::tools::java_hash::{InitialTable, bucket, hash_map_order, string_hash};
 use crate::tools::output::{ToolOutput, comma_list};

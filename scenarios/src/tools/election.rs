@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::command::ids::TopicPartition;
+use crate::ids::TopicPartition;
 use crate::tools::edition::{ControlPlane, Edition, Release};
 use crate::tools::java_hash::{InitialTable, hash_map_order, topic_partition_hash};
 use crate::tools::output::ToolOutput;
@@ -201,7 +201,7 @@ fn thrown(edition: Edition, message: &str, details: impl Iterator<Item = String>
 #[cfg(test)]
 mod tests {
     use super::{ElectionResult, ElectionType, Scope, leader_election};
-    use crate::command::ids::TopicPartition;
+    use crate::ids::TopicPartition;
     use crate::tools::edition::Edition;
 
     fn answers(list: &[(u32, ElectionResult)]) -> Vec<(TopicPartition, ElectionResult)> {

@@ -20,6 +20,7 @@ pub mod logs;
 pub mod output;
 pub mod partitioner;
 pub mod pasted;
+pub(crate) mod produced;
 pub mod quorum;
 pub mod reassign;
 pub mod records;
@@ -31,7 +32,7 @@ pub mod view;
 
 pub use edition::{ControlPlane, Dialect, Edition, Release};
 
-pub use crate::command::ids;
+pub use crate::ids;
 #[doc(hidden)]
 pub use ids::PartitionIndex as PartitionId;
 pub use ids::{BrokerId, DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};

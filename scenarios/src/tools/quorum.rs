@@ -1,6 +1,6 @@
 //! The output of `kafka-metadata-quorum`: the status of the quorum, the progress of each member, and changes of the voters.
 
-use crate::command::ids::DirectoryId;
+use crate::ids::DirectoryId;
 use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::command::ids::{BrokerId, TopicPartition};
+use crate::ids::{BrokerId, TopicPartition};
 use crate::tools::edition::{Edition, Release};
 use crate::tools::output::{ToolOutput, comma_list};
 use crate::tools::view::Reassignment;

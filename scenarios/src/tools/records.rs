@@ -3,7 +3,7 @@
 use models::message::Code;
 
 use super::{ControlPlane, Edition, PartitionIndex, Release, ToolOutput, TopicPartition};
-use crate::command::ProduceResult;
+use crate::tools::produced::ProduceResult;
 
 /// The result for one partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{ToolOutput, TopicPartition};
-use crate::command::ProduceResult;
-use crate::command::ids::Offset;
+use crate::ids::Offset;
+use crate::tools::produced::ProduceResult;
 
 /// The events of a verifiable client, a line each. Times are in milliseconds.
 #[derive(Debug, Default)]

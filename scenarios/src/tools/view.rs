@@ -1,6 +1,6 @@
 //! The input of `kafka-topics --describe`: topics as the metadata of one broker shows them.
 
-use crate::command::ids::{BrokerId, PartitionIndex, TopicId};
+use crate::ids::{BrokerId, PartitionIndex, TopicId};
 use crate::tools::describe::config_order;
 use crate::tools::edition::Dialect;
 

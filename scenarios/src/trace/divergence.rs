@@ -6,7 +6,7 @@ use sim_core::Digest;
 use sim_core::trace::Misfit;
 
 use super::{BUILD, Header, RULES_REVISION};
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::input::diagnostic::{Diagnostic, Kind};
 
 /// Maximum number of effects to name in one line.
 const EFFECTS_SHOWN: usize = 4;

@@ -13,17 +13,18 @@ use std::collections::BTreeMap;
 
 use checker::watch::Violation;
 use models::config::Pace;
-use models::state::slots::{Slot, Value};
+use models::state::slots::Value;
 use models::terms::faults::Fault;
 use models::{Kafka, World};
 use ron::value::RawValue;
 use serde::{Deserialize, Serialize};
 use sim_core::trace::{Decision, deed, perform};
-use sim_core::{Action, Broken, Digest, Scratch};
+use sim_core::{Digest, Scratch};
 
 use crate::build::{Built, Refusal, build};
 use crate::scenario::schema::{Clock, Scenario};
 
+pub use crate::cluster::action_text::what;
 pub use divergence::{Difference, Divergence};
 pub use reach::{Parting, Reach};
 pub use replay::{Replay, Replayed, Stepped};
@@ -221,30 +222,6 @@ fn steps(mut world: World<'_>, decisions: &[Decision<Kafka>]) -> Vec<TraceStep> 
 
 fn has_digest(step: usize, last: usize) -> bool {
     step <= DIGESTS_ALL || step == last || step.is_multiple_of(DIGESTS_EVERY)
-}
-
-/// Returns the text of an action, and of the message that it delivers.
-pub fn what(world: &World<'_>, action: &Action<Kafka>) -> String {
-    match arriving(world, action) {
-        Some(message) => format!("{action}: {message}"),
-        None => action.to_string(),
-    }
-}
-
-fn arriving(world: &World<'_>, action: &Action<Kafka>) -> Option<String> {
-    let queue = |slot: &Slot| match world.has(*slot).then(|| world.get(*slot)) {
-        Some(Value::Queue(queue)) => Some(queue),
-        _ => None,
-    };
-    match action {
-        Action::Deliver(slot) if queue(slot)?.is_bounced() => Some("the connection is refused".to_owned()),
-        Action::Deliver(slot) => Some(match queue(slot)?.head()? {
-            Ok(msg) => msg.to_string(),
-            Err(Broken) => "the connection is gone".to_owned(),
-        }),
-        Action::DeliverOverdue(slot) => queue(slot)?.overdue().map(ToString::to_string),
-        Action::Fire(..) | Action::Command(..) | Action::Environment(_) => None,
-    }
 }
 
 /// Returns the number of faults of each kind that a trace spends.

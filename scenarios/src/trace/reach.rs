@@ -4,7 +4,7 @@ use models::World;
 
 use super::{Divergence, Replay, Replayed, TraceFile, Violated};
 use crate::build::Built;
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::input::diagnostic::{Diagnostic, Kind};
 
 /// Result of a replay that stops at the first difference.
 #[derive(Clone, Debug)]

@@ -7,7 +7,7 @@ use serde::Serialize;
 use sim_core::Action;
 
 use super::{TraceFile, TraceStep};
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::scenario::load::to_ron;
 use crate::scenario::ron_options;
 use crate::whole_file;

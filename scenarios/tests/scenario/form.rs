@@ -49,9 +49,9 @@ fn colour_adds_escapes_and_nothing_else() {
     expect![[r#"
         ESC[1;31merror[scenario]ESC[0m: ESC[1m`Claen` is not a way to stopESC[0m
          ESC[1;34m-->ESC[0m lab.ron:18:30
-        ESC[1;34m   |ESC[0m
-        ESC[1;34m18 |ESC[0m         Stop(broker: 2, how: Claen),            // Clean | Kill | PowerLoss
-        ESC[1;34m   |ESC[0m                              ESC[1;31m^^^^^ESC[0m
+           ESC[1mESC[94m|ESC[0m
+        ESC[1mESC[94m18ESC[0m ESC[1mESC[94m|ESC[0m         Stop(broker: 2, how: Claen),            // Clean | Kill | PowerLoss
+           ESC[1mESC[94m|ESC[0m                              ESC[1mESC[91m^^^^^ESC[0m
           ESC[1;34m=ESC[0m ESC[1mhelp:ESC[0m did you mean `Clean`? one of Clean, Kill, PowerLoss
     "#]]
     .assert_eq(&problems[0].render(Color::Ansi).replace('\x1b', "ESC"));
@@ -69,11 +69,12 @@ fn section_9_forms_of_other_inputs() {
     check(
         &layout,
         expect![[r#"
-        error[layout]: line 3 of standard input does not look like describe output
-          | Topic: orders  Partition: one  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3
-          |                           ^^^ expected a number
-          = note: 2 of 4 lines were understood; nothing was audited
-    "#]],
+            error[layout]: line 3 of standard input does not look like describe output
+             |
+             | Topic: orders  Partition: one  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3
+             |                           ^^^ expected a number
+              = note: 2 of 4 lines were understood; nothing was audited
+        "#]],
     );
     let json = "{\"partitions\":[{\"topic\":\"test\", \"partition\": 0, \"offset\":50}]}, \"version\":1}";
     let lab = Diagnostic::error(Kind::Lab, "the JSON of --offset-json-file ends too early")
@@ -84,12 +85,13 @@ fn section_9_forms_of_other_inputs() {
     check(
         &lab,
         expect![[r#"
-        error[lab]: the JSON of --offset-json-file ends too early
-         --> delete-data.json:1:62
-          | {"partitions":[{"topic":"test", "partition": 0, "offset":50}]}, "version":1}
-          |                                                              ^ this brace closes the document
-          = help: remove one `}` so that "version" stays inside
-    "#]],
+            error[lab]: the JSON of --offset-json-file ends too early
+             --> delete-data.json:1:62
+             |
+             | {"partitions":[{"topic":"test", "partition": 0, "offset":50}]}, "version":1}
+             |                                                              ^ this brace closes the document
+              = help: remove one `}` so that "version" stays inside
+        "#]],
     );
     let mut shown = plain_line("== stop 2", 1, 9, "expected something like `[  18.60] == stop 2`");
     shown.number = Some(41);
@@ -171,8 +173,8 @@ fn text_of_the_input_cannot_steer_the_terminal() {
             error[scenario]: there is no preset `?]2J? `
              --> lab.ron:1:71
               |
-            1 | ...), brokers: [1], preset: "�]2J? ")
-              |                             ^^^^^^^^
+            1 | ... [101]), brokers: [1], preset: "�]2J? ")
+              |                                   ^^^^^^^^
               = help: write `sim list presets` for all presets
         "#]],
     );

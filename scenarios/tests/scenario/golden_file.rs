@@ -270,20 +270,20 @@ fn brackets_quotes_and_comments() {
             error[scenario]: brackets are nested more than 64 deep
              --> lab.ron:6:77
               |
-            6 | ...[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[,
-              |                             ^
+            6 | ...[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[,
+              |                                      ^
         "#]],
     );
     check_sample(
         "records: 30",
         "records: 30 retries: 5",
         expect![[r#"
-        error[scenario]: a comma is missing before this
-         --> lab.ron:13:92
-           |
-        13 | ...otent: true, records: 30 retries: 5),
-           |                             ^^^^^^^
-    "#]],
+            error[scenario]: a comma is missing before this
+             --> lab.ron:13:92
+               |
+            13 | ... idempotent: true, records: 30 retries: 5),
+               |                                   ^^^^^^^
+        "#]],
     );
 }
 
@@ -321,6 +321,7 @@ fn brackets_on_several_lines() {
                |
             17 |     script: [
                |             - opened here
+            ...
             45 |     )
                |     ^
         "#]],
@@ -333,25 +334,25 @@ fn values_of_a_wrong_kind() {
         "acks: All",
         "acks: -1",
         expect![[r#"
-        error[scenario]: expected one of All, One, None, got `-1`
-         --> lab.ron:13:57
-           |
-        13 | ...c: "skcc-college", acks: -1, idempotent: true, records: 30),
-           |                             ^^
-          = help: did you mean `All`?
-    "#]],
+            error[scenario]: expected one of All, One, None, got `-1`
+             --> lab.ron:13:57
+               |
+            13 | ...   Producer(id: "p1", topic: "skcc-college", acks: -1, idempotent: tr...
+               |                                                       ^^
+              = help: did you mean `All`?
+        "#]],
     );
     check_sample(
         "acks: All",
         "acks: \"all\"",
         expect![[r#"
-        error[scenario]: expected one of All, One, None, got `"all"`
-         --> lab.ron:13:57
-           |
-        13 | ...c: "skcc-college", acks: "all", idempotent: true, records: 30),
-           |                             ^^^^^
-          = help: did you mean `All`?
-    "#]],
+            error[scenario]: expected one of All, One, None, got `"all"`
+             --> lab.ron:13:57
+               |
+            13 | ...   Producer(id: "p1", topic: "skcc-college", acks: "all", idempotent:...
+               |                                                       ^^^^^
+              = help: did you mean `All`?
+        "#]],
     );
     check_sample(
         "how: Clean",
@@ -541,25 +542,25 @@ fn values_of_a_wrong_kind() {
         "idempotent: true",
         "idempotent: yes",
         expect![[r#"
-        error[scenario]: expected true or false, got `yes`
-         --> lab.ron:13:74
-           |
-        13 | ..., acks: All, idempotent: yes, records: 30),
-           |                             ^^^
-    "#]],
+            error[scenario]: expected true or false, got `yes`
+             --> lab.ron:13:74
+               |
+            13 | ...college", acks: All, idempotent: yes, records: 30),
+               |                                     ^^^
+        "#]],
     );
     check_sample(
         "Producer(id: \"p1\"",
         "Producr(id: \"p1\"",
         expect![[r#"
-        error[scenario]: `Producr` is not a kind of client
-         --> lab.ron:13:9
-           |
-        13 |         Producr(id: "p1", topic: "skcc-college", acks: All, idempotent: ...
-           |         ^^^^^^^
-          = help: did you mean `Producer`? one of Producer, Consumer, Group, Member,
-                  Idempotent, Transactional
-    "#]],
+            error[scenario]: `Producr` is not a kind of client
+             --> lab.ron:13:9
+               |
+            13 | ...   Producr(id: "p1", topic: "skcc-college", acks: All, idempotent: tr...
+               |       ^^^^^^^
+              = help: did you mean `Producer`? one of Producer, Consumer, Group, Member,
+                      Idempotent, Transactional
+        "#]],
     );
     check_sample(
         "control: Kraft(",

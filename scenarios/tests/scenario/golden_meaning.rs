@@ -309,8 +309,8 @@ fn settings_of_topics_and_brokers() {
             error[scenario]: `flush.mesages` is not a broker setting
              --> lab.ron:48:90
                |
-            48 | ...ebalance.enable": false, "flush.mesages": 1},
-               |                             ^^^^^^^^^^^^^^^
+            48 | ....rebalance.enable": false, "flush.mesages": 1},
+               |                               ^^^^^^^^^^^^^^^
               = help: did you mean `flush.messages`?
         "#]],
     );
@@ -321,8 +321,8 @@ fn settings_of_topics_and_brokers() {
             error[scenario]: `log.flush.interval.messages` and `flush.messages` are the same setting
              --> lab.ron:48:111
                |
-            48 | ...se, "flush.messages": 1, "log.flush.interval.messages": 2},
-               |                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            48 | ...flush.messages": 1, "log.flush.interval.messages": 2},
+               |                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
         "#]],
     );
     check_sample(
@@ -332,8 +332,8 @@ fn settings_of_topics_and_brokers() {
             error[scenario]: `delivery.timeout.ms` is not a broker setting
              --> lab.ron:48:90
                |
-            48 | ...ebalance.enable": false, "delivery.timeout.ms": 1000},
-               |                             ^^^^^^^^^^^^^^^^^^^^^
+            48 | ...balance.enable": false, "delivery.timeout.ms": 1000},
+               |                            ^^^^^^^^^^^^^^^^^^^^^
               = help: it is a client's: say it in `clients`
         "#]],
     );
@@ -344,8 +344,8 @@ fn settings_of_topics_and_brokers() {
             warning[scenario]: `zookeeper.session.timeout.ms` does not exist in kraft-3.9 and has no effect
              --> lab.ron:48:90
                |
-            48 | ...ebalance.enable": false, "zookeeper.session.timeout.ms": 6000},
-               |                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            48 | ...ce.enable": false, "zookeeper.session.timeout.ms": 6000},
+               |                       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
         "#]],
     );
     check_sample(
@@ -355,8 +355,8 @@ fn settings_of_topics_and_brokers() {
             error[scenario]: `unclean.leader.election` is not a topic setting
              --> lab.ron:40:41
                |
-            40 | ...nfig(topic: "late", key: "unclean.leader.election", value: true),
-               |                             ^^^^^^^^^^^^^^^^^^^^^^^^^
+            40 | ...   AlterConfig(topic: "late", key: "unclean.leader.election", value: ...
+               |                                       ^^^^^^^^^^^^^^^^^^^^^^^^^
               = help: did you mean `unclean.leader.election.enable`?
         "#]],
     );
@@ -367,8 +367,8 @@ fn settings_of_topics_and_brokers() {
             error[scenario]: `unclean.leader.election.enable` expects true or false, got `1`
              --> lab.ron:40:82
                |
-            40 | ...election.enable", value: 1),
-               |                             ^
+            40 | ...n.leader.election.enable", value: 1),
+               |                                      ^
               = note: unclean.leader.election.enable: a replica outside the ISR may lead
                       where no other can
         "#]],
@@ -486,8 +486,8 @@ fn names_that_are_empty() {
             error[scenario]: a client needs an id
              --> lab.ron:13:22
                |
-            13 |         Producer(id: "", topic: "skcc-college", acks: All, idempotent: t...
-               |                      ^^
+            13 | ...   Producer(id: "", topic: "skcc-college", acks: All, idempotent: tru...
+               |                    ^^
 
             error[scenario]: a label needs a name
              --> lab.ron:31:15
@@ -504,28 +504,28 @@ fn topics_and_their_partitions() {
         "[3, 1, 2], [1, 2, 3]]",
         "[3, 1, 3], [1, 2], []]",
         expect![[r#"
-        error[scenario]: partition 1 of topic `skcc-college` has two replicas on broker 3
-         --> lab.ron:8:63
-          |
-        8 | ...ment: [[2, 3, 1], [3, 1, 3], [1, 2], []],
-          |                             ^
-          = note: a real cluster answers InvalidReplicaAssignmentException; set
-                  `allow_invalid: true` to simulate that answer
+            error[scenario]: partition 1 of topic `skcc-college` has two replicas on broker 3
+             --> lab.ron:8:63
+              |
+            8 | ...   (name: "skcc-college", assignment: [[2, 3, 1], [3, 1, 3], [1, 2], []],
+              |                                                             ^
+              = note: a real cluster answers InvalidReplicaAssignmentException; set
+                      `allow_invalid: true` to simulate that answer
 
-        error[scenario]: partition 2 of topic `skcc-college` has 2 replicas, the first partition has 3
-         --> lab.ron:8:67
-          |
-        8 | ...: [[2, 3, 1], [3, 1, 3], [1, 2], []],
-          |                             ^^^^^^
-          = note: a real cluster answers InvalidReplicaAssignmentException; set
-                  `allow_invalid: true` to simulate that answer
+            error[scenario]: partition 2 of topic `skcc-college` has 2 replicas, the first partition has 3
+             --> lab.ron:8:67
+              |
+            8 | ...   (name: "skcc-college", assignment: [[2, 3, 1], [3, 1, 3], [1, 2], []],
+              |                                                                 ^^^^^^
+              = note: a real cluster answers InvalidReplicaAssignmentException; set
+                      `allow_invalid: true` to simulate that answer
 
-        error[scenario]: partition 3 of topic `skcc-college` has no replicas
-         --> lab.ron:8:75
-          |
-        8 | ..., 1], [3, 1, 3], [1, 2], []],
-          |                             ^^
-    "#]],
+            error[scenario]: partition 3 of topic `skcc-college` has no replicas
+             --> lab.ron:8:75
+              |
+            8 | ...t: [[2, 3, 1], [3, 1, 3], [1, 2], []],
+              |                                      ^^
+        "#]],
     );
     check_sample(
         "[3, 1, 2], [1, 2, 3]]",
@@ -534,21 +534,21 @@ fn topics_and_their_partitions() {
             error[scenario]: topic `skcc-college` has a replica on broker 4, but the cluster has brokers 1, 2, 3
              --> lab.ron:8:63
               |
-            8 | ...ment: [[2, 3, 1], [3, 1, 4]], partitions: 2,
-              |                             ^
+            8 | ...   (name: "skcc-college", assignment: [[2, 3, 1], [3, 1, 4]], partitio...
+              |                                                             ^
               = note: brokers are declared at lab.ron:6:14
 
             error[scenario]: topic `skcc-college` has an assignment, which already says its `partitions`
              --> lab.ron:8:68
               |
-            8 | ... [[2, 3, 1], [3, 1, 4]], partitions: 2,
-              |                             ^^^^^^^^^^
+            8 | ...ment: [[2, 3, 1], [3, 1, 4]], partitions: 2,
+              |                                  ^^^^^^^^^^
 
             error[scenario]: script[25] writes to partition 2 of topic `skcc-college`, which has 2 partitions
              --> lab.ron:43:65
                |
-            43 | ...kcc-college", partition: 2, value: "x"),
-               |                             ^
+            43 | ...   Produce(client: "p1", topic: "skcc-college", partition: 2, value: ...
+               |                                                               ^
         "#]],
     );
     check_pair(
@@ -564,20 +564,20 @@ fn topics_and_their_partitions() {
             error[scenario]: topic `a b` has no partitions
              --> lab.ron:5:40
               |
-            5 | ...name: "a b", partitions: 0, replication: 0), (name: "t"), (name: "t")],
-              |                             ^
+            5 |     topics: [(name: "a b", partitions: 0, replication: 0), (name: "t"), (...
+              |                                        ^
 
             error[scenario]: topic `a b` asks for replication 0
              --> lab.ron:5:56
               |
-            5 | ...titions: 0, replication: 0), (name: "t"), (name: "t")],
-              |                             ^
+            5 |     topics: [(name: "a b", partitions: 0, replication: 0), (name: "t"), (...
+              |                                                        ^
 
             error[scenario]: there are two topics `t`
              --> lab.ron:5:80
               |
-            5 | ... 0), (name: "t"), (name: "t")],
-              |                             ^^^
+            5 | ...ication: 0), (name: "t"), (name: "t")],
+              |                                     ^^^
         "#]],
     );
     check_sample(
@@ -587,8 +587,8 @@ fn topics_and_their_partitions() {
             error[scenario]: clients[1] writes to topic `event`, but the cluster has topics `skcc-college`, `events`, `late`
              --> lab.ron:14:35
                |
-            14 |         Producer(id: "p2", topic: "event", partition: 1, acks: One, reco...
-               |                                   ^^^^^^^
+            14 | ...   Producer(id: "p2", topic: "event", partition: 1, acks: One, record...
+               |                                 ^^^^^^^
               = help: did you mean `events`?
         "#]],
     );
@@ -599,8 +599,8 @@ fn topics_and_their_partitions() {
             error[scenario]: clients[1] writes to partition 2 of topic `events`, which has 2 partitions
              --> lab.ron:14:56
                |
-            14 | ...ic: "events", partition: 2, acks: One, records: 5, retries: 3, timeou...
-               |                             ^
+            14 | ...   Producer(id: "p2", topic: "events", partition: 2, acks: One, recor...
+               |                                                      ^
         "#]],
     );
     check_pair(
@@ -624,8 +624,8 @@ fn clients_that_contradict_themselves() {
             error[scenario]: an idempotent producer needs `acks: All`, not `One`
              --> lab.ron:13:57
                |
-            13 | ...c: "skcc-college", acks: One, idempotent: true, records: 30),
-               |                             ^^^
+            13 | ...   Producer(id: "p1", topic: "skcc-college", acks: One, idempotent: t...
+               |                                                       ^^^
               = note: Kafka's producer answers ConfigException and does not start
         "#]],
     );
@@ -633,30 +633,30 @@ fn clients_that_contradict_themselves() {
         "records: 30",
         "records: 30, retries: 0, batch: 0",
         expect![[r#"
-        error[scenario]: an idempotent producer needs at least one retry
-         --> lab.ron:13:102
-           |
-        13 | ...e, records: 30, retries: 0, batch: 0),
-           |                             ^
-          = note: Kafka's producer answers ConfigException and does not start
+            error[scenario]: an idempotent producer needs at least one retry
+             --> lab.ron:13:102
+               |
+            13 | ...tent: true, records: 30, retries: 0, batch: 0),
+               |                                      ^
+              = note: Kafka's producer answers ConfigException and does not start
 
-        error[scenario]: a batch holds at least one record
-         --> lab.ron:13:112
-           |
-        13 | ...: 30, retries: 0, batch: 0),
-           |                             ^
-    "#]],
+            error[scenario]: a batch holds at least one record
+             --> lab.ron:13:112
+               |
+            13 | ..., records: 30, retries: 0, batch: 0),
+               |                                      ^
+        "#]],
     );
     check_sample(
         "id: \"p2\"",
         "id: \"p1\"",
         expect![[r#"
-        error[scenario]: there are two clients `p1`
-         --> lab.ron:14:22
-           |
-        14 |         Producer(id: "p1", topic: "events", partition: 1, acks: One, rec...
-           |                      ^^^^
-    "#]],
+            error[scenario]: there are two clients `p1`
+             --> lab.ron:14:22
+               |
+            14 | ...   Producer(id: "p1", topic: "events", partition: 1, acks: One, recor...
+               |                    ^^^^
+        "#]],
     );
     check_sample(
         "Produce(client: \"p1\"",
@@ -665,8 +665,8 @@ fn clients_that_contradict_themselves() {
             error[scenario]: script[25] writes with client `p3`, but the scenario has producers `p1`, `p2`
              --> lab.ron:43:25
                |
-            43 |         Produce(client: "p3", topic: "skcc-college", partition: 2, value...
-               |                         ^^^^
+            43 | ...   Produce(client: "p3", topic: "skcc-college", partition: 2, value: ...
+               |                       ^^^^
         "#]],
     );
     check_sample(
@@ -676,8 +676,8 @@ fn clients_that_contradict_themselves() {
             error[scenario]: script[25] writes with client `c1`, which is no producer
              --> lab.ron:43:25
                |
-            43 |         Produce(client: "c1", topic: "skcc-college", partition: 2, value...
-               |                         ^^^^
+            43 | ...   Produce(client: "c1", topic: "skcc-college", partition: 2, value: ...
+               |                       ^^^^
         "#]],
     );
     check_sample(
@@ -687,8 +687,8 @@ fn clients_that_contradict_themselves() {
             error[scenario]: client `p1` writes with `acks: All`, this event with `acks: One`
              --> lab.ron:43:23
                |
-            43 |         Produce(acks: One, client: "p1", topic: "skcc-college", partitio...
-               |                       ^^^
+            43 | ...   Produce(acks: One, client: "p1", topic: "skcc-college", partition:...
+               |                     ^^^
         "#]],
     );
 }
@@ -800,8 +800,8 @@ fn events_that_make_no_sense() {
             error[scenario]: faults.admin[0] elects in partition 7 of topic `events`, which has 2 partitions
              --> lab.ron:46:91
                |
-            46 | ...ic: "events", partition: 7, kind: Preferred)]),
-               |                             ^
+            46 | ...Elect(topic: "events", partition: 7, kind: Preferred)]),
+               |                                      ^
         "#]],
     );
 }

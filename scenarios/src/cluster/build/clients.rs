@@ -1,4 +1,4 @@
-//! Owns clients: a client of the scenario that works on several partitions is several clients of the model.
+//! Builds the clients. A client of the scenario that works on several partitions is several clients of the model.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! Owns the servers of ZooKeeper of a scenario, where they are real ones, and their rules.
+//! Builds the servers of ZooKeeper and their rules, if the scenario simulates each server.
 
 use models::consensus::net::{Faults, Layer};
 use models::consensus::zab::{Config, Rules};

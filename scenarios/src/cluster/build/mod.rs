@@ -1,6 +1,5 @@
-//! Owns the way from a scenario to the cluster that the simulator runs: switches, topics, clients, times, budgets.
+//! Builds the cluster of a scenario: switches, topics, clients, times, budgets.
 
-mod budget;
 mod clients;
 mod coordination;
 mod ensemble;
@@ -34,18 +33,17 @@ use sim_core::trace::{Decision, perform};
 use sim_core::{Budget, Registered, Scratch, StepProperty};
 
 use crate::cluster::names::{topic as topic_index, with_names};
-use crate::scenario::diagnostic::{Diagnostic, Kind};
+use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::scenario::event::{AdminCommand, Moves};
 use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
 
-pub use budget::CONSUMER_FAULTS;
+pub use crate::scenario::CONSUMER_FAULTS;
 pub(crate) use clients::model_acks;
 pub use clients::{FRESH, Roster};
 pub(crate) use coordination::is_hosted;
 pub(crate) use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
 pub use names::{client_properties, liveness, names, not_applicable, properties, step_properties};
-pub(crate) use quorum::has_quorum;
 pub use stillness::Stillness;
 pub(crate) use times::{NEVER, SETTLE_MAX};
 pub use topics::altered;

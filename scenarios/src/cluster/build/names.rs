@@ -15,10 +15,10 @@ use sim_core::{Registered, StepProperty};
 
 use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
-use crate::build::quorum::has_quorum;
 use crate::build::topics::uses_transactions;
 use crate::scenario::event::{AdminCommand, Event, Moves, StopKind, Transacting};
 use crate::scenario::names::{Names, SwitchName};
+use crate::scenario::nodes::has_quorum;
 use crate::scenario::schema::{Acks, Client, Control, Scenario, Wants};
 
 static PRESET_NAMES: LazyLock<Vec<&'static str>> = LazyLock::new(|| PRESETS.iter().map(|preset| preset.name).collect());

@@ -1,4 +1,4 @@
-//! Owns the settled cluster with a clock: what the same handlers reach from a cold start. It is no part of a trace.
+//! Settles a cluster with a clock by running it from a cold start. These steps are no part of a trace.
 
 use models::control::kraft::quorum::Roster;
 use models::message::Command;

@@ -1,4 +1,4 @@
-//! Owns the KRaft quorum of a scenario: its controllers, whether they are brokers as well, and the rules of its release.
+//! Builds the KRaft quorum of a scenario: its controllers, whether they are brokers as well, and the rules of its release.
 
 use models::config::{Config, Pace};
 use models::consensus::raft::Rules;
@@ -10,15 +10,6 @@ use models::terms::ids::{BrokerId, ControllerId};
 use super::{Refusal, refuse};
 use crate::scenario::names::switch_value;
 use crate::scenario::schema::{Control, NodeId, Scenario};
-
-/// Whether several controllers decide, or one that is a broker.
-pub(crate) fn has_quorum(scenario: &Scenario) -> bool {
-    match &scenario.control {
-        Control::Kraft { controllers } => controllers.len() > 1,
-        Control::KraftCombined { .. } => true,
-        Control::ZooKeeper { .. } => false,
-    }
-}
 
 /// The quorum, where the scenario has one. A single controller on a node of its own is none: it never fails.
 pub(super) fn of(scenario: &Scenario, brokers: &[(BrokerId, Features)]) -> Result<Option<Roster>, Refusal> {

@@ -11,7 +11,7 @@ use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
 use super::topics::{self, Placed};
 use super::{Built, Refusal, names, refuse};
 use crate::cluster::meanwhile::span;
-use crate::scenario::diagnostic::Severity;
+use crate::input::diagnostic::Severity;
 use crate::scenario::event::Event;
 use crate::scenario::load::check;
 use crate::scenario::room::Room;

@@ -1,4 +1,4 @@
-//! Owns what a script may not ask for, because the model has no word for it.
+//! Refuses the events of a script that the model cannot perform.
 
 use super::{MIN_ISR, Refusal, UNCLEAN, is_followed, refuse};
 use crate::scenario::event::{AdminCommand, Event};

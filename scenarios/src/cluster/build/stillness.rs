@@ -1,4 +1,4 @@
-//! Owns the question whether a cluster with a clock has settled: nothing but periodic work happens, and nothing else is due.
+//! Detects that a cluster with a clock has settled: only periodic work happens, and nothing else is due.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;

@@ -1,10 +1,10 @@
-//! Owns the times of a cluster: the defaults of the preset's release, then what the scenario sets.
+//! Builds the times of a cluster from the defaults of the preset's release and the settings of the scenario.
 
 use models::config::{Balance, Pace, Times};
 use sim_core::{Latency, Ratio, Span};
 
 use super::{Refusal, balance_of, refuse};
-use crate::scenario::path::Path;
+use crate::input::path::Path;
 use crate::scenario::schema::{Client, Control, Scenario};
 use crate::scenario::settings::{Release, client_setting, node_setting};
 

@@ -1,4 +1,4 @@
-//! Owns topics and partitions: settings, and the placement of replicas where the file does not say it.
+//! Builds topics and partitions with their settings, and places the replicas that the file does not assign.
 
 use std::collections::BTreeMap;
 

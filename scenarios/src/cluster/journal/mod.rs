@@ -26,13 +26,13 @@ use super::driver::{Goal, Guide};
 use super::execute::NotModelled;
 use super::film::Recorder;
 use super::operator::GROUP_OFFSETS;
+use crate::cluster::action_text::what;
 use crate::scenario::event::Event;
 use crate::scenario::room::Room;
 use crate::scenario::schema::Scenario;
 use crate::tools::ToolOutput;
 use crate::tools::configs::Given;
 use crate::tools::groups::GroupView;
-use crate::trace::what;
 use changes::{Changes, failed_writes};
 use sessions::SessionOrder;
 

@@ -21,8 +21,8 @@ use super::execute::{NotModelled, Reply, Ticket};
 use super::outside::is_internal;
 use super::state::{has_controller, has_lost_zookeeper, is_working};
 use super::view::controlled;
-use crate::command::ids::{NodeId, TopicPartition};
 use crate::command::tools::{Tool, ToolCall};
+use crate::ids::{NodeId, TopicPartition};
 use crate::tools::topics::{AdminCall, Failure, Timeout, Waited, failed};
 use crate::tools::{Edition, ToolOutput};
 

@@ -5,7 +5,7 @@ use clap::{ArgGroup, Args};
 use super::values::{self, List, PartitionPattern, Pattern, Plan};
 use super::{FILE, no_effect, refused};
 use crate::command::client::Properties;
-use crate::command::ids::{NodeId, TopicPartition};
+use crate::ids::{NodeId, TopicPartition};
 use crate::tools::describe::Filter;
 use crate::tools::election::ElectionType;
 

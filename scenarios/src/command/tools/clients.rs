@@ -7,7 +7,9 @@ use super::admin::{Position, one_of};
 use super::values::{self, Pattern};
 use super::{FILE, no_effect, refused};
 use crate::command::client::Properties;
-use crate::scenario::validate::RECORDS_MAX;
+
+/// Maximum records of a command, and of all clients and events of a scenario together.
+pub const RECORDS_MAX: u64 = 100_000;
 
 /// The properties of a client that a file and flags set.
 #[derive(Clone, Debug, PartialEq, Eq, Args)]

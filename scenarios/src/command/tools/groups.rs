@@ -5,7 +5,7 @@ use clap::{Args, Subcommand};
 use super::admin::one_of;
 use super::values::{Pattern, Scope};
 use super::{FILE, no_effect, refused};
-use crate::command::ids::NodeId;
+use crate::ids::NodeId;
 use crate::tools::groups::GroupTable;
 
 /// `kafka-consumer-groups`

@@ -16,8 +16,8 @@ use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, ArgAction, ArgMatches, FromArgMatches, Subcommand};
 
 use super::files::SegmentPath;
-use super::ids::NodeId;
 use super::{Context, Input, Words, hints};
+use crate::ids::NodeId;
 
 /// One of Kafka's tools with its flags.
 #[derive(Clone, Debug, PartialEq, Eq, Subcommand)]

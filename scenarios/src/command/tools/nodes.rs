@@ -6,7 +6,7 @@ use super::admin::one_of;
 use super::{no_effect, refused};
 use crate::command::Context;
 use crate::command::files::SegmentPath;
-use crate::command::ids::NodeId;
+use crate::ids::NodeId;
 
 /// `kafka-log-dirs`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::command::client::Properties;
-use crate::command::ids::{NodeId, TopicPartition, list};
+use crate::ids::{NodeId, TopicPartition, list};
 use crate::tools::reassign::Row;
 
 /// A list that is the value of a single flag.
@@ -37,7 +37,7 @@ pub(super) fn settings(text: &str) -> Result<Properties, String> {
 
 /// Parses a file in the Properties format of Java.
 pub(super) fn properties(text: &str) -> Result<Properties, String> {
-    crate::import::properties::pairs(text)
+    crate::input::properties::pairs(text)
 }
 
 /// Parses a value of `acks`.

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::command::ids::PartitionIndex;
 use crate::conform::run::members::joining;
 use crate::groups::Assignor;
 use crate::groups::coordinator::Protocol;
+use crate::ids::PartitionIndex;
 use crate::recording::{Block, Content, Disk};
 
 /// The place of each member among all members of its group, by group and client.

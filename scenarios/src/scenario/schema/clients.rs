@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::is_default;
-use crate::command::ids::PartitionIndex;
 use crate::groups;
+use crate::ids::PartitionIndex;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::event::Event;
-use crate::scenario::time_span::TimeSpan;
 
 /// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
 pub const IN_FLIGHT_MAX: u32 = 5;

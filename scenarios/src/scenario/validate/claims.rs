@@ -1,11 +1,11 @@
 //! Validates the claims of a scenario: properties, omissions, witnesses, expectation, and bounds.
 
 use super::{Finding, Judge, error};
-use crate::scenario::messages as say;
-use crate::scenario::names::Listing;
-use crate::scenario::path::Path;
+use crate::input::messages as say;
+use crate::input::path::Path;
+use crate::input::spelling::Listing;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::schema::Expectation;
-use crate::scenario::time_span::TimeSpan;
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let (scenario, names) = (judge.scenario, judge.names);

@@ -1,8 +1,8 @@
 //! Validates clients: their names, their topics, and conflicting settings.
 
 use super::{Finding, Judge, error, meant, name_list, topics, warning};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
+use crate::input::messages as say;
+use crate::input::path::Path;
 use crate::scenario::schema::{Acks, Client, IN_FLIGHT_MAX};
 use crate::scenario::settings::{RACK_AWARE, SELECTOR};
 

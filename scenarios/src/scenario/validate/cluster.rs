@@ -1,10 +1,11 @@
 //! Validates the cluster: name, format, preset, control plane, nodes, and switches.
 
 use super::{Finding, Judge, error};
-use crate::build::has_quorum;
-use crate::scenario::messages as say;
-use crate::scenario::names::{Listing, listed, switch_value};
-use crate::scenario::path::Path;
+use crate::input::messages as say;
+use crate::input::path::Path;
+use crate::input::spelling::{Listing, listed};
+use crate::scenario::names::switch_value;
+use crate::scenario::nodes::has_quorum;
 use crate::scenario::schema::{Control, FORMAT_VERSION, NEWEST_PRESET, NodeId};
 
 /// Maximum length of a scenario's name.

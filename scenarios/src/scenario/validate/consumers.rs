@@ -6,9 +6,9 @@ use super::{Finding, Judge, error, meant, topics};
 use crate::command::{Command, Nodes};
 use crate::groups::Assignor;
 use crate::groups::coordinator::Protocol;
+use crate::input::messages as say;
+use crate::input::path::Path;
 use crate::scenario::event::{Event, Transacting};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
 use crate::scenario::schema::{Client, Scenario};
 
 pub(super) fn check(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mut Vec<Finding>) {

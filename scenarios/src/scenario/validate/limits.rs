@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::{Finding, error};
+use crate::input::messages as say;
+use crate::input::path::Path;
 use crate::scenario::event::{AdminCommand, Event};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
 use crate::scenario::schema::{Client, Control, Scenario, Topic};
 
 /// Maximum brokers of a cluster.
@@ -20,8 +20,7 @@ pub const PARTITIONS_MAX: u64 = 4_000;
 /// Maximum replicas of all assignments together.
 pub const REPLICAS_MAX: u64 = PARTITIONS_MAX * BROKERS_MAX;
 
-/// Maximum records of all clients and events together.
-pub const RECORDS_MAX: u64 = 100_000;
+pub use crate::command::tools::clients::RECORDS_MAX;
 
 /// Maximum events of a script.
 pub const EVENTS_MAX: u64 = 10_000;

@@ -1,9 +1,9 @@
 //! Validates the events that happen while the script goes on.
 
 use super::{Finding, Judge, error, script};
+use crate::input::messages as say;
+use crate::input::path::Path;
 use crate::scenario::event::{Disk, Event};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let scenario = judge.scenario;

@@ -14,13 +14,14 @@ mod topics;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
-use crate::scenario::diagnostic::Severity;
+use crate::input::diagnostic::Severity;
+use crate::input::messages as say;
+use crate::input::path::Path;
+use crate::input::spelling::{Listing, did_you_mean, listed, unknown_name};
+use crate::input::text::{Message, Text};
 use crate::scenario::gaps::Gaps;
-use crate::scenario::messages as say;
-use crate::scenario::names::{Listing, Names, did_you_mean, listed, unknown_name};
-use crate::scenario::path::Path;
+use crate::scenario::names::Names;
 use crate::scenario::schema::{Control, NodeId, Scenario};
-use crate::scenario::text::{Message, Text};
 
 pub(crate) use cluster::needed_plane;
 pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, RECORDS_MAX, REPLICAS_MAX};

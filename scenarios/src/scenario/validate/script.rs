@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Finding, Judge, clients, consumers, error, settings, topics, warning};
-use crate::build::has_quorum;
+use crate::input::messages as say;
+use crate::input::path::Path;
+use crate::input::time_span::TimeSpan;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, Disk, Event, Moves, StopKind};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
+use crate::scenario::nodes::has_quorum;
 use crate::scenario::schema::{Acks, Client, Clock, Control, NodeId, PartitionIndex, Start};
-use crate::scenario::time_span::TimeSpan;
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let mut lives = Lives::of(judge);

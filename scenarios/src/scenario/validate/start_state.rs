@@ -3,8 +3,8 @@
 use std::fmt::Display;
 
 use super::{Finding, Judge, error, node_list, topics};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
+use crate::input::messages as say;
+use crate::input::path::Path;
 use crate::scenario::schema::{NodeId, PartitionIndex, Start, Topic};
 use crate::scenario::start_state::PartitionStart;
 

@@ -4,9 +4,9 @@ use std::fmt::Display;
 
 use super::limits::created_topics;
 use super::{Finding, Judge, counted, error, meant, name_list, settings, warning};
+use crate::input::messages as say;
+use crate::input::path::Path;
 use crate::scenario::event::{AdminCommand, Event};
-use crate::scenario::messages as say;
-use crate::scenario::path::Path;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
 /// Maximum length of a topic's name (Kafka: `Topic.MAX_NAME_LENGTH`).

@@ -4,7 +4,7 @@ use super::given::Given;
 use super::names::on_brokers;
 use super::topics::of_release;
 use super::{ConfigSource, DescribedConfig, Entity, Synonym};
-use crate::command::ids::BrokerId;
+use crate::ids::BrokerId;
 use crate::tools::edition::Release;
 
 /// The settings of brokers, recorded for 3.7, 4.0, 4.2 and 4.4. Each line has a name, two releases, and the default.

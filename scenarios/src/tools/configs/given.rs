@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::names::{LIMITS, default, is_dynamic, on_brokers, on_topics};
 use super::topics::problem;
 use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
-use crate::command::ids::{BrokerId, TopicPartition};
+use crate::ids::{BrokerId, TopicPartition};
 use crate::tools::edition::{ControlPlane, Dialect, Edition, Release};
 use crate::tools::view::MIN_INSYNC_REPLICAS;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::columns::{Cell, Columns};
-use crate::command::ids::{BrokerId, PartitionIndex, TopicId};
+use crate::ids::{BrokerId, PartitionIndex, TopicId};
 use crate::tools::view::{ConfigEntry, PartitionView, Reassignment};
 
 /// A row of the table.

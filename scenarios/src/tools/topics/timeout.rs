@@ -1,7 +1,7 @@
 //! The output of `kafka-topics` if the cluster does not respond.
 
 use super::{EXECUTION, logged};
-use crate::command::ids::BrokerId;
+use crate::ids::BrokerId;
 use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
 

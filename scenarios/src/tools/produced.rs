@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use super::ids::{Offset, PartitionIndex};
+use crate::ids::{Offset, PartitionIndex};
 
 /// The result of producing a record.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! All messages about scenarios, by id. A second language is a second column of this table.
 
-use crate::scenario::text::Message;
+use crate::input::text::Message;
 
 /// Declares the messages and a list of all of them.
 macro_rules! messages {
@@ -197,7 +197,7 @@ messages! {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::text::placeholders;
+    use crate::input::text::placeholders;
 
     #[test]
     fn ids_are_unique() {

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::given::{Document, Given};
-use crate::scenario::diagnostic::{Diagnostic, Place};
+use crate::input::diagnostic::{Diagnostic, Place};
 
 /// A property of a file.
 #[derive(Clone, Debug)]
-pub(super) struct Property {
+pub(crate) struct Property {
     pub name: String,
     pub value: Given,
     /// The first character behind the name, if it is `=` or `:`.
@@ -21,7 +21,7 @@ type Letter = (char, bool);
 ///
 /// # Errors
 /// A `\u` without four hexadecimal digits.
-pub(super) fn parse(document: &Rc<Document>) -> Result<Vec<Property>, Box<Diagnostic>> {
+pub(crate) fn parse(document: &Rc<Document>) -> Result<Vec<Property>, Box<Diagnostic>> {
     let mut found = Vec::new();
     let mut lines = document.text.lines().zip(1..);
     while let Some((line, number)) = lines.next() {

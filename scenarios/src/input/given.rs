@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
-use crate::scenario::diagnostic::{Diagnostic, Kind, MarkStyle, Place};
-use crate::scenario::source::Source;
+use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place};
+use crate::input::source::Source;
 
 /// A file that is being read.
 #[derive(Debug)]
-pub(super) struct Document {
+pub(crate) struct Document {
     /// The file name as the user gave it.
     pub name: String,
     pub text: String,
 }
 
 impl Document {
-    pub(super) fn new(name: &str, text: &str) -> Rc<Document> {
+    pub(crate) fn new(name: &str, text: &str) -> Rc<Document> {
         Rc::new(Document {
             name: name.to_owned(),
             text: text.to_owned(),
@@ -22,7 +22,7 @@ impl Document {
     }
 
     /// Returns an error at a place, with its line.
-    pub(super) fn refuse(&self, place: Place, len: usize, message: impl Into<String>) -> Box<Diagnostic> {
+    pub(crate) fn refuse(&self, place: Place, len: usize, message: impl Into<String>) -> Box<Diagnostic> {
         let source = Source {
             file: &self.name,
             text: &self.text,
@@ -36,7 +36,7 @@ impl Document {
 
 /// A text of a file, with its position.
 #[derive(Clone, Debug)]
-pub(super) struct Given {
+pub(crate) struct Given {
     pub text: String,
     pub place: Place,
     pub document: Rc<Document>,
@@ -44,7 +44,7 @@ pub(super) struct Given {
 
 impl Given {
     /// Returns an error that marks the value, or the rest of its line if the place is that of its name.
-    pub(super) fn refuse(&self, message: impl Into<String>) -> Box<Diagnostic> {
+    pub(crate) fn refuse(&self, message: impl Into<String>) -> Box<Diagnostic> {
         let source = Source {
             file: &self.document.name,
             text: &self.document.text,
@@ -60,7 +60,7 @@ impl Given {
     }
 
     /// Returns another text at the same position.
-    pub(super) fn with(&self, text: String) -> Given {
+    pub(crate) fn with(&self, text: String) -> Given {
         Given { text, ..self.clone() }
     }
 }

@@ -1,7 +1,9 @@
 //! Converts byte offsets of an input to lines and columns, and back.
 
-use crate::scenario::diagnostic::{Mark, MarkStyle, Place, SourceLine};
-use crate::scenario::text::Text;
+use std::ops::Range;
+
+use crate::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use crate::input::text::Text;
 
 /// A text with the name of the file that it came from.
 #[derive(Clone, Debug)]
@@ -67,6 +69,14 @@ impl<'a> Source<'a> {
         }
         offset
     }
+}
+
+/// Returns an error at these bytes, with the line on which they start.
+pub(crate) fn pointed(source: &Source<'_>, message: Text, span: Range<usize>) -> Diagnostic {
+    Diagnostic::error(Kind::Scenario, message)
+        .in_file(source.file)
+        .at(source.place(span.start))
+        .show(source.line(span.start, span.end, MarkStyle::Caret, None))
 }
 
 /// Converts a line or column number. Files are too small to exceed 32 bits.

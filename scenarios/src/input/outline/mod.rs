@@ -9,7 +9,7 @@ use std::ops::Range;
 use reader::Reader;
 pub(crate) use reader::quoted_or_comment;
 
-use crate::scenario::path::{Path, Segment};
+use crate::input::path::{Path, Segment};
 
 /// Maximum nesting of brackets. A scenario needs seven levels.
 pub const DEPTH_MAX: usize = 64;
@@ -232,6 +232,25 @@ impl Outline {
         }
         key
     }
+}
+
+/// Returns the names of the outermost fields of a RON text, also if the text is damaged.
+pub fn outer_fields(text: &str) -> Vec<&str> {
+    let (mut names, mut depth, mut rest) = (Vec::new(), 0_usize, text);
+    while let Some(letter) = rest.chars().next() {
+        let word = rest.len()
+            - rest
+                .trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_')
+                .len();
+        match letter {
+            '(' | '[' | '{' => depth += 1,
+            ')' | ']' | '}' => depth = depth.saturating_sub(1),
+            _ if depth == 1 && word > 0 && rest[word..].trim_start().starts_with(':') => names.push(&rest[..word]),
+            _ => {}
+        }
+        rest = &rest[quoted_or_comment(rest).unwrap_or(word.max(letter.len_utf8()))..];
+    }
+    names
 }
 
 /// Returns the map entries that repeat the key of an earlier entry. The parser would use the last entry without an error.

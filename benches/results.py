@@ -1,0 +1,209 @@
+#!/usr/bin/env python3
+"""Measures one build, and writes docs/results.json and the page that shows it, docs/results.md.
+
+    python3 benches/results.py target/release/sim     measures (about 6 minutes of one core) and writes both files
+    python3 benches/results.py --page                 writes the page again from the data
+    python3 benches/results.py --check                fails if the page does not show the data
+"""
+
+import datetime
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+DATA, PAGE = ROOT / "docs/results.json", ROOT / "docs/results.md"
+
+SEARCHES = [
+    "two-records.ron --reduce none",
+    "two-records.ron --reduce eager",
+    "two-records.ron",
+    "two-records.ron --faults kill=1,reset=1",
+    "two-records.ron --faults kill=1,late=1",
+    "two-records.ron --faults kill=1,expiry=1",
+    "two-records.ron --faults kill=2",
+    "two-leader-changes.ron",
+    "two-in-flight.ron",
+    "transaction-failover.ron",
+]
+SPECIFICATIONS = [
+    "kip-320 --replicas 3 --log-size 2 --records 2 --max-leader-epoch 2",
+    "raft --entries 1 --faults election=2,power=1 --off pre_vote --reduce coarse,flush,alike",
+    "zab --entries 2 --faults election=1,power=1",
+]
+SAMPLED = "kip-101 kip-497 kip-903 kip-966-elr kafka-7897 kafka-15583 --samplers all --seeds 5 --events 20000"
+CLUSTERS = [(3, 10), (3, 100), (3, 1000), (30, 1000)]
+TOPICS = [250, 500, 1000]
+LINES_OF_A_TOPIC = """kafka-topics --create --topic {0} --partitions 1 --replication-factor 3
+echo hello | kafka-console-producer --topic {0}
+kafka-topics --describe --topic {0}
+kafka-get-offsets --topic {0}
+kafka-console-consumer --topic {0} --from-beginning --max-messages 1
+"""
+
+
+def run(*words):
+    """Runs `sim` in the working folder. Returns its output and its messages, with its processor time and its peak memory."""
+    with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as err:
+        process = subprocess.Popen([SIM, *map(str, words)], stdout=out, stderr=err, cwd=FOLDER)
+        _, status, used = os.wait4(process.pid, 0)
+        out.seek(0), err.seek(0)
+        text, notes = out.read(), err.read()
+    if os.waitstatus_to_exitcode(status) not in (0, 1, 3):
+        sys.exit(f"sim {' '.join(map(str, words))}\n{notes}")
+    return text, notes, {"seconds": round(used.ru_utime + used.ru_stime, 2), "mib": used.ru_maxrss // 1024}
+
+
+def answer(*words):
+    text, notes, cost = run(*words, "--format", "json")
+    return json.loads(text), notes, cost
+
+
+def search(line):
+    world, *flags = line.split()
+    limits = ["--max-states", 10**9, "--jobs", 1, "-v"]
+    found, notes, cost = answer("check", ROOT / "scenarios/worlds" / world, *flags, *limits)
+    size = int(re.search(r"(\d+) bytes a state", notes).group(1))
+    return {"arguments": line, "verdict": found["verdict"], "states": found["distinct_states"], "bytes": size, **cost}
+
+
+def specification(line):
+    found, _, cost = answer("spec", *line.split(), "--jobs", 1)
+    return {"arguments": line, "states": found["distinct"], **cost}
+
+
+def exploration():
+    line = "tour --preset kraft-4.4 --runs 10000 --jobs 1"
+    found, _, cost = answer("explore", *line.split())
+    return {"arguments": line, "events": found["events"], **cost}
+
+
+def samplers():
+    found = {}
+    for bug in answer("mutants", *SAMPLED.split(), "--jobs", 1)[0]["bugs"]:
+        for row in bug["samplers"]:
+            counts = found.setdefault(row["sampler"], {"found": 0, "series": 0})
+            counts.update(found=counts["found"] + row["found"], series=counts["series"] + row["seeds"])
+    return {"arguments": SAMPLED, "samplers": found}
+
+
+def play(notes, brokers):
+    Path(FOLDER, "notes.sh").write_text(notes)
+    return run("run", "notes.sh", "--brokers", brokers)[2]
+
+
+def cluster(brokers, partitions):
+    notes = f"kafka-topics --create --topic t --partitions {partitions} --replication-factor 3\ndocker restart kafka2\n"
+    return {"brokers": brokers, "partitions": partitions, **play(notes, brokers)}
+
+
+def growth(topics):
+    return {"topics": topics, **play("".join(LINES_OF_A_TOPIC.format(f"t{at}") for at in range(topics)), 3)}
+
+
+def recordings():
+    found = answer("conform", *sorted(ROOT.glob("scenarios/recordings/*.txt")), "--jobs", 1)[0]
+    whole = sum(file["cells"] == file["equal"] for file in found["files"])
+    return {"files": len(found["files"]), "equal_files": whole, "cells": found["cells"], "equal_cells": found["equal"]}
+
+
+def measure():
+    commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, capture_output=True, text=True).stdout.strip()
+    about = Path("/proc/cpuinfo")
+    processor = re.search(r"model name\s*: (.*)", about.read_text()) if about.exists() else None
+    return {
+        "date": datetime.date.today().isoformat(),
+        "build": f"{run('--version')[0].splitlines()[0]}, commit {commit}",
+        "machine": f"{os.cpu_count()} cores of {processor.group(1) if processor else 'an unknown processor'}",
+        "searches": [search(line) for line in SEARCHES],
+        "specifications": [specification(line) for line in SPECIFICATIONS],
+        "exploration": exploration(),
+        "sampling": samplers(),
+        "clusters": [cluster(*size) for size in CLUSTERS],
+        "growth": [growth(topics) for topics in TOPICS],
+        "recordings": recordings(),
+    }
+
+
+def table(headings, rows):
+    line = lambda cells: "| " + " | ".join(f"{cell:,}" if isinstance(cell, int) else cell for cell in cells) + " |"
+    return "\n".join([line(headings), "|---" * len(headings) + "|", *map(line, rows)])
+
+
+def page(data):
+    cost = lambda row: [f"{row['seconds']:.1f} s", f"{row['mib']} MiB"]
+    searches = [[f"`{row['arguments']}`", row["verdict"], row["states"], row["bytes"], *cost(row)] for row in data["searches"]]
+    specifications = [[f"`{row['arguments']}`", row["states"], *cost(row)] for row in data["specifications"]]
+    clusters = [[row["brokers"], row["partitions"], *cost(row)] for row in data["clusters"]]
+    grown = [[row["topics"], 5 * row["topics"], *cost(row)] for row in data["growth"]]
+    explored, sampled, recorded = data["exploration"], data["sampling"]["samplers"], data["recordings"]
+    return f"""# Results
+
+`benches/results.py` measured these figures on {data["date"]}, and wrote [results.json](results.json) and this page.
+The build is {data["build"]}, on {data["machine"]}.
+Counts are the same on every machine. Times are processor times of one run with one thread.
+
+## Searches
+
+`sim check` of the files in `scenarios/worlds`. `two-records.ron` has three brokers, two records and one kill; the last two worlds have coordinators.
+Bytes count known states, parents and the states to expand. The memory of the process also has the tables of moves.
+
+{table(["arguments", "verdict", "stored states", "bytes a state", "time", "memory"], searches)}
+
+## Specifications
+
+`sim spec` searches published specifications and the models of a quorum to their end.
+
+{table(["arguments", "states", "time", "memory"], specifications)}
+
+## Sampling
+
+`sim explore {explored["arguments"]}` performs {round(explored["events"] / explored["seconds"], -3):,.0f} events a second.
+The table has the series in which a sampler finds its bug: `sim mutants {data["sampling"]["arguments"]}`.
+
+{table([f"`{name}`" for name in sampled], [[f"{row['found']} of {row['series']}" for row in sampled.values()]])}
+
+## Size of the cluster
+
+`sim run` creates a topic with three replicas, and restarts a broker.
+
+{table(["brokers", "partitions", "time", "memory"], clusters)}
+
+Here the cluster grows: each topic is created, written, described, asked for its offsets, and read.
+
+{table(["topics", "commands", "time", "memory"], grown)}
+
+## Recordings
+
+`sim conform` repeats {recorded["files"]} [transcripts of real clusters](fidelity.md#recordings). {recorded["equal_cells"]:,} of their {recorded["cells"]:,} cells are equal \
+({100 * recorded["equal_cells"] / recorded["cells"]:.1f} %), and
+{recorded["equal_files"]} transcripts are equal in every cell. The model was written with these transcripts at hand.
+
+## Longer measurements
+
+| question | command |
+|---|---|
+| How soon is each bug of the catalogue found, and is its control run clean? | `sim mutants --timing` |
+| Which release has which bug? | `sim matrix` |
+| What breaks without each rule of a quorum? | `cargo run --release -p checker --example quorum_needs` |
+| How much of a small world does a sampler visit? | `cargo run --release -p checker --example coverage 20` |
+| How quick is the search beside Stateright and SPIN, on two threads, and on several processes? | see [benches](../benches/README.md) |
+| Do the newest rules stay clean over a hundred million events with every fault? | `.ci/nightly` |
+"""
+
+
+if len(sys.argv) != 2 or sys.argv[1] in ("-h", "--help"):
+    sys.exit(__doc__)
+if sys.argv[1] not in ("--page", "--check"):
+    SIM = str(Path(sys.argv[1]).resolve())
+    with tempfile.TemporaryDirectory() as FOLDER:
+        DATA.write_text(json.dumps(measure(), indent=1) + "\n")
+text = page(json.loads(DATA.read_text()))
+if sys.argv[1] != "--check":
+    PAGE.write_text(text)
+elif PAGE.read_text() != text:
+    sys.exit("docs/results.md does not show docs/results.json: run `python3 benches/results.py --page`")

@@ -1,0 +1,88 @@
+//! The budget of faults in a scenario, with one row for each kind.
+
+use models::terms::faults::Fault;
+use serde::{Deserialize, Serialize};
+
+use super::event::AdminCommand;
+use super::schema::is_default;
+
+/// Faults of consumers in groups: name and description. Only a script can have them.
+pub const CONSUMER_FAULTS: [(&str, &str); 2] = [
+    (
+        "consumer-kill",
+        "A consumer of a group is killed, and starts again; needs a script.",
+    ),
+    (
+        "consumer-pause",
+        "A consumer of a group is paused, possibly for longer than its session; needs a script.",
+    ),
+];
+
+/// Declares [`Faults`] with a field for each kind of the model.
+macro_rules! budget {
+    ($($field:ident: $kind:ident,)*) => {
+        /// Maximum number of faults of each kind. Default: 0.
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+        #[serde(deny_unknown_fields, default)]
+        pub struct Faults {
+            $(
+                #[doc = concat!("See [`Fault::", stringify!($kind), "`].")]
+                #[serde(skip_serializing_if = "is_default")]
+                pub $field: u8,
+            )*
+            /// Kills a consumer of a group, and starts it again.
+            #[serde(skip_serializing_if = "is_default")]
+            pub consumer_kill: u8,
+            /// Suspends a consumer of a group.
+            #[serde(skip_serializing_if = "is_default")]
+            pub consumer_pause: u8,
+            /// Operator commands. Each happens at most once, at a moment that the search chooses.
+            #[serde(skip_serializing_if = "Vec::is_empty")]
+            pub admin: Vec<AdminCommand>,
+        }
+
+        impl Faults {
+            /// Returns the maximum number of a kind. For operator commands, it is the length of their list.
+            pub fn number(&self, fault: Fault) -> u8 {
+                match fault {
+                    $(Fault::$kind => self.$field,)*
+                    Fault::Admin => u8::try_from(self.admin.len()).unwrap_or(u8::MAX),
+                }
+            }
+
+            /// Returns the field of a kind. Operator commands have none.
+            pub fn number_mut(&mut self, fault: Fault) -> Option<&mut u8> {
+                match fault {
+                    $(Fault::$kind => Some(&mut self.$field),)*
+                    Fault::Admin => None,
+                }
+            }
+        }
+    };
+}
+
+budget! {
+    kill: Kill,
+    power: Power,
+    power_all: PowerAll,
+    wipe: Wipe,
+    pause: Pause,
+    stop: Stop,
+    reset: Reset,
+    cut: Cut,
+    cut_one_way: CutOneWay,
+    late: Late,
+    slow_disk: SlowDisk,
+    dir_fail: DirFail,
+    full_disk: FullDisk,
+    expiry: Expiry,
+    snapshot: Snapshot,
+}
+
+impl Faults {
+    /// Kinds that may happen, each with its number: `kill 3, late 1`.
+    pub fn listed(&self) -> impl Iterator<Item = (Fault, u8)> + '_ {
+        let numbers = Fault::ALL.iter().map(|fault| (*fault, self.number(*fault)));
+        numbers.filter(|(_, number)| *number > 0)
+    }
+}
