@@ -60,7 +60,7 @@ fn typed_lines_give_their_commands_and_texts() {
     datadriven::walk(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/texts"), |file| {
         file.run(|case| -> String {
             let (mut shell, mut machine) = (Shell::new(&scenario, |_| None), Listener::default());
-            let entered = commands(&case.input, false).into_iter();
+            let entered = commands(&case.input, case.directive == "markdown").into_iter();
             let lines = entered.flat_map(|entered| shell.run(&entered, &mut machine).lines);
             lines.map(|line| line + "\n").collect()
         });

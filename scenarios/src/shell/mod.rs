@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `notes` | finds the commands in scripts, Markdown files and transcripts |
+//! | `shown_files` | finds the JSON and properties files that notes show |
 //! | `rewrite` | replaces aliases, `systemctl`, `ssh` and `xargs` by the commands that they stand for |
 //! | `script` | executes lists, pipes, redirections, loops, conditions and functions |
 //! | `expand`, `arithmetic`, `conditions` | the parts of a command line that a shell replaces |
@@ -24,6 +25,7 @@ mod notes;
 mod programs;
 mod rewrite;
 mod script;
+mod shown_files;
 mod stdin;
 pub mod terminal;
 

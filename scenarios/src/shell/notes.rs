@@ -5,6 +5,7 @@ use brush_parser::ast::{Command, CommandPrefixOrSuffixItem as Item, CompoundList
 
 use super::programs::is_known;
 use super::script::parsed;
+use super::shown_files::written_out;
 use crate::command::program_name as name;
 
 /// A complete command as it was typed, with its continuation lines and its input.
@@ -124,13 +125,14 @@ impl Lines {
     /// A console producer without records still waits for them.
     pub fn paste(&mut self, text: &str) -> Vec<Entered> {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
-        let lines: Vec<&str> = text.lines().collect();
-        if self.is_open() || lines.len() < 2 {
+        if self.is_open() || text.lines().count() < 2 {
             return text.split('\n').flat_map(|line| self.push(line)).collect();
         }
         if !blocks(&text).is_empty() {
             return commands(&text, true);
         }
+        let text = written_out(&text);
+        let lines: Vec<&str> = text.lines().collect();
         self.mode = Mode::of(&lines);
         let mut done: Vec<Entered> = lines.iter().flat_map(|line| self.push(line)).collect();
         self.mode = Mode::Terminal;
@@ -345,6 +347,7 @@ fn is_output(line: &str) -> bool {
 
 /// Returns the commands of a file: all lines of a script, or the code blocks of a Markdown file.
 pub fn commands(text: &str, is_markdown: bool) -> Vec<Entered> {
+    let text = &written_out(text);
     if !is_markdown {
         return of_block(&text.lines().collect::<Vec<_>>(), 0);
     }
@@ -368,6 +371,7 @@ fn blocks(text: &str) -> Vec<Vec<&str>> {
         let is_shell = ["sh", "bash", "shell", "zsh", "console", "bat", "cmd", "powershell"].contains(&label);
         let has_command = |line: &&str| {
             after_prompt(line).is_some()
+                || (line.starts_with("cat > ") && line.ends_with("<<'EOF'"))
                 || first_word(line).is_some_and(|word| {
                     !word.contains('=') && (name(word).starts_with("kafka-") || name(word) == "docker")
                 })

@@ -427,7 +427,9 @@ impl<'s> Script<'s> {
                 is_appended: false,
             } = target
             {
-                self.shell.files.insert(name.clone(), String::new());
+                self.shell
+                    .files
+                    .insert(name.trim_start_matches("./").to_owned(), String::new());
             }
         }
         for (stream, text) in own {
