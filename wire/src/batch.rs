@@ -1,5 +1,7 @@
 //! Record batches of format 2 as bytes. The model has only the ids of their records.
 
+use std::borrow::Cow;
+
 use bytes::{Buf, Bytes, BytesMut};
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
@@ -7,8 +9,10 @@ use models::coordinator::Outcome;
 use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
 use scenarios::cluster::outside::BATCH_RECORDS_MAX;
+use sim_core::Span;
 
 use crate::clock::milliseconds;
+use crate::compression::unpack;
 
 /// The bytes before the first record.
 const HEADER_BYTES: usize = 61;
@@ -29,10 +33,14 @@ pub(crate) struct Batch {
     pub(crate) producer: Option<(i64, Numbered)>,
     /// The end of a transaction, with the epoch of its coordinator.
     pub(crate) marker: Option<(Outcome, i32)>,
+    /// The virtual time at which a leader has got it from a producer.
+    pub(crate) appended: Option<Span>,
 }
 
 /// A record of a batch without compression.
 pub(crate) struct Content<'b> {
+    /// The whole record, with its length.
+    bytes: &'b [u8],
     pub(crate) timestamp: i64,
     pub(crate) key: Option<&'b [u8]>,
     pub(crate) value: Option<&'b [u8]>,
@@ -83,6 +91,7 @@ impl Batch {
             count: count.unsigned_abs(),
             producer: (id >= 0).then_some((id, Numbered { epoch, first, last })),
             marker: None,
+            appended: None,
         };
         if !batch.is_compressed() {
             let timestamps: Vec<i64> = batch.records().map(|record| record.timestamp).collect();
@@ -141,7 +150,7 @@ impl Batch {
         self.bytes.len()
     }
 
-    pub(crate) fn is_compressed(&self) -> bool {
+    fn is_compressed(&self) -> bool {
         self.attributes & COMPRESSED != 0
     }
 
@@ -157,7 +166,45 @@ impl Batch {
         out.extend_from_slice(&self.bytes[16..]);
     }
 
-    /// Returns the records up to the first broken one. A compressed batch has none.
+    /// Returns the batch without compression. One that cannot be unpacked stays as it is.
+    pub(crate) fn opened(&self) -> Cow<'_, Self> {
+        match unpack(self.attributes & COMPRESSED, &self.bytes[HEADER_BYTES..]) {
+            Some(records) => Cow::Owned(self.with_records(&records, self.count)),
+            None => Cow::Borrowed(self),
+        }
+    }
+
+    /// Returns the batch without the records at some places, or `None` if none is left. Kafka: `MemoryRecords.filterTo`.
+    pub(crate) fn without(&self, is_removed: impl Fn(u32) -> bool) -> Option<Cow<'_, Self>> {
+        let count = (0..self.count).filter(|at| !is_removed(*at)).count() as u32;
+        if count == 0 || count == self.count {
+            return (count > 0).then_some(Cow::Borrowed(self));
+        }
+        let opened = self.opened();
+        let kept = (0..).zip(opened.records()).filter(|(at, _)| !is_removed(*at));
+        let records: Vec<&[u8]> = kept.map(|(_, record)| record.bytes).collect();
+        Some(Cow::Owned(self.with_records(&records.concat(), records.len() as u32)))
+    }
+
+    /// Returns the batch with other records, which are not compressed. It keeps its last offset.
+    fn with_records(&self, records: &[u8], count: u32) -> Self {
+        let attributes = self.attributes & !COMPRESSED;
+        let mut bytes = [&self.bytes[..HEADER_BYTES], records].concat();
+        let length = bytes.len() as u32 - 12;
+        bytes[8..12].copy_from_slice(&length.to_be_bytes());
+        bytes[21..23].copy_from_slice(&attributes.to_be_bytes());
+        bytes[57..HEADER_BYTES].copy_from_slice(&count.to_be_bytes());
+        let crc = crc32c::crc32c(&bytes[21..]);
+        bytes[17..21].copy_from_slice(&crc.to_be_bytes());
+        Self {
+            bytes: bytes.into(),
+            attributes,
+            count,
+            ..*self
+        }
+    }
+
+    /// Returns the records up to the first broken one. A compressed batch has none until it is [opened](Self::opened).
     pub(crate) fn records(&self) -> impl Iterator<Item = Content<'_>> {
         let mut rest = if self.is_compressed() {
             &[]
@@ -165,11 +212,18 @@ impl Batch {
             &self.bytes[HEADER_BYTES..]
         };
         std::iter::from_fn(move || {
+            let whole = rest;
             let mut record = field(&mut rest)??.get(1..)?;
             let timestamp = self.first_timestamp.wrapping_add(varint(&mut record)?);
             let _offset_delta = varint(&mut record)?;
             let (key, value) = (field(&mut record)?, field(&mut record)?);
-            Some(Content { timestamp, key, value })
+            let bytes = &whole[..whole.len() - rest.len()];
+            Some(Content {
+                bytes,
+                timestamp,
+                key,
+                value,
+            })
         })
     }
 }

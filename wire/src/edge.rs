@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::Patterns;
+use crate::cleaner::Cleaner;
 use crate::clock::Calendar;
 use crate::coordinator::{Coordinators, Place, Transactions};
 use crate::listeners::Endpoint;
@@ -20,6 +21,7 @@ pub(crate) struct Edge {
     pub(crate) coordinators: Coordinators,
     pub(crate) transactions: Transactions,
     pub(crate) producers: BTreeMap<Place, Producers>,
+    pub(crate) cleaner: Cleaner,
     pub(crate) patterns: Patterns,
     pub(crate) calendar: Calendar,
     pub(crate) endpoints: Vec<Endpoint>,
@@ -38,6 +40,7 @@ impl Edge {
             coordinators: Coordinators::new(&simulation),
             transactions: Transactions::new(&simulation, (generation << 32).cast_signed()),
             producers: BTreeMap::new(),
+            cleaner: Cleaner::new(&simulation),
             patterns: Patterns::default(),
             calendar: Calendar::new(),
             simulation,

@@ -24,13 +24,16 @@
 //! | `net`, `listeners`, `connection` | ports, advertised addresses, and the progress of a request |
 //! | `api`, `decode` | one file for each family of requests |
 //! | `coordinator` | hosts the handlers of groups and transactions |
-//! | `edge`, `store`, `batch`, `producers`, `offsets_topic` | the state beside the model, such as the bytes of records |
+//! | `edge`, `store`, `batch`, `compression`, `producers`, `offsets_topic` | the state beside the model, such as the bytes of records |
+//! | `cleaner` | retention and compaction |
 //! | `simulation`, `session` | the simulated cluster, and the record of its inputs |
 
 mod api;
 mod batch;
+mod cleaner;
 mod clock;
 mod cluster;
+mod compression;
 mod connection;
 mod control;
 mod coordinator;

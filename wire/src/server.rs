@@ -118,6 +118,7 @@ impl Server {
                     return self.save();
                 }
             }
+            self.edge.clean();
             self.serve(now);
             let mut tasks = std::mem::take(&mut self.tasks);
             tasks.retain_mut(|task| !task(&mut self));

@@ -2,6 +2,8 @@
 
 #[path = "wire/admin.rs"]
 mod admin;
+#[path = "wire/cleaner.rs"]
+mod cleaner;
 #[path = "wire/client.rs"]
 mod client;
 #[path = "wire/faults.rs"]

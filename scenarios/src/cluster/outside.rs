@@ -34,7 +34,7 @@ pub const BATCH_RECORDS_MAX: u32 = 200_000;
 /// The relay of a cluster.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outside {
-    relay: Option<ClientId>,
+    pub(super) relay: Option<ClientId>,
     /// Responses that have arrived, each with its broker.
     responses: Vec<(BrokerId, Msg)>,
 }

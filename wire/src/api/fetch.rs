@@ -134,8 +134,12 @@ fn read(
         .ok_or(Code::NotLeaderOrFollower)?;
     let mut records = BytesMut::new();
     let mut until = from;
+    let is_removed = call.edge.cleaner.removed(partition, log);
     for batch in committed(log, from).take_while(is_visible) {
-        let stored = call.edge.store.bytes(&call.edge.simulation, batch);
+        let whole = call.edge.store.bytes(&call.edge.simulation, batch);
+        let Some(stored) = whole.without(|at| is_removed(Offset(batch.base.0 + at))) else {
+            continue;
+        };
         // The first batch of a response may be larger than the limits (KIP-74).
         if records.len() + stored.size() > room && used + records.len() > 0 {
             break;
@@ -143,6 +147,7 @@ fn read(
         stored.write(&mut records, batch.base.0.into(), batch.epoch.0.into());
         until = batch.end();
     }
+    drop(is_removed);
     let request = Relayed::Read {
         epoch: leader_epoch(wanted.current_leader_epoch),
         from,
@@ -168,7 +173,7 @@ fn read(
 }
 
 /// Returns the batches that consumers can read, from the one with an offset on.
-pub(super) fn committed(log: &Log, from: Offset) -> impl Iterator<Item = &models::state::log::Batch> {
+pub(crate) fn committed(log: &Log, from: Offset) -> impl Iterator<Item = &models::state::log::Batch> {
     let readable = log.journal().readable();
     let first = readable.partition_point(|batch| batch.end() <= from);
     readable[first..]

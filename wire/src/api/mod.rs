@@ -35,6 +35,7 @@ use crate::edge::Edge;
 use crate::simulation::Simulation;
 
 pub(crate) use consumer_groups::Patterns;
+pub(crate) use fetch::committed;
 
 /// Maximum size of a request without records in bytes.
 const CONTROL_BYTES_MAX: usize = 2 << 20;

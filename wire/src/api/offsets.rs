@@ -7,7 +7,7 @@ use kafka_protocol::messages::{
 };
 use models::message::{Code, EpochEnd, Msg, Relayed};
 use models::state::log::Log;
-use models::terms::ids::{LeaderEpoch, Offset};
+use models::terms::ids::{LeaderEpoch, Offset, Partition};
 
 use super::fetch::{READ_COMMITTED, committed};
 use super::{Call, Header, Reply, leader_epoch, number};
@@ -114,10 +114,12 @@ fn look_up(call: &mut Call<'_>, response: &Msg, wanted: i64, isolation: i8) -> R
         MAX_TIMESTAMP => {
             let latest =
                 committed(log, log.start()).map(|batch| call.edge.store.bytes(simulation, batch).max_timestamp);
-            let first = latest.max().and_then(|latest| first_from(call, log, latest));
+            let first = latest
+                .max()
+                .and_then(|latest| first_from(call, (*partition, log), latest));
             first.map(|(offset, timestamp)| at(offset, timestamp))
         }
-        0.. => first_from(call, log, wanted)
+        0.. => first_from(call, (*partition, log), wanted)
             .filter(|(offset, _)| stable.is_none_or(|stable| *offset < stable))
             .map(|(offset, timestamp)| at(offset, timestamp)),
         _ => return Err(Code::UnsupportedVersion),
@@ -130,19 +132,17 @@ fn look_up(call: &mut Call<'_>, response: &Msg, wanted: i64, isolation: i8) -> R
 }
 
 /// Returns the first record whose timestamp is at least `wanted`, and that timestamp.
-///
-/// Differs from Kafka: a compressed batch is not opened, so its first record stands for all.
-fn first_from(call: &Call<'_>, log: &Log, wanted: i64) -> Option<(Offset, i64)> {
+fn first_from(call: &Call<'_>, (partition, log): (Partition, &Log), wanted: i64) -> Option<(Offset, i64)> {
+    let is_removed = call.edge.cleaner.removed(partition, log);
+    let is_left = |offset: Offset| offset >= log.start() && !is_removed(offset);
     committed(log, log.start()).find_map(|batch| {
         let stored = call.edge.store.bytes(&call.edge.simulation, batch);
         if stored.max_timestamp < wanted {
             return None;
         }
-        if stored.is_compressed() {
-            return Some((batch.base.max(log.start()), stored.max_timestamp));
-        }
-        let mut records = batch.offsets().zip(stored.records());
-        let found = records.find(|((offset, _), record)| *offset >= log.start() && record.timestamp >= wanted);
+        let opened = stored.opened();
+        let mut records = batch.offsets().zip(opened.records());
+        let found = records.find(|((offset, _), record)| is_left(*offset) && record.timestamp >= wanted);
         found.map(|((offset, _), record)| (offset, record.timestamp))
     })
 }

@@ -177,7 +177,8 @@ fn verify(call: &mut Call<'_>, stage: &mut Stage, acks: Acks, version: i16) -> O
 }
 
 /// Passes a batch to the broker, with its place among those of its producer.
-fn send(call: &mut Call<'_>, partition: Partition, batch: Batch, acks: Acks) -> Result<Stage, i16> {
+fn send(call: &mut Call<'_>, partition: Partition, mut batch: Batch, acks: Acks) -> Result<Stage, i16> {
+    batch.appended = Some(call.edge.simulation.time());
     let (broker, count) = (call.broker(), batch.count);
     let (sequence, repeated) = match batch.producer {
         Some((id, numbered)) => call.edge.producers_of((broker, partition)).sequence(id, numbered),
@@ -212,13 +213,19 @@ fn checked(call: &mut Call<'_>, topic: &str, bytes: &[u8]) -> Result<Batch, Resp
     let settings = LogSettings::read(|name| given.effective(topic, name));
     if batch.size() as u64 > settings.message_bytes {
         Err(ResponseError::MessageTooLarge)
-    } else if settings.compacts && batch.records().any(|record| record.key.is_none()) {
+    } else if settings.compacts && !has_keys(&batch) {
         Err(ResponseError::InvalidRecord)
     } else if batch.size() as u64 > settings.segment_bytes {
         Err(ResponseError::RecordListTooLarge)
     } else {
         Ok(batch)
     }
+}
+
+/// Returns true if each record has a key.
+fn has_keys(batch: &Batch) -> bool {
+    let opened = batch.opened();
+    opened.records().filter(|record| record.key.is_some()).count() == batch.count as usize
 }
 
 fn response(call: &Call<'_>, batches: &Batches) -> ProduceResponse {

@@ -52,8 +52,15 @@ pub fn text<T: From<StrBytes>>(value: &str) -> T {
 
 /// Returns a batch. Its records have the timestamps 1000, 2000 and so on. `producer` is an id, an epoch and a sequence number.
 pub fn batch(values: &[&str], producer: Option<(i64, i16, i32)>) -> Bytes {
+    let contents: Vec<_> = values.iter().map(|value| (None, Some(*value))).collect();
+    keyed_batch(&contents, producer)
+}
+
+/// Returns a batch with keys and values.
+pub fn keyed_batch(contents: &[(Option<&str>, Option<&str>)], producer: Option<(i64, i16, i32)>) -> Bytes {
     let (producer_id, producer_epoch, first) = producer.unwrap_or((-1, -1, -1));
-    let record = |(at, value): (i32, &&str)| Record {
+    let bytes = |text: &Option<&str>| text.map(|text| Bytes::copy_from_slice(text.as_bytes()));
+    let record = |(at, (key, value)): (i32, &(Option<&str>, Option<&str>))| Record {
         transactional: false,
         control: false,
         delete_horizon: false,
@@ -64,11 +71,11 @@ pub fn batch(values: &[&str], producer: Option<(i64, i16, i32)>) -> Bytes {
         offset: at.into(),
         sequence: first + at,
         timestamp: 1_000 * i64::from(at + 1),
-        key: None,
-        value: Some(Bytes::copy_from_slice(value.as_bytes())),
+        key: bytes(key),
+        value: bytes(value),
         headers: Default::default(),
     };
-    let records: Vec<Record> = (0..).zip(values).map(record).collect();
+    let records: Vec<Record> = (0..).zip(contents).map(record).collect();
     let options = RecordEncodeOptions {
         version: 2,
         compression: Compression::None,
@@ -106,7 +113,13 @@ pub fn values(data: &PartitionData) -> Vec<String> {
     let batches = RecordBatchDecoder::decode_all(&mut data.records.clone().unwrap()).unwrap();
     let records = batches.into_iter().flat_map(|batch| batch.records);
     records
-        .map(|record| format!("{} {}", record.offset, String::from_utf8_lossy(&record.value.unwrap())))
+        .map(|record| {
+            format!(
+                "{} {}",
+                record.offset,
+                String::from_utf8_lossy(&record.value.unwrap_or("null".into()))
+            )
+        })
         .collect()
 }
 

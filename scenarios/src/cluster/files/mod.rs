@@ -177,7 +177,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
     }
 
-    pub(super) fn log_settings_of(&self, partition: Partition) -> LogSettings {
+    /// Returns the settings that concern the files of a partition.
+    pub fn log_settings_of(&self, partition: Partition) -> LogSettings {
         self.log_settings(&self.timed.world.config().topic_of(partition).name)
     }
 

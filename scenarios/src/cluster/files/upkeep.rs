@@ -38,7 +38,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             smallest_segment,
         } = self.files.deadlines;
         let compaction = compaction.filter(|_| self.clients.bytes() >= smallest_segment);
-        retention.into_iter().chain(compaction).min()
+        // Only the server of outside clients has the keys and sizes of their records, so it cleans their logs.
+        let next = retention.into_iter().chain(compaction).min();
+        next.filter(|_| self.outside.relay.is_none())
     }
 
     /// Returns the end of the checks that can still change a segment, if `changed` is the time of the last write. Each segment has
