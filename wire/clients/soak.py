@@ -8,14 +8,14 @@ import time
 
 import confluent_kafka as kafka
 
+from usage import megabytes
+
 SERVERS = {"bootstrap.servers": sys.argv[1], "log_level": 0, "reconnect.backoff.max.ms": 500}
 SECONDS = int(sys.argv[3])
 END = time.monotonic() + SECONDS
-committed, aborted, read = set(), set(), collections.Counter()
-
-
-def megabytes():
-    return int(open(f"/proc/{sys.argv[2]}/statm").read().split()[1]) * os.sysconf("SC_PAGE_SIZE") // 1_000_000
+committed, aborted = set(), set()
+# The partitions and offsets of each value. A consumer whose session has ended reads the same offsets again, which is no duplicate.
+read = collections.defaultdict(set)
 
 
 def write_bulk():
@@ -63,11 +63,19 @@ consumer = kafka.Consumer({**SERVERS, "group.id": "audit", "isolation.level": "r
 consumer.subscribe(["ledger"])
 for writer in writers:
     writer.start()
-peaks = [0] * 4
-while any(writer.is_alive() for writer in writers) or (sum(read.values()) < 2 * len(committed) and time.monotonic() < END + 60):
-    read.update(record.value() for record in consumer.consume(1_000, 0.5) if not record.error())
+peaks, has_rewound = [0] * 4, False
+while any(writer.is_alive() for writer in writers) or (sum(map(len, read.values())) < 2 * len(committed) and time.monotonic() < END + 60):
+    for record in consumer.consume(1_000, 0.5):
+        if not record.error():
+            read[record.value()].add((record.partition(), record.offset()))
     quarter = min(3, int(4 - 4 * (END - time.monotonic()) / SECONDS))
-    peaks[quarter] = max(peaks[quarter], megabytes())
+    peaks[quarter] = max(peaks[quarter], round(megabytes(sys.argv[2])))
+    # An overloaded machine causes this only sometimes.
+    if quarter == 2 and not has_rewound:
+        consumer.assign([kafka.TopicPartition("ledger", number, 0) for number in (0, 1)])
+        has_rewound = True
 print(f"{len(committed)} transactions committed, {len(aborted)} aborted; peak memory in each quarter of the time: {peaks} MB")
-assert read == {value: 2 for value in committed}, "a consumer with read_committed gets each committed record once, and no other"
+partitions = {value: sorted(partition for partition, _ in read.get(value, ())) for value in committed | set(read)}
+wrong = {value: read.get(value) for value, found in partitions.items() if found != [0, 1] or value not in committed}
+assert not wrong, f"each committed record has one offset, and no other record is visible: {list(wrong.items())[:10]}"
 assert peaks[3] < 1.5 * peaks[1], "the memory is bounded"

@@ -1,5 +1,4 @@
 """Starts a cluster, writes to one partition with acks=all, and prints a row of the table: measure.py NAME COMMAND..."""
-import os
 import signal
 import statistics
 import subprocess
@@ -8,18 +7,11 @@ import time
 
 import confluent_kafka
 
+from usage import cpu_seconds, megabytes
+
 SECONDS_MAX = 120
 RECORDS = 300_000
 VALUE = b"x" * 100
-
-
-def cpu_seconds(process):
-    fields = open(f"/proc/{process.pid}/stat").read().rsplit(")")[-1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
-def megabytes(process):
-    return int(open(f"/proc/{process.pid}/statm").read().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 1e6
 
 
 def write(producer, count):
@@ -34,16 +26,16 @@ def write(producer, count):
 
 def measure(name, server, begin):
     bootstrap = next(line for line in server.stdout if line.startswith("bootstrap.servers=")).strip().split("=")[1]
-    start, memory = time.perf_counter() - begin, megabytes(server)
+    start, memory = time.perf_counter() - begin, megabytes(server.pid)
     producer = confluent_kafka.Producer({
         "bootstrap.servers": bootstrap, "acks": "all", "linger.ms": 5, "socket.nagle.disable": True,
         "queue.buffering.max.messages": RECORDS, "delivery.report.only.error": True, "log_level": 0,
     })
     # The first records create the topic, and warm up a JVM.
     write(producer, RECORDS // 10)
-    before = cpu_seconds(server)
+    before = cpu_seconds(server.pid)
     rate = RECORDS / write(producer, RECORDS)
-    cpu = (cpu_seconds(server) - before) * 1e6 / RECORDS
+    cpu = (cpu_seconds(server.pid) - before) * 1e6 / RECORDS
     latency = statistics.median(write(producer, 1) for _ in range(200))
     print(f"| {name} | {start:.2f} s | {memory:.0f} MB | {round(rate, -3):,.0f} | {cpu:.1f} s | {latency * 1e3:.1f} ms |")
 
