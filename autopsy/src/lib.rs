@@ -40,5 +40,5 @@ pub mod world;
 
 pub use answer::{Answer, Cause, Certainty, Decision, Election, Lost, Restart, StoryLine, Trouble, Verdict};
 pub use history::History;
-pub use read::{Error, Options, is_history};
+pub use read::{Error, Options, decode_record, is_history};
 pub use time::Time;

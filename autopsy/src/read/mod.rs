@@ -21,6 +21,7 @@ use models::rules::Preset;
 use crate::history::History;
 use files::Input;
 pub(crate) use files::{Kind, below, kind};
+pub use schema::decode_record;
 pub(crate) use segment::{Batches, Stop};
 
 /// The kinds of files of the metadata log.

@@ -69,6 +69,11 @@ pub(super) fn decode(value: &[u8]) -> Result<Option<(&'static str, Value)>, Malf
     Ok(Some((&schema.kind, bytes.structure(&schema.fields, version)?)))
 }
 
+/// Returns the type and the data of a metadata record about brokers, topics or settings, as `kafka-dump-log` prints them.
+pub fn decode_record(value: &[u8]) -> Option<(&'static str, Value)> {
+    decode(value).ok().flatten()
+}
+
 impl Schema {
     fn of(text: &str) -> Option<Self> {
         let lines = text.lines().filter(|line| !line.trim_start().starts_with("//"));
