@@ -59,6 +59,7 @@ pub fn english_only(verb: &Verb, call: &mut Call<'_>) {
 /// Returns why a command ignores a flag. Returns `None` if the command uses the flag, or prints its own warning.
 fn unused(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
     match (verb, flag) {
+        (Verb::Confirm(_) | Verb::Record(_), _) => None,
         (Verb::Ctl(_), _) => Some("the cluster keeps the rules that `sim serve` has given it"),
         (
             Verb::Run(_)

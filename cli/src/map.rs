@@ -7,7 +7,7 @@ use crate::exit::Exit;
 use crate::output;
 
 /// Commands by purpose.
-const GROUPS: [(&str, &[&str]); 6] = [
+const GROUPS: [(&str, &[&str]); 7] = [
     ("Start here", &["explore", "check", "page", "lab", "list"]),
     (
         "Look at a trace",
@@ -19,6 +19,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
             "run", "shell", "serve", "ctl", "autopsy", "audit", "plan", "lag", "whence", "describe", "graph",
         ],
     ),
+    ("With real Kafka", &["confirm", "record"]),
     ("Your files", &["new", "validate"]),
     ("Set up", &["completions", "man", "help"]),
     (

@@ -31,6 +31,7 @@ mod old_traces;
 mod outage;
 mod plan;
 mod quorum;
+mod real_kafka;
 mod report;
 mod repository;
 mod same_bytes;

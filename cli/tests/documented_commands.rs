@@ -93,6 +93,8 @@ fn every_example_of_the_help_text_runs() {
         "matrix",
         "new",
         "compare",
+        "confirm",
+        "record",
         "completions",
         "man",
     ]) {

@@ -198,7 +198,7 @@ pub(crate) fn finish(mut command: Command) -> Result<(), String> {
 }
 
 /// Returns the path of a program of the JDK.
-fn jdk(program: &str) -> Result<PathBuf, Error> {
+pub(crate) fn jdk(program: &str) -> Result<PathBuf, Error> {
     let file = format!("{program}{}", env::consts::EXE_SUFFIX);
     let at_home = env::var_os("JAVA_HOME").map(|home| Path::new(&home).join("bin").join(&file));
     let found = at_home.filter(|path| path.is_file()).or_else(|| on_path(&file));

@@ -2,10 +2,18 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | [`cluster`] | a real cluster on loopback that executes commands and writes a transcript |
+//! | [`confirm`] | turns a counterexample into a plan, and plays it on a cluster |
+//! | [`record`] | records notes, repeats recordings, and compares those of two releases |
 //! | [`kafka`] | finds or fetches the jars of a release, and compiles Java sources against them |
 
+pub mod cluster;
+pub mod confirm;
 mod error;
 pub mod kafka;
+pub mod record;
+mod wait;
 
 pub use error::Error;
 pub use kafka::Kafka;
+pub use wait::Patience;

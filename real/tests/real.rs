@@ -1,4 +1,12 @@
 //! Tests of this crate, in one program. They need no Java.
 
+#[path = "real/driver.rs"]
+mod driver;
 #[path = "real/kafka.rs"]
 mod kafka;
+#[path = "real/plans.rs"]
+mod plans;
+#[path = "real/recordings.rs"]
+mod recordings;
+#[path = "real/relay.rs"]
+mod relay;

@@ -7,6 +7,7 @@ mod kafka;
 mod layout;
 mod page;
 mod plan;
+mod real;
 mod search;
 mod serve;
 mod shell;
@@ -15,6 +16,7 @@ mod trace;
 
 use clap::{ArgAction, Args, CommandFactory, Parser, Subcommand, ValueEnum};
 
+pub use self::real::{Confirm, Record};
 pub use autopsy::Autopsy;
 pub use bugs::{Matrix, Mutants, New, Thing};
 pub use format::{Format, When};
@@ -154,6 +156,10 @@ pub enum Verb {
     Whence(Whence),
     /// Compare the model with a recording of a real cluster.
     Conform(Conform),
+    /// Play a counterexample on a real Kafka cluster.
+    Confirm(Confirm),
+    /// Record commands on a real Kafka cluster, or compare releases.
+    Record(Record),
     /// Draw the state space of a scenario.
     Graph(Graph),
     /// List scenarios, presets, properties, settings and more.

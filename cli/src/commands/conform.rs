@@ -24,10 +24,10 @@ pub const BYTES_MAX: u64 = 16 << 20;
 const LINES_AROUND: usize = 6;
 
 /// A parsed recording.
-struct Read<'f> {
+pub(super) struct Read<'f> {
     file: &'f str,
-    text: String,
-    recording: Recording,
+    pub text: String,
+    pub recording: Recording,
 }
 
 /// Repeats each recording on the model.
@@ -61,7 +61,7 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
 }
 
 /// Reads all files. Returns an error if one of them is not a recording, so that the command runs none of them.
-fn read_all(files: &[String]) -> Result<Vec<Read<'_>>, Refusal> {
+pub(super) fn read_all(files: &[String]) -> Result<Vec<Read<'_>>, Refusal> {
     let (mut read, mut problems) = (Vec::new(), Vec::new());
     for file in files {
         match text(file) {

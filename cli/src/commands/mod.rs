@@ -8,6 +8,7 @@ mod branch_session;
 mod check;
 mod compare;
 mod completions;
+mod confirm;
 mod conform;
 mod ctl;
 mod describe;
@@ -26,6 +27,7 @@ mod mutants;
 mod new;
 mod page;
 mod plan;
+mod record;
 mod replay;
 mod report;
 mod run;
@@ -83,6 +85,8 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Ended {
         Some(Verb::Branch(args)) => branch::run(&mut call, &args),
         Some(Verb::Export(args)) => export::run(&mut call, &args),
         Some(Verb::Conform(args)) => conform::run(&mut call, &args),
+        Some(Verb::Confirm(args)) => confirm::run(&mut call, &args),
+        Some(Verb::Record(args)) => record::run(&mut call, &args),
         Some(Verb::Mutants(args)) => mutants::run(&mut call, &args),
         Some(Verb::Matrix(args)) => matrix::run(&mut call, &args),
         Some(Verb::Compare(args)) => compare::run(&mut call, &args),

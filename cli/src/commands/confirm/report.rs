@@ -1,0 +1,107 @@
+//! Prints the runs of `sim confirm` as text or JSON, and finds the exit code.
+
+use real::confirm::{Obstacle, Outcome};
+use serde_json::{Value, json};
+
+use crate::exit::Exit;
+use crate::output::{Format, Output};
+
+/// One run on a new cluster.
+pub struct Run {
+    pub outcome: Outcome,
+    /// The path of the recording.
+    pub transcript: String,
+    /// The folder with the logs of the servers, unless the violation has shown.
+    pub logs: Option<String>,
+}
+
+#[derive(Default)]
+pub struct Report {
+    pub kafka: Option<String>,
+    pub claim: Option<String>,
+    /// The step for which there is no plan.
+    pub obstacle: Option<Obstacle>,
+    pub runs: Vec<Run>,
+}
+
+impl Report {
+    /// Returns the number of runs that the machine has not disturbed.
+    pub fn counted(&self) -> usize {
+        self.count(|outcome| !matches!(outcome, Outcome::Disturbed(_)))
+    }
+
+    pub fn exit(&self) -> Exit {
+        match (
+            self.seen(),
+            self.count(|outcome| matches!(outcome, Outcome::NotSeen(_))),
+        ) {
+            (0, 0) => Exit::Unsettled,
+            (0, _) => Exit::Unexpected,
+            _ => Exit::Expected,
+        }
+    }
+
+    pub fn print(&self, out: &mut Output) {
+        if out.format != Format::Human {
+            return out.json(&self.json());
+        }
+        let row = |name: &str, text: String| vec![name.to_owned(), text];
+        let mut rows: Vec<_> = self.claim.iter().map(|claim| row("claim", claim.clone())).collect();
+        for (number, run) in (1..).zip(&self.runs) {
+            let text = match &run.outcome {
+                Outcome::Seen(text) => format!("seen: {text}"),
+                Outcome::NotSeen(text) => format!("not seen: {text}"),
+                Outcome::NotForced(obstacle) => format!("not forced: {}", sentence(obstacle)),
+                Outcome::Disturbed(obstacle) => format!("not counted: {}", sentence(obstacle)),
+            };
+            rows.extend([
+                row(&format!("run {number}"), text),
+                row("  transcript", run.transcript.clone()),
+            ]);
+            rows.extend(run.logs.clone().map(|folder| row("  logs", folder)));
+        }
+        let (seen, counted) = (self.seen(), self.counted());
+        let verdict = match (&self.obstacle, &self.kafka) {
+            (Some(obstacle), _) => format!("cannot be forced: {}", sentence(obstacle)),
+            (None, Some(version)) if counted > 0 => format!("seen on real Kafka {version} in {seen} of {counted} runs"),
+            (None, _) if self.runs.is_empty() => "no run has ended".to_owned(),
+            (None, _) => "each run was disturbed: a longer --session may help".to_owned(),
+        };
+        rows.push(row("verdict", verdict));
+        out.list(&rows);
+    }
+
+    fn seen(&self) -> usize {
+        self.count(|outcome| matches!(outcome, Outcome::Seen(_)))
+    }
+
+    fn count(&self, is_meant: fn(&Outcome) -> bool) -> usize {
+        self.runs.iter().filter(|run| is_meant(&run.outcome)).count()
+    }
+
+    fn json(&self) -> Value {
+        let run = |run: &Run| {
+            let (outcome, observed, obstacle) = match &run.outcome {
+                Outcome::Seen(text) => ("seen", Some(text), None),
+                Outcome::NotSeen(text) => ("not-seen", Some(text), None),
+                Outcome::NotForced(obstacle) => ("not-forced", None, Some(obstacle)),
+                Outcome::Disturbed(obstacle) => ("disturbed", None, Some(obstacle)),
+            };
+            json!({"outcome": outcome, "observed": observed, "obstacle": obstacle, "transcript": run.transcript, "logs": run.logs})
+        };
+        json!({
+            "schema": "sim.confirm/1",
+            "kafka": self.kafka,
+            "claim": self.claim,
+            "seen": self.seen(),
+            "counted": self.counted(),
+            "obstacle": self.obstacle,
+            "runs": self.runs.iter().map(run).collect::<Vec<_>>(),
+            "exit": self.exit().code(),
+        })
+    }
+}
+
+fn sentence(obstacle: &Obstacle) -> String {
+    format!("step {} ({}): {}", obstacle.step, obstacle.title, obstacle.why)
+}

@@ -1,0 +1,77 @@
+//! Finds the plan for the argument of `sim confirm`: a finding, a plan, a trace or a scenario.
+
+use std::path::Path;
+
+use checker::explore::{Tried, explore_part};
+use checker::shrink::Shrinker;
+use models::config::Pace;
+use models::settle::settled;
+use real::confirm::{FINDINGS, Obstacle, Plan};
+use scenarios::build::build;
+use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::scenario::shell::quoted;
+use scenarios::trace::TraceFile;
+
+use crate::commands::{Call, replay};
+use crate::exit::Refusal;
+use crate::kind::File;
+use crate::{input, interrupt, traces};
+
+/// Returns the plan, or the step that no plan can force.
+pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, Refusal> {
+    let is_file = given == "-" || Path::new(given).is_file();
+    let finding = FINDINGS.iter().find(|(name, _)| *name == given && !is_file);
+    let text = match finding {
+        Some((_, text)) => (*text).to_owned(),
+        None if is_file => input::text(given, Kind::Trace, traces::BYTES_MAX)?,
+        None => String::new(),
+    };
+    if Plan::is_one(&text) {
+        let plan = Plan::parse(&text)
+            .map_err(|why| Diagnostic::error(Kind::Trace, format!("{given} is no valid plan: {why}")));
+        return Ok(Ok(plan?));
+    }
+    let trace = match File::of(&text) {
+        Some(File::Trace) if finding.is_some() || given == "-" => {
+            TraceFile::parse(given, &text).map_err(|why| Refusal::from(*why))?
+        }
+        Some(File::Trace) => traces::read(given)?,
+        _ => search(call, given)?,
+    };
+    if File::of(&text) == Some(File::Trace) {
+        traces::keeps_its_rules(call, &trace, given);
+    }
+    let opened = replay::repeat(trace, given)?.whole()?;
+    Ok(Plan::of(&opened.trace, &opened.outline()?))
+}
+
+/// Returns the shrunk trace of the first violation that sampling finds in a scenario.
+fn search(call: &mut Call<'_>, given: &str) -> Result<TraceFile, Refusal> {
+    let scenario = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
+    let by_hand = |message: String, verb: &str| {
+        Refusal::io(message).help(format!(
+            "`sim {verb} {}` may write a trace, which `sim confirm` takes",
+            quoted(given)
+        ))
+    };
+    if !scenario.script.is_empty() {
+        return Err(by_hand(
+            format!("{given} has a script, and `sim confirm` searches only scenarios without one"),
+            "explore",
+        ));
+    }
+    let built = build(&scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let plan = checker::explore::Plan {
+        runs: call.settings.number("runs"),
+        jobs: call.settings.jobs(),
+        ..built.plan()
+    };
+    let world = settled(&built.config);
+    let part = explore_part(&plan, world.values(), &mut |_, _| interrupt::flow());
+    let first = Tried::of(&plan, &part).first;
+    let (seed, found) =
+        first.ok_or_else(|| by_hand(format!("{} runs of {given} have no violation", plan.runs), "check"))?;
+    let (watch, tries) = (built.watch(&world), call.settings.number("max-tries"));
+    let shrunk = Shrinker::new(&built.config, world.values().to_vec(), &watch, tries).shrink(&found);
+    traces::record(&scenario, seed, &shrunk.found)
+}

@@ -1,0 +1,80 @@
+//! `sim record`: runs notes on a real cluster and writes a recording, repeats recordings, or compares two releases.
+
+mod recordings;
+
+use std::path::Path;
+
+use real::record::Recorder;
+use scenarios::scenario::diagnostic::Kind;
+use scenarios::shell::terminal::Pause;
+use scenarios::shell::{Shell, commands};
+
+use super::confirm::{keep, patience, runtime};
+use super::{Call, shell};
+use crate::args::Record;
+use crate::exit::{Ended, Exit, Refusal};
+use crate::{input, interrupt};
+
+/// Maximum size of a file with commands in bytes.
+const NOTES_BYTES_MAX: u64 = 1 << 20;
+
+/// Does what the flags ask for.
+pub fn run(call: &mut Call<'_>, args: &Record) -> Ended {
+    call.settings.flag("out", args.out.clone());
+    let kafka = args.kafka.as_deref().unwrap_or_default();
+    let ended = match (args.changes, &args.files[..]) {
+        (Some(releases), files) => recordings::changes(call, releases, files),
+        (None, files) if args.again => recordings::again(call, kafka, files, patience(args.wait)),
+        (None, [file]) => notes(call, args, kafka, file),
+        (None, _) => Err(Refusal::usage("one recording takes one file with commands")),
+    };
+    if interrupt::asked() {
+        Ok(Exit::Interrupted)
+    } else {
+        ended
+    }
+}
+
+/// Runs the commands of a file, and prints them with their output.
+fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
+    call.text_only("a file with commands")?;
+    let text = input::text(file, Kind::Io, NOTES_BYTES_MAX)?;
+    if scenarios::recording::Recording::parse(&text).is_ok() {
+        return Err(Refusal::usage(format!("{file} is a recording")).help("--again repeats its commands"));
+    }
+    let entered = commands(&text, file.to_lowercase().ends_with(".md"));
+    if entered.iter().all(|command| command.is_remark()) {
+        return Err(Refusal::io(format!("there is no command in {file}")));
+    }
+    let mut scenario = shell::scenario(call, None, args.brokers.as_ref())?;
+    let stem = Path::new(file).file_stem().filter(|_| file != "-");
+    scenario.name = stem.map_or("notes".into(), |stem| stem.to_string_lossy().into_owned());
+    let pause = if args.no_wait { Pause::No } else { Pause::UntilSettled };
+    let runtime = runtime(call, kafka, patience(args.wait))?;
+    call.out
+        .hint(format_args!("starting {} brokers", scenario.brokers.len()));
+    let mut recorder = Recorder::start(&runtime, &scenario, pause, patience(args.wait))?;
+    let mut shell = Shell::new(&scenario, |name| input::text(name, Kind::Io, NOTES_BYTES_MAX).ok());
+    let mut exit = Exit::Expected;
+    for command in entered.iter().filter(|command| !command.is_remark()) {
+        call.out.line(format_args!("$ {}", command.lines.join("\n")));
+        call.out.flush();
+        let shown = shell.run(command, &mut recorder);
+        if interrupt::asked() {
+            break;
+        }
+        shown.lines.iter().for_each(|line| call.out.line(line));
+        if !shown.is_understood {
+            recorder.remark(&format!("not run: {}", command.lines.join(" ")));
+            exit = Exit::Unusable;
+        }
+        if shown.is_end {
+            break;
+        }
+    }
+    let path = keep(call, &recorder.finish())?;
+    call.out.line(format_args!("\nrecording  {path}"));
+    call.out
+        .hint(format_args!("`sim conform {path}` compares it with the model"));
+    Ok(exit)
+}

@@ -1,0 +1,157 @@
+//! Repeats recordings on a release, and lists the differences between those of two releases.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use real::Patience;
+use real::record::changes::{Comparison, compare};
+use real::record::repeat::{self, experiment};
+use scenarios::builtin::RECORDINGS;
+use scenarios::recording::Recording;
+use serde_json::json;
+
+use crate::commands::confirm::{keep, runtime};
+use crate::commands::{Call, conform};
+use crate::exit::{Ended, Exit, Refusal, reason};
+use crate::interrupt;
+use crate::output::Format;
+
+/// A recording with its text.
+type Read = (Recording, String);
+
+/// Repeats recordings. Without names, it takes the newest built-in recording of each experiment.
+pub fn again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: Patience) -> Ended {
+    let chosen = match given {
+        [] => {
+            let mut all = built_in();
+            all.sort_by_key(|(recording, _)| recording.head.version);
+            let newest: BTreeMap<String, Read> = all
+                .into_iter()
+                .map(|read| (experiment(&read.0.head).to_owned(), read))
+                .collect();
+            newest.into_values().collect()
+        }
+        given => read(given)?,
+    };
+    let runtime = runtime(call, kafka, patience)?;
+    let (mut rows, mut exit) = (Vec::new(), Exit::Expected);
+    for (recording, text) in chosen.iter().take_while(|_| !interrupt::asked()) {
+        let name = &recording.head.name;
+        let (outcome, detail) = match repeat::obstacle(recording, runtime.kafka().release()) {
+            Some(why) => ("skipped", why),
+            None => {
+                call.out.hint(format_args!("repeating {name}"));
+                match repeat::run(&runtime, recording, text, patience) {
+                    Ok(cluster) => ("recorded", keep(call, &cluster)?),
+                    Err(why) => ("failed", why.message),
+                }
+            }
+        };
+        if outcome == "failed" || outcome == "skipped" && !given.is_empty() {
+            exit = Exit::Unsettled;
+        }
+        rows.push(vec![name.clone(), outcome.to_owned(), detail]);
+    }
+    if call.out.format == Format::Human {
+        call.out.list(&rows);
+    } else {
+        let rows: Vec<_> = rows
+            .iter()
+            .map(|row| json!({"name": row[0], "outcome": row[1], "detail": row[2]}))
+            .collect();
+        let version = runtime.kafka().version();
+        call.out
+            .json(&json!({"schema": "sim.record.again/1", "kafka": version, "recordings": rows, "exit": exit.code()}));
+    }
+    Ok(exit)
+}
+
+/// Compares the experiments that were recorded on both releases. A given recording replaces a built-in one.
+pub fn changes(call: &mut Call<'_>, releases: [(u32, u32); 2], given: &[String]) -> Ended {
+    let all: Vec<Read> = built_in().into_iter().chain(read(given)?).collect();
+    let [old, new] = releases.map(|release| {
+        let of_release = all
+            .iter()
+            .filter(|(recording, _)| recording.head.version.line() == release);
+        let named = of_release.map(|(recording, text)| (experiment(&recording.head), (recording, text.as_str())));
+        named.collect::<BTreeMap<_, _>>()
+    });
+    let pairs = old
+        .iter()
+        .filter_map(|(name, old)| Some(compare(*old, *new.get(name)?)));
+    let comparisons: Vec<Comparison> = pairs.collect();
+    if comparisons.is_empty() {
+        let refusal = Refusal::io("no experiment was recorded on both releases");
+        return Err(refusal.help("`sim record --again --kafka VERSION` makes recordings: name their folder here"));
+    }
+    if call.out.format != Format::Human {
+        call.out
+            .json(&json!({"schema": "sim.record.changes/1", "comparisons": comparisons, "exit": 0}));
+        return Ok(Exit::Expected);
+    }
+    let mut listed = Vec::new();
+    let (same, other): (Vec<_>, Vec<_>) = comparisons.iter().partition(|each| each.is_same_experiment);
+    for Comparison {
+        old,
+        new,
+        compared,
+        changes,
+        ..
+    } in same
+    {
+        let count = changes.len();
+        call.out
+            .line(format_args!("{old} and {new}: {count} of {compared} steps differ"));
+        for change in changes {
+            call.out.line(format_args!("  {}", change.step));
+            if listed.contains(&change) {
+                call.out.line("    as above");
+                continue;
+            }
+            change
+                .old
+                .iter()
+                .for_each(|line| call.out.line(format_args!("    - {line}")));
+            change
+                .new
+                .iter()
+                .for_each(|line| call.out.line(format_args!("    + {line}")));
+            listed.push(change);
+        }
+    }
+    for Comparison { old, new, .. } in other {
+        call.out.line(format_args!(
+            "{old} and {new}: not compared, because their commands or settings differ"
+        ));
+    }
+    Ok(Exit::Expected)
+}
+
+fn built_in() -> Vec<Read> {
+    let parsed = RECORDINGS
+        .iter()
+        .map(|recorded| Some((Recording::parse(recorded.text).ok()?, recorded.text.to_owned())));
+    parsed.flatten().collect()
+}
+
+/// Reads recordings by name, file or folder.
+fn read(given: &[String]) -> Result<Vec<Read>, Refusal> {
+    let mut files = Vec::new();
+    for name in given {
+        if !Path::new(name).is_dir() {
+            files.push(name.clone());
+            continue;
+        }
+        let entries =
+            std::fs::read_dir(name).map_err(|why| Refusal::io(format!("cannot read {name}: {}", reason(&why))))?;
+        let paths = entries.flatten().map(|entry| entry.path().display().to_string());
+        let mut inside: Vec<String> = paths.filter(|path| path.ends_with(".txt")).collect();
+        if inside.is_empty() {
+            return Err(Refusal::io(format!("there is no recording in {name}")));
+        }
+        inside.sort();
+        files.extend(inside);
+    }
+    let all = conform::read_all(&files)?.into_iter();
+    Ok(all.map(|read| (read.recording, read.text)).collect())
+}

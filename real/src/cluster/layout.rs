@@ -1,0 +1,223 @@
+//! The addresses, folders and configuration files of the nodes of a cluster.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use scenarios::recording::{Head, Mode, NodeId};
+use tempfile::TempDir;
+
+use crate::Error;
+
+/// These ports are below the range from which systems choose the ports of outgoing connections.
+const PORTS: Range<u16> = 21_000..23_000;
+/// The settings that recordings have without listing them, and small buffers.
+const COMMON: [(&str, &str); 8] = [
+    ("num.network.threads", "2"),
+    ("num.io.threads", "2"),
+    ("num.recovery.threads.per.data.dir", "1"),
+    ("offsets.topic.num.partitions", "3"),
+    ("log.cleaner.dedupe.buffer.size", "2097152"),
+    ("transaction.state.log.num.partitions", "3"),
+    ("transaction.state.log.min.isr", "1"),
+    ("group.initial.rebalance.delay.ms", "0"),
+];
+/// Parts of the names of settings that would lead a node to an address or a folder outside of the cluster.
+const OWN: [&str; 9] = [
+    "listener",
+    "log.dir",
+    "zookeeper.connect",
+    "quorum.voters",
+    "bootstrap.servers",
+    "node.id",
+    "broker.id",
+    "process.roles",
+    "metric.reporters",
+];
+
+/// A listener of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Listener {
+    Broker(NodeId),
+    Controller(NodeId),
+    /// The ports of a ZooKeeper server: 0 for clients, 1 and 2 for the other servers.
+    ZooKeeper(u32, u8),
+}
+
+/// A cluster on this machine. Dropping it deletes its folder.
+pub(super) struct Layout {
+    pub head: Head,
+    /// Further settings of all nodes.
+    pub tuning: Vec<(&'static str, &'static str)>,
+    /// The number of log directories of each broker.
+    directories: u8,
+    root: TempDir,
+    /// Each listener has two ports. This process holds the first for its relay, and the server has the next.
+    pub ports: BTreeMap<Listener, (u16, TcpListener)>,
+}
+
+impl Layout {
+    pub fn new(head: Head, directories: u8) -> Result<Self, Error> {
+        if let Some(key) = own_setting(&head) {
+            return Err(Error::new(format!("the cluster sets {key} itself")));
+        }
+        let brokers = head.brokers.iter().map(|id| Listener::Broker(*id));
+        let controllers = head.controllers.iter().map(|id| Listener::Controller(*id));
+        let servers = (1..=head.zookeepers).flat_map(|id| [0, 1, 2].map(|port| Listener::ZooKeeper(id, port)));
+        let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
+        let pairs = PORTS.step_by(2);
+        let mut free = pairs.filter_map(|port| Some((port, bind(port).filter(|_| bind(port + 1).is_some())?)));
+        let listeners = brokers.chain(controllers).chain(servers);
+        let ports: Option<_> = listeners.map(|listener| Some((listener, free.next()?))).collect();
+        let root = tempfile::Builder::new().prefix("sim-kafka-").tempdir();
+        Ok(Self {
+            ports: ports.ok_or_else(|| Error::new(format!("127.0.0.1 has too few free ports in {PORTS:?}")))?,
+            root: root.map_err(Error::at(&std::env::temp_dir()))?,
+            head,
+            tuning: Vec::new(),
+            directories,
+        })
+    }
+
+    pub fn root(&self) -> &Path {
+        self.root.path()
+    }
+
+    /// Returns the address that clients and other nodes use.
+    pub fn relayed(&self, listener: Listener) -> SocketAddr {
+        (Ipv4Addr::LOCALHOST, self.ports[&listener].0).into()
+    }
+
+    /// Returns the address of the server itself.
+    pub fn direct(&self, listener: Listener) -> SocketAddr {
+        (Ipv4Addr::LOCALHOST, self.ports[&listener].0 + 1).into()
+    }
+
+    /// Returns the address that a transcript has for a listener.
+    pub fn shown(&self, listener: Listener) -> String {
+        match listener {
+            Listener::Broker(id) => self.head.address_of(id).trim_start_matches('/').to_owned(),
+            Listener::Controller(id) => format!("localhost:{}", 30_092 + id.0),
+            Listener::ZooKeeper(id, _) => format!("localhost:{}", 2_180 + id),
+        }
+    }
+
+    /// Replaces the addresses and the folder of this cluster by those of a transcript.
+    pub fn plain(&self, text: &str) -> String {
+        let without_root = text.replace(&format!("{}/", self.root().display()), "");
+        let replaced = self.ports.keys().fold(without_root, |text, listener| {
+            text.replace(&self.relayed(*listener).to_string(), &self.shown(*listener))
+        });
+        replaced.replace("127.0.0.1", "localhost")
+    }
+
+    /// Returns the log directories of a node: `n1/data`, `n1/data2`. The first has the metadata log.
+    pub fn data(&self, node: NodeId) -> Vec<PathBuf> {
+        let count = if self.head.brokers.contains(&node) {
+            self.directories
+        } else {
+            1
+        };
+        let further = (2..=count).map(|number| format!("data{number}"));
+        let names = ["data".to_owned()].into_iter().chain(further);
+        names
+            .map(|name| self.root().join(format!("n{node}")).join(name))
+            .collect()
+    }
+
+    /// Writes the configuration of a node, and returns its path in the folder of the cluster.
+    pub fn configure(&self, node: NodeId) -> Result<String, Error> {
+        let copies = self.head.brokers.len().min(3).to_string();
+        let folders: Vec<String> = self.data(node).iter().map(|path| path.display().to_string()).collect();
+        let mut settings = vec![
+            ("log.dirs", folders.join(",").replace('\\', "/")),
+            ("offsets.topic.replication.factor", copies.clone()),
+            ("transaction.state.log.replication.factor", copies),
+        ];
+        let fixed = COMMON.iter().chain(&self.tuning);
+        settings.extend(fixed.map(|(key, value)| (*key, (*value).to_owned())));
+        settings.extend(self.roles(node));
+        settings.extend(
+            self.head
+                .settings
+                .iter()
+                .map(|(key, value)| (key.as_str(), value.clone())),
+        );
+        let lines = settings.iter().map(|(key, value)| format!("{key}={value}\n"));
+        self.write(format!("node-{node}/server.properties"), &lines.collect::<String>())
+    }
+
+    /// Writes the configuration of a ZooKeeper server, and returns its path in the folder of the cluster.
+    pub fn configure_zookeeper(&self, id: u32) -> Result<String, Error> {
+        let port = |id, number| self.direct(Listener::ZooKeeper(id, number)).port();
+        let peers = (1..=self.head.zookeepers).filter(|_| self.head.zookeepers > 1);
+        let peers = peers.map(|id| format!("server.{id}=127.0.0.1:{}:{}\n", port(id, 1), port(id, 2)));
+        let text = format!(
+            "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=./zk{id}\nclientPort={}\n\
+             clientPortAddress=127.0.0.1\nadmin.enableServer=false\nmaxClientCnxns=0\n{}",
+            port(id, 0),
+            peers.collect::<String>()
+        );
+        self.write(format!("zk{id}/myid"), &id.to_string())?;
+        self.write(format!("./zk{id}/zoo.cfg"), &text)
+    }
+
+    /// Returns the addresses of all ZooKeeper servers.
+    pub fn zookeepers(&self) -> String {
+        let servers = (1..=self.head.zookeepers).map(|id| self.direct(Listener::ZooKeeper(id, 0)));
+        super::list(servers)
+    }
+
+    /// Writes a file in the folder of the cluster, and returns its name.
+    pub fn write(&self, name: String, text: &str) -> Result<String, Error> {
+        let path = self.root().join(&name);
+        let folder = path.parent().expect("it is in the folder of the cluster");
+        let written = fs::create_dir_all(folder).and_then(|()| fs::write(&path, text));
+        written.map(|()| name).map_err(Error::at(&path))
+    }
+
+    fn roles(&self, node: NodeId) -> Vec<(&'static str, String)> {
+        let all = [
+            ("broker", "PLAINTEXT", Listener::Broker(node)),
+            ("controller", "CONTROLLER", Listener::Controller(node)),
+        ];
+        let roles = || all.iter().filter(|(.., listener)| self.ports.contains_key(listener));
+        let bound = roles().map(|(_, name, listener)| format!("{name}://{}", self.direct(*listener)));
+        // Controllers advertise their listeners since KIP-853.
+        let advertising = roles().filter(|(role, ..)| *role == "broker" || self.head.version.line() >= (3, 9));
+        let advertised = advertising.map(|(_, name, listener)| format!("{name}://{}", self.relayed(*listener)));
+        let voters = self.head.controllers.iter();
+        let voters = voters.map(|id| format!("{id}@{}", self.relayed(Listener::Controller(*id))));
+        let mut settings = match self.head.mode {
+            Mode::Zk => vec![
+                ("broker.id", node.to_string()),
+                ("zookeeper.connect", self.zookeepers()),
+            ],
+            Mode::Kraft | Mode::Combined => vec![
+                ("node.id", node.to_string()),
+                ("process.roles", super::list(roles().map(|(role, ..)| role))),
+                ("controller.listener.names", "CONTROLLER".to_owned()),
+                ("controller.quorum.voters", super::list(voters)),
+                (
+                    "listener.security.protocol.map",
+                    "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT".to_owned(),
+                ),
+            ],
+        };
+        settings.push(("listeners", super::list(bound)));
+        settings.push(("advertised.listeners", super::list(advertised)));
+        settings.retain(|(_, value)| !value.is_empty());
+        settings
+    }
+}
+
+/// Returns a setting of a head that only the cluster itself may set.
+pub(crate) fn own_setting(head: &Head) -> Option<&str> {
+    let is_own =
+        |key: &str| OWN.iter().any(|own| key.contains(own)) && !key.ends_with(".ms") && !key.ends_with("second");
+    let mut settings = head.settings.iter();
+    let found = settings.find(|(key, value)| is_own(key) || format!("{key}{value}").contains(['\n', '\r']));
+    found.map(|(key, _)| key.as_str())
+}

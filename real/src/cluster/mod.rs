@@ -1,0 +1,241 @@
+//! A real cluster on loopback that executes [`Command`]s and writes a transcript.
+//!
+//! | module | job |
+//! |---|---|
+//! | `layout`, `jvm` | the ports, files and processes of the nodes |
+//! | `processes` | starts, stops and pauses nodes, and cuts links |
+//! | `agent`, `tools`, `clients` | Kafka's tools and clients in one resident JVM |
+//! | [`relay`], `sniff` | carries all connections, and delays messages on command |
+//! | `requests` | single requests to one node |
+//! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
+//! | `watch`, `transcript` | observations in the format of recordings |
+
+mod agent;
+mod clients;
+mod disk;
+mod files;
+mod jvm;
+mod layout;
+mod metadata;
+mod processes;
+pub mod relay;
+pub(crate) mod requests;
+mod sniff;
+mod tools;
+mod transcript;
+mod watch;
+
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::time::{Duration, Instant};
+
+use scenarios::command::Command;
+use scenarios::recording::{Head, Mode, NodeId, Process, Version};
+use scenarios::tools::ToolOutput;
+use serde_json::Value;
+
+use self::agent::Agent;
+pub(crate) use self::clients::unsupported as unsupported_client;
+use self::jvm::Jvm;
+pub use self::jvm::Runtime;
+use self::layout::Layout;
+pub use self::layout::Listener;
+pub(crate) use self::layout::own_setting;
+pub use self::metadata::{Metadata, Placement};
+pub(crate) use self::processes::unsupported as unsupported_change;
+use self::relay::Relay;
+pub use self::sniff::Position;
+pub(crate) use self::tools::unsupported as unsupported_tool;
+pub use self::transcript::Transcript;
+use self::watch::Watch;
+use crate::{Error, Kafka, Patience};
+
+/// The time without a change of a partition after which a cluster counts as settled.
+const QUIET: Duration = Duration::from_millis(1_500);
+
+/// A cluster of real servers. Dropping it ends all of them, and deletes their files.
+pub struct Cluster {
+    // The processes are dropped before their folder.
+    servers: BTreeMap<Process, Jvm>,
+    agent: Agent,
+    watch: Watch,
+    pub(crate) relay: Relay,
+    layout: Layout,
+    runtime: Runtime,
+    metadata: Metadata,
+    pub(crate) transcript: Transcript,
+    pub(crate) patience: Patience,
+}
+
+impl Runtime {
+    /// Compiles the agent for a release, and prepares its classes for quick starts. The cache keeps both.
+    ///
+    /// # Errors
+    /// If the JDK is missing, or a broker of this release does not start.
+    pub fn prepare(kafka: &Kafka, patience: Patience, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
+        let mut runtime = Self::compile(kafka)?;
+        let archive = runtime.archive();
+        if !archive.is_file() && kafka.release() >= (3, 3) {
+            progress(&format!(
+                "the first use of Kafka {} prepares its classes",
+                kafka.version()
+            ));
+            let made = archive.with_extension(format!("{}.jsa", std::process::id()));
+            let mut cluster = Cluster::new(
+                &runtime,
+                runtime.head("classes", Mode::Combined, &[NodeId(1)]),
+                1,
+                patience,
+            )?;
+            cluster.runtime.sharing = Some(format!("-XX:ArchiveClassesAtExit={}", made.display()));
+            cluster.boot()?;
+            cluster.exercise()?;
+            // Without the file, the JVMs only start more slowly. An empty one prevents the next attempt.
+            let _ = std::fs::rename(&made, &archive).or_else(|_| std::fs::write(&archive, ""));
+        }
+        let has_classes = archive.metadata().is_ok_and(|file| file.len() > 0);
+        runtime.sharing = has_classes.then(|| format!("-XX:SharedArchiveFile={}", archive.display()));
+        Ok(runtime)
+    }
+
+    /// Returns the head of a recording on this release, with one controller or one ZooKeeper server.
+    pub fn head(&self, name: &str, mode: Mode, brokers: &[NodeId]) -> Head {
+        let mut numbers = self.kafka.version().split(['.', '-']);
+        let [major, minor, patch] = [(); 3].map(|()| numbers.next().and_then(|text| text.parse().ok()).unwrap_or(0));
+        let unused = (10..).map(NodeId).find(|id| !brokers.contains(id));
+        Head {
+            name: format!("{}-{mode}-{major}.{minor}", name.replace(char::is_whitespace, "-")),
+            version: Version { major, minor, patch },
+            mode,
+            brokers: brokers.to_vec(),
+            controllers: match mode {
+                Mode::Kraft => unused.into_iter().collect(),
+                Mode::Combined => brokers.to_vec(),
+                Mode::Zk => Vec::new(),
+            },
+            zookeepers: u32::from(mode == Mode::Zk),
+            settings: Vec::new(),
+            sentence: String::new(),
+        }
+    }
+}
+
+impl Cluster {
+    /// Prepares a cluster whose brokers have so many log directories. No server runs yet.
+    ///
+    /// # Errors
+    /// If the release lacks the mode, or this machine has no ports or no temporary folder for it.
+    pub fn new(runtime: &Runtime, head: Head, directories: u8, patience: Patience) -> Result<Self, Error> {
+        if let Some(why) = unsupported_mode(head.mode, head.version.line()) {
+            return Err(Error::new(why));
+        }
+        let layout = Layout::new(head, directories)?;
+        let mut relay = Relay::default();
+        for (listener, (_, socket)) in &layout.ports {
+            let served = socket
+                .try_clone()
+                .and_then(|socket| relay.serve(socket, *listener, layout.direct(*listener)));
+            served.map_err(|why| Error::new(format!("cannot listen on 127.0.0.1: {why}")))?;
+        }
+        let transcript = Transcript::new();
+        let controller = layout.head.controllers.first();
+        Ok(Self {
+            servers: BTreeMap::new(),
+            agent: Agent::start(runtime, layout.root())?,
+            watch: Watch::start(transcript.clone()),
+            metadata: controller
+                .map(|id| Metadata::of(&layout.data(*id)[0]))
+                .unwrap_or_default(),
+            runtime: runtime.clone(),
+            relay,
+            layout,
+            transcript,
+            patience,
+        })
+    }
+
+    pub fn head(&self) -> &Head {
+        &self.layout.head
+    }
+
+    /// Adds settings that only the relay needs. The transcript has them as a remark, because the model has none of them.
+    pub(crate) fn tune(&mut self, settings: impl Iterator<Item = (&'static str, &'static str)>) {
+        self.layout.tuning.extend(settings);
+        let texts = self.layout.tuning.iter().map(|(key, value)| format!(" {key}={value}"));
+        self.transcript
+            .add(format!("# for the relay:{}", texts.collect::<String>()));
+    }
+
+    /// Executes a command. A start or a clean stop continues in the background.
+    ///
+    /// # Errors
+    /// If the command cannot be forced on a real cluster, or the user interrupts.
+    pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
+        match command {
+            Command::Tool(call) => self.tool(&self.addressed(call)?),
+            Command::Process(change) => self.change(change),
+            Command::Client(action) => self.client(action),
+            Command::Wait(span) => {
+                let waited = self.patience.pass(Duration::from_micros(span.as_us()));
+                waited.map(|()| ToolOutput::default())
+            }
+            other => Err(Error::new(format!("`{other}` is not run on a real cluster"))),
+        }
+    }
+
+    /// Waits until the partitions have not changed for a while.
+    ///
+    /// # Errors
+    /// If the user interrupts.
+    pub fn settle(&mut self) -> Result<(), Error> {
+        let began = Instant::now();
+        let is_quiet = || {
+            self.watch
+                .changed()
+                .map_or(began, |changed| changed.max(began))
+                .elapsed()
+                >= QUIET
+        };
+        self.patience.holds(is_quiet).map(drop)
+    }
+
+    /// Returns the metadata of the first controller.
+    pub fn metadata(&mut self) -> &Metadata {
+        self.metadata.refresh();
+        &self.metadata
+    }
+
+    /// Returns the address of a server, without the relay.
+    pub fn address(&self, listener: Listener) -> SocketAddr {
+        self.layout.direct(listener)
+    }
+
+    /// Returns the recording so far, with its end.
+    pub fn recording(&self) -> String {
+        self.transcript.text(self.head())
+    }
+
+    /// Returns the response of the agent. After the limit, it replaces the agent and returns `None`.
+    fn ask(&mut self, request: &Value, limit: Duration) -> Result<Option<Value>, Error> {
+        let response = self.agent.ask(request, self.patience.of(limit))?;
+        if response.is_none() {
+            self.agent = Agent::start(&self.runtime, self.layout.root())?;
+        }
+        Ok(response)
+    }
+}
+
+/// Returns why a release has no cluster of this mode.
+pub(crate) fn unsupported_mode(mode: Mode, release: (u32, u32)) -> Option<&'static str> {
+    match mode {
+        Mode::Zk if release >= (4, 0) => Some("Kafka has no ZooKeeper mode since 4.0"),
+        Mode::Kraft | Mode::Combined if release < (3, 3) => Some("KRaft needs Kafka 3.3 or newer"),
+        Mode::Zk | Mode::Kraft | Mode::Combined => None,
+    }
+}
+
+/// Joins items with commas.
+pub(crate) fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
+    let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    texts.join(",")
+}

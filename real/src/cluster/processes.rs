@@ -1,0 +1,332 @@
+//! Starts, stops, kills and pauses the servers of a cluster, and impairs their links.
+
+use std::fs;
+use std::time::Duration;
+
+use scenarios::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use scenarios::recording::{NodeId, Process, TopicPartition};
+use scenarios::tools::ToolOutput;
+
+use super::{Cluster, Listener, disk, list, requests};
+use crate::Error;
+
+/// A JVM may need this multiple of the limit of other waits to start or to end.
+const SLOW: u32 = 5;
+const ZOOKEEPER: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+
+/// Returns why a command cannot be forced on a real cluster of these nodes.
+pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<&'static str> {
+    match command {
+        ProcessCommand::Disk(..) => Some("a disk cannot be made to fail, fill or stall from outside"),
+        ProcessCommand::Link(_, from, to) if !nodes.contains(from) || !nodes.contains(to) => {
+            Some("only links between brokers and controllers can be impaired")
+        }
+        ProcessCommand::Change(..)
+        | ProcessCommand::Restart(..)
+        | ProcessCommand::PowerAll
+        | ProcessCommand::Link(..)
+        | ProcessCommand::Links(..)
+        | ProcessCommand::HealAll => None,
+        ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
+    }
+}
+
+impl Cluster {
+    /// Starts all servers, and waits until each broker serves.
+    ///
+    /// # Errors
+    /// If a broker does not start.
+    pub fn boot(&mut self) -> Result<(), Error> {
+        let head = self.head().clone();
+        let dedicated = head.controllers.iter().filter(|id| !head.brokers.contains(id));
+        let servers = (1..=head.zookeepers).map(Process::ZooKeeper);
+        let control: Vec<Process> = dedicated.copied().map(Process::Node).chain(servers).collect();
+        let brokers: Vec<Process> = head.brokers.iter().copied().map(Process::Node).collect();
+        for processes in [control, brokers].iter().filter(|processes| !processes.is_empty()) {
+            self.apply(ProcessChange::Start, processes)?;
+            if let Some(late) = self.await_start(processes, self.patience.limit * SLOW)? {
+                return Err(Error::new(format!(
+                    "node {late} does not start: {}",
+                    self.last_error(late)
+                )));
+            }
+        }
+        self.await_agreement(self.patience.limit)
+    }
+
+    /// Returns true if the process of a server exists. It may be paused.
+    pub fn runs(&mut self, process: Process) -> bool {
+        if self.servers.get_mut(&process).is_some_and(|jvm| !jvm.runs()) {
+            self.end(process);
+        }
+        self.servers.contains_key(&process)
+    }
+
+    /// Returns the brokers that run and are not paused.
+    pub fn awake(&self) -> Vec<NodeId> {
+        self.watch.awake()
+    }
+
+    /// Waits until these servers respond or have ended. Returns one that does not respond.
+    pub(crate) fn await_start(&mut self, processes: &[Process], limit: Duration) -> Result<Option<Process>, Error> {
+        let patience = self.patience.of(limit);
+        patience.holds(|| processes.iter().all(|each| !self.runs(*each) || self.responds(*each)))?;
+        Ok(processes.iter().copied().find(|each| !self.responds(*each)))
+    }
+
+    /// Waits until these servers have ended.
+    pub(crate) fn await_end(&mut self, processes: &[Process]) -> Result<(), Error> {
+        let patience = self.patience;
+        patience.holds(|| processes.iter().all(|each| !self.runs(*each)))?;
+        for process in processes.iter().filter(|each| self.servers.contains_key(each)) {
+            self.transcript.add(format!("~ process {process} still runs"));
+        }
+        Ok(())
+    }
+
+    /// Waits until all brokers list exactly the brokers that are awake, or until the limit.
+    pub(crate) fn await_agreement(&mut self, limit: Duration) -> Result<(), Error> {
+        self.patience.of(limit).holds(|| self.watch.agrees()).map(drop)
+    }
+
+    /// Kills brokers as a power loss does, but leaves their files as they are.
+    pub(crate) fn cut_power(&mut self, processes: &[Process]) {
+        self.transcript.add(format!("== power {}", list(processes)));
+        self.kill(processes);
+    }
+
+    /// Returns the last error in the log of a server, or else its last line.
+    pub(crate) fn last_error(&self, process: Process) -> String {
+        let log = fs::read(self.log_of(process)).unwrap_or_default();
+        let text = String::from_utf8_lossy(&log);
+        let lines = || text.lines().rev().filter(|line| !line.starts_with('\t'));
+        let error = lines().find(|line| line.contains("Exception") || line.contains("Error"));
+        let line = error.or_else(|| lines().next()).unwrap_or("its log is empty");
+        self.layout.plain(line).chars().take(300).collect()
+    }
+
+    /// Returns the log of each server that has run.
+    pub fn logs(&self) -> Vec<(Process, String)> {
+        let servers = (1..=self.head().zookeepers).map(Process::ZooKeeper);
+        let all = self.nodes().into_iter().map(Process::Node).chain(servers);
+        let read = |process| Some((process, fs::read_to_string(self.log_of(process)).ok()?));
+        all.filter_map(read).collect()
+    }
+
+    /// Makes the only broker load the classes of a write, and ends it without a signal.
+    pub(super) fn exercise(&mut self) -> Result<(), Error> {
+        let id = self.head().brokers[0];
+        let (address, partition) = (self.address(Listener::Broker(id)), TopicPartition::new("t", 0));
+        if requests::create(address, "t", &[vec![id]], &[]).is_ok() {
+            let write = || requests::produce(address, &partition, -1, &["a".to_owned()]).is_ok();
+            self.patience.holds(write)?;
+        }
+        self.servers.values_mut().for_each(|jvm| drop(jvm.0.stdin.take()));
+        let patience = self.patience.of(self.patience.limit * SLOW);
+        patience.holds(|| !self.runs(Process::Node(id))).map(drop)
+    }
+
+    pub(super) fn change(&mut self, command: &ProcessCommand) -> Result<ToolOutput, Error> {
+        if let Some(why) = unsupported(command, &self.nodes()) {
+            return Err(Error::new(why));
+        }
+        match command {
+            ProcessCommand::Change(change, processes, _) => self.apply(*change, processes)?,
+            ProcessCommand::Restart(processes, _) => {
+                self.apply(ProcessChange::Stop, processes)?;
+                self.await_end(processes)?;
+                self.apply(ProcessChange::Start, processes)?;
+            }
+            ProcessCommand::PowerAll => {
+                let brokers: Vec<Process> = self.head().brokers.iter().copied().map(Process::Node).collect();
+                self.apply(ProcessChange::PowerLoss, &brokers)?;
+            }
+            ProcessCommand::Link(change, from, to) => self.impair(*change, *from, *to),
+            ProcessCommand::Links(change, node) => {
+                let others = self.nodes().into_iter().filter(|other| other != node);
+                others.for_each(|other| self.impair(*change, *node, other));
+            }
+            ProcessCommand::HealAll => {
+                let cut = self.relay.heal(|_, _| true).into_iter();
+                cut.for_each(|(from, to)| self.transcript.add(format!("== heal {from}--{to}")));
+            }
+            ProcessCommand::Disk(..) | ProcessCommand::Snapshot(_) => {}
+        }
+        Ok(match command {
+            ProcessCommand::Change(_, _, names) | ProcessCommand::Restart(_, names) => {
+                ToolOutput::success(names.clone())
+            }
+            _ => ToolOutput::default(),
+        })
+    }
+
+    fn nodes(&self) -> Vec<NodeId> {
+        let mut nodes = [&self.head().brokers[..], &self.head().controllers].concat();
+        nodes.sort();
+        nodes.dedup();
+        nodes
+    }
+
+    fn apply(&mut self, change: ProcessChange, named: &[Process]) -> Result<(), Error> {
+        let processes = self.affected(change, named)?;
+        if processes.is_empty() {
+            return Ok(());
+        }
+        let (verb, signal) = match change {
+            ProcessChange::Start => return self.start(&processes),
+            ProcessChange::PowerLoss => {
+                self.cut_power(&processes);
+                return processes.iter().try_for_each(|process| self.lose_unflushed(*process));
+            }
+            ProcessChange::Wipe => return self.wipe(&processes),
+            ProcessChange::Kill => {
+                self.transcript.add(format!("== kill -9 {}", list(&processes)));
+                self.kill(&processes);
+                return Ok(());
+            }
+            ProcessChange::Stop => ("stop", "TERM"),
+            ProcessChange::Pause => ("pause", "STOP"),
+            ProcessChange::Resume => ("resume", "CONT"),
+        };
+        self.transcript.add(format!("== {verb} {}", list(&processes)));
+        for process in processes {
+            self.set_awake(process, change != ProcessChange::Pause);
+            self.servers
+                .get_mut(&process)
+                .map_or(Ok(()), |jvm| jvm.signal(signal))?;
+        }
+        Ok(())
+    }
+
+    /// Returns those of the named servers on which a change has an effect.
+    fn affected(&mut self, change: ProcessChange, named: &[Process]) -> Result<Vec<Process>, Error> {
+        let mut processes = Vec::new();
+        for process in named {
+            let (process, exists) = match *process {
+                Process::Node(id) => (*process, self.nodes().contains(&id)),
+                Process::ZooKeeper(id) => (Process::ZooKeeper(id.max(1)), id.max(1) <= self.head().zookeepers),
+            };
+            match (change, self.runs(process)) {
+                _ if !exists => return Err(Error::new(format!("the cluster has no node {process}"))),
+                (ProcessChange::Wipe, true) => return Err(Error::new(format!("node {process} still runs"))),
+                (ProcessChange::Start | ProcessChange::Wipe, false) => processes.push(process),
+                (ProcessChange::Start, true) | (_, false) => {}
+                (_, true) => processes.push(process),
+            }
+        }
+        Ok(processes)
+    }
+
+    fn start(&mut self, processes: &[Process]) -> Result<(), Error> {
+        // A transcript begins with the format of its first broker.
+        if self.transcript.has_no_step() {
+            self.format(self.head().brokers[0])?;
+        }
+        let mut commands = Vec::new();
+        for process in processes {
+            commands.push(match process {
+                Process::Node(id) => ("kafka.Kafka", self.format(*id)?),
+                Process::ZooKeeper(id) => (ZOOKEEPER, self.layout.configure_zookeeper(*id)?),
+            });
+        }
+        let names = match processes.iter().all(|process| matches!(process, Process::ZooKeeper(_))) {
+            true => format!("zookeeper {}", list(processes).replace("zk", "")),
+            false => list(processes),
+        };
+        self.transcript.add(format!("== start {names}"));
+        for (process, (main, file)) in processes.iter().zip(commands) {
+            let jvm = self
+                .runtime
+                .server(self.layout.root(), [main, &file], &self.log_of(*process))?;
+            self.servers.insert(*process, jvm);
+            self.set_awake(*process, true);
+        }
+        Ok(())
+    }
+
+    fn kill(&mut self, processes: &[Process]) {
+        for (_, jvm) in self.servers.iter_mut().filter(|(known, _)| processes.contains(known)) {
+            // It fails only if the process has ended.
+            let _ = jvm.0.kill();
+        }
+        processes.iter().for_each(|process| self.end(*process));
+    }
+
+    fn end(&mut self, process: Process) {
+        if self.servers.remove(&process).is_some() {
+            self.transcript.add(format!("~ process {process} ended"));
+        }
+        self.set_awake(process, false);
+        if let Process::Node(id) = process {
+            self.relay.remove(id);
+        }
+    }
+
+    fn lose_unflushed(&self, process: Process) -> Result<(), Error> {
+        let Process::Node(id) = process else { return Ok(()) };
+        self.layout.data(id).iter().try_for_each(|data| {
+            let mut points = disk::recovery_points(data).into_iter();
+            points.try_for_each(|(partition, point)| disk::cut(&data.join(partition.to_string()), point))
+        })
+    }
+
+    fn wipe(&mut self, processes: &[Process]) -> Result<(), Error> {
+        self.transcript.add(format!("== wipe {}", list(processes)));
+        let folders = processes.iter().flat_map(|process| match process {
+            Process::Node(id) => self.layout.data(*id),
+            Process::ZooKeeper(id) => vec![self.layout.root().join(format!("zk{id}"))],
+        });
+        let mut present = folders.filter(|folder| folder.is_dir());
+        present.try_for_each(|folder| fs::remove_dir_all(&folder).map_err(Error::at(&folder)))
+    }
+
+    fn impair(&self, change: LinkChange, from: NodeId, to: NodeId) {
+        let both = |delay| [(from, to), (to, from)].map(|(from, to)| self.relay.delay(from, to, delay));
+        self.transcript.add(match change {
+            LinkChange::Cut => {
+                both(Duration::MAX);
+                format!("== cut {from}--{to}")
+            }
+            LinkChange::CutOneWay => {
+                self.relay.delay(from, to, Duration::MAX);
+                format!("== cut {from}->{to}")
+            }
+            LinkChange::Heal => {
+                self.relay
+                    .heal(|one, other| [(from, to), (to, from)].contains(&(one, other)));
+                format!("== heal {from}--{to}")
+            }
+            LinkChange::Slow(span) => {
+                let delay = Duration::from_micros(span.as_us());
+                both(delay);
+                format!("== slow {from}--{to} {:.3}", delay.as_secs_f64())
+            }
+            LinkChange::Reset => {
+                self.relay.reset(from, to);
+                self.relay.reset(to, from);
+                format!("# the connections between {from} and {to} break")
+            }
+        });
+    }
+
+    fn set_awake(&self, process: Process, is_awake: bool) {
+        if let Process::Node(id) = process
+            && self.head().brokers.contains(&id)
+        {
+            self.watch.set(id, is_awake.then(|| self.address(Listener::Broker(id))));
+        }
+    }
+
+    fn responds(&self, process: Process) -> bool {
+        let listens = |listener| std::net::TcpStream::connect(self.address(listener)).is_ok();
+        match process {
+            Process::Node(id) if self.head().brokers.contains(&id) => self.watch.serves(id),
+            Process::Node(id) => listens(Listener::Controller(id)),
+            Process::ZooKeeper(id) => listens(Listener::ZooKeeper(id.max(1), 0)),
+        }
+    }
+
+    fn log_of(&self, process: Process) -> std::path::PathBuf {
+        self.layout.root().join(format!("node-{process}.log"))
+    }
+}

@@ -1,0 +1,429 @@
+//! Relays all connections of a cluster on loopback, and delays the messages between its nodes on command.
+//!
+//! The relay never changes a message. It only delays a message or closes a connection, as a network can.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Read, Write};
+use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use scenarios::recording::NodeId;
+use serde::{Deserialize, Serialize};
+
+use super::Listener;
+use super::sniff::{self, Kind, Position};
+
+/// `socket.request.max.bytes`
+const FRAME_BYTES_MAX: usize = 100 << 20;
+/// The time between two checks whether the sender of a held request is still connected.
+const CHECK: Duration = Duration::from_millis(100);
+/// The time until a refused request ends its connection. It limits the rate of retries.
+const REFUSAL: Duration = Duration::from_millis(250);
+
+/// Requests that the relay holds until they are passed one by one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lane {
+    /// A broker fetches the metadata log.
+    Metadata,
+    /// A follower fetches records.
+    Fetch,
+    /// A leader proposes an ISR.
+    Alter,
+}
+
+/// The fate of the response to a passed request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reply {
+    Deliver,
+    /// It waits in the relay.
+    Hold,
+    /// The connection breaks.
+    Lose,
+}
+
+/// The requests of a broker's lifecycle that reach the controller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Admission {
+    Nothing,
+    Registration,
+    /// The registration and the heartbeats.
+    All,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    Idle,
+    RequestHeld,
+    Passed(Reply),
+    ResponseHeld,
+}
+
+/// The state of a connection.
+pub struct Connection {
+    /// The node that opened it. Clients have none.
+    from: Option<NodeId>,
+    to: NodeId,
+    /// The lane of the last request.
+    lane: Option<Lane>,
+    stage: Stage,
+    /// The partitions of the last fetch.
+    pub positions: Vec<Position>,
+    /// Whether the sender has closed it while its request was held.
+    pub is_orphan: bool,
+    sockets: [TcpStream; 2],
+}
+
+#[derive(Default)]
+struct State {
+    is_over: bool,
+    is_holding: bool,
+    /// Brokers that fetch metadata freely.
+    learning: BTreeSet<NodeId>,
+    admissions: BTreeMap<NodeId, Admission>,
+    /// The metadata offset in the last heartbeat of each broker.
+    applied: BTreeMap<NodeId, i64>,
+    /// The delay of each impaired direction of a link.
+    delays: BTreeMap<(NodeId, NodeId), Duration>,
+    connections: BTreeMap<u64, Connection>,
+    opened: u64,
+}
+
+impl State {
+    fn holds(&self, connection: &Connection) -> bool {
+        let is_learning = connection.from.is_some_and(|from| self.learning.contains(&from));
+        self.is_holding
+            && connection
+                .lane
+                .is_some_and(|lane| lane != Lane::Metadata || !is_learning)
+    }
+
+    fn close(&mut self, is_meant: impl Fn(u64, &Connection) -> bool) {
+        self.connections.retain(|id, connection| {
+            let is_closed = is_meant(*id, connection);
+            for socket in connection.sockets.iter().filter(|_| is_closed) {
+                // The peer may have closed it already.
+                let _ = socket.shutdown(Shutdown::Both);
+            }
+            !is_closed
+        });
+    }
+
+    fn set(&mut self, id: u64, stage: Stage) {
+        if let Some(connection) = self.connections.get_mut(&id) {
+            connection.stage = stage;
+        }
+    }
+}
+
+#[derive(Default)]
+struct Shared {
+    state: Mutex<State>,
+    changed: Condvar,
+}
+
+/// The relay of a cluster. Dropping it closes all connections.
+#[derive(Default)]
+pub struct Relay {
+    shared: Arc<Shared>,
+    addresses: Vec<SocketAddr>,
+}
+
+impl Relay {
+    /// Relays the connections of `socket` to the listener of a node at `target`.
+    ///
+    /// # Errors
+    /// If the socket has no address.
+    pub fn serve(&mut self, socket: TcpListener, listener: Listener, target: SocketAddr) -> io::Result<()> {
+        let (Listener::Broker(to) | Listener::Controller(to)) = listener else {
+            return Ok(());
+        };
+        self.addresses.push(socket.local_addr()?);
+        let shared = self.shared.clone();
+        thread::spawn(move || {
+            let accepted = socket.incoming().flatten();
+            for client in accepted.take_while(|_| !shared.lock().is_over) {
+                let shared = shared.clone();
+                thread::spawn(move || shared.connect(&client, (listener, to), target));
+            }
+        });
+        Ok(())
+    }
+
+    /// Holds the requests of all lanes from now on.
+    pub fn hold(&self) {
+        self.change(|state| state.is_holding = true);
+    }
+
+    /// Delivers all messages from now on, except on impaired links.
+    pub fn release(&self) {
+        self.change(|state| {
+            state.is_holding = false;
+            state.admissions.clear();
+        });
+    }
+
+    /// Lets exactly these brokers fetch metadata freely.
+    pub fn let_learn(&self, brokers: BTreeSet<NodeId>) {
+        self.change(|state| state.learning = brokers);
+    }
+
+    pub fn admit(&self, broker: NodeId, admission: Admission) {
+        self.change(|state| state.admissions.insert(broker, admission));
+    }
+
+    /// Delays one direction of a link. [`Duration::MAX`] cuts it.
+    pub fn delay(&self, from: NodeId, to: NodeId, delay: Duration) {
+        self.change(|state| state.delays.insert((from, to), delay));
+    }
+
+    /// Restores the cut directions that `is_meant` accepts. Returns their links, each with the lower id first.
+    pub fn heal(&self, is_meant: impl Fn(NodeId, NodeId) -> bool) -> BTreeSet<(NodeId, NodeId)> {
+        let mut healed = BTreeSet::new();
+        self.change(|state| {
+            state.delays.retain(|&(from, to), delay| {
+                let heals = *delay == Duration::MAX && is_meant(from, to);
+                healed.extend(heals.then_some((from.min(to), from.max(to))));
+                !heals
+            });
+        });
+        healed
+    }
+
+    /// Breaks the connections that `from` has opened to `to`.
+    pub fn reset(&self, from: NodeId, to: NodeId) {
+        self.change(|state| state.close(|_, known| (known.from, known.to) == (Some(from), to)));
+    }
+
+    /// Drops the messages of a process that has ended.
+    pub fn remove(&self, node: NodeId) {
+        self.change(|state| {
+            state.close(|_, known| known.from == Some(node));
+            state.applied.remove(&node);
+        });
+    }
+
+    /// Returns the offset of the last metadata record that a broker has applied, according to its heartbeats.
+    pub fn applied(&self, broker: NodeId) -> Option<i64> {
+        self.shared.lock().applied.get(&broker).copied()
+    }
+
+    /// Returns true if no request of a held lane waits for its response.
+    pub fn is_still(&self) -> bool {
+        let state = self.shared.lock();
+        let mut connections = state.connections.values();
+        !connections.any(|known| state.holds(known) && matches!(known.stage, Stage::Passed(_)))
+    }
+
+    /// Passes the newest held request that `is_wanted` accepts, and returns true if there is one.
+    ///
+    /// Otherwise it breaks the connections whose requests block their sender, so that the sender builds a new request.
+    pub fn pass(
+        &self,
+        route: (Lane, NodeId, NodeId),
+        reply: Reply,
+        mut is_wanted: impl FnMut(&Connection) -> bool,
+    ) -> bool {
+        self.change(|state| {
+            let mut held = state.connections.iter().rev();
+            let found = held.find(|(_, known)| known.is_at(route, Stage::RequestHeld) && is_wanted(known));
+            match found.map(|(id, _)| *id) {
+                Some(id) => state.set(id, Stage::Passed(reply)),
+                None => {
+                    state.close(|_, known| known.is_at(route, Stage::RequestHeld) && !known.is_orphan);
+                    return false;
+                }
+            }
+            true
+        })
+    }
+
+    /// Delivers the oldest held response of a route, and returns true if there is one.
+    pub fn deliver(&self, route: (Lane, NodeId, NodeId)) -> bool {
+        self.change(|state| {
+            let mut connections = state.connections.values_mut();
+            let held = connections.find(|known| known.is_at(route, Stage::ResponseHeld));
+            held.map(|known| known.stage = Stage::Idle).is_some()
+        })
+    }
+
+    fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+        let result = change(&mut self.shared.lock());
+        self.shared.changed.notify_all();
+        result
+    }
+}
+
+impl Drop for Relay {
+    fn drop(&mut self) {
+        self.change(|state| {
+            state.is_over = true;
+            state.close(|_, _| true);
+        });
+        // A connection wakes each thread that accepts them.
+        self.addresses
+            .iter()
+            .for_each(|address| drop(TcpStream::connect(address)));
+    }
+}
+
+impl Connection {
+    fn is_at(&self, (lane, from, to): (Lane, NodeId, NodeId), stage: Stage) -> bool {
+        (self.lane, self.from, self.to, self.stage) == (Some(lane), Some(from), to, stage)
+    }
+}
+
+impl Shared {
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Relays one connection until it ends.
+    fn connect(&self, client: &TcpStream, (listener, to): (Listener, NodeId), target: SocketAddr) -> io::Result<()> {
+        let server = TcpStream::connect(target)?;
+        client.set_nodelay(true)?;
+        server.set_nodelay(true)?;
+        let connection = Connection {
+            from: None,
+            to,
+            lane: None,
+            stage: Stage::Idle,
+            positions: Vec::new(),
+            is_orphan: false,
+            sockets: [client.try_clone()?, server.try_clone()?],
+        };
+        let id = {
+            let mut state = self.lock();
+            state.opened += 1;
+            let id = state.opened;
+            state.connections.insert(id, connection);
+            id
+        };
+        thread::scope(|scope| {
+            scope.spawn(|| {
+                while self.relay_response(id, &server, client).is_some() {}
+                self.cross(id, |from, to| (to, from));
+                self.lock().close(|known, _| known == id);
+                self.changed.notify_all();
+            });
+            while self.relay_request(id, listener, client, &server).is_some() {}
+            // The server still responds to a request that it has received.
+            self.cross(id, |from, to| (from, to));
+            self.wait(id, |_, known| {
+                known.lane.is_some() && matches!(known.stage, Stage::Passed(_))
+            });
+            self.lock().close(|known, _| known == id);
+            self.changed.notify_all();
+        });
+        Ok(())
+    }
+
+    fn relay_request(&self, id: u64, listener: Listener, client: &TcpStream, mut server: &TcpStream) -> Option<()> {
+        let frame = read_frame(client).ok()?;
+        let (from, kind) = sniff::request(&frame[4..], listener);
+        let is_refused = self.note(id, from, kind)?;
+        if is_refused {
+            thread::park_timeout(REFUSAL);
+            return None;
+        }
+        self.cross(id, |from, to| (from, to))?;
+        let is_held = |state: &State, known: &Connection| known.stage == Stage::RequestHeld && state.holds(known);
+        while self.wait_once(id, is_held)? {
+            let is_orphan = is_closed(client);
+            self.lock().connections.get_mut(&id)?.is_orphan = is_orphan;
+        }
+        let mut state = self.lock();
+        let known = state.connections.get_mut(&id)?;
+        if known.stage == Stage::RequestHeld {
+            known.stage = Stage::Passed(Reply::Deliver);
+        }
+        drop(state);
+        server.write_all(&frame).ok()
+    }
+
+    /// Stores the sender and the kind of a request. Returns whether the request is refused.
+    fn note(&self, id: u64, from: Option<NodeId>, kind: Kind) -> Option<bool> {
+        let mut state = self.lock();
+        let (lane, positions, needs) = match kind {
+            Kind::Held(lane, positions) => (Some(lane), positions, Admission::Nothing),
+            Kind::Registration => (None, Vec::new(), Admission::Registration),
+            Kind::Heartbeat(offset) => {
+                state.applied.extend(from.zip(offset));
+                (None, Vec::new(), Admission::All)
+            }
+            Kind::Other => (None, Vec::new(), Admission::Nothing),
+        };
+        let known = state.connections.get_mut(&id)?;
+        (known.from, known.lane, known.positions) = (from, lane, positions);
+        known.stage = Stage::RequestHeld;
+        let admission = from.and_then(|from| state.admissions.get(&from));
+        Some(admission.is_some_and(|admission| *admission < needs))
+    }
+
+    fn relay_response(&self, id: u64, server: &TcpStream, mut client: &TcpStream) -> Option<()> {
+        let frame = read_frame(server).ok()?;
+        let mut state = self.lock();
+        match state.connections.get(&id)?.stage {
+            Stage::Passed(Reply::Lose) => return None,
+            Stage::Passed(Reply::Hold) => state.set(id, Stage::ResponseHeld),
+            Stage::Passed(Reply::Deliver) => state.set(id, Stage::Idle),
+            Stage::Idle | Stage::RequestHeld | Stage::ResponseHeld => {}
+        }
+        drop(state);
+        self.wait(id, |state, known| {
+            known.stage == Stage::ResponseHeld && state.is_holding
+        })?;
+        self.cross(id, |from, to| (to, from))?;
+        client.write_all(&frame).ok()
+    }
+
+    /// Waits for the delay of one direction of a connection.
+    fn cross(&self, id: u64, direction: fn(NodeId, NodeId) -> (NodeId, NodeId)) -> Option<()> {
+        let began = Instant::now();
+        self.wait(id, |state, known| {
+            let delay = known.from.and_then(|from| state.delays.get(&direction(from, known.to)));
+            delay.is_some_and(|delay| began.elapsed() < *delay)
+        })
+    }
+
+    /// Waits while a condition holds. Returns `None` if the connection is closed.
+    fn wait(&self, id: u64, is_blocked: impl Fn(&State, &Connection) -> bool) -> Option<()> {
+        while self.wait_once(id, &is_blocked)? {}
+        Some(())
+    }
+
+    /// Returns whether a condition holds, and if so waits for a change or a short time.
+    fn wait_once(&self, id: u64, is_blocked: impl Fn(&State, &Connection) -> bool) -> Option<bool> {
+        let state = self.lock();
+        let blocks = is_blocked(&state, state.connections.get(&id)?);
+        if blocks {
+            drop(self.changed.wait_timeout(state, CHECK));
+        }
+        Some(blocks)
+    }
+}
+
+/// Reads a message with the four bytes of its length.
+pub(super) fn read_frame(mut socket: &TcpStream) -> io::Result<Vec<u8>> {
+    let mut length = [0; 4];
+    socket.read_exact(&mut length)?;
+    let bytes = u32::from_be_bytes(length) as usize;
+    if bytes > FRAME_BYTES_MAX {
+        return Err(io::ErrorKind::InvalidData.into());
+    }
+    let mut frame = vec![0; 4 + bytes];
+    frame[..4].copy_from_slice(&length);
+    socket.read_exact(&mut frame[4..])?;
+    Ok(frame)
+}
+
+fn is_closed(socket: &TcpStream) -> bool {
+    let _ = socket.set_read_timeout(Some(Duration::from_millis(1)));
+    let peeked = socket.peek(&mut [0]);
+    let _ = socket.set_read_timeout(None);
+    match peeked {
+        Ok(bytes) => bytes == 0,
+        Err(why) => why.kind() == io::ErrorKind::ConnectionReset,
+    }
+}

@@ -1,0 +1,188 @@
+//! Sends single requests to one node. Unlike a client, they need no metadata and never retry.
+
+use std::io::Write;
+use std::net::{SocketAddr, TcpStream};
+use std::time::Duration;
+
+use bytes::{Bytes, BytesMut};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
+use kafka_protocol::messages::create_topics_request::{
+    CreatableReplicaAssignment, CreatableTopic, CreatableTopicConfig,
+};
+use kafka_protocol::messages::elect_leaders_request::TopicPartitions;
+use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
+use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
+use kafka_protocol::messages::{
+    AlterPartitionReassignmentsRequest, BrokerId, CreateTopicsRequest, DeleteTopicsRequest, ElectLeadersRequest,
+    FetchRequest, MetadataRequest, MetadataResponse, ProduceRequest, RequestHeader, ResponseHeader, TopicName,
+};
+use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
+use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
+use scenarios::recording::{NodeId, TopicPartition};
+
+use super::relay::read_frame;
+
+/// The timeout of requests that a node may delay.
+const LONG: Duration = Duration::from_secs(600);
+/// The timeout of requests that a node answers at once.
+const SHORT: Duration = Duration::from_secs(2);
+/// The timeout of an order at the controller.
+const ORDER: Duration = Duration::from_secs(30);
+
+/// The error of a response, or the reason why there is no response.
+pub type Refusal = String;
+
+fn call<R: Request>(to: SocketAddr, version: i16, request: &R, limit: Duration) -> Result<R::Response, Refusal> {
+    let header = RequestHeader::default()
+        .with_request_api_key(R::KEY)
+        .with_request_api_version(version)
+        .with_client_id(Some(text("sim")));
+    let mut body = BytesMut::new();
+    let encoded = header.encode(&mut body, R::header_version(version));
+    encoded
+        .and_then(|()| request.encode(&mut body, version))
+        .map_err(|why| why.to_string())?;
+    let exchange = || {
+        let mut socket = TcpStream::connect_timeout(&to, limit)?;
+        socket.set_read_timeout(Some(limit))?;
+        socket.write_all(&[&(body.len() as u32).to_be_bytes(), &body[..]].concat())?;
+        read_frame(&socket)
+    };
+    let mut rest = Bytes::from(exchange().map_err(|_| "no answer")?).split_off(4);
+    let decoded = ResponseHeader::decode(&mut rest, R::Response::header_version(version));
+    decoded
+        .and_then(|_| R::Response::decode(&mut rest, version))
+        .map_err(|why| why.to_string())
+}
+
+fn text(text: &str) -> StrBytes {
+    StrBytes::from_string(text.to_owned())
+}
+
+fn name(topic: &str) -> TopicName {
+    TopicName(text(topic))
+}
+
+fn ids(brokers: &[NodeId]) -> Vec<BrokerId> {
+    brokers.iter().map(|id| BrokerId(id.0 as i32)).collect()
+}
+
+/// Returns the first error among some codes, with the name that Kafka's `Errors` gives it.
+fn check(codes: impl IntoIterator<Item = i16>) -> Result<(), Refusal> {
+    let Some(error) = codes.into_iter().find_map(ResponseError::try_from_code) else {
+        return Ok(());
+    };
+    let words = format!("{error:?}").chars().fold(String::new(), |mut words, letter| {
+        words.extend((letter.is_ascii_uppercase() && !words.is_empty()).then_some('_'));
+        words.push(letter.to_ascii_uppercase());
+        words
+    });
+    Err(words)
+}
+
+/// Returns a broker's view of all topics.
+pub fn metadata(broker: SocketAddr) -> Result<MetadataResponse, Refusal> {
+    let request = MetadataRequest::default().with_topics(None);
+    call(broker, 7, &request.with_allow_auto_topic_creation(false), SHORT)
+}
+
+/// Returns the high watermark of a leader whose log contains the offset `from`, or ends there.
+pub fn high_watermark(leader: SocketAddr, partition: &TopicPartition, from: i64) -> Result<i64, Refusal> {
+    let wanted = FetchPartition::default()
+        .with_partition(partition.partition.0 as i32)
+        .with_fetch_offset(from);
+    let topic = FetchTopic::default().with_topic(name(&partition.topic));
+    let request = FetchRequest::default().with_topics(vec![topic.with_partitions(vec![wanted])]);
+    let response = call(leader, 11, &request, SHORT)?;
+    let mut partitions = response.responses.iter().flat_map(|topic| &topic.partitions);
+    let found = partitions.next().ok_or("no answer")?;
+    check([found.error_code]).map(|()| found.high_watermark)
+}
+
+/// Writes one batch, and returns its first offset.
+pub fn produce(broker: SocketAddr, partition: &TopicPartition, acks: i16, values: &[String]) -> Result<i64, Refusal> {
+    let records = (0..).zip(values).map(|(offset, value)| Record {
+        transactional: false,
+        control: false,
+        delete_horizon: false,
+        partition_leader_epoch: -1,
+        producer_id: -1,
+        producer_epoch: -1,
+        timestamp_type: TimestampType::Creation,
+        offset,
+        sequence: offset as i32 - 1,
+        timestamp: -1,
+        key: None,
+        value: Some(Bytes::from(value.clone())),
+        headers: Default::default(),
+    });
+    let options = RecordEncodeOptions {
+        version: 2,
+        compression: Compression::None,
+    };
+    let mut batch = BytesMut::new();
+    RecordBatchEncoder::encode(&mut batch, &records.collect::<Vec<_>>(), &options).map_err(|why| why.to_string())?;
+    let data = PartitionProduceData::default()
+        .with_index(partition.partition.0 as i32)
+        .with_records(Some(batch.freeze()));
+    let topic = TopicProduceData::default().with_name(name(&partition.topic));
+    let request = ProduceRequest::default()
+        .with_acks(acks)
+        .with_timeout_ms(LONG.as_millis() as i32)
+        .with_topic_data(vec![topic.with_partition_data(vec![data])]);
+    let response = call(broker, 7, &request, LONG)?;
+    let mut partitions = response.responses.iter().flat_map(|topic| &topic.partition_responses);
+    let found = partitions.next().ok_or("no answer")?;
+    check([found.error_code]).map(|()| found.base_offset)
+}
+
+/// Creates a topic with these replicas of each partition, and with settings such as `min.insync.replicas=2`.
+pub fn create(to: SocketAddr, topic: &str, replicas: &[Vec<NodeId>], settings: &[String]) -> Result<(), Refusal> {
+    let assignments = (0..).zip(replicas).map(|(index, brokers)| {
+        let assignment = CreatableReplicaAssignment::default().with_partition_index(index);
+        assignment.with_broker_ids(ids(brokers))
+    });
+    let pairs = settings.iter().filter_map(|setting| setting.split_once('='));
+    let configs = pairs.map(|(key, value)| {
+        let config = CreatableTopicConfig::default().with_name(text(key));
+        config.with_value(Some(text(value)))
+    });
+    let created = CreatableTopic::default()
+        .with_name(name(topic))
+        .with_num_partitions(-1)
+        .with_replication_factor(-1)
+        .with_assignments(assignments.collect())
+        .with_configs(configs.collect());
+    let response = call(to, 5, &CreateTopicsRequest::default().with_topics(vec![created]), ORDER)?;
+    check(response.topics.iter().map(|topic| topic.error_code))
+}
+
+pub fn delete(to: SocketAddr, topic: &str) -> Result<(), Refusal> {
+    let request = DeleteTopicsRequest::default().with_topic_names(vec![name(topic)]);
+    let response = call(to, 4, &request.with_timeout_ms(ORDER.as_millis() as i32), ORDER)?;
+    check(response.responses.iter().map(|topic| topic.error_code))
+}
+
+pub fn reassign(to: SocketAddr, partition: &TopicPartition, target: &[NodeId]) -> Result<(), Refusal> {
+    let moved = ReassignablePartition::default()
+        .with_partition_index(partition.partition.0 as i32)
+        .with_replicas(Some(ids(target)));
+    let topic = ReassignableTopic::default().with_name(name(&partition.topic));
+    let request = AlterPartitionReassignmentsRequest::default().with_topics(vec![topic.with_partitions(vec![moved])]);
+    let response = call(to, 0, &request, ORDER)?;
+    let partitions = response.responses.iter().flat_map(|topic| &topic.partitions);
+    check(partitions.map(|found| found.error_code).chain([response.error_code]))
+}
+
+/// Elects the preferred leader.
+pub fn elect(to: SocketAddr, partition: &TopicPartition) -> Result<(), Refusal> {
+    let wanted = TopicPartitions::default()
+        .with_topic(name(&partition.topic))
+        .with_partitions(vec![partition.partition.0 as i32]);
+    let request = ElectLeadersRequest::default().with_topic_partitions(Some(vec![wanted]));
+    let response = call(to, 2, &request, ORDER)?;
+    let results = response.replica_election_results.iter();
+    let partitions = results.flat_map(|topic| &topic.partition_result);
+    check(partitions.map(|found| found.error_code).chain([response.error_code]))
+}

@@ -1,0 +1,465 @@
+//! Performs the acts of a plan on a real cluster, and observes its state.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use scenarios::command::Command;
+use scenarios::command::process::ProcessCommand;
+use scenarios::recording::{Isolation, Mode, NodeId, Process, TopicPartition};
+
+use super::Stage;
+use super::plan::{Act, Order, Place, Plan, Step, Subject, Symptom, state};
+use crate::cluster::relay::{Admission, Connection, Lane, Reply};
+use crate::cluster::{Cluster, Listener, Metadata, Position, Runtime, list, requests};
+use crate::{Error, Patience};
+
+/// The timeouts that must not end while the relay holds a message.
+const SUSPENDED: [&str; 6] = [
+    "request.timeout.ms",
+    "replica.socket.timeout.ms",
+    "controller.socket.timeout.ms",
+    "controller.quorum.request.timeout.ms",
+    "controller.quorum.fetch.timeout.ms",
+    "initial.broker.registration.timeout.ms",
+];
+const SUSPENDED_MS: &str = "900000";
+/// A fetch without a session names all of its partitions.
+const NO_SESSIONS: (&str, &str) = ("max.incremental.fetch.session.cache.slots", "0");
+/// Heartbeats show the progress of metadata, and only the plan changes leaders and ISRs.
+const LISTED: [(&str, &str); 3] = [
+    ("broker.heartbeat.interval.ms", "500"),
+    ("replica.lag.time.max.ms", SUSPENDED_MS),
+    ("auto.leader.rebalance.enable", "false"),
+];
+/// The time for which a symptom must stay.
+const STAYS: Duration = Duration::from_secs(10);
+
+/// The times of a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Timeouts {
+    /// `broker.session.timeout.ms`
+    pub session: Duration,
+    pub patience: Patience,
+}
+
+/// A batch that was sent.
+struct Write {
+    partition: TopicPartition,
+    values: Vec<String>,
+    /// The number of topics that had this name when it was sent.
+    generations: usize,
+    result: Arc<OnceLock<Result<i64, String>>>,
+}
+
+/// A real cluster on which a plan runs.
+pub struct Live {
+    cluster: Cluster,
+    controller: NodeId,
+    writes: Vec<Write>,
+    /// The brokers that fetch metadata freely.
+    open: BTreeSet<NodeId>,
+    /// The brokers that no act keeps from sending heartbeats.
+    serving: BTreeSet<NodeId>,
+}
+
+impl Live {
+    /// Starts the cluster of a plan.
+    ///
+    /// # Errors
+    /// If it does not start.
+    pub fn start(runtime: &Runtime, plan: &Plan, timeouts: Timeouts) -> Result<Self, Error> {
+        let mut head = runtime.head(&plan.name, Mode::Kraft, &plan.brokers);
+        head.settings = LISTED.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
+        let session = timeouts.session.as_millis().to_string();
+        head.settings.push(("broker.session.timeout.ms".to_owned(), session));
+        head.settings
+            .retain(|(key, _)| plan.settings.iter().all(|(own, _)| own != key));
+        head.settings.extend(plan.settings.clone());
+        head.sentence = format!("sim confirm delays messages between the nodes. Claim: {}", plan.claim);
+        let controller = head.controllers[0];
+        let mut cluster = Cluster::new(runtime, head, plan.directories, timeouts.patience)?;
+        cluster.tune(
+            SUSPENDED
+                .map(|key| (key, SUSPENDED_MS))
+                .into_iter()
+                .chain([NO_SESSIONS]),
+        );
+        cluster.boot()?;
+        Ok(Self {
+            cluster,
+            controller,
+            writes: Vec::new(),
+            open: BTreeSet::new(),
+            serving: plan.brokers.iter().copied().collect(),
+        })
+    }
+
+    /// Adds the content of the disks to the transcript, and returns the cluster.
+    pub fn finish(mut self) -> Cluster {
+        self.cluster.show_disks();
+        self.cluster
+    }
+
+    /// Returns an error with this sentence unless a condition holds within the limit.
+    fn require(
+        &mut self,
+        mut condition: impl FnMut(&mut Self) -> bool,
+        why: impl FnOnce() -> String,
+    ) -> Result<(), Error> {
+        let (patience, mut holds) = (self.cluster.patience, false);
+        patience.holds(|| {
+            holds = condition(self);
+            holds || self.disturbance().is_some()
+        })?;
+        if holds { Ok(()) } else { Err(Error::new(why())) }
+    }
+
+    fn await_stillness(&mut self) -> Result<(), Error> {
+        self.require(
+            |live| live.cluster.relay.is_still(),
+            || "a node does not respond to a request".to_owned(),
+        )
+    }
+
+    fn run(&mut self, command: &Command) -> Result<(), Error> {
+        if let Command::Process(ProcessCommand::Change(_, processes, _) | ProcessCommand::Restart(processes, _)) =
+            command
+        {
+            self.serving.retain(|id| !processes.contains(&Process::Node(*id)));
+        }
+        let output = self.cluster.execute(command)?;
+        match output.stderr.first().or(output.stdout.first()) {
+            why if output.exit_code != 0 => {
+                let why = why.map_or("it timed out", String::as_str);
+                Err(Error::new(format!("the tool fails: {why}")))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn order(&mut self, order: &Order) -> Result<(), Error> {
+        let (to, began) = (
+            self.cluster.address(Listener::Controller(self.controller)),
+            self.cluster.transcript.now(),
+        );
+        let spaced = |ids: &[NodeId]| list(ids).replace(',', ", ");
+        let (line, result) = match order {
+            Order::Create(topic, replicas, min_isr) => {
+                let (setting, rows) = (
+                    format!("min.insync.replicas={min_isr}"),
+                    list(replicas.iter().map(|ids| spaced(ids))),
+                );
+                (
+                    format!("create {topic} on {rows} with {setting}"),
+                    requests::create(to, topic, replicas, &[setting]),
+                )
+            }
+            Order::Delete(topic) => (format!("delete {topic}"), requests::delete(to, topic)),
+            Order::Reassign(partition, target) => (
+                format!("reassign {partition} to [{}]", spaced(target)),
+                requests::reassign(to, partition, target),
+            ),
+            Order::Elect(partition) => (
+                format!("elect the preferred leader of {partition}"),
+                requests::elect(to, partition),
+            ),
+        };
+        let answer = result.as_ref().err().map_or("ok", String::as_str);
+        self.cluster.transcript.add_at(began, format!("> {line} -> {answer}"));
+        result.map_err(|why| Error::new(format!("the controller refuses to {line}: {why}")))
+    }
+
+    fn produce(&mut self, to: NodeId, partition: &TopicPartition, acks: i16, values: &[String]) {
+        let write = Write {
+            partition: partition.clone(),
+            values: values.to_vec(),
+            generations: ids(self.cluster.metadata(), partition).len(),
+            result: Arc::default(),
+        };
+        let level = if acks < 0 { "all".to_owned() } else { acks.to_string() };
+        let lines: Vec<String> = values
+            .iter()
+            .map(|value| format!("> produce acks={level} {partition} '{value}'"))
+            .collect();
+        let (address, transcript) = (
+            self.cluster.address(Listener::Broker(to)),
+            self.cluster.transcript.clone(),
+        );
+        lines.iter().for_each(|line| transcript.add(format!("{line}: sent")));
+        let (partition, values, slot) = (partition.clone(), values.to_vec(), write.result.clone());
+        self.writes.push(write);
+        std::thread::spawn(move || {
+            let result = requests::produce(address, &partition, acks, &values);
+            for (index, line) in (0..).zip(lines) {
+                let answer = result
+                    .clone()
+                    .map(|base| format!("{}@{}", partition.partition, base + index));
+                transcript.add(format!("{line}: answered {}", answer.unwrap_or_else(|error| error)));
+            }
+            slot.set(result)
+        });
+    }
+
+    fn learn(&mut self, brokers: &[NodeId]) -> Result<(), Error> {
+        let last = self.cluster.metadata().last;
+        self.cluster
+            .relay
+            .let_learn(self.open.iter().chain(brokers).copied().collect());
+        for id in brokers {
+            let has_applied = |live: &mut Self| live.cluster.relay.applied(*id).is_some_and(|offset| offset >= last);
+            self.require(has_applied, || format!("broker {id} does not apply the metadata"))?;
+            self.open.remove(id);
+        }
+        self.cluster.relay.let_learn(self.open.clone());
+        self.await_stillness()
+    }
+
+    fn fetch(
+        &mut self,
+        (from, to): (NodeId, NodeId),
+        partition: &TopicPartition,
+        at: Option<Place>,
+        reply: Reply,
+    ) -> Result<(), Error> {
+        let known = ids(self.cluster.metadata(), partition);
+        let is_of_partition =
+            |sent: &&Position| known.contains(&sent.topic) && sent.partition == partition.partition.0 as i32;
+        let is_at = |sent: &Position, at: Place| {
+            known.get(at.generation) == Some(&sent.topic) && (sent.offset, sent.epoch) == (at.offset, at.epoch)
+        };
+        let mut other = None;
+        let mut is_wanted = |held: &Connection| {
+            let Some(sent) = held.positions.iter().find(is_of_partition) else {
+                return false;
+            };
+            other = other.filter(|_| held.is_orphan).or(Some(*sent));
+            at.is_none_or(|at| is_at(sent, at)) && !(held.is_orphan && reply == Reply::Hold)
+        };
+        let passes = |live: &mut Self| live.cluster.relay.pass((Lane::Fetch, from, to), reply, &mut is_wanted);
+        let wanted = at
+            .map(|at| format!(" at offset {} in epoch {}", at.offset, at.epoch))
+            .unwrap_or_default();
+        let passed = self.require(passes, || {
+            format!("broker {from} does not fetch {partition} from broker {to}{wanted}")
+        });
+        passed.map_err(|error| match other {
+            Some(sent) => Error::new(format!(
+                "{error}, but at offset {} in epoch {}",
+                sent.offset, sent.epoch
+            )),
+            None => error,
+        })?;
+        self.await_stillness()
+    }
+
+    fn deliver(&self, route: (Lane, NodeId, NodeId)) -> Result<(), Error> {
+        match self.cluster.relay.deliver(route) {
+            true => Ok(()),
+            false => Err(Error::new(format!(
+                "the connection of broker {} has ended before its response arrived",
+                route.1
+            ))),
+        }
+    }
+
+    /// Reads each partition with acknowledged records, and describes the first record that is missing.
+    fn find_loss(&mut self) -> Result<(bool, String), Error> {
+        let mut acknowledged = Vec::new();
+        for write in &self.writes {
+            let is_current = ids(self.cluster.metadata(), &write.partition).len() == write.generations;
+            if let Some(Ok(base)) = write.result.get().filter(|_| is_current) {
+                acknowledged.extend(
+                    (*base..)
+                        .zip(write.values.clone())
+                        .map(|record| (write.partition.clone(), record)),
+                );
+            }
+        }
+        let partitions: BTreeSet<&TopicPartition> = acknowledged.iter().map(|(partition, _)| partition).collect();
+        for partition in partitions {
+            let read = self
+                .cluster
+                .consume(partition, Isolation::ReadUncommitted, self.cluster.patience.limit)?;
+            if !read.is_complete {
+                return Err(Error::new(format!("a consumer cannot read {partition}")));
+            }
+            let mut records = acknowledged
+                .iter()
+                .filter(|(of, _)| of == partition)
+                .map(|(_, record)| record);
+            if let Some((offset, value)) = records.find(|record| !read.records.contains(record)) {
+                let found = read
+                    .records
+                    .iter()
+                    .find(|(at, _)| at == offset)
+                    .map_or("no record", |(_, other)| other);
+                return Ok((
+                    true,
+                    format!(
+                        "{value} was acknowledged at offset {offset} of {partition}, and a consumer reads {found} there"
+                    ),
+                ));
+            }
+        }
+        Ok((
+            false,
+            format!(
+                "a consumer reads each acknowledged record, {} in all",
+                acknowledged.len()
+            ),
+        ))
+    }
+
+    /// Watches whether a partition keeps a symptom.
+    fn find_stuck(&mut self, symptom: Symptom) -> Result<(bool, String), Error> {
+        let (patience, mut stuck) = (self.cluster.patience, None);
+        patience.of(STAYS).holds(|| {
+            let mut partitions = self.cluster.metadata().partitions.iter();
+            let found = partitions.find(|(_, placement)| match symptom {
+                Symptom::NoLeader => placement.leader.is_none(),
+                _ => !placement.adding.is_empty() || !placement.removing.is_empty(),
+            });
+            stuck = found.map(|(partition, placement)| format!("{partition} stays at `{placement}`"));
+            stuck.is_none()
+        })?;
+        let (awake, seconds) = (list(self.cluster.awake()), STAYS.as_secs());
+        Ok(match stuck {
+            Some(text) => (true, format!("{text} for {seconds} s, while brokers {awake} are up")),
+            None => (false, "each partition recovers when the faults end".to_owned()),
+        })
+    }
+}
+
+/// Returns the ids that the topic of a partition has had, in order.
+fn ids(metadata: &Metadata, partition: &TopicPartition) -> Vec<scenarios::ids::TopicId> {
+    let named = metadata.topics.iter().filter(|(_, name)| *name == partition.topic);
+    named.map(|(id, _)| *id).collect()
+}
+
+impl Stage for Live {
+    fn begin(&mut self, step: &Step) {
+        let title = step.title.replace('\n', " ");
+        self.cluster.transcript.add(format!("# step {}: {title}", step.number));
+    }
+
+    fn act(&mut self, act: &Act) -> Result<(), Error> {
+        match act {
+            Act::Await(Subject::Broker(id), expected) if expected.starts_with(state::UNFENCED) => {
+                self.serving.insert(*id);
+            }
+            Act::Await(..) => {}
+            Act::Run(command) => self.run(command)?,
+            Act::Order(order) => self.order(order)?,
+            Act::Produce {
+                to,
+                partition,
+                acks,
+                values,
+            } => self.produce(*to, partition, *acks, values),
+            Act::Power(id) => {
+                self.serving.remove(id);
+                self.cluster.cut_power(&[Process::Node(*id)]);
+            }
+            Act::Lose(id, partition, from) => self.cluster.lose(*id, partition, *from)?,
+            Act::Hold => {
+                self.cluster.relay.hold();
+                self.await_stillness()?;
+            }
+            Act::Release => self.cluster.relay.release(),
+            Act::Open(id) => {
+                self.open.insert(*id);
+                self.cluster.relay.let_learn(self.open.clone());
+            }
+            Act::Learn(brokers) => self.learn(brokers)?,
+            Act::Admit(id, admission) => {
+                self.serving.retain(|known| known != id || *admission == Admission::All);
+                self.cluster.relay.admit(*id, *admission);
+            }
+            Act::Fetch {
+                from,
+                to,
+                partition,
+                at,
+                reply,
+            } => self.fetch((*from, *to), partition, *at, *reply)?,
+            Act::Fetched { from, to } => self.deliver((Lane::Fetch, *to, *from))?,
+            Act::Propose(id, reply) => {
+                let route = (Lane::Alter, *id, self.controller);
+                let passes = |live: &mut Self| live.cluster.relay.pass(route, *reply, |_| true);
+                self.require(passes, || format!("broker {id} proposes no ISR"))?;
+                self.await_stillness()?;
+            }
+            Act::Proposed(id) => self.deliver((Lane::Alter, *id, self.controller))?,
+        }
+        Ok(())
+    }
+
+    fn observe(&mut self, subject: &Subject) -> String {
+        let found = match subject {
+            Subject::Partition(partition) => self
+                .cluster
+                .metadata()
+                .partitions
+                .get(partition)
+                .map(ToString::to_string),
+            Subject::Broker(id) => {
+                let known = self.cluster.metadata().brokers.get(id);
+                known.map(|known| state::broker(known.is_fenced, known.incarnations.len()))
+            }
+            Subject::Process(id) => Some(
+                if self.cluster.runs(Process::Node(*id)) {
+                    "running"
+                } else {
+                    state::ENDED
+                }
+                .to_owned(),
+            ),
+            Subject::Log(id, partition, from) => {
+                let records = self.cluster.log(*id, partition).into_iter();
+                Some(state::log(records.filter(|(offset, ..)| offset >= from)))
+            }
+            Subject::HighWatermark(id, partition, wanted) => Some(
+                match requests::high_watermark(self.cluster.address(Listener::Broker(*id)), partition, *wanted) {
+                    Ok(offset) if offset >= *wanted => state::REACHED.to_owned(),
+                    Ok(offset) => offset.to_string(),
+                    Err(why) => why,
+                },
+            ),
+            Subject::Response(value) => {
+                let write = self.writes.iter().rfind(|write| write.values.first() == Some(value));
+                let result = write.and_then(|write| write.result.get());
+                Some(result.map_or_else(|| "none".to_owned(), |result| state::response(result.clone().ok())))
+            }
+            Subject::Directory(id, partition) => match self.cluster.directories(*id, partition) {
+                [Some(used), Some(named)] => Some(format!("in {used}, assigned to {named}")),
+                _ => None,
+            },
+        };
+        found.unwrap_or_else(|| state::ABSENT.to_owned())
+    }
+
+    fn disturbance(&mut self) -> Option<String> {
+        let brokers = &self.cluster.metadata().brokers;
+        let id = *self
+            .serving
+            .iter()
+            .find(|id| brokers.get(id).is_some_and(|known| known.is_fenced))?;
+        Some(match self.cluster.runs(Process::Node(id)) {
+            true => format!("broker {id} has missed its heartbeats, because the machine is too busy"),
+            false => format!(
+                "broker {id} has ended by itself: {}",
+                self.cluster.last_error(Process::Node(id))
+            ),
+        })
+    }
+
+    fn examine(&mut self, symptom: Symptom) -> Result<(bool, String), Error> {
+        self.cluster.await_agreement(STAYS)?;
+        self.cluster.settle()?;
+        match symptom {
+            Symptom::Lost => self.find_loss(),
+            other => self.find_stuck(other),
+        }
+    }
+}

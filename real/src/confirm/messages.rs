@@ -1,0 +1,202 @@
+//! Plans the messages of a trace that the relay passes one by one: writes, fetches and ISR proposals.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use checker::narrate::Step;
+use models::fact::Fact;
+use models::message::{Acks, FetchResult, Msg, Wish};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use scenarios::command::Command;
+use sim_core::{Action, Span};
+
+use super::of_trace::{LAG_MS, Moment, Planner};
+use super::plan::{Act, Place, Subject, state};
+use crate::cluster::relay::{Admission, Reply};
+
+/// A follower, its leader, and their partition.
+type Link = (BrokerId, BrokerId, Partition);
+
+/// The requests that the plan has passed so far.
+#[derive(Default)]
+pub(super) struct Exchanges {
+    /// The last fetch on each link.
+    places: BTreeMap<Link, Place>,
+    /// The steps that deliver a held response.
+    deliveries: BTreeMap<usize, Act>,
+    /// The first records of the batches that were sent.
+    sent: BTreeSet<RecordId>,
+}
+
+impl Planner {
+    /// Adds the act that delivers the message of a step.
+    pub(super) fn deliver(&mut self, moment: Moment<'_, '_>, step: &Step) -> Result<(), String> {
+        self.acts.extend(self.exchanges.deliveries.remove(&step.number));
+        match step.received() {
+            Some((
+                Node::Broker(to),
+                Node::Client(client),
+                Msg::Produce {
+                    partition,
+                    records,
+                    acks,
+                },
+            )) => {
+                let is_retry = records.first().is_some_and(|first| !self.exchanges.sent.insert(*first));
+                if is_retry && moment.config().idempotent.contains(&client) {
+                    return Err("a plan has no idempotent producer that could retry".to_owned());
+                }
+                self.stagger(moment, to, *partition);
+                self.acts.push(Act::Produce {
+                    to,
+                    partition: moment.name(*partition),
+                    acks: match acks {
+                        Acks::None => 0,
+                        Acks::Leader => 1,
+                        Acks::All => -1,
+                    },
+                    values: records.iter().map(ToString::to_string).collect(),
+                });
+            }
+            Some((Node::Broker(to), Node::Broker(from), Msg::Fetch(fetch))) => {
+                let known = self.generations.get(&moment.config().placed(fetch.partition).topic);
+                let place = Place {
+                    generation: known
+                        .and_then(|ids| ids.iter().rposition(|id| *id == fetch.topic))
+                        .unwrap_or(0),
+                    offset: fetch.from.0.into(),
+                    epoch: fetch.epoch.map_or(-1, |epoch| epoch.0.into()),
+                };
+                self.fetch(moment, step, (from, to, fetch.partition), place);
+            }
+            Some((Node::Controller, Node::Broker(from), Msg::AlterPartition(_))) => {
+                let response = step.sent().find(|(_, message)| matches!(message, Msg::Altered(_)));
+                let delivery = response.and_then(|(queue, message)| delivery(moment, queue, message));
+                self.exchanges
+                    .deliveries
+                    .extend(delivery.map(|later| (later.number, Act::Proposed(from))));
+                self.acts
+                    .push(Act::Propose(from, delivery.map_or(Reply::Lose, |_| Reply::Hold)));
+            }
+            Some((Node::Controller, Node::Broker(from), Msg::Heartbeat(_, Wish::ShutDown))) => {
+                self.acts.push(Act::Admit(from, Admission::All));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Waits for the responses to producers, and obtains the responses to fetches that have waited at a leader.
+    pub(super) fn respond(&mut self, moment: Moment<'_, '_>, step: &Step) {
+        let is_timeout = matches!(step.action, Action::Fire(_, Timer::ProduceWait(..)));
+        for (queue, message) in step.sent() {
+            match (queue, message) {
+                (_, Msg::Produced { first, result, .. }) if !is_timeout => {
+                    let expected = state::response(result.ok().map(|offset| offset.0.into()));
+                    self.acts
+                        .push(Act::Await(Subject::Response(first.to_string()), expected));
+                }
+                (Slot::Queue(Node::Broker(leader), Node::Broker(follower), _), Msg::Fetched(fetched)) => {
+                    let link = (follower, leader, fetched.partition);
+                    if !is_fetch_of(step, link) && self.hold(moment, link, (queue, message)) {
+                        self.pass(moment, link, Reply::Hold);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Prepares a write after which only some followers lag.
+    ///
+    /// A real leader removes all followers whose last complete fetch is too old. So that time passes first, and then
+    /// the followers that stay in the ISR fetch once more.
+    fn stagger(&mut self, moment: Moment<'_, '_>, leader: BrokerId, partition: Partition) {
+        let before = moment.tale.value(Slot::Log(leader, partition), moment.number - 1);
+        let (Some(Value::Log(log)), Some(state)) = (before, moment.cluster().partition(partition)) else {
+            return;
+        };
+        let is_complete = |follower: &BrokerId| {
+            let place = self.exchanges.places.get(&(*follower, leader, partition));
+            *follower != leader && place.map_or(0, |place| place.offset) == i64::from(log.end().0)
+        };
+        let lags = |follower: &BrokerId| {
+            let later = moment.tale.steps()[moment.number..].iter();
+            let mut silent = later.take_while(|later| !is_fetch_of(later, (*follower, leader, partition)));
+            silent.any(|later| later.action == Action::Fire(Node::Broker(leader), Timer::Lag(partition, *follower)))
+        };
+        let (lagging, staying): (Vec<_>, Vec<_>) = state.isr.iter().copied().filter(is_complete).partition(lags);
+        if !lagging.is_empty() && !staying.is_empty() {
+            self.acts.push(Act::Run(Command::Wait(Span::from_us(LAG_MS * 1_000))));
+            for follower in staying {
+                self.pass(moment, (follower, leader, partition), Reply::Deliver);
+            }
+        }
+    }
+
+    fn fetch(&mut self, moment: Moment<'_, '_>, step: &Step, link: Link, place: Place) {
+        let is_new = self.exchanges.places.insert(link, place) != Some(place);
+        let decides = step
+            .facts()
+            .any(|(_, fact)| matches!(fact, Fact::IsrProposed { .. } | Fact::Committed { .. }));
+        let response = step.sent().find(|(queue, message)| {
+            let is_back = matches!(queue, Slot::Queue(_, to, _) if *to == Node::Broker(link.0));
+            is_back && matches!(message, Msg::Fetched(fetched) if fetched.partition == link.2)
+        });
+        match response {
+            Some(response) if self.hold(moment, link, response) => self.pass(moment, link, Reply::Hold),
+            _ if !is_new && !decides => {}
+            Some(_) => self.pass(moment, link, Reply::Lose),
+            // The real leader ends its wait with an empty response.
+            None => self.pass(moment, link, Reply::Deliver),
+        }
+    }
+
+    /// Returns true if a later step delivers a response with an effect, and plans that delivery.
+    fn hold(
+        &mut self,
+        moment: Moment<'_, '_>,
+        (follower, leader, partition): Link,
+        (queue, message): (Slot, &Msg),
+    ) -> bool {
+        let has_records =
+            matches!(message, Msg::Fetched(fetched) if matches!(fetched.result, FetchResult::Records { .. }));
+        let has_effect = |later: &&Step| match has_records {
+            true => later.change(Slot::Log(follower, partition)).is_some(),
+            false => !later.is_idle(),
+        };
+        let later = delivery(moment, queue, message).filter(has_effect);
+        let act = Act::Fetched {
+            from: leader,
+            to: follower,
+        };
+        self.exchanges.deliveries.extend(later.map(|later| (later.number, act)));
+        later.is_some()
+    }
+
+    fn pass(&mut self, moment: Moment<'_, '_>, link: Link, reply: Reply) {
+        self.acts.push(Act::Fetch {
+            from: link.0,
+            to: link.1,
+            partition: moment.name(link.2),
+            at: self.exchanges.places.get(&link).copied(),
+            reply,
+        });
+    }
+}
+
+fn is_fetch_of(step: &Step, (follower, _, partition): Link) -> bool {
+    matches!(step.received(), Some((_, Node::Broker(from), Msg::Fetch(fetch))) if (from, fetch.partition) == (follower, partition))
+}
+
+/// Returns the step that delivers a message, unless the same message is sent again before.
+fn delivery<'t>(moment: Moment<'t, '_>, queue: Slot, message: &Msg) -> Option<&'t Step> {
+    let Slot::Queue(from, to, _) = queue else { return None };
+    let delivers = |later: &Step| later.received() == Some((to, from, message));
+    let repeats = |later: &Step| later.sent().any(|sent| sent == (queue, message));
+    let mut later = moment.tale.steps()[moment.number..].iter();
+    later
+        .find(|later| delivers(later) || repeats(later))
+        .filter(|later| delivers(later))
+}

@@ -1,0 +1,176 @@
+//! Plays a counterexample on a real cluster.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`plan`] | the acts that force a run, and the conditions between them |
+//! | `of_trace`, `messages` | make the plan for a trace |
+//! | this module | the driver, which executes any plan on a [`Stage`] |
+//! | `live` | a real cluster as a stage |
+
+mod live;
+mod messages;
+mod of_trace;
+pub mod plan;
+
+use serde::Serialize;
+
+pub use self::live::{Live, Timeouts};
+pub use self::plan::Plan;
+use self::plan::{Act, Step, Subject, Symptom};
+use crate::{Error, Patience};
+
+macro_rules! findings {
+    ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!("../../findings/", $name, $kind)))),*] };
+}
+
+/// The defects of `docs/findings.md`, each with the text of its trace or plan.
+pub const FINDINGS: [(&str, &str); 6] = findings![
+    "moved-elr" ".trace.ron",
+    "min-isr" ".trace.ron",
+    "missed-deposition" ".trace.ron",
+    "recreated-topic" ".trace.ron",
+    "replaced-target" ".trace.ron",
+    "moved-directory" ".plan.ron",
+];
+
+/// A step that was not forced.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Obstacle {
+    /// The number of the step in its trace, or 0 before the first one.
+    pub step: usize,
+    pub title: String,
+    pub why: String,
+}
+
+impl Obstacle {
+    fn before(why: impl Into<String>) -> Self {
+        Self {
+            step: 0,
+            title: "prepare the cluster".to_owned(),
+            why: why.into(),
+        }
+    }
+}
+
+/// The result of one run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// All steps were forced, and this observation confirms the claim.
+    Seen(String),
+    /// All steps were forced, and this observation refutes the claim.
+    NotSeen(String),
+    NotForced(Obstacle),
+    /// The machine has caused a fault that the plan does not have. The run says nothing about Kafka.
+    Disturbed(Obstacle),
+}
+
+/// The cluster on which a plan runs.
+pub trait Stage {
+    /// Notes the start of a step.
+    fn begin(&mut self, step: &Step);
+
+    /// Performs an act. An [`Act::Await`] arrives when its condition holds.
+    ///
+    /// # Errors
+    /// If the act is not possible within the limit.
+    fn act(&mut self, act: &Act) -> Result<(), Error>;
+
+    /// Returns the present state of a subject.
+    fn observe(&mut self, subject: &Subject) -> String;
+
+    /// Describes a fault that no act has caused, such as a missed heartbeat.
+    fn disturbance(&mut self) -> Option<String>;
+
+    /// Looks for a symptom other than [`Symptom::State`]. Returns whether it shows, and the observation.
+    ///
+    /// # Errors
+    /// If the cluster cannot be observed.
+    fn examine(&mut self, symptom: Symptom) -> Result<(bool, String), Error>;
+}
+
+/// Executes a plan. `progress` gets each step before it runs.
+///
+/// # Errors
+/// If the user interrupts.
+pub fn drive(
+    plan: &Plan,
+    stage: &mut dyn Stage,
+    patience: Patience,
+    progress: &mut dyn FnMut(&Step),
+) -> Result<Outcome, Error> {
+    for step in &plan.steps {
+        progress(step);
+        stage.begin(step);
+        let done = step.acts.iter().try_for_each(|act| match act {
+            Act::Await(subject, expected) => wait(stage, subject, expected, patience).and_then(|()| stage.act(act)),
+            other => stage.act(other),
+        });
+        if let Some(outcome) = failure(stage, (step.number, &step.title), done.err(), patience)? {
+            return Ok(outcome);
+        }
+    }
+    let examined = match plan.symptom {
+        Symptom::State => Ok((true, last_state(plan))),
+        other => stage.examine(other),
+    };
+    let last = plan.steps.last().map_or(0, |step| step.number);
+    let failed = failure(
+        stage,
+        (last, "look for the violation"),
+        examined.clone().err(),
+        patience,
+    )?;
+    match failed {
+        Some(outcome) => Ok(outcome),
+        None => examined.map(|(shows, text)| {
+            if shows {
+                Outcome::Seen(text)
+            } else {
+                Outcome::NotSeen(text)
+            }
+        }),
+    }
+}
+
+fn wait(stage: &mut dyn Stage, subject: &Subject, expected: &str, patience: Patience) -> Result<(), Error> {
+    let mut observed = String::new();
+    patience.holds(|| {
+        observed = stage.observe(subject);
+        observed == expected || stage.disturbance().is_some()
+    })?;
+    match observed == expected {
+        true => Ok(()),
+        false => Err(Error::new(format!(
+            "{subject} should be `{expected}`, and Kafka has `{observed}`"
+        ))),
+    }
+}
+
+/// Returns the outcome of a step that has failed or was disturbed.
+fn failure(
+    stage: &mut dyn Stage,
+    (step, title): (usize, &str),
+    error: Option<Error>,
+    patience: Patience,
+) -> Result<Option<Outcome>, Error> {
+    if (patience.is_interrupted)() {
+        return Err(Error::new("interrupted"));
+    }
+    let obstacle = |why| Obstacle {
+        step,
+        title: title.to_owned(),
+        why,
+    };
+    let disturbed = stage.disturbance().map(obstacle).map(Outcome::Disturbed);
+    Ok(disturbed.or(error.map(|error| Outcome::NotForced(obstacle(error.message)))))
+}
+
+/// Describes the conditions of the last step.
+fn last_state(plan: &Plan) -> String {
+    let acts = plan.steps.last().into_iter().flat_map(|step| &step.acts);
+    let conditions = acts.filter_map(|act| match act {
+        Act::Await(subject, state) => Some(format!("{subject}: {state}")),
+        _ => None,
+    });
+    conditions.collect::<Vec<_>>().join("; ")
+}

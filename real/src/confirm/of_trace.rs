@@ -1,0 +1,490 @@
+//! Makes the plan for a trace: each step becomes the acts that cause it, and the conditions that the model has after it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use checker::narrate::{self, Tale, metadata_change, short};
+use models::config::{Config, Control, UncleanElection};
+use models::fact::Fact;
+use models::message::{Command as Given, Election};
+use models::metadata::Cluster;
+use models::state::broker::{Life, Stage};
+use models::state::slots::{Slot, Value};
+use models::terms::actions::{Event, Timer};
+use models::terms::ids::{BrokerId, Node, Partition, TopicId, TopicIndex};
+use models::{authority_of, authority_slot};
+use scenarios::command::process::{ProcessChange, ProcessCommand};
+use scenarios::command::{Command, Words};
+use scenarios::recording::TopicPartition;
+use scenarios::trace::TraceFile;
+use sim_core::Action;
+
+use super::Obstacle;
+use super::messages::Exchanges;
+use super::plan::{Act, Order, Plan, Step, Subject, Symptom, state};
+use crate::cluster::Placement;
+use crate::cluster::relay::{Admission, Reply};
+
+/// The properties whose violation can be observed from outside. The flag says whether they need all brokers up.
+const SYMPTOMS: [(&str, Symptom, bool); 14] = [
+    ("no-committed-loss", Symptom::Lost, false),
+    ("no-acked-loss", Symptom::Lost, false),
+    ("leader-complete", Symptom::State, false),
+    ("isr-complete", Symptom::State, false),
+    ("log-agreement", Symptom::State, false),
+    ("no-cut-below-hw", Symptom::State, false),
+    ("leader-in-isr", Symptom::State, false),
+    ("isr-active", Symptom::State, false),
+    ("acks-respect-min-isr", Symptom::State, false),
+    ("reassignment-keeps-copies", Symptom::State, false),
+    ("leader-returns", Symptom::NoLeader, false),
+    ("complete-replica-leads", Symptom::NoLeader, false),
+    ("partition-recovers", Symptom::NoLeader, true),
+    ("reassignment-completes", Symptom::Reassigning, false),
+];
+/// `replica.lag.time.max.ms` if a leader removes a follower in the trace.
+pub(super) const LAG_MS: u64 = 10_000;
+
+/// The plan so far.
+pub(super) struct Planner {
+    pub acts: Vec<Act>,
+    pub exchanges: Exchanges,
+    /// The ids that each topic has had, in order.
+    pub generations: BTreeMap<TopicIndex, Vec<TopicId>>,
+    /// The number of registrations of each broker.
+    starts: BTreeMap<BrokerId, usize>,
+    /// Brokers that have started and are not yet unfenced. They fetch metadata freely.
+    starting: BTreeSet<BrokerId>,
+    has_lag: bool,
+}
+
+/// The model after a step.
+#[derive(Clone, Copy)]
+pub(super) struct Moment<'t, 'c> {
+    pub tale: &'t Tale<'c>,
+    pub number: usize,
+}
+
+impl Plan {
+    /// Returns the plan for a trace whose steps this tale has.
+    ///
+    /// # Errors
+    /// If a step cannot be forced, or the violation cannot be observed.
+    pub fn of(trace: &TraceFile, tale: &Tale<'_>) -> Result<Self, Obstacle> {
+        let violated = trace.header.violated.as_ref();
+        let violated = violated.ok_or_else(|| Obstacle::before("the trace has no violation"))?;
+        let (symptom, needs_all) = supported(tale.config(), &violated.property).map_err(Obstacle::before)?;
+        let mut planner = Planner {
+            acts: Vec::new(),
+            exchanges: Exchanges::default(),
+            generations: BTreeMap::new(),
+            starts: tale.config().broker_ids().map(|id| (id, 1)).collect(),
+            starting: BTreeSet::new(),
+            has_lag: false,
+        };
+        planner.prepare(Moment { tale, number: 0 });
+        let mut steps = vec![planner.finish(0, "prepare the topics".to_owned())];
+        let (mut obstacle, last) = (None, violated.step.min(tale.last()));
+        tale.walk(1..=last, |tale, step, _| {
+            let (number, title) = (step.number, || short(tale, step));
+            let moment = Moment { tale, number };
+            if let Err(why) = planner.step(moment, step) {
+                obstacle.get_or_insert(Obstacle {
+                    step: number,
+                    title: title(),
+                    why,
+                });
+            }
+            if !planner.acts.is_empty() {
+                steps.push(planner.finish(number, title()));
+            }
+            if number == last {
+                planner.compare_all(moment);
+                steps.push(planner.finish(number, "compare the whole state".to_owned()));
+                planner.recover(moment, needs_all);
+                steps.extend((symptom != Symptom::State).then(|| planner.finish(number, "end all faults".to_owned())));
+            }
+        });
+        let given = trace
+            .scenario
+            .settings
+            .iter()
+            .map(|(key, value)| (key.clone(), value.to_string()));
+        let lag = planner
+            .has_lag
+            .then(|| ("replica.lag.time.max.ms".to_owned(), LAG_MS.to_string()));
+        let plan = Self {
+            name: trace.scenario.name.clone(),
+            claim: violated.reason.clone(),
+            brokers: tale.config().broker_ids().collect(),
+            directories: 1,
+            settings: given.filter(|(key, _)| !key.ends_with(".ms")).chain(lag).collect(),
+            steps,
+            symptom,
+        };
+        plan.check().map_err(|why| Obstacle::before(why.message))?;
+        obstacle.map_or(Ok(plan), Err)
+    }
+}
+
+fn supported(config: &Config, property: &str) -> Result<(Symptom, bool), String> {
+    if config.control != Control::Kraft {
+        return Err("a plan has one KRaft controller, and this trace has ZooKeeper or a quorum".to_owned());
+    }
+    if config.coordination.is_some() {
+        return Err("a plan has no consumer groups and no transactions".to_owned());
+    }
+    if config.partitions.iter().any(|placed| placed.start.is_some()) {
+        return Err("the trace begins in a state that has no history".to_owned());
+    }
+    let found = SYMPTOMS.iter().find(|(name, ..)| *name == property);
+    let found = found.map(|(_, symptom, needs_all)| (*symptom, *needs_all));
+    found.ok_or_else(|| format!("a violation of {property} cannot be observed from outside"))
+}
+
+impl<'t> Moment<'t, '_> {
+    pub fn config(self) -> &'t Config {
+        self.tale.config()
+    }
+
+    pub fn name(self, partition: Partition) -> TopicPartition {
+        let config = self.config();
+        TopicPartition::new(&config.topic_of(partition).name, config.placed(partition).number)
+    }
+
+    pub fn cluster(self) -> &'t Cluster {
+        let value = self.tale.value(authority_slot(self.config()), self.number);
+        value.and_then(authority_of).expect("each world has metadata")
+    }
+
+    fn life(self, id: BrokerId) -> &'t Life {
+        match self.tale.value(Slot::Life(id), self.number) {
+            Some(Value::Life(life)) => life,
+            _ => unreachable!("each broker has a life"),
+        }
+    }
+
+    fn partition(self, partition: Partition) -> Act {
+        Act::Await(
+            Subject::Partition(self.name(partition)),
+            placement(self.cluster(), partition),
+        )
+    }
+
+    fn log(self, id: BrokerId, partition: Partition) -> Option<Act> {
+        let Some(Value::Log(log)) = self.tale.value(Slot::Log(id, partition), self.number) else {
+            return None;
+        };
+        let records = log.records(log.start(), log.end());
+        let texts = records.map(|(offset, record, epoch)| (offset.0.into(), record.to_string(), epoch.0.into()));
+        let subject = Subject::Log(id, self.name(partition), log.start().0.into());
+        Some(Act::Await(subject, state::log(texts)))
+    }
+}
+
+fn placement(cluster: &Cluster, partition: Partition) -> String {
+    let placement = cluster.partition(partition).map(|state| Placement {
+        leader: state.leader,
+        epoch: state.leader_epoch.0.into(),
+        replicas: state.replicas.to_vec(),
+        isr: state.isr.to_vec(),
+        elr: state.elr.to_vec(),
+        adding: state.adding.to_vec(),
+        removing: state.removing.to_vec(),
+        directories: Vec::new(),
+    });
+    placement.map_or_else(|| state::ABSENT.to_owned(), |placement| placement.to_string())
+}
+
+fn process(change: ProcessChange, id: BrokerId) -> Act {
+    Act::Run(Command::Process(ProcessCommand::change(change, id)))
+}
+
+/// Returns the command that changes settings of a topic, or without a topic the default of the cluster.
+fn alter(topic: Option<&str>, settings: String) -> Act {
+    let (kind, entity) = match topic {
+        Some(name) => ("topics", format!("--entity-name={name}")),
+        None => ("brokers", "--entity-default".to_owned()),
+    };
+    let flags = [
+        "--bootstrap-controller",
+        "localhost:9093",
+        "--alter",
+        "--entity-type",
+        kind,
+        &entity,
+    ];
+    let command = Words::new("kafka-configs", flags)
+        .with("--add-config", settings)
+        .try_into();
+    Act::Run(command.expect("these are flags of the tool"))
+}
+
+impl Planner {
+    fn finish(&mut self, number: usize, title: String) -> Step {
+        let acts = std::mem::take(&mut self.acts);
+        Step { number, title, acts }
+    }
+
+    /// Reaches the first state of the model: the topics exist, and each follower has fetched once.
+    fn prepare(&mut self, moment: Moment<'_, '_>) {
+        self.acts.push(Act::Hold);
+        (0..moment.config().topics.len()).for_each(|index| self.create(moment, TopicIndex(index as u16)));
+        let partitions = || moment.cluster().partitions();
+        self.acts
+            .extend(partitions().map(|(partition, _)| moment.partition(partition)));
+        self.acts.push(Act::Learn(moment.config().broker_ids().collect()));
+        let mut links = BTreeSet::new();
+        for (partition, state) in partitions() {
+            let pairs = state.replicas.iter().filter_map(|from| Some((*from, state.leader?)));
+            let new = pairs.filter(|(from, to)| from != to && links.insert((*from, *to)));
+            self.acts.extend(new.map(|(from, to)| Act::Fetch {
+                from,
+                to,
+                partition: moment.name(partition),
+                at: None,
+                reply: Reply::Deliver,
+            }));
+        }
+    }
+
+    fn create(&mut self, moment: Moment<'_, '_>, topic: TopicIndex) {
+        let (cluster, name) = (moment.cluster(), &moment.config().topics[usize::from(topic.0)].name);
+        let states = moment
+            .config()
+            .partitions_of(topic)
+            .filter_map(|partition| cluster.partition(partition));
+        let replicas: Vec<_> = states.map(|state| state.replicas.to_vec()).collect();
+        let Some(settings) = cluster.topic(topic).filter(|_| !replicas.is_empty()) else {
+            return;
+        };
+        self.generations.entry(topic).or_default().push(cluster.topic_id(topic));
+        self.acts
+            .push(Act::Order(Order::Create(name.clone(), replicas, settings.min_isr)));
+        if settings.unclean == UncleanElection::Allowed {
+            self.acts
+                .push(alter(Some(name), "unclean.leader.election.enable=true".to_owned()));
+        }
+    }
+
+    fn step(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) -> Result<(), String> {
+        match &step.action {
+            Action::Command(Node::Client(_), _) | Action::Deliver(_) | Action::DeliverOverdue(_) => {}
+            Action::Command(_, order) => self.order(moment, step, order)?,
+            Action::Environment(event) => self.event(moment, step, *event)?,
+            Action::Fire(_, timer) => self.timer(moment, step, *timer),
+        }
+        self.deliver(moment, step)?;
+        for id in moment.config().broker_ids() {
+            let applies = step.change(Slot::Image(id)).is_some() && moment.life(id).is_up();
+            self.acts
+                .extend((applies && !self.starting.contains(&id)).then(|| Act::Learn(vec![id])));
+        }
+        self.compare_metadata(moment, step);
+        self.compare_brokers(moment, step);
+        self.respond(moment, step);
+        Ok(())
+    }
+
+    fn order(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, order: &Given) -> Result<(), String> {
+        // An order that the model refuses changes nothing.
+        if metadata_change(moment.tale, step).is_none() {
+            return Ok(());
+        }
+        let name = |topic: &TopicIndex| moment.config().topics[usize::from(topic.0)].name.as_str();
+        let act = match order {
+            Given::CreateTopic(topic) => {
+                self.create(moment, *topic);
+                return Ok(());
+            }
+            Given::DeleteTopic(topic) => Act::Order(Order::Delete(name(topic).to_owned())),
+            Given::Reassign(partition, to) => Act::Order(Order::Reassign(moment.name(*partition), to.to_vec())),
+            Given::Elect(partition, Election::Preferred) => Act::Order(Order::Elect(moment.name(*partition))),
+            Given::AlterTopic(topic, settings) => {
+                let is_unclean = settings.unclean == UncleanElection::Allowed;
+                let text = format!(
+                    "min.insync.replicas={},unclean.leader.election.enable={is_unclean}",
+                    settings.min_isr
+                );
+                alter(Some(name(topic)), text)
+            }
+            Given::SetMinIsr { topic, values } if !values.is_empty() => {
+                alter(topic.as_ref().map(name), format!("min.insync.replicas={}", values[0].1))
+            }
+            other => {
+                let command = Command::of_action(moment.config(), &step.action);
+                Act::Run(command.ok_or_else(|| format!("no command has the effect of `{other}`"))?)
+            }
+        };
+        self.acts.push(act);
+        Ok(())
+    }
+
+    fn event(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, event: Event) -> Result<(), String> {
+        let losses = step.facts().filter_map(|fact| match fact {
+            (Node::Broker(id), Fact::Lost { partition, from, .. }) => {
+                Some(Act::Lose(id, moment.name(*partition), from.0.into()))
+            }
+            _ => None,
+        });
+        let before = Moment {
+            number: moment.number - 1,
+            ..moment
+        };
+        match event {
+            Event::Start(id) => {
+                self.starting.insert(id);
+                let start = [
+                    Act::Admit(id, Admission::Nothing),
+                    Act::Open(id),
+                    process(ProcessChange::Start, id),
+                ];
+                self.acts.extend(losses.chain(start));
+            }
+            Event::Stop(id) => self
+                .acts
+                .extend([Act::Admit(id, Admission::Nothing), process(ProcessChange::Stop, id)]),
+            Event::Kill(id) => self.acts.push(process(ProcessChange::Kill, id)),
+            Event::Wipe(id) => self.acts.push(process(ProcessChange::Wipe, id)),
+            Event::Pause(id) => self.acts.push(process(ProcessChange::Pause, id)),
+            Event::Resume(id) => self.acts.push(process(ProcessChange::Resume, id)),
+            Event::Power(id) => self.acts.extend([Act::Power(id)].into_iter().chain(losses)),
+            Event::PowerAll => {
+                let running = moment.config().broker_ids().filter(|id| before.life(*id).is_up());
+                self.acts.extend(running.map(Act::Power).chain(losses));
+            }
+            // The relay passes only the messages that the trace delivers, so faults of links need no act.
+            Event::Cut(..) | Event::CutOneWay(..) | Event::Heal(..) | Event::Reset(..) | Event::Late(..) => {}
+            Event::Merge(_) | Event::AddReplica(..) | Event::AddClient(_) => {}
+            _ => return Err(format!("no command has the effect of `{event}`")),
+        }
+        Ok(())
+    }
+
+    fn timer(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, timer: Timer) {
+        match timer {
+            Timer::Session(id) => self.acts.push(Act::Admit(id, Admission::Nothing)),
+            Timer::Lag(..) => self.has_lag = true,
+            Timer::IsrCheck => self.has_lag |= step.facts().any(|(_, fact)| matches!(fact, Fact::IsrProposed { .. })),
+            Timer::Balance => {
+                let elected = step.facts().filter_map(|(_, fact)| match fact {
+                    Fact::Decided { partition, .. } => Some(Act::Order(Order::Elect(moment.name(*partition)))),
+                    _ => None,
+                });
+                self.acts.extend(elected);
+            }
+            _ => {}
+        }
+    }
+
+    /// Admits the requests that change the metadata as the step does, and waits for these changes.
+    fn compare_metadata(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) {
+        let Some((before, after)) = metadata_change(moment.tale, step) else {
+            return;
+        };
+        let mut started = Vec::new();
+        for (id, new) in after.brokers() {
+            let old = before.broker(*id);
+            let registers = old.is_none_or(|old| old.epoch != new.epoch);
+            let is_unfenced = !new.is_fenced() && old.is_none_or(|old| old.is_fenced());
+            if registers {
+                *self.starts.entry(*id).or_default() += 1;
+                self.acts.push(Act::Admit(*id, Admission::Registration));
+            }
+            self.acts.extend(is_unfenced.then_some(Act::Admit(*id, Admission::All)));
+            if registers || old.is_some_and(|old| old.is_fenced() != new.is_fenced()) {
+                self.acts.push(Act::Await(
+                    Subject::Broker(*id),
+                    state::broker(new.is_fenced(), self.starts[id]),
+                ));
+            }
+            started.extend((is_unfenced && self.starting.remove(id)).then(|| Act::Learn(vec![*id])));
+        }
+        let all = moment.config().all_partitions();
+        let changed = all.filter(|partition| placement(before, *partition) != placement(after, *partition));
+        self.acts
+            .extend(changed.map(|partition| moment.partition(partition)).chain(started));
+    }
+
+    /// Waits for the ends of processes, and for the changes of logs and high watermarks.
+    fn compare_brokers(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) {
+        let before = Moment {
+            number: moment.number - 1,
+            ..moment
+        };
+        for change in &step.changed {
+            match change.slot {
+                Slot::Life(id) if !moment.life(id).is_up() && before.life(id).stage == Stage::Stopping => {
+                    self.acts
+                        .push(Act::Await(Subject::Process(id), state::ENDED.to_owned()));
+                }
+                Slot::Log(id, partition) if moment.life(id).is_up() && !self.starting.contains(&id) => {
+                    let log = moment.log(id, partition);
+                    self.acts
+                        .extend(log.filter(|log| Some(log) != before.log(id, partition).as_ref()));
+                }
+                _ => {}
+            }
+        }
+        for fact in step.facts() {
+            if let (
+                Node::Broker(id),
+                Fact::Committed {
+                    partition,
+                    high_watermark,
+                    ..
+                },
+            ) = fact
+            {
+                let subject = Subject::HighWatermark(id, moment.name(*partition), high_watermark.0.into());
+                self.acts.push(Act::Await(subject, state::REACHED.to_owned()));
+            }
+        }
+    }
+
+    fn compare_all(&mut self, moment: Moment<'_, '_>) {
+        for partition in moment.config().all_partitions() {
+            self.acts.push(moment.partition(partition));
+            let replicas = moment
+                .cluster()
+                .partition(partition)
+                .into_iter()
+                .flat_map(|state| &state.replicas);
+            let loaded = replicas.filter(|id| !self.starting.contains(id));
+            self.acts.extend(loaded.filter_map(|id| moment.log(*id, partition)));
+        }
+    }
+
+    /// Delivers all messages, and waits until the brokers that run are unfenced. May start the others first.
+    fn recover(&mut self, moment: Moment<'_, '_>, needs_all: bool) {
+        let paused = moment
+            .config()
+            .broker_ids()
+            .filter(|id| moment.life(*id).timers.is_frozen());
+        self.acts.extend(paused.map(|id| process(ProcessChange::Resume, id)));
+        // The leaders take over first. A held fetch could otherwise bring them the records that they lack.
+        let leaders = moment.cluster().partitions().filter_map(|(_, state)| state.leader);
+        let serving: BTreeSet<BrokerId> = leaders.filter(|id| moment.life(*id).stage == Stage::Serving).collect();
+        self.acts
+            .extend((!serving.is_empty()).then(|| Act::Learn(serving.into_iter().collect())));
+        self.acts.push(Act::Release);
+        let mut conditions = Vec::new();
+        for id in moment.config().broker_ids() {
+            let life = moment.life(id);
+            let starts = !life.is_up() && needs_all;
+            self.acts.extend(starts.then(|| process(ProcessChange::Start, id)));
+            let registers = starts || matches!(life.stage, Stage::Registering(_)) && self.is_unregistered(moment, id);
+            if starts || life.is_up() && life.stage != Stage::Stopping {
+                let expected = state::broker(false, self.starts[&id] + usize::from(registers));
+                conditions.push(Act::Await(Subject::Broker(id), expected));
+            }
+        }
+        self.acts.extend(conditions);
+    }
+
+    fn is_unregistered(&self, moment: Moment<'_, '_>, id: BrokerId) -> bool {
+        moment
+            .cluster()
+            .broker(id)
+            .is_none_or(|known| known.epoch != moment.life(id).epoch)
+    }
+}

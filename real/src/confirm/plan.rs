@@ -1,0 +1,301 @@
+//! A plan: the acts that force a run on a real cluster, and the conditions between them.
+
+use std::fmt;
+
+use scenarios::command::Command;
+use scenarios::recording::{NodeId, TopicPartition};
+use serde::{Deserialize, Serialize};
+
+use crate::Error;
+use crate::cluster::relay::{Admission, Reply};
+
+const BROKERS_MAX: usize = 12;
+const DIRECTORIES_MAX: u8 = 8;
+
+/// A run on a cluster with one KRaft controller.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Plan {
+    pub name: String,
+    /// The violation that the run shows, in one sentence.
+    pub claim: String,
+    pub brokers: Vec<NodeId>,
+    /// The number of log directories of each broker.
+    pub directories: u8,
+    /// Settings of all nodes.
+    pub settings: Vec<(String, String)>,
+    pub steps: Vec<Step>,
+    pub symptom: Symptom,
+}
+
+/// The acts for one step of a trace.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Step {
+    /// The number of the step in its trace. The preparation has the number 0.
+    pub number: usize,
+    pub title: String,
+    pub acts: Vec<Act>,
+}
+
+/// Something that the driver does or waits for.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Act {
+    /// Executes a command.
+    Run(Command),
+    /// Waits until the subject has this state.
+    Await(Subject, String),
+    /// Sends an order to the controller. A tool would need a broker with current metadata.
+    Order(Order),
+    /// Sends one batch to a broker, and does not wait for the response.
+    Produce {
+        to: NodeId,
+        #[serde(with = "text")]
+        partition: TopicPartition,
+        acks: i16,
+        values: Vec<String>,
+    },
+    /// Kills a broker whose host loses power.
+    Power(NodeId),
+    /// Removes the records of a stopped broker from an offset on.
+    Lose(NodeId, #[serde(with = "text")] TopicPartition, i64),
+    /// Holds metadata, fetches and ISR proposals from now on, until an act passes them.
+    Hold,
+    /// Delivers all messages from now on.
+    Release,
+    /// Lets a broker fetch metadata until the next `Learn` that names it.
+    Open(NodeId),
+    /// Lets brokers apply all metadata that the controller has, at once.
+    Learn(Vec<NodeId>),
+    /// Limits the requests of a broker that reach the controller.
+    Admit(NodeId, Admission),
+    /// Passes a fetch of a follower to a leader.
+    Fetch {
+        from: NodeId,
+        to: NodeId,
+        #[serde(with = "text")]
+        partition: TopicPartition,
+        at: Option<Place>,
+        reply: Reply,
+    },
+    /// Delivers the held response of a leader to a follower.
+    Fetched { from: NodeId, to: NodeId },
+    /// Passes an ISR proposal of a leader to the controller.
+    Propose(NodeId, Reply),
+    /// Delivers the held response to an ISR proposal.
+    Proposed(NodeId),
+}
+
+/// A request of an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Order {
+    /// Creates a topic with the replicas of each partition, and with `min.insync.replicas`.
+    Create(String, Vec<Vec<NodeId>>, u8),
+    Delete(String),
+    Reassign(#[serde(with = "text")] TopicPartition, Vec<NodeId>),
+    /// Elects the preferred leader.
+    Elect(#[serde(with = "text")] TopicPartition),
+}
+
+/// The place from which a follower fetches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Place {
+    /// The number of earlier topics with the same name.
+    pub generation: usize,
+    pub offset: i64,
+    pub epoch: i32,
+}
+
+/// A part of a cluster whose state is a text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Subject {
+    /// At the controller: `leader 1, epoch 0, replicas 1,2, ISR 1,2` or `absent`.
+    Partition(#[serde(with = "text")] TopicPartition),
+    /// At the controller: `unfenced, start 1` or `fenced, start 2`.
+    Broker(NodeId),
+    /// `running` or `ended`
+    Process(NodeId),
+    /// The records from an offset on, each with offset and leader epoch: `0:m1 e0, 1:m2 e1` or `empty`.
+    Log(NodeId, #[serde(with = "text")] TopicPartition, i64),
+    /// At a leader whose log reaches this offset: `reached`, or the lower high watermark.
+    HighWatermark(NodeId, #[serde(with = "text")] TopicPartition, i64),
+    /// To the batch that begins with this value: `offset 0`, `an error` or `none`.
+    Response(String),
+    /// The log directory of a replica, and the one that the metadata names: `in data, assigned to data2`.
+    Directory(NodeId, #[serde(with = "text")] TopicPartition),
+}
+
+/// The observation after the last step that confirms the claim.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Symptom {
+    /// The conditions of the last step are the violation.
+    State,
+    /// A consumer does not get a record that was acknowledged.
+    Lost,
+    /// A partition stays without a leader.
+    NoLeader,
+    /// A reassignment stays in progress.
+    Reassigning,
+}
+
+impl Plan {
+    /// The start of the text of a plan, after its comments.
+    const START: &str = "Plan(";
+
+    /// Returns true if a text begins like a plan.
+    pub fn is_one(text: &str) -> bool {
+        let mut lines = text.lines().map(str::trim);
+        let first = lines.find(|line| !line.is_empty() && !line.starts_with("//"));
+        first.is_some_and(|line| line.starts_with(Self::START))
+    }
+
+    /// Parses the text that `Display` writes.
+    ///
+    /// # Errors
+    /// If the text is no plan, or the plan names a broker that it does not have.
+    pub fn parse(text: &str) -> Result<Self, Error> {
+        let plan: Self = ron::from_str(text).map_err(|why| Error::new(why.to_string()))?;
+        plan.check().map(|()| plan)
+    }
+
+    /// Checks the limits of a plan, and the brokers of its acts.
+    pub(super) fn check(&self) -> Result<(), Error> {
+        let is_repeated = |(at, id): (usize, &NodeId)| self.brokers[..at].contains(id);
+        if !(1..=BROKERS_MAX).contains(&self.brokers.len()) || self.brokers.iter().enumerate().any(is_repeated) {
+            return Err(Error::new(format!("a plan needs 1 to {BROKERS_MAX} different brokers")));
+        }
+        if !(1..=DIRECTORIES_MAX).contains(&self.directories) {
+            return Err(Error::new(format!(
+                "a broker needs 1 to {DIRECTORIES_MAX} log directories"
+            )));
+        }
+        let stranger = self.steps.iter().find_map(|step| {
+            let mut named = step.acts.iter().flat_map(Act::brokers);
+            Some((step.number, named.find(|id| !self.brokers.contains(id))?))
+        });
+        match stranger {
+            Some((step, id)) => Err(Error::new(format!(
+                "step {step} names broker {id}, which the plan does not have"
+            ))),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Writes the plan in RON, with one act in each line.
+impl fmt::Display for Plan {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{}", Self::START)?;
+        writeln!(f, "    name: {},\n    claim: {},", line(&self.name), line(&self.claim))?;
+        writeln!(
+            f,
+            "    brokers: {},\n    directories: {},",
+            line(&self.brokers),
+            self.directories
+        )?;
+        writeln!(f, "    settings: {},\n    steps: [", line(&self.settings))?;
+        for step in &self.steps {
+            writeln!(
+                f,
+                "        (number: {}, title: {}, acts: [",
+                step.number,
+                line(&step.title)
+            )?;
+            step.acts
+                .iter()
+                .try_for_each(|act| writeln!(f, "            {},", line(act)))?;
+            writeln!(f, "        ]),")?;
+        }
+        writeln!(f, "    ],\n    symptom: {},\n)", line(&self.symptom))
+    }
+}
+
+fn line(value: &impl Serialize) -> String {
+    let config = ron::ser::PrettyConfig::new().depth_limit(0);
+    ron::ser::to_string_pretty(value, config).expect("a plan has only numbers, texts and lists")
+}
+
+impl Act {
+    /// Returns the brokers that the driver contacts or watches for this act.
+    fn brokers(&self) -> Vec<NodeId> {
+        match self {
+            Self::Produce { to: id, .. }
+            | Self::Power(id)
+            | Self::Lose(id, ..)
+            | Self::Open(id)
+            | Self::Admit(id, _)
+            | Self::Propose(id, _)
+            | Self::Proposed(id)
+            | Self::Await(
+                Subject::Broker(id)
+                | Subject::Process(id)
+                | Subject::Log(id, ..)
+                | Subject::HighWatermark(id, ..)
+                | Subject::Directory(id, _),
+                _,
+            ) => vec![*id],
+            Self::Fetch { from, to, .. } | Self::Fetched { from, to } => vec![*from, *to],
+            Self::Learn(ids) => ids.clone(),
+            Self::Run(_) | Self::Await(..) | Self::Order(_) | Self::Hold | Self::Release => Vec::new(),
+        }
+    }
+}
+
+impl fmt::Display for Subject {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Partition(partition) => partition.fmt(f),
+            Self::Broker(id) => write!(f, "broker {id}"),
+            Self::Process(id) => write!(f, "the process of broker {id}"),
+            Self::Log(id, partition, _) => write!(f, "the log of {partition} on broker {id}"),
+            Self::HighWatermark(id, partition, offset) => {
+                write!(f, "high watermark {offset} of {partition} on broker {id}")
+            }
+            Self::Response(value) => write!(f, "the response to {value}"),
+            Self::Directory(id, partition) => write!(f, "the directory of {partition} on broker {id}"),
+        }
+    }
+}
+
+/// The texts of states. The plan and the observer of a cluster share them.
+pub(super) mod state {
+    pub const ABSENT: &str = "absent";
+    pub const ENDED: &str = "ended";
+    pub const UNFENCED: &str = "unfenced";
+    pub const REACHED: &str = "reached";
+
+    pub fn broker(is_fenced: bool, starts: usize) -> String {
+        format!("{}, start {starts}", if is_fenced { "fenced" } else { UNFENCED })
+    }
+
+    pub fn log(records: impl Iterator<Item = (i64, String, i64)>) -> String {
+        let texts: Vec<String> = records
+            .map(|(offset, value, epoch)| format!("{offset}:{value} e{epoch}"))
+            .collect();
+        if texts.is_empty() {
+            "empty".to_owned()
+        } else {
+            texts.join(", ")
+        }
+    }
+
+    pub fn response(offset: Option<i64>) -> String {
+        offset.map_or_else(|| "an error".to_owned(), |offset| format!("offset {offset}"))
+    }
+}
+
+/// Stores a partition as its name.
+mod text {
+    use scenarios::recording::TopicPartition;
+    use serde::{Deserialize, Deserializer, Serializer, de};
+
+    pub fn serialize<S: Serializer>(partition: &TopicPartition, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(partition)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<TopicPartition, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        let parsed = name.parse().ok().filter(|_| !name.contains(['/', '\\']));
+        parsed.ok_or_else(|| de::Error::custom(format!("`{name}` is not a partition such as t-0")))
+    }
+}

@@ -1,0 +1,141 @@
+//! Records notes on a real cluster, repeats recordings on another release, and compares the recordings of two releases.
+
+pub mod changes;
+pub mod repeat;
+
+use std::time::Duration;
+
+use scenarios::command::Command;
+use scenarios::command::process::{ProcessChange, ProcessCommand};
+use scenarios::recording::{Mode, NodeId, Process};
+use scenarios::scenario::schema::{Control, Scenario};
+use scenarios::shell::Machine;
+use scenarios::shell::terminal::{Pause, is_quick};
+use scenarios::tools::ToolOutput;
+
+use crate::cluster::{Cluster, Runtime};
+use crate::{Error, Patience};
+
+/// `broker.session.timeout.ms` and `zookeeper.session.timeout.ms` end within this time, unless they are raised.
+const SESSION: Duration = Duration::from_secs(25);
+
+/// A real cluster on which a shell runs notes.
+pub struct Recorder {
+    cluster: Cluster,
+    pause: Pause,
+    /// The nodes whose processes ran after the last command.
+    running: Vec<NodeId>,
+}
+
+impl Recorder {
+    /// Starts the nodes of a scenario with its settings. The recording gets the name of the scenario.
+    ///
+    /// # Errors
+    /// If the cluster does not start.
+    pub fn start(runtime: &Runtime, scenario: &Scenario, pause: Pause, patience: Patience) -> Result<Self, Error> {
+        let head = |mode| runtime.head(&scenario.name, mode, &scenario.brokers);
+        let mut head = match &scenario.control {
+            Control::Kraft { controllers } => scenarios::recording::Head {
+                controllers: controllers.clone(),
+                ..head(Mode::Kraft)
+            },
+            Control::KraftCombined { nodes } => scenarios::recording::Head {
+                controllers: nodes.clone(),
+                ..head(Mode::Combined)
+            },
+            Control::ZooKeeper { ensemble, .. } => scenarios::recording::Head {
+                zookeepers: *ensemble,
+                ..head(Mode::Zk)
+            },
+        };
+        head.settings = scenario
+            .settings
+            .iter()
+            .map(|(key, value)| (key.clone(), value.to_string()))
+            .collect();
+        let mut cluster = Cluster::new(runtime, head, 1, patience)?;
+        cluster.boot()?;
+        let running = [&cluster.head().brokers[..], &cluster.head().controllers].concat();
+        Ok(Self {
+            cluster,
+            pause,
+            running,
+        })
+    }
+
+    /// Adds a remark to the transcript.
+    pub fn remark(&self, text: &str) {
+        text.lines().for_each(|line| {
+            self.cluster
+                .transcript
+                .add(format!("# {}", line.replacen("exit ", "exit: ", 1)))
+        });
+    }
+
+    /// Adds the content of the disks to the transcript, and returns the cluster.
+    pub fn finish(mut self) -> Cluster {
+        self.cluster.show_disks();
+        self.cluster
+    }
+
+    fn run(&mut self, command: &Command) -> Result<ToolOutput, Error> {
+        let output = self.cluster.execute(command)?;
+        if let Command::Process(change) = command {
+            complete(&mut self.cluster, change)?;
+        }
+        if self.pause == Pause::UntilSettled && !is_quick(command) {
+            if matches!(command, Command::Process(change) if !matches!(change, ProcessCommand::Link(..) | ProcessCommand::Links(..)))
+            {
+                self.cluster.await_agreement(SESSION)?;
+            }
+            self.cluster.settle()?;
+        }
+        let nodes = [&self.cluster.head().brokers[..], &self.cluster.head().controllers].concat();
+        self.running = nodes
+            .into_iter()
+            .filter(|id| self.cluster.runs(Process::Node(*id)))
+            .collect();
+        Ok(output)
+    }
+}
+
+/// Waits until started servers respond, or until stopped ones have ended.
+fn complete(cluster: &mut Cluster, command: &ProcessCommand) -> Result<(), Error> {
+    match command {
+        ProcessCommand::Change(ProcessChange::Start, processes, _) | ProcessCommand::Restart(processes, _) => {
+            cluster.await_start(processes, cluster.patience.limit).map(drop)
+        }
+        ProcessCommand::Change(ProcessChange::Stop, processes, _) => cluster.await_end(processes),
+        _ => Ok(()),
+    }
+}
+
+impl Machine for Recorder {
+    fn execute(&mut self, command: &Command) -> Result<ToolOutput, String> {
+        self.run(command).map_err(|why| why.message)
+    }
+
+    fn own(&mut self, words: &[String]) -> Result<ToolOutput, String> {
+        match words.first().map(String::as_str) {
+            Some(".settle") => self
+                .cluster
+                .settle()
+                .map(|()| ToolOutput::default())
+                .map_err(|why| why.message),
+            _ => Err(format!("`{}` needs the simulator", words.join(" "))),
+        }
+    }
+
+    fn runs(&self, node: NodeId) -> bool {
+        self.running.contains(&node)
+    }
+
+    /// Scripts only compare times, so the clock starts with the experiment.
+    fn time(&self) -> i64 {
+        self.cluster.transcript.now().as_millis() as i64
+    }
+
+    fn background(&mut self) -> Vec<String> {
+        Vec::new()
+    }
+}

@@ -1,0 +1,77 @@
+//! Tests the plans for traces, and their text.
+
+use checker::narrate::Tale;
+use real::confirm::plan::Symptom;
+use real::confirm::{FINDINGS, Obstacle, Plan};
+use scenarios::trace::TraceFile;
+
+fn plan_of(text: &str) -> Result<Plan, Obstacle> {
+    if Plan::is_one(text) {
+        return Ok(Plan::parse(text).unwrap());
+    }
+    let trace = TraceFile::parse("a trace", text).unwrap();
+    let built = trace.built().unwrap();
+    let decisions: Vec<_> = trace.steps.iter().map(|step| step.decision.clone()).collect();
+    let initial = built.initial().into_values();
+    Plan::of(&trace, &Tale::outline(&built.config, &initial, &decisions).unwrap())
+}
+
+pub fn finding(name: &str) -> Plan {
+    plan_of(FINDINGS.iter().find(|(known, _)| *known == name).unwrap().1).unwrap()
+}
+
+#[test]
+fn a_held_response_and_a_clean_stop_have_these_plans() {
+    expect_test::expect_file!["recreated-topic.plan.ron"].assert_eq(&finding("recreated-topic").to_string());
+    expect_test::expect_file!["min-isr.plan.ron"].assert_eq(&finding("min-isr").to_string());
+}
+
+#[test]
+fn each_finding_ends_with_a_symptom_that_users_see() {
+    for (name, _) in FINDINGS {
+        let plan = finding(name);
+        assert_eq!(plan.name, name);
+        assert_ne!(plan.symptom, Symptom::State, "{name}");
+    }
+}
+
+#[test]
+fn each_bug_of_the_catalogue_has_a_plan_that_can_be_read_back_or_an_obstacle() {
+    let bugs = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/bugs")).unwrap();
+    let texts = bugs.filter_map(|bug| std::fs::read_to_string(bug.unwrap().path().join("regression.trace.ron")).ok());
+    let plans: Vec<Plan> = texts.filter_map(|text| plan_of(&text).ok()).collect();
+    assert!(plans.len() >= 20, "{}", plans.len());
+    for plan in plans {
+        assert_eq!(Plan::parse(&plan.to_string()).as_ref(), Ok(&plan));
+    }
+}
+
+#[test]
+fn a_wrong_plan_is_refused_before_a_cluster_starts() {
+    let text = finding("moved-directory").to_string();
+    for (from, to, expected) in [
+        (
+            "Learn([1])",
+            "Learn([7])",
+            "step 0 names broker 7, which the plan does not have",
+        ),
+        (
+            "brokers: [1]",
+            "brokers: [1, 1]",
+            "a plan needs 1 to 12 different brokers",
+        ),
+        (
+            "directories: 2",
+            "directories: 0",
+            "a broker needs 1 to 8 log directories",
+        ),
+        (
+            "Log(1, \"t-0\"",
+            "Log(1, \"../t-0\"",
+            "`../t-0` is not a partition such as t-0",
+        ),
+    ] {
+        let message = Plan::parse(&text.replace(from, to)).unwrap_err().message;
+        assert!(message.ends_with(expected), "{message}");
+    }
+}
