@@ -148,6 +148,12 @@ impl ControllerSide<'_> {
         if new.is_empty() || present + new.len() != count as usize {
             return Err(Code::InvalidPartitions);
         }
+        // A reassignment may have changed the number of replicas since the command was written.
+        let copies = all().find_map(|partition| Some(self.controller.cluster.partition(partition)?.replicas.len()));
+        let mut placed = new.iter().map(|partition| cx.config().placed(*partition));
+        if placed.any(|one| one.placement == Placement::Given && Some(one.assignment.len()) != copies) {
+            return Err(Code::InvalidReplicaAssignment);
+        }
         let rows = self.replicas_of_new(cx, &new)?;
         let mut batch = Batch::new();
         self.create_partitions(cx, &mut batch, &new, rows);

@@ -176,6 +176,10 @@ impl ClassicGroup {
         }
         for (id, member) in &mut stored.members {
             (member.joining, member.syncing, member.is_new, member.owes_sync) = (None, None, false, false);
+            // Kafka: `GroupMetadataValue` has one subscription for each member, that of the selected protocol.
+            member
+                .protocols
+                .retain(|own| self.protocol.as_ref().is_none_or(|name| *name == own.name));
             if let Some(assignments) = assignments {
                 member.assignment = assignments.get(id).cloned().unwrap_or_default();
             }

@@ -93,8 +93,9 @@ impl ConsumerGroup {
         let before = match beat.epoch {
             0 => {
                 let holder = instance.and_then(|instance| self.static_member(instance));
-                let is_held = |(other, member): (&String, &ConsumerMember)| {
-                    other != id && member.classic.is_none() && member.epoch != STATIC_LEAVE_EPOCH
+                // Kafka also refuses the holder itself, if it repeats its first heartbeat.
+                let is_held = |(_, member): (&String, &ConsumerMember)| {
+                    member.classic.is_none() && member.epoch != STATIC_LEAVE_EPOCH
                 };
                 if holder.is_some_and(is_held) {
                     return Err(CoordinatorError::UnreleasedInstanceId);
