@@ -31,3 +31,16 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         ran.stdout
     );
 }
+
+#[test]
+fn a_control_plane_needs_a_release_of_kafka() {
+    let folder = Folder::new();
+    let ran = folder.line("explore --control-plane kafka-latest");
+    assert_eq!(ran.code, 4);
+    assert!(
+        ran.stderr.contains("neither a folder nor a version of Kafka"),
+        "{}",
+        ran.stderr
+    );
+    assert_eq!(folder.line("explore --control-plane kafka-4.4.0 --save part").code, 2);
+}

@@ -6,11 +6,13 @@
 //! | [`confirm`] | turns a counterexample into a plan, and plays it on a cluster |
 //! | [`record`] | records notes, repeats recordings, and compares those of two releases |
 //! | [`kafka`] | finds or fetches the jars of a release, and compiles Java sources against them |
+//! | [`plane`] | compares the decisions of the model with those of Kafka's own classes |
 
 pub mod cluster;
 pub mod confirm;
 mod error;
 pub mod kafka;
+pub mod plane;
 pub mod record;
 mod wait;
 

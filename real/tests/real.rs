@@ -4,6 +4,8 @@
 mod driver;
 #[path = "real/kafka.rs"]
 mod kafka;
+#[path = "real/plane.rs"]
+mod plane;
 #[path = "real/plans.rs"]
 mod plans;
 #[path = "real/recordings.rs"]

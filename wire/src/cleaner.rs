@@ -1,7 +1,7 @@
 //! Retention and compaction with the real keys and sizes of records. The rules are those of [`scenarios::segments`].
 //!
-//! Differs from Kafka: all replicas of a partition have the same segments, the age of a record counts from its append in virtual
-//! time, and the markers of transactions stay.
+//! Differs from Kafka: all replicas of a partition have the same segments. The age of a record counts from its append in virtual
+//! time. The markers of transactions stay.
 
 use std::collections::BTreeMap;
 

@@ -66,6 +66,11 @@ pub struct Explore {
     /// Keep the trace as found.
     #[arg(long)]
     pub no_shrink: bool,
+    /// Compare decisions with Kafka's own classes, such as kafka-4.4.0.
+    ///
+    /// Takes a version or the folder of a release, and needs a JDK. Checks no properties. Without a scenario, it draws clusters, histories of groups, and subscriptions.
+    #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "property", "expect", "jobs"])]
+    pub control_plane: Option<String>,
 }
 
 /// `sim merge`

@@ -2,6 +2,7 @@
 //! catalogued bug, searches its small world.
 
 mod parts;
+mod plane;
 mod report;
 mod rules;
 mod script;
@@ -42,6 +43,9 @@ const RUNS_BEFORE_SEARCH: u64 = 1_000;
 
 /// Explores one scenario, or the tour.
 pub fn run(call: &mut Call<'_>, args: &Explore) -> Ended {
+    if let Some(name) = &args.control_plane {
+        return plane::run(call, args, name);
+    }
     if let Some(given) = args
         .scenario
         .as_deref()
@@ -82,6 +86,11 @@ enum Runs<'p> {
 
 /// Applies the flags, and returns the sets of rules to explore.
 fn prepare(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, Refusal> {
+    apply_flags(call, args)?;
+    rules::of(call, args)
+}
+
+fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), Refusal> {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     call.settings.flag("runs", args.runs.map(|runs| runs.to_string()));
     call.settings.flag("out", args.out.clone());
@@ -89,8 +98,7 @@ fn prepare(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, Refusal>
         input::known("sampler", "samplers", sampler, names().samplers)?;
         call.settings.flag("sampler", Some(sampler.clone()));
     }
-    traces::check_folder(&call.settings)?;
-    rules::of(call, args)
+    traces::check_folder(&call.settings)
 }
 
 /// Explores all sets of rules, and prints the answer.
@@ -188,10 +196,9 @@ fn row(
 }
 
 fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) -> Plan<'b> {
-    let sampler = SAMPLERS.iter().find(|(name, ..)| *name == call.settings.sampler());
     let steps_max = set.scenario.bounds.steps.unwrap_or(STEPS_MAX);
     Plan {
-        sampler: sampler.map_or(SamplerKind::Swarm, |(_, kind, _)| *kind),
+        sampler: sampler(call),
         first_seed: args.seed,
         runs: match args.budget {
             _ if built.checks_nothing() => 0,
@@ -208,6 +215,11 @@ fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) ->
         shard: args.shard.unwrap_or((0, 1)),
         ..built.plan()
     }
+}
+
+fn sampler(call: &Call<'_>) -> SamplerKind {
+    let named = SAMPLERS.iter().find(|(name, ..)| *name == call.settings.sampler());
+    named.map_or(SamplerKind::Swarm, |(_, kind, _)| *kind)
 }
 
 fn sampled(set: &RuleSet, plan: &Plan<'_>, end: Option<Duration>, progress: &mut Progress) -> Part {

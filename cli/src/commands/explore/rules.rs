@@ -59,6 +59,12 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, Refusal> 
     Ok(vec![set_of(call, args, scenario)])
 }
 
+/// Reads a scenario that has no script.
+pub fn searchable(call: &mut Call<'_>, args: &Explore, given: &str) -> Result<Scenario, Refusal> {
+    let scenario = input::scenario(given, &call.settings, changes(args), call.out)?;
+    suits_a_search(&scenario, given).map(|()| scenario)
+}
+
 /// Refuses a script without a fault budget.
 fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), Refusal> {
     if scenario.faults == Faults::default() {
@@ -114,7 +120,7 @@ fn stop_of_the_tour(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet,
 }
 
 /// Applies the flags of this command to a scenario.
-fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), Refusal> + '_ {
+pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), Refusal> + '_ {
     |scenario| {
         overrides::faults(scenario, &args.faults)?;
         overrides::properties(scenario, &args.property)

@@ -1,0 +1,307 @@
+//! `sim explore --control-plane`: compares the model's decisions in random runs with those of Kafka's own classes.
+
+use std::collections::BTreeMap;
+
+use checker::explore::{Plan, Runner};
+use models::config::Pace;
+use real::plane::groups::{self, Histories};
+use real::plane::{Compared, Difference, Part, Processes, assignors, controller, worlds};
+use scenarios::build::build;
+use scenarios::scenario::schema::Scenario;
+use scenarios::trace::{Run, TraceFile};
+use serde::Serialize;
+
+use super::{STEPS_MAX, rules, sampler};
+use crate::args::Explore;
+use crate::commands::Call;
+use crate::exit::{Ended, Exit, Refusal};
+use crate::output::{Format, Output, Talk, counted, grouped};
+use crate::progress::Progress;
+use crate::{input, interrupt, traces};
+
+/// The default number of seeds.
+const RUNS: u64 = 200;
+/// The name of the random clusters in messages.
+const RANDOM: &str = "a random cluster";
+
+#[derive(Serialize)]
+struct Report {
+    schema: &'static str,
+    kafka: String,
+    preset: String,
+    runs: u64,
+    decisions: BTreeMap<Part, u64>,
+    differences: Vec<Found>,
+    exit: u8,
+}
+
+/// The first difference of its kind.
+#[derive(Serialize)]
+struct Found {
+    seed: u64,
+    /// The number of differences of this kind.
+    count: u64,
+    #[serde(flatten)]
+    difference: Difference,
+    /// `None` for a new difference.
+    cause: Option<&'static str>,
+    trace: Option<String>,
+}
+
+impl Report {
+    fn has_new_difference(&self) -> bool {
+        self.differences.iter().any(|found| found.cause.is_none())
+    }
+}
+
+struct Comparison<'a> {
+    args: &'a Explore,
+    /// Whether known differences are shrunk and printed in full, too.
+    shows_known: bool,
+    plane: Processes,
+    report: Report,
+}
+
+/// Compares the controller in the runs of a scenario. Without one, compares all parts in random worlds.
+pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
+    super::apply_flags(call, args)?;
+    let given = args
+        .scenario
+        .as_deref()
+        .map(|given| rules::searchable(call, args, given));
+    let given = given.transpose()?;
+    let name = name
+        .strip_prefix("kafka-")
+        .filter(|_| !std::path::Path::new(name).is_dir())
+        .unwrap_or(name);
+    let kafka = real::Kafka::find(name, &mut |line| call.out.hint(line))?;
+    let release = kafka.release();
+    let mut comparison = Comparison {
+        args,
+        shows_known: call.settings.talk >= Talk::Verbose,
+        plane: Processes::of(kafka.clone())?,
+        report: Report {
+            schema: "sim.control-plane/1",
+            kafka: kafka.version().to_owned(),
+            preset: given
+                .as_ref()
+                .map_or_else(|| preset(call, release), |own| Ok(own.preset.clone()))?,
+            runs: 0,
+            decisions: BTreeMap::new(),
+            differences: Vec::new(),
+            exit: 0,
+        },
+    };
+    let mut progress = Progress::new(call.settings.talk);
+    let runs = args.runs.unwrap_or(if args.budget.is_some() { u64::MAX } else { RUNS });
+    for seed in (args.seed..=u64::MAX).take(usize::try_from(runs).unwrap_or(usize::MAX)) {
+        let compared = match &given {
+            Some(scenario) => comparison.controller(call, scenario, seed),
+            None => comparison.all(call, release, seed),
+        };
+        // Ctrl-C also ends the Java processes.
+        if interrupt::asked() {
+            break;
+        }
+        compared?;
+        let report = &mut comparison.report;
+        report.runs += 1;
+        progress.tick(|_| {
+            format!(
+                "{} seeds, {} decisions",
+                grouped(report.runs),
+                grouped(report.decisions.values().sum())
+            )
+        });
+        let is_late = args.budget.is_some_and(|budget| progress.elapsed() >= budget);
+        if is_late || !args.keep_going && report.has_new_difference() {
+            break;
+        }
+    }
+    drop(progress);
+    Ok(print(call, comparison.report, comparison.shows_known))
+}
+
+/// Returns the preset of the command line, or else that of the release.
+fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, Refusal> {
+    let name = call
+        .settings
+        .preset()
+        .map_or_else(|| format!("kraft-{major}.{minor}"), str::to_owned);
+    match name.starts_with("kraft-") && models::rules::preset(&name).is_some() {
+        true => Ok(name),
+        false => Err(Refusal::usage(format!("`{name}` is no preset of a release with KRaft"))
+            .help("name one, such as --preset kraft-4.4")),
+    }
+}
+
+impl Comparison<'_> {
+    fn all(&mut self, call: &mut Call<'_>, release: (u32, u32), seed: u64) -> Result<(), Refusal> {
+        let world = worlds::world(seed, &self.report.preset);
+        let world = input::changed(world, RANDOM, &call.settings, rules::changes(self.args), call.out)?;
+        self.controller(call, &world, seed)?;
+        if release >= groups::OLDEST {
+            let histories = Histories::of(release);
+            let history = histories.history(seed);
+            let compared = histories.compare(&mut self.plane, &history)?;
+            self.note(Part::Groups, seed, &compared, |plane, found| {
+                Ok((histories.shrink(plane, &history, found)?, None))
+            })?;
+        }
+        let compared = assignors::compare(&mut self.plane, seed)?;
+        self.note(Part::Assignors, seed, &compared, |_, (_, found)| {
+            Ok((found.clone(), None))
+        })
+    }
+
+    fn controller(&mut self, call: &mut Call<'_>, scenario: &Scenario, seed: u64) -> Result<(), Refusal> {
+        let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
+        let built = build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+        let runs = controller::Runs::of(&built.config)?;
+        // A violation does not end a run, because the decisions after it count, too.
+        let plan = Plan {
+            properties: &[],
+            step_properties: &[],
+            liveness: &[],
+            sampler: sampler(call),
+            steps_max: scenario.bounds.steps.unwrap_or(STEPS_MAX) as usize,
+            ..built.plan()
+        };
+        let run = Runner::new(&built.config, &plan).decisions(seed);
+        let compared = runs.compare(&mut self.plane, &run)?;
+        let shrinks = !self.args.no_shrink;
+        self.note(Part::Controller, seed, &compared, |plane, found| {
+            let (decisions, difference) = match shrinks {
+                true => runs.shrink(plane, &run, found)?,
+                false => (run[..found.0].to_vec(), found.1.clone()),
+            };
+            let run = Run {
+                scenario,
+                pace: Pace::Free,
+                seed,
+                decisions: &decisions,
+                violation: None,
+            };
+            let trace = TraceFile::record(&run).map_err(|problem| Refusal::from(*problem))?;
+            let folder = call.settings.out().to_owned();
+            Ok((
+                difference,
+                Some(traces::keep(&trace, &folder, &format!("difference-{seed}"), call.out)?),
+            ))
+        })
+    }
+
+    /// Counts the result of a run. `keep` returns the short form of a new kind of difference, with the path of its trace.
+    fn note(
+        &mut self,
+        part: Part,
+        seed: u64,
+        compared: &Compared,
+        mut keep: impl FnMut(&mut Processes, &(usize, Difference)) -> Result<(Difference, Option<String>), Refusal>,
+    ) -> Result<(), Refusal> {
+        let report = &mut self.report;
+        *report.decisions.entry(part).or_default() += compared.decisions;
+        for found in &compared.differences {
+            if let Some(same) = report
+                .differences
+                .iter_mut()
+                .find(|same| same.difference.kind == found.1.kind)
+            {
+                same.count += 1;
+            } else if self.args.keep_going || !report.has_new_difference() {
+                let cause = found.1.cause();
+                let (difference, trace) = match cause.is_none() || self.shows_known {
+                    true => keep(&mut self.plane, found)?,
+                    false => (found.1.clone(), None),
+                };
+                report.differences.push(Found {
+                    seed,
+                    count: 1,
+                    difference,
+                    cause,
+                    trace,
+                });
+            }
+        }
+        Ok(())
+    }
+}
+
+fn print(call: &mut Call<'_>, mut report: Report, shows_known: bool) -> Exit {
+    let exit = match report.has_new_difference() {
+        _ if interrupt::asked() => Exit::Interrupted,
+        true => Exit::Unexpected,
+        false => Exit::Expected,
+    };
+    report.exit = exit.code();
+    let out = &mut *call.out;
+    if out.format != Format::Human {
+        out.json(&report);
+        return exit;
+    }
+    let seeds = counted(report.runs, "seed");
+    out.line(format_args!(
+        "The rules {} against the classes of Kafka {}, {seeds}",
+        report.preset, report.kafka
+    ));
+    let mut rows = vec![
+        ["part", "decisions", "known differences", "new differences"]
+            .map(str::to_owned)
+            .to_vec(),
+    ];
+    for (part, decisions) in &report.decisions {
+        let own = || report.differences.iter().filter(|found| found.difference.part == *part);
+        let count = |is_known: bool| {
+            own()
+                .filter(|found| found.cause.is_some() == is_known)
+                .map(|found| found.count)
+                .sum()
+        };
+        rows.push(vec![
+            part.name().to_owned(),
+            grouped(*decisions),
+            grouped(count(true)),
+            grouped(count(false)),
+        ]);
+    }
+    out.line("");
+    out.columns(&rows);
+    report
+        .differences
+        .sort_by_key(|found| (found.cause.is_none(), found.difference.part));
+    for found in &report.differences {
+        print_difference(out, found, shows_known);
+    }
+    exit
+}
+
+fn print_difference(out: &mut Output, found: &Found, shows_known: bool) {
+    let Found {
+        seed,
+        count,
+        difference,
+        cause,
+        trace,
+    } = found;
+    let (word, times) = (
+        if cause.is_some() { "known" } else { "DIFFERS" },
+        counted(*count, "time"),
+    );
+    out.line("");
+    out.line(format_args!("{word}  {} (seed {seed}, {times})", difference.kind));
+    cause.iter().for_each(|cause| out.line(format_args!("  {cause}")));
+    if cause.is_some() && !shows_known {
+        return;
+    }
+    difference
+        .before
+        .iter()
+        .for_each(|line| out.line(format_args!("  {line}")));
+    out.line(format_args!("> {}", difference.request));
+    for field in &difference.fields {
+        out.line(format_args!("  {}", field.name));
+        out.line(format_args!("    model: {}", field.model));
+        out.line(format_args!("    Kafka: {}", field.kafka));
+    }
+    trace.iter().for_each(|path| out.line(format_args!("  trace: {path}")));
+}

@@ -1,0 +1,203 @@
+//! Repeats each step of the model's controller with Kafka's, from the same metadata, and compares result and next metadata.
+//!
+//! A run goes on with the model's metadata, so one difference does not cause others.
+
+use std::collections::BTreeSet;
+
+use models::config::Config;
+use models::fact::Fact;
+use models::message::{Code, Msg, Standing};
+use models::state::kraft::Controller;
+use models::state::slots::{Slot, Value};
+use models::terms::Control;
+use models::terms::ids::Node;
+use models::{Kafka, World};
+use serde::{Deserialize, Serialize};
+use sim_core::trace::Decision;
+use sim_core::{Op, Recorded, Scratch};
+
+use super::request::{Request, Step};
+use super::snapshot::Snapshot;
+use super::{Compared, Difference, Field, Part, Plane, ask, differing, shrink};
+use crate::Error;
+
+const NONE: &str = "NONE";
+
+#[derive(Serialize)]
+struct Question<'q> {
+    /// Whether the cluster has eligible leader replicas.
+    elr: bool,
+    state: &'q Snapshot,
+    request: &'q Request,
+}
+
+#[derive(Deserialize)]
+struct Response {
+    result: String,
+    state: Snapshot,
+}
+
+/// The runs of one cluster.
+pub struct Runs<'c> {
+    config: &'c Config,
+    initial: Vec<Value>,
+}
+
+impl<'c> Runs<'c> {
+    /// Prepares runs from the settled cluster.
+    ///
+    /// # Errors
+    /// If the cluster has ZooKeeper, or several controllers.
+    pub fn of(config: &'c Config) -> Result<Self, Error> {
+        if config.control != Control::Kraft {
+            let error =
+                Error::new("the control plane stands for a single KRaft controller, and this scenario has none");
+            return Err(error.help("write `control: Kraft(controllers: [101])`, or leave out the scenario"));
+        }
+        let initial = models::settle::settled(config).into_values();
+        Ok(Self { config, initial })
+    }
+
+    /// Compares all decisions of the controller in a run.
+    ///
+    /// # Errors
+    /// If the plane does not respond.
+    pub fn compare(&self, plane: &mut dyn Plane, run: &[Decision<Kafka>]) -> Result<Compared, Error> {
+        Ok(self.replay(plane, run)?.1)
+    }
+
+    /// Returns a shorter run that ends with a difference of the same kind.
+    ///
+    /// # Errors
+    /// If the plane does not respond.
+    pub fn shrink(
+        &self,
+        plane: &mut dyn Plane,
+        run: &[Decision<Kafka>],
+        found: &(usize, Difference),
+    ) -> Result<(Vec<Decision<Kafka>>, Difference), Error> {
+        shrink(run, found, |shorter| self.replay(plane, shorter))
+    }
+
+    /// Skips the steps that are not possible, and returns the others.
+    fn replay(
+        &self,
+        plane: &mut dyn Plane,
+        run: &[Decision<Kafka>],
+    ) -> Result<(Vec<Decision<Kafka>>, Compared), Error> {
+        let mut world = World::new(self.config);
+        world.set_values(self.initial.clone());
+        let (mut scratch, mut performed, mut compared) = (Scratch::default(), Vec::new(), Compared::default());
+        for decision in run {
+            let Some(offer) = world.find(&decision.action) else {
+                continue;
+            };
+            let input = offer.steps.iter().find(|(node, _)| *node == Node::Controller);
+            let input = input.map(|(_, input)| (input, controller(&world).clone()));
+            world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
+            performed.push(Decision::performed(&decision.action, &scratch));
+            let Some((input, before)) = &input else { continue };
+            let step = Step {
+                config: self.config,
+                before,
+                after: &controller(&world).cluster,
+            };
+            if let Some(request) = step.request(input) {
+                let difference = decide(plane, &step, &request, result(&scratch))?;
+                compared.decisions += 1;
+                compared
+                    .differences
+                    .extend(difference.map(|one| (performed.len(), one)));
+            }
+        }
+        Ok((performed, compared))
+    }
+}
+
+fn controller<'w>(world: &'w World<'_>) -> &'w Controller {
+    match world.get(Slot::Controller) {
+        Value::Controller(controller) => controller,
+        other => unreachable!("the slot of the controller holds {other:?}"),
+    }
+}
+
+/// Returns the result of the model's last step in Kafka's words. A request from a closed connection has none.
+fn result(scratch: &Scratch<Kafka>) -> Option<&'static str> {
+    let named = |error: Option<Code>| error.map_or(NONE, Code::name);
+    scratch.ops.iter().find_map(|(_, op)| match op {
+        Op::Record(_, Fact::Ordered(result)) => Some(named(result.err())),
+        Op::Record(_, Fact::Registered(..)) => Some(NONE),
+        Op::Push(Msg::DuplicateRegistration) => Some("DUPLICATE_BROKER_REGISTRATION"),
+        Op::Push(Msg::Altered(altered)) => Some(named(altered.result.as_ref().err().copied())),
+        Op::Push(Msg::HeartbeatAnswer(_, standing)) => Some(match standing {
+            Standing::Fenced => "fenced",
+            Standing::Unfenced => "unfenced",
+            Standing::ShuttingDown => "shutting down",
+            Standing::ShutDownNow => "shut down now",
+            Standing::Stale => Code::StaleBrokerEpoch.name(),
+        }),
+        _ => None,
+    })
+}
+
+/// Returns true for the results that the model writes in another way on purpose.
+///
+/// Its response to a proposal has no leader epoch, so a new epoch is an error. It also has fewer error codes.
+fn is_equivalent(request: &Request, model: &str, kafka: &str) -> bool {
+    matches!(
+        (request, model, kafka),
+        (Request::AlterPartition(_), "NEW_LEADER_ELECTED", NONE)
+            | (
+                Request::AlterPartition(_),
+                "UNKNOWN_TOPIC_OR_PARTITION",
+                "UNKNOWN_TOPIC_ID"
+            )
+            | (Request::CreateTopic { .. }, "INVALID_REQUEST", "TOPIC_ALREADY_EXISTS")
+    )
+}
+
+fn decide(
+    plane: &mut dyn Plane,
+    step: &Step<'_>,
+    request: &Request,
+    result: Option<&str>,
+) -> Result<Option<Difference>, Error> {
+    let (before, after) = (
+        Snapshot::of(step.config, &step.before.cluster),
+        Snapshot::of(step.config, step.after),
+    );
+    let question = Question {
+        elr: step.config.controller_rules().elr().is_on(),
+        state: &before,
+        request,
+    };
+    let response: Response = ask(plane, Part::Controller, &question)?;
+    // An unexpected exception of Kafka follows its error.
+    let error = response.result.split("; ").next().unwrap_or_default();
+    let (kind, fields) = match result.filter(|own| *own != error && !is_equivalent(request, own, error)) {
+        Some(own) => {
+            let field = Field {
+                name: "result".to_owned(),
+                model: own.to_owned(),
+                kafka: response.result.clone(),
+            };
+            (format!("{own} instead of {error}"), vec![field])
+        }
+        None if after == response.state => return Ok(None),
+        None => {
+            let fields = differing(&after.values(), &response.state.values());
+            let names: BTreeSet<&str> = fields
+                .iter()
+                .filter_map(|field| field.name.rsplit(' ').next())
+                .collect();
+            (Vec::from_iter(names).join(", "), fields)
+        }
+    };
+    Ok(Some(Difference {
+        part: Part::Controller,
+        kind: format!("{}: {kind}", request.kind()),
+        before: before.lines(),
+        request: request.to_string(),
+        fields,
+    }))
+}

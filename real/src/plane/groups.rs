@@ -1,0 +1,333 @@
+//! Plays the history of a group on the model's coordinator and on Kafka's, and compares the responses after each step.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::fmt;
+
+use models::coordinator::group::{
+    Config, Context, Effect, Entry, Group, Input, Join, Request, Response, Sender, Timer,
+};
+use models::coordinator::{PartitionCounts, RequestId};
+use serde::Serialize;
+use sim_core::{Instant, Span};
+
+use super::members::Members;
+use super::{Compared, Difference, Part, Plane, ask, differing, listed, shrink};
+use crate::Error;
+
+/// The first release in which these classes serve groups by default.
+pub const OLDEST: (u32, u32) = (4, 0);
+/// The topics with their numbers of partitions.
+pub(super) const TOPICS: [(&str, u32); 2] = [("a", 3), ("b", 2)];
+const STEPS: usize = 60;
+
+/// An event in the history of a group.
+#[derive(Clone, Debug, Serialize)]
+pub enum Step {
+    Request(Box<Request>),
+    Wait(Span),
+    /// Another broker loads the group from the log.
+    Failover,
+}
+
+#[derive(Serialize)]
+struct Question<'q> {
+    topics: PartitionCounts,
+    steps: &'q [Step],
+}
+
+/// The histories of groups under the rules of one release.
+pub struct Histories {
+    config: Config,
+}
+
+impl Histories {
+    pub fn of(release: (u32, u32)) -> Self {
+        let first_epoch = i32::from(release >= (4, 3));
+        Self {
+            config: Config {
+                first_epoch,
+                ..Config::default()
+            },
+        }
+    }
+
+    /// Returns a random history. Its members mostly act on the responses of the model.
+    pub fn history(&self, seed: u64) -> Vec<Step> {
+        let (mut host, mut members) = (Host::new(&self.config), Members::new(seed));
+        let next = |at| {
+            let step = members.next(at);
+            for (request, response) in host.play(at, &step) {
+                members.receive(request, &response);
+            }
+            step
+        };
+        (0..STEPS).map(next).collect()
+    }
+
+    /// Compares the responses up to the first difference.
+    ///
+    /// # Errors
+    /// If the plane does not respond.
+    pub fn compare(&self, plane: &mut dyn Plane, steps: &[Step]) -> Result<Compared, Error> {
+        let topics = TOPICS.map(|(name, count)| (name.to_owned(), count)).into();
+        let responses: Vec<BTreeMap<usize, String>> = ask(plane, Part::Groups, &Question { topics, steps })?;
+        let (mut host, mut compared, mut before) = (Host::new(&self.config), Compared::default(), Vec::new());
+        let named = |(request, text): (usize, String)| (format!("response to {}", request + 1), text);
+        for (at, (step, kafka)) in steps.iter().zip(responses).enumerate() {
+            let model = host
+                .play(at, step)
+                .into_iter()
+                .map(|(request, response)| (request, text(&response)));
+            let model: BTreeMap<String, String> = model.map(named).collect();
+            let fields = differing(&model, &kafka.into_iter().map(named).collect());
+            compared.decisions += 1;
+            if let Some(first) = fields.first() {
+                let difference = Difference {
+                    part: Part::Groups,
+                    kind: format!("{}: {}", step.kind(), contrast(&first.model, &first.kafka)),
+                    before,
+                    request: format!("{}. {step}", at + 1),
+                    fields,
+                };
+                compared.differences.push((at + 1, difference));
+                break;
+            }
+            before.push(format!("{}. {step}", at + 1));
+            before.extend(model.iter().map(|(name, text)| format!("     {name}: {text}")));
+        }
+        Ok(compared)
+    }
+
+    /// Returns a difference of the same kind with a shorter history.
+    ///
+    /// # Errors
+    /// If the plane does not respond.
+    pub fn shrink(
+        &self,
+        plane: &mut dyn Plane,
+        steps: &[Step],
+        found: &(usize, Difference),
+    ) -> Result<Difference, Error> {
+        Ok(shrink(steps, found, |shorter| {
+            Ok((shorter.to_vec(), self.compare(plane, shorter)?))
+        })?
+        .1)
+    }
+}
+
+/// Names the first part in which two responses differ: `epoch`, or `NONE instead of UNKNOWN_MEMBER_ID`.
+fn contrast(model: &str, kafka: &str) -> String {
+    let mut pairs = model.split("; ").zip(kafka.split("; "));
+    let (model, kafka) = pairs.find(|(model, kafka)| model != kafka).unwrap_or((model, kafka));
+    let [model, kafka] = [model, kafka].map(|part| match part.split_once('=') {
+        Some((name, _)) => name,
+        None if part == "-" => "no response",
+        None => part,
+    });
+    match model == kafka {
+        true => model.to_owned(),
+        false => format!("{model} instead of {kafka}"),
+    }
+}
+
+/// Writes a response as `Groups.java` does.
+fn text(response: &Response) -> String {
+    match response {
+        Response::Done => "NONE".to_owned(),
+        Response::Refused(error) => error.name().to_owned(),
+        Response::MemberIdRequired(id) => format!("MEMBER_ID_REQUIRED; member={id}"),
+        Response::Joined(joined) => format!(
+            "member={}; generation={}; protocol={}; leader={}; members={}; skip={}",
+            joined.member,
+            joined.generation,
+            joined.protocol,
+            joined.leader,
+            listed(joined.members.keys()),
+            joined.skip_assignment
+        ),
+        Response::Synced(assignment) => format!("assignment={}", listed(&assignment.partitions)),
+        Response::Reconciled(own) => {
+            let assignment = own.assignment.as_ref().map_or("unchanged".to_owned(), listed);
+            format!("epoch={}; assignment={assignment}", own.epoch)
+        }
+        Response::Fetched(offsets) => {
+            let rows = offsets.iter().filter_map(|(partition, found)| {
+                Some(format!("{partition}@{}", found.as_ref().ok()?.as_ref()?.offset))
+            });
+            format!("offsets={}", listed(rows))
+        }
+    }
+}
+
+/// A coordinator of the model with a virtual clock. Each append is replicated at once.
+struct Host<'c> {
+    config: &'c Config,
+    group: Group,
+    log: Vec<Entry>,
+    /// In the order in which they were set.
+    timers: Vec<(Timer, Instant)>,
+    now: Instant,
+    responses: Vec<(usize, Response)>,
+}
+
+impl<'c> Host<'c> {
+    fn new(config: &'c Config) -> Self {
+        Self {
+            config,
+            group: Group::default(),
+            log: Vec::new(),
+            timers: Vec::new(),
+            now: Instant::ZERO,
+            responses: Vec::new(),
+        }
+    }
+
+    fn context(&self) -> Context<'c> {
+        Context {
+            config: self.config,
+            now: self.now,
+            partition_count: &|topic| {
+                TOPICS
+                    .iter()
+                    .find(|(name, _)| *name == topic)
+                    .map_or(0, |(_, count)| *count)
+            },
+        }
+    }
+
+    /// Returns the responses that a step causes, each with the step of its request.
+    fn play(&mut self, at: usize, step: &Step) -> Vec<(usize, Response)> {
+        match step {
+            Step::Request(request) => self.handle(Input::Request(RequestId(at as u64), (**request).clone())),
+            Step::Wait(span) => {
+                let end = self.now + *span;
+                let next = |timers: &[(Timer, Instant)]| (0..timers.len()).min_by_key(|at| timers[*at].1);
+                while let Some(due) = next(&self.timers).filter(|at| self.timers[*at].1 <= end) {
+                    let (timer, time) = self.timers.remove(due);
+                    self.now = time;
+                    self.handle(Input::Fired(timer));
+                }
+                self.now = end;
+            }
+            Step::Failover => {
+                self.handle(Input::Resigned);
+                self.timers.clear();
+                let (group, effects) = Group::load(&self.log, &self.context());
+                self.group = group;
+                self.perform(effects);
+            }
+        }
+        std::mem::take(&mut self.responses)
+    }
+
+    fn handle(&mut self, input: Input) {
+        let effects = self.group.handle(input, &self.context());
+        self.perform(effects);
+    }
+
+    fn perform(&mut self, effects: Vec<Effect>) {
+        let mut effects = VecDeque::from(effects);
+        while let Some(effect) = effects.pop_front() {
+            match effect {
+                Effect::Respond(id, response) => self.responses.push((id.0 as usize, response)),
+                Effect::SetTimer(timer, span) => {
+                    self.timers.retain(|(other, _)| *other != timer);
+                    self.timers.push((timer, self.now + span));
+                }
+                Effect::CancelTimer(timer) => self.timers.retain(|(other, _)| *other != timer),
+                Effect::Append(entries) => {
+                    self.log.extend(entries);
+                    effects.extend(self.group.handle(Input::Appended, &self.context()));
+                }
+            }
+        }
+    }
+}
+
+impl Step {
+    fn kind(&self) -> String {
+        self.to_string().split(' ').next().unwrap_or_default().to_owned()
+    }
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let request = match self {
+            Self::Request(request) => request,
+            Self::Wait(span) => return write!(f, "wait {span}"),
+            Self::Failover => return f.write_str("failover of the coordinator"),
+        };
+        let from = |sender: &Sender| {
+            format!(
+                "{} generation={}",
+                member(&sender.member, &sender.instance),
+                sender.generation
+            )
+        };
+        match &**request {
+            Request::Join(join) => write_join(f, join),
+            Request::Sync(sync) => {
+                let rows = sync
+                    .assignments
+                    .iter()
+                    .map(|(id, own)| format!("{id}: {}", listed(&own.partitions)));
+                write!(
+                    f,
+                    "SyncGroup {}{} assignments={}",
+                    from(&sync.sender),
+                    given("protocol", sync.protocol.clone()),
+                    listed(rows)
+                )
+            }
+            Request::Heartbeat(sender) => write!(f, "Heartbeat {}", from(sender)),
+            Request::Leave(sender) => write!(f, "LeaveGroup {}", member(&sender.member, &sender.instance)),
+            Request::ConsumerHeartbeat(beat) => {
+                write!(
+                    f,
+                    "ConsumerGroupHeartbeat {} epoch={}",
+                    member(&beat.member, &beat.client.instance),
+                    beat.epoch
+                )?;
+                f.write_str(&given("topics", beat.topics.as_ref().map(listed)))?;
+                f.write_str(&given("owned", beat.owned.as_ref().map(listed)))?;
+                f.write_str(&given("assignor", beat.assignor.clone()))
+            }
+            Request::Commit(commit) => write!(f, "OffsetCommit {}", from(&commit.sender)),
+            Request::Fetch { .. } => f.write_str("OffsetFetch"),
+            Request::Delete => f.write_str("DeleteGroups"),
+            Request::DeleteOffsets(_) | Request::EndTransaction(..) => write!(f, "{request:?}"),
+        }
+    }
+}
+
+fn write_join(f: &mut fmt::Formatter<'_>, join: &Join) -> fmt::Result {
+    let names: Vec<&str> = join.protocols.iter().map(|protocol| protocol.name.as_str()).collect();
+    let own = join
+        .protocols
+        .first()
+        .and_then(|first| first.metadata.subscription.clone())
+        .unwrap_or_default();
+    write!(
+        f,
+        "JoinGroup v{} client={} {}",
+        join.version,
+        join.client.id,
+        member(&join.member, &join.client.instance)
+    )?;
+    write!(
+        f,
+        " protocols={} topics={} owned={}",
+        names.join(","),
+        listed(own.topics),
+        listed(own.owned)
+    )?;
+    write!(f, " session={} rebalance={}", join.session, join.rebalance)
+}
+
+fn member(id: &str, instance: &Option<String>) -> String {
+    format!("member={id}{}", given("instance", instance.clone()))
+}
+
+fn given(name: &str, value: Option<String>) -> String {
+    value.map(|value| format!(" {name}={value}")).unwrap_or_default()
+}

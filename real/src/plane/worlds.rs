@@ -1,0 +1,87 @@
+//! Random clusters in which the controller has much to decide: many faults, and commands of operators.
+
+use scenarios::build::names;
+use scenarios::scenario::load::load;
+use scenarios::scenario::schema::Scenario;
+use sim_core::{Purpose, Stream};
+
+const FAULTS: &str = "kill: 5, power: 2, wipe: 1, stop: 3, pause: 1, reset: 1, cut: 2, late: 1, expiry: 8";
+
+/// Returns the cluster of a seed, under the rules of a preset with KRaft.
+pub fn world(seed: u64, preset: &str) -> Scenario {
+    let mut stream = Stream::new(seed, Purpose::Workload);
+    let brokers: Vec<u64> = (1..=stream.range(2..=4)).collect();
+    let mut draw = Draw { stream, brokers };
+    let (copies, partitions) = (draw.copies(), draw.stream.range(1..=2));
+    let topic = draw.topic(copies, partitions);
+    let mut commands: Vec<String> = (0..draw.stream.range(2..=6))
+        .map(|_| draw.command(partitions))
+        .collect();
+    match draw.stream.below(6) {
+        0 => commands.push(format!("DeleteTopic(topic: \"t\"), CreateTopic(topic: {topic})")),
+        1 => commands.push(format!(
+            "AddPartitions(topic: \"t\", partitions: {}, assignment: [{:?}])",
+            partitions + 1,
+            draw.replicas(copies)
+        )),
+        _ => {}
+    }
+    let text = format!(
+        "(name: \"control-plane\", preset: {preset:?}, control: Kraft(controllers: [101]), brokers: {:?}, topics: [{topic}],
+          clients: [Producer(id: \"c1\", topic: \"t\", acks: All, records: 1, retries: 0)],
+          faults: ({FAULTS}, admin: [{}]))",
+        draw.brokers,
+        commands.join(", ")
+    );
+    match load("a random cluster", text.as_bytes(), &names()) {
+        Ok(loaded) => loaded.scenario,
+        Err(problems) => panic!("a random cluster is not valid: {problems:?}\n{text}"),
+    }
+}
+
+struct Draw {
+    stream: Stream,
+    brokers: Vec<u64>,
+}
+
+impl Draw {
+    fn copies(&mut self) -> u64 {
+        self.stream
+            .range(1..=self.brokers.len() as u64)
+            .max(self.stream.range(1..=2))
+            .min(3)
+    }
+
+    fn replicas(&mut self, copies: u64) -> Vec<u64> {
+        let mut left = self.brokers.clone();
+        let mut take = |_| left.remove(self.stream.below(left.len() as u64) as usize);
+        (0..copies).map(&mut take).collect()
+    }
+
+    fn topic(&mut self, copies: u64, partitions: u64) -> String {
+        let rows: Vec<Vec<u64>> = (0..partitions).map(|_| self.replicas(copies)).collect();
+        let (min_isr, unclean) = (self.stream.range(1..=copies), self.stream.below(4) == 0);
+        format!(
+            "(name: \"t\", assignment: {rows:?}, config: {{\"min.insync.replicas\": {min_isr}, \"unclean.leader.election.enable\": {unclean}}})"
+        )
+    }
+
+    fn command(&mut self, partitions: u64) -> String {
+        let partition = self.stream.below(partitions);
+        let alter = |key: &str, value: String| format!("AlterConfig(topic: \"t\", key: {key:?}, value: {value})");
+        match self.stream.below(8) {
+            0 => format!("Elect(topic: \"t\", partition: {partition}, kind: Preferred)"),
+            1 => format!("Elect(topic: \"t\", partition: {partition}, kind: Unclean)"),
+            2 => alter("min.insync.replicas", self.stream.range(1..=3).to_string()),
+            3 => alter("unclean.leader.election.enable", (self.stream.below(3) > 0).to_string()),
+            4 => format!("CancelReassignment(topic: \"t\", partition: {partition})"),
+            _ => {
+                let copies = self.copies();
+                format!(
+                    "Reassign(topic: \"t\", to: {{{partition}: {:?}}})",
+                    self.replicas(copies)
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! The model against stored responses of Kafka 4.4.0. With `RECORD_KAFKA=4.4.0` and a JDK, these tests store them again.
+
+use std::collections::BTreeMap;
+use std::hash::BuildHasher;
+use std::path::PathBuf;
+
+use models::config::Pace;
+use models::coordinator::group::{
+    Client, ConsumerHeartbeat, Join, Metadata, Protocol, Request, Sender, Subscription, SyncGroup,
+};
+use models::message::Command;
+use models::terms::actions::Timer;
+use models::terms::ids::{BrokerId, Node};
+use real::plane::groups::{Histories, Step};
+use real::plane::{Part, Plane, Processes, assignors, controller, worlds};
+use real::{Error, Kafka};
+use scenarios::build::{Built, build, names};
+use scenarios::scenario::load::load;
+use sim_core::trace::Decision;
+use sim_core::{Action, Span};
+
+/// Responses by the hashes of their questions.
+struct Recorded {
+    file: PathBuf,
+    responses: BTreeMap<String, String>,
+    kafka: Option<Processes>,
+}
+
+impl Recorded {
+    fn named(name: &str) -> Self {
+        let file = PathBuf::from(format!("{}/tests/responses/{name}.tsv", env!("CARGO_MANIFEST_DIR")));
+        let version = std::env::var("RECORD_KAFKA").ok();
+        let kafka = version.map(|version| Processes::of(Kafka::find(&version, &mut |_| {}).unwrap()).unwrap());
+        let text = if kafka.is_some() {
+            String::new()
+        } else {
+            std::fs::read_to_string(&file).unwrap()
+        };
+        let rows = text.lines().map(|line| line.split_once('\t').unwrap());
+        let responses = rows
+            .map(|(key, response)| (key.to_owned(), response.to_owned()))
+            .collect();
+        Self { file, responses, kafka }
+    }
+}
+
+impl Plane for Recorded {
+    fn ask(&mut self, part: Part, question: &str) -> Result<String, Error> {
+        let key = format!("{:016x}", rustc_hash::FxBuildHasher.hash_one(question));
+        if let Some(kafka) = &mut self.kafka {
+            self.responses.insert(key.clone(), kafka.ask(part, question)?);
+            let lines = self
+                .responses
+                .iter()
+                .map(|(key, response)| format!("{key}\t{response}\n"));
+            std::fs::write(&self.file, lines.collect::<String>()).unwrap();
+        }
+        let response = self.responses.get(&key).cloned();
+        response.ok_or_else(|| Error::new(format!("no response to {question} is stored: set RECORD_KAFKA")))
+    }
+}
+
+fn cluster(preset: &str, commands: &str) -> Built {
+    let text = format!(
+        r#"(name: "three", preset: "{preset}", control: Kraft(controllers: [101]), brokers: [1, 2, 3],
+            topics: [(name: "t", assignment: [[1, 2, 3]], config: {{"min.insync.replicas": 3}})],
+            faults: (expiry: 3, admin: [{commands}]))"#
+    );
+    build(
+        &load("three", text.as_bytes(), &names()).unwrap().scenario,
+        Some(Pace::Free),
+    )
+    .unwrap()
+}
+
+fn step(action: Action<models::Kafka>) -> Decision<models::Kafka> {
+    Decision {
+        action,
+        choices: Vec::new(),
+    }
+}
+
+fn session_ends(broker: u32) -> Decision<models::Kafka> {
+    step(Action::Fire(Node::Controller, Timer::Session(BrokerId(broker))))
+}
+
+#[test]
+fn the_controller_fences_brokers_as_kafka_does() {
+    let built = cluster("kraft-4.4", "");
+    let runs = controller::Runs::of(&built.config).unwrap();
+    let compared = runs
+        .compare(&mut Recorded::named("fencing"), &[1, 3, 2].map(session_ends))
+        .unwrap();
+    assert_eq!((compared.decisions, compared.differences), (3, vec![]));
+}
+
+#[test]
+fn other_rules_cause_a_difference_that_shrinks_to_its_step() {
+    let mut built = cluster("kraft-4.4", "");
+    built.config.controller.set("shrink_keeps_epoch", "off").unwrap();
+    let (runs, mut kafka) = (
+        controller::Runs::of(&built.config).unwrap(),
+        Recorded::named("other-rules"),
+    );
+    let run = [1, 3].map(session_ends);
+    let compared = runs.compare(&mut kafka, &run).unwrap();
+    let (shrunk, difference) = runs.shrink(&mut kafka, &run, &compared.differences[0]).unwrap();
+    assert_eq!((compared.differences[0].0, shrunk), (2, vec![session_ends(3)]));
+    assert_eq!(
+        (difference.kind.as_str(), difference.cause()),
+        ("session-end: leader_epoch", None)
+    );
+    let field = &difference.fields[0];
+    assert_eq!(
+        [&field.name, &field.model, &field.kafka],
+        ["t-0 leader_epoch", "1", "0"]
+    );
+}
+
+#[test]
+fn new_partitions_need_as_many_replicas_as_the_first_one_has_now() {
+    let commands =
+        r#"Reassign(topic: "t", to: {0: [1, 2]}), AddPartitions(topic: "t", partitions: 2, assignment: [[1, 2, 3]])"#;
+    let built = cluster("kraft-4.4", commands);
+    let (partition, topic) = (models::terms::ids::Partition(0), models::terms::ids::TopicIndex(0));
+    let commands = [
+        Command::Reassign(partition, [1, 2].map(BrokerId).into_iter().collect()),
+        Command::AddPartitions(topic, 2),
+    ];
+    let run = commands.map(|command| step(Action::Command(Node::Controller, command)));
+    let runs = controller::Runs::of(&built.config).unwrap();
+    let compared = runs.compare(&mut Recorded::named("new-partitions"), &run).unwrap();
+    assert_eq!((compared.decisions, compared.differences), (2, vec![]));
+}
+
+#[test]
+fn all_random_clusters_are_valid() {
+    for seed in 0..40 {
+        let built = build(&worlds::world(seed, "kraft-4.4"), Some(Pace::Free)).unwrap();
+        assert!(controller::Runs::of(&built.config).is_ok());
+    }
+}
+
+fn request(request: Request) -> Step {
+    Step::Request(Box::new(request))
+}
+
+fn static_client() -> Client {
+    Client {
+        id: "c0".to_owned(),
+        host: String::new(),
+        instance: Some("c0".to_owned()),
+    }
+}
+
+#[test]
+fn a_new_coordinator_knows_only_the_selected_protocol_of_a_member() {
+    const UUID: &str = "00000000-0000-4000-8000-000000000000";
+    let protocol = |name: &&str| Protocol {
+        name: (*name).to_owned(),
+        metadata: Metadata {
+            bytes: Vec::new(),
+            subscription: Some(Subscription::default()),
+        },
+    };
+    let join = |names: &[&str]| {
+        request(Request::Join(Join {
+            version: 9,
+            member: String::new(),
+            uuid: UUID.to_owned(),
+            client: static_client(),
+            session: Span::from_s(30),
+            rebalance: Span::from_s(20),
+            protocol_type: "consumer".to_owned(),
+            protocols: names.iter().map(protocol).collect(),
+        }))
+    };
+    let sender = Sender {
+        member: format!("c0-{UUID}"),
+        instance: None,
+        generation: 1,
+    };
+    let sync = request(Request::Sync(SyncGroup {
+        sender,
+        ..SyncGroup::default()
+    }));
+    let steps = [
+        join(&["sticky", "range"]),
+        Step::Wait(Span::from_s(4)),
+        sync,
+        Step::Failover,
+        join(&["range"]),
+    ];
+    let compared = Histories::of((4, 4))
+        .compare(&mut Recorded::named("selected-protocol"), &steps)
+        .unwrap();
+    assert_eq!((compared.decisions, compared.differences), (5, vec![]));
+}
+
+#[test]
+fn a_static_member_cannot_repeat_its_first_heartbeat() {
+    let first = request(Request::ConsumerHeartbeat(ConsumerHeartbeat {
+        member: "first".to_owned(),
+        client: static_client(),
+        rebalance: Some(Span::from_s(20)),
+        topics: Some(["a".to_owned()].into()),
+        owned: Some([].into()),
+        ..ConsumerHeartbeat::default()
+    }));
+    let (steps, mut kafka) = ([first.clone(), first], Recorded::named("static-member"));
+    let compared = Histories::of((4, 4)).compare(&mut kafka, &steps).unwrap();
+    assert_eq!((compared.decisions, compared.differences), (2, vec![]));
+    // Up to 4.2, the first epoch is one less.
+    let (_, difference) = &Histories::of((4, 2)).compare(&mut kafka, &steps).unwrap().differences[0];
+    assert_eq!(difference.kind, "ConsumerGroupHeartbeat: epoch");
+}
+
+#[test]
+fn assignors_differ_only_for_a_member_without_topics() {
+    let mut kafka = Recorded::named("assignors");
+    let differences = (0..12).flat_map(|seed| assignors::compare(&mut kafka, seed).unwrap().differences);
+    let causes: Vec<_> = differences.map(|(_, difference)| difference.cause()).collect();
+    assert!(!causes.is_empty());
+    assert!(
+        causes
+            .iter()
+            .all(|cause| cause.is_some_and(|cause| cause.contains("allSubscriptionsEqual")))
+    );
+}
