@@ -1,19 +1,22 @@
 //! Hosts the handlers of [`crate::coordinator`] on the leaders of the internal topics.
 //!
 //! A replica that becomes leader loads its own log. It coordinates until its broker learns of the next leader. Entries are
-//! ordinary batches, and responses wait for the high watermark.
+//! ordinary batches, and responses wait for the high watermark. [`runtime`] has these rules for all drivers. The other modules connect
+//! it to the slots of a world without a clock.
 //!
 //! | module | job |
 //! |---|---|
-//! | `side` | the slots of a coordinator, and its access to the log |
-//! | `groups` | requests and timers of groups |
-//! | `transactions` | requests and timers of transactional ids, and their markers |
-//! | `coordinator` | passes each input to them, and follows the role and the high watermark of the replica |
+//! | [`runtime`] | loads, appends, completes and resigns |
+//! | `side` | the slots of a coordinator as its [`runtime::Host`] |
+//! | `groups` | the requests of members, and the timers that stand for their heartbeats |
+//! | `transactions` | the requests of producers and leaders, and the timers of transactional ids |
+//! | `coordinator` | passes each input to them |
 //! | [`leader`] | a partition with transactions: the verification of batches, and markers |
 
 mod coordinator;
 mod groups;
 pub mod leader;
+pub mod runtime;
 mod side;
 mod transactions;
 

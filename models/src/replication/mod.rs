@@ -28,7 +28,7 @@ pub use ordered::{OrderedSide, on_ask_again, on_leader_and_isr, on_stop_replica,
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
 pub use reads::{on_ask_end, on_read, on_slice};
 pub use relayed::on_relayed;
-pub use stamped::on_numbered;
+pub use stamped::{Leadership, on_numbered};
 pub use truncation::{on_ask_epoch_end, on_epoch_ended, on_validate};
 
 pub use crate::state::replica::{FetchState, Following, Leading, Peer, Proposal, Replica, Role, Slice, Waiting};

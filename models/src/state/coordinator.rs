@@ -5,31 +5,61 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
+use sim_core::Instant;
 
-use crate::coordinator::{group, txn};
+use crate::coordinator::{RequestId, group, txn};
 use crate::message::coordination::{Marking, Turn, Verification};
 use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Offset, Partition, TransactionIndex};
 
 /// The coordinator on a replica. It has a state only while the replica has the role of a leader.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Coordinator {
+///
+/// `G` and `T` identify groups and transactional ids: indexes in a slot, and names elsewhere.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct Coordinator<G: Ord = GroupIndex, T: Ord = TransactionIndex> {
     /// The leader epoch in which it coordinates.
     pub epoch: Option<LeaderEpoch>,
-    pub groups: BTreeMap<GroupIndex, HostedGroup>,
+    pub groups: BTreeMap<G, HostedGroup>,
     /// Its transactional ids.
-    pub transactions: BTreeMap<TransactionIndex, HostedTransaction>,
+    pub transactions: BTreeMap<T, HostedTransaction>,
     /// The appends that wait for the high watermark, oldest first, each with its end offset.
-    pub writes: VecDeque<(Offset, Owner)>,
+    pub writes: VecDeque<(Offset, Owner<G, T>)>,
     /// Whether the process is suspended.
     pub frozen: bool,
+    /// With a clock: the time at which each armed timer fires. A slot has none.
+    #[serde(skip, default = "BTreeMap::new")]
+    pub deadlines: BTreeMap<Alarm<G, T>, Instant>,
+}
+
+impl<G: Ord, T: Ord> Default for Coordinator<G, T> {
+    fn default() -> Self {
+        Self {
+            epoch: None,
+            groups: BTreeMap::new(),
+            transactions: BTreeMap::new(),
+            writes: VecDeque::new(),
+            frozen: false,
+            deadlines: BTreeMap::new(),
+        }
+    }
+}
+
+/// A timer of a coordinator with a clock.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Alarm<G, T> {
+    Group(G, group::Timer),
+    /// A request for this group has waited for its append for `offsets.commit.timeout.ms`.
+    Append(G, RequestId),
+    Transaction(T, txn::Timer),
+    /// The markers of this transactional id that have failed are sent again.
+    Markers(T),
 }
 
 /// The group or the transactional id that waits for an append.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Owner {
-    Group(GroupIndex),
+pub enum Owner<G = GroupIndex, T = TransactionIndex> {
+    Group(G),
     /// A transactional id.
-    Transaction(TransactionIndex),
+    Transaction(T),
 }
 
 /// A group at its coordinator.
@@ -37,9 +67,9 @@ pub enum Owner {
 pub struct HostedGroup {
     /// Members and offsets.
     pub group: group::Group,
-    /// The initial delay and the sessions that run. A session stands for each timeout that removes its member.
+    /// Without a clock: the initial delay and the sessions that run. A session stands for each timeout that removes its member.
     pub timers: BTreeSet<group::Timer>,
-    /// The clients that have sent a request about their membership.
+    /// Without a clock: the clients that have sent a request about their membership.
     pub clients: BTreeMap<ClientId, Contact>,
 }
 
@@ -59,7 +89,7 @@ pub struct Contact {
 pub struct HostedTransaction {
     /// Its state.
     pub transaction: txn::Transaction,
-    /// The sender of the request that waits for an append.
+    /// Without a clock: the sender of the request that waits for an append.
     pub caller: Option<Caller>,
     /// The markers that are not written yet.
     pub markers: BTreeMap<Partition, (txn::Marker, Delivery)>,

@@ -23,7 +23,7 @@ impl Offsets {
     }
 
     /// Applies a replicated entry. Of two offsets, the later entry wins, even if its transaction ends first.
-    pub(super) fn replay(&mut self, entry: &Entry) {
+    pub fn replay(&mut self, entry: &Entry) {
         match entry {
             Entry::Offset(partition, Some(committed)) => {
                 self.committed.insert(partition.clone(), committed.clone());
