@@ -319,7 +319,7 @@ impl Server {
         let tasks = (!self.tasks.is_empty()).then(|| now + IDLE_PAUSE / 10);
         deadlines
             .chain(tasks)
-            .chain(self.edge.coordinators.next(now))
+            .chain(self.edge.next_of_coordinators(now))
             .fold(step.min(self.upkeep), Instant::min)
     }
 }

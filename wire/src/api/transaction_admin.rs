@@ -53,8 +53,8 @@ pub(super) fn list(
     };
     let rows = call
         .edge
-        .transactions
-        .of(broker)
+        .coordinators
+        .transactions_of(broker)
         .filter(|(_, own)| passes(own))
         .map(|(id, own)| {
             Listed::default()

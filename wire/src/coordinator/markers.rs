@@ -2,25 +2,27 @@
 //!
 //! Differs from Kafka: the request to another broker takes no time. It waits while the link is cut.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use models::coordinator::group::Response;
 use models::coordinator::txn::Marker;
 use models::coordinator::{CoordinatorError, TopicPartition};
-use models::message::Msg;
+use models::message::{Acks, Msg};
 use scenarios::cluster::outside::OFFSETS_TOPIC;
 
-use super::transactions::BACKOFF;
 use super::{APPEND_TIMEOUT, Pending, Place};
 use crate::batch::Batch;
 use crate::edge::Edge;
 use crate::simulation::Ticket;
 use crate::store::Stored;
 
+/// The pause before a coordinator repeats a marker that a leader has refused.
+const BACKOFF: Duration = Duration::from_millis(100);
+
 /// A marker that is repeated until it is replicated.
 pub(super) struct MarkerWrite {
     pub(super) partition: TopicPartition,
-    marker: Marker,
+    pub(super) marker: Marker,
     stage: Stage,
 }
 
@@ -89,6 +91,6 @@ impl Edge {
         let entry = self.producers_of(place).entry(marker.producer.id);
         entry.check_marker(marker.producer.epoch, Some(coordinator_epoch))?;
         let batch = Batch::of_marker(marker, coordinator_epoch, self.calendar.at(now));
-        Ok(self.write(place, Stored::Batch(batch)))
+        Ok(self.write(place, Stored::Batch(batch), Acks::All))
     }
 }

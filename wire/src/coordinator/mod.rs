@@ -6,6 +6,7 @@
 mod groups;
 mod inquiry;
 mod markers;
+mod shard;
 mod transactions;
 
 use std::cell::OnceCell;
@@ -25,7 +26,7 @@ pub(crate) use groups::Coordinators;
 pub(crate) use inquiry::Inquiry;
 pub(crate) use transactions::Transactions;
 
-/// `offsets.commit.timeout.ms`
+/// How long a broker waits for the append of another one.
 const APPEND_TIMEOUT: Duration = Duration::from_secs(5);
 /// The number of readable batches from which a partition is compacted.
 const COMPACT_FROM: usize = 2_000;
@@ -72,8 +73,10 @@ impl Simulation {
 impl Edge {
     /// Follows the changes of the cluster: loads and drops partitions, reports appends, fires timers, and writes markers.
     pub(crate) fn advance_coordinators(&mut self, now: Instant) {
-        self.advance_groups(now);
-        self.advance_transactions(now);
+        let checks = self.transactions.take_check(self.simulation.cluster().now());
+        for place in self.coordinators.shards.keys().copied().collect::<Vec<_>>() {
+            self.advance_shard(place, checks, now);
+        }
         let simulation = &self.simulation;
         let brokers: Vec<BrokerId> = simulation
             .config()
@@ -87,14 +90,14 @@ impl Edge {
         }
     }
 
-    /// Writes a batch of a broker to a log with `acks=all`. The ticket gets no response if the store is full.
-    fn write(&mut self, (broker, partition): Place, stored: Stored) -> Ticket {
+    /// Writes a batch of a broker to a log. The ticket gets no response if the store is full.
+    fn write(&mut self, (broker, partition): Place, stored: Stored, acks: Acks) -> Ticket {
         let count = stored.count();
         let ticket = self.store.add(stored).map(|first| {
             let request = Relayed::Produce {
                 first,
                 count,
-                acks: Acks::All,
+                acks,
                 sequence: Sequence::Next,
             };
             self.simulation.ask(broker, partition, request)
