@@ -10,7 +10,6 @@
 //! | [`cause`] | finds by experiment the rules that cause a violation |
 //! | [`command`] | one value for a typed line, a line of a recording, an event of a script, and a fault of a plan |
 //! | [`compare`] | one experiment under several rules |
-//! | [`segments`] | the files of a log: segments, indexes, retention, compaction |
 //! | [`scenario`] | the scenario file: schema, loader, validation |
 //! | [`encoding`] | decodes text files |
 //! | [`expect`] | compares a verdict with the expectation of a scenario |
@@ -55,7 +54,6 @@ pub mod plan;
 pub mod play;
 pub mod recording;
 pub mod scenario;
-pub mod segments;
 pub mod shell;
 pub mod testing;
 pub mod tools;
@@ -64,4 +62,7 @@ pub mod whence;
 pub mod whole_file;
 
 pub use cluster::{build, view};
+/// Another path of [`models::replication::segments`].
+#[doc(no_inline)]
+pub use models::replication::segments;
 pub use play as player;

@@ -5,11 +5,13 @@
 
 use std::collections::BTreeMap;
 
+use models::replication::segments::{
+    BATCH_BYTES, Bounds, LogFiles, LogSettings, StoredBatch, StoredRecord, record_bytes,
+};
 use models::state::log::Log;
 use models::terms::ids::{LeaderEpoch, Offset, Partition, RecordId};
 use scenarios::cluster::admin::Admin;
 use scenarios::cluster::outside::is_internal;
-use scenarios::segments::{BATCH_BYTES, Bounds, LogFiles, LogSettings, StoredBatch, StoredRecord, record_bytes};
 use sim_core::Span;
 
 use crate::batch::Batch;

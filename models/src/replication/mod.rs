@@ -8,6 +8,7 @@ mod ordered;
 mod publish;
 mod reads;
 mod relayed;
+pub mod segments;
 mod stamped;
 mod truncation;
 

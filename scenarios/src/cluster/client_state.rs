@@ -8,11 +8,12 @@ use checker::watch::Violation;
 use models::terms::ids::{Offset, Partition, RecordId};
 
 use super::Cluster;
+use super::coordinators::TRANSACTION_STATE;
 use super::driver::Guide;
 use super::journal::Journal;
 use super::names::name;
 use super::operator::GROUP_OFFSETS;
-use super::transactions::{Mark, Producer, TRANSACTION_STATE};
+use super::transactions::{Mark, Producer};
 use crate::command::tools::admin::Position;
 use crate::losses::{Loss, losses};
 use crate::tools::TopicPartition;

@@ -6,6 +6,7 @@ use models::client::{Client, Work as Progress};
 use models::config::ClientKind;
 use models::fact::Fact;
 use models::message::{Code, Command, Lane};
+use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 use models::state::log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
@@ -18,7 +19,6 @@ use super::execute::{Reply, Ticket};
 use super::transactions::Mark;
 use crate::command::ProduceResult;
 use crate::ids::Offset;
-use crate::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 
 /// The interval between two batches of a workload.
 pub(crate) const PRODUCER_PAUSE: Span = Span::from_ms(100);
@@ -123,7 +123,8 @@ impl Clients {
         records
     }
 
-    fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
+    /// Adds a record, and returns its number.
+    pub(super) fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
         let sent = u32::try_from(self.contents.len()).expect("a run has fewer records than a number can count");
         self.bytes += BATCH_BYTES + record_bytes(0, key.as_deref(), value.as_deref());
         self.contents.push(Content {
@@ -164,14 +165,9 @@ impl Clients {
         batch
     }
 
-    /// Notes that these records belong to a transaction.
-    pub(super) fn mark(&mut self, records: &[RecordId], mark: Mark) {
-        for record in records {
-            let at = record.0.checked_sub(self.first).map(|at| at as usize);
-            if let Some(content) = at.and_then(|at| self.contents.get_mut(at)) {
-                content.mark = Some(mark);
-            }
-        }
+    /// Notes that a record belongs to a transaction.
+    pub(super) fn mark(&mut self, record: RecordId, mark: Mark) {
+        self.contents[(record.0 - self.first) as usize].mark = Some(mark);
     }
 
     /// Returns true if a record is the end of a transaction. Consumers skip it.

@@ -24,7 +24,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the settings of a consumer with these properties.
     fn settings_with(&mut self, client: &str, group: &str, set: &Properties) -> Result<ConsumerSettings, NotModelled> {
         let mut settings = ConsumerSettings::new(client, group, "");
-        for name in settings.set_all(set).map_err(NotModelled)? {
+        let all = self.with_consumer_defaults(set);
+        for name in settings.set_all(&all).map_err(NotModelled)? {
             self.jobs.note_ignored(&format!("the consumer property {name}"));
         }
         Ok(settings)

@@ -12,6 +12,7 @@ use sim_core::{Action, Instant, Offer, Op, Scratch, Span, Timed};
 
 use super::Cluster;
 use super::build::Built;
+use super::coordinators::Number;
 use super::execute::{NotModelled, Reply, Ticket};
 use super::operator::Order;
 use super::state;
@@ -45,16 +46,30 @@ pub enum Goal {
     Replied(Ticket),
     /// All offsets of groups are written.
     GroupsWritten,
-    /// All records and markers of transactions are written, except those for partitions without leaders.
+    /// All states and markers of transactions are written, except those for partitions without leaders.
     TransactionsWritten,
-    /// All records of this `transactional.id` are written.
-    Flushed(String),
+    /// All records of the transactional producer with this number have their results.
+    Flushed(u32),
+    /// A request to a coordinator or a leader has its result.
+    Responded(Number),
+    /// The same, or the partition of the request has no leader that works.
+    Written(Number),
+    /// The leader of this partition of an internal topic has loaded it.
+    Coordinated(Partition),
     /// The leader of this partition works.
     Led(Partition),
     /// These brokers serve, or have stopped.
     Up(Vec<BrokerId>),
     /// These brokers have stopped.
     Down(Vec<BrokerId>),
+}
+
+impl Goal {
+    /// Returns true if coordinators and their clients reach the goal. They work between the actions of the world.
+    fn is_of_coordinators(&self) -> bool {
+        let is_written = matches!(self, Self::GroupsWritten | Self::TransactionsWritten | Self::Flushed(_));
+        is_written || matches!(self, Self::Responded(_) | Self::Written(_) | Self::Coordinated(_))
+    }
 }
 
 /// Something to do at a certain time.
@@ -231,6 +246,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             if self.guide.is_over() || self.timed.now() >= limit {
                 break;
             }
+            if goal.is_of_coordinators() && self.is_reached(goal) {
+                return true;
+            }
             let until = self.next_work(goal).min(limit);
             match self.guide.advance(&mut self.timed, until) {
                 Some(action) => self.observe(&action),
@@ -256,7 +274,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Goal::Replied(ticket) => self.replies[ticket.0].is_some(),
             Goal::GroupsWritten => self.are_groups_written(),
             Goal::TransactionsWritten => self.are_transactions_written(),
-            Goal::Flushed(id) => self.transactions.is_flushed(id),
+            Goal::Flushed(client) => self.is_flushed(*client),
+            Goal::Responded(number) => self.awaited(*number).is_none(),
+            Goal::Written(number) => self.awaited(*number).and_then(|own| self.working_leader(own)).is_none(),
+            Goal::Coordinated(home) => self.current(*home).is_some(),
             Goal::Led(partition) => self.working_leader(*partition).is_some(),
             Goal::Up(brokers) => brokers
                 .iter()
@@ -270,23 +291,15 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.create_first_topics();
         let now = self.timed.now();
         // A tool waits while the order of another one is in progress.
-        let is_blocked = |work: &Work| {
-            matches!(
-                (work, goal),
-                (
-                    Work::Order(_),
-                    Goal::Answered | Goal::GroupsWritten | Goal::TransactionsWritten | Goal::Flushed(_)
-                )
-            )
-        };
+        let is_waiting = matches!(goal, Goal::Answered) || goal.is_of_coordinators();
+        let is_blocked = |work: &Work| is_waiting && matches!(work, Work::Order(_));
         let due = |(at, work): &mut (Instant, Work)| *at <= now && !is_blocked(work);
         let due: Vec<(Instant, Work)> = self.agenda.extract_if(.., due).collect();
         for (_, work) in due {
             self.work(work);
         }
         self.continue_workload();
-        self.advance_groups();
-        self.advance_transactions();
+        self.advance_clients();
         self.advance_files();
     }
 
@@ -321,7 +334,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let next = next
             .chain(self.workload.next())
             .chain(self.groups.next())
-            .chain(self.transactions.next())
+            .chain(self.coordinators.next())
             .chain(self.next_upkeep())
             .chain(again.map(|all| all.ask_again(&self.timed)));
         let next = next.filter(|at| *at > self.timed.now()).min();
@@ -360,6 +373,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             }
         }
         self.files.note(&self.timed);
+        self.note_processes();
+        self.note_for_coordinators();
         self.note_response(action);
         for (_, op) in &self.timed.scratch.ops {
             if let Op::Record(Node::Client(_), fact) = op

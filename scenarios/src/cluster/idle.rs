@@ -45,12 +45,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             .map(|(_, _, at)| at)
             .chain(self.next_upkeep())
             .chain(planned)
-            .chain(self.transactions.next());
+            .chain(self.next_of_transactions());
         let next = next.chain(self.groups.next_change().filter(|at| *at > now)).min();
         let idle = next.map_or(limit, |next| next.min(limit)).saturating_since(now);
         if idle >= SKIP_MIN {
             self.timed.skip(idle, &is_fixed, &|moment| moment == Moment::Active);
-            self.advance_coordinators();
+            self.skip_for_coordinators(idle);
         }
     }
 }
@@ -74,7 +74,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let upkeep = self.next_upkeep().filter(|_| now < self.upkeep_ends(changed));
         let planned = self.agenda.iter().map(|(at, _)| *at);
         let groups = self.groups.next_change().filter(|at| *at > now);
-        let next = planned.chain(upkeep).chain(self.transactions.next()).chain(groups);
+        let next = planned.chain(upkeep).chain(self.next_of_transactions()).chain(groups);
         let idle = next.fold(limit, Instant::min).saturating_since(now);
         let period = self.timed.world.config().times.balance;
         let periods = idle.as_us() / period.as_us().max(1);
@@ -82,14 +82,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             return false;
         }
         self.timed.skip(period * periods, &|_| false, &|_| false);
-        self.advance_coordinators();
+        self.skip_for_coordinators(period * periods);
         true
-    }
-
-    /// Lets members send the heartbeats of the skipped time at once, before an event can stop them.
-    fn advance_coordinators(&mut self) {
-        self.advance_groups();
-        self.advance_transactions();
     }
 }
 

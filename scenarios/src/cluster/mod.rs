@@ -11,19 +11,20 @@
 //! | `operator` | the admin tools |
 //! | `producers`, `consumers`, `jobs` | the tools that write and read records |
 //! | `sending` | a producer with its properties and its partitioner |
+//! | `libraries` | the defaults of the Java client and of librdkafka |
 //! | `clients` | the workload of a scenario, and single requests of clients |
 //! | `client_state` | checks the properties of groups and transactions |
 //! | `files` | the files of the logs, with retention and compaction |
 //! | [`film`], `offer` | a run as plain data over time, and writes in the background, for a page |
-//! | [`groups`] | consumers in groups, and the coordinators of these groups |
+//! | [`groups`] | consumers in groups |
+//! | `coordinators` | the coordinators on the leaders of the internal topics, and the requests to them |
 //! | [`outside`], [`admin`] | requests of clients outside the simulation |
 //! | `grow` | makes room for the topics, partitions, clients and brokers that commands need |
 //! | `idle`, `rest` | skip periodic work that changes nothing |
 //! | `session`, `saved` | opens the cluster of a scenario; goes back to an earlier state |
 //! | `journal` | makes the random choices of a seed, checks properties, notes what happens |
 //! | `names`, `state`, `action_text` | types and small functions of the others |
-//! | `transactions` | transactional producers and their coordinator |
-//! | `writers` | the clients and the topics of coordinators |
+//! | `transactions` | transactional producers |
 //! | [`view`] | the state as Kafka's tools show it |
 
 pub(crate) mod action_text;
@@ -32,6 +33,7 @@ pub mod build;
 mod client_state;
 mod clients;
 mod consumers;
+mod coordinators;
 pub(crate) mod driver;
 pub(crate) mod execute;
 mod files;
@@ -42,6 +44,7 @@ mod idle;
 mod inspect;
 mod jobs;
 pub(crate) mod journal;
+mod libraries;
 pub(crate) mod meanwhile;
 pub(crate) mod names;
 mod offer;
@@ -56,7 +59,6 @@ pub(crate) mod session;
 pub(crate) mod state;
 mod transactions;
 pub mod view;
-mod writers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -70,6 +72,7 @@ use crate::tools::configs::Given;
 use crate::tools::{self, Edition};
 use build::Stillness;
 use clients::{Clients, Workload};
+use coordinators::Coordinators;
 use driver::{Goal, Guide, Patience, Work};
 pub(crate) use execute::Origin;
 pub(crate) use execute::Reply;
@@ -82,13 +85,13 @@ pub use crate::command::files::LogFile;
 pub use crate::command::process::ProcessChange;
 #[doc(hidden)]
 pub use crate::shell as typed;
+pub(crate) use coordinators::{STATE_PARTITIONS, TRANSACTION_STATE};
 pub use execute::NotModelled;
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, Outage, Watched, sentences,
 };
 pub use operator::timed_out;
 pub use saved::Saved;
-pub(crate) use transactions::{STATE_PARTITIONS, TRANSACTION_STATE, TRANSACTIONS, transactions_client};
 
 /// A simulated cluster under virtual time.
 ///
@@ -139,6 +142,7 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     /// Topics of the scenario that a cold cluster does not have yet.
     first_topics: Vec<TopicIndex>,
     pub(crate) clients: Clients,
+    coordinators: Coordinators,
     groups: Groups,
     transactions: Transactions,
     files: Files,
@@ -188,6 +192,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             workload: Workload::new(0, begin),
             first_topics: Vec::new(),
             clients: Clients::default(),
+            coordinators: Coordinators::default(),
             groups: Groups::default(),
             transactions: Transactions::default(),
             files: Files::new(begin),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use models::replication::segments::{BATCH_BYTES, record_bytes};
 use sim_core::{Instant, Span};
 
 use super::driver::{Goal, Guide};
@@ -9,7 +10,6 @@ use super::sending::{KeyAndValue, Producer};
 use super::{Cluster, NotModelled};
 use crate::command::tools::clients::{ConsoleProducer, VerifiableProducer};
 use crate::command::{ProduceResult, Words};
-use crate::segments::{BATCH_BYTES, record_bytes};
 use crate::tools::records::{not_sent, produce_exception, unknown_topic};
 use crate::tools::verifiable::{Events, Record};
 use crate::tools::{ToolOutput, TopicPartition};

@@ -1,20 +1,21 @@
 //! A producer with Kafka's properties: it chooses partitions, and sends batches through a client of the model.
 
 use models::message::{Acks, Command, Knowledge};
+use models::replication::segments::{BATCH_BYTES, record_bytes};
 use models::terms::ids::ClientId;
 use sim_core::Span;
 
 use super::build::{FRESH, NEVER};
 use super::driver::{Goal, Guide};
 use super::execute::Ticket;
+use super::libraries::is_librdkafka;
 use super::view::{controlled, live};
 use super::{Cluster, NotModelled, Reply, names};
 use crate::command::ProduceResult;
 use crate::command::client::{Produce, Properties};
 use crate::command::tools::values;
 use crate::input::time_span::TimeSpan;
-use crate::segments::{BATCH_BYTES, record_bytes};
-use crate::tools::partitioner::partition_of_key;
+use crate::tools::partitioner::{Partitioner, Stickiness};
 use crate::tools::{Offset, ToolOutput, TopicPartition};
 
 /// `delivery.timeout.ms`
@@ -42,8 +43,7 @@ pub(super) struct Producer<'t> {
     retries: u8,
     /// `delivery.timeout.ms` and `request.timeout.ms`, if properties set them.
     timeouts: (Option<Span>, Option<Span>),
-    /// Whether `RoundRobinPartitioner` chooses the partitions.
-    takes_turns: bool,
+    partitioner: Partitioner,
     /// The partition of the next record without a key, and the bytes that it has got.
     sticky: (u32, u64),
 }
@@ -65,16 +65,22 @@ impl Producer<'_> {
 
     /// Returns the partition of the next record. `further` are other bytes that go along, such as the head of its own batch.
     ///
-    /// Kafka: `BuiltInPartitioner` (KIP-794) leaves a partition after `batch.size` bytes.
+    /// Kafka: `BuiltInPartitioner`, `DefaultPartitioner`.
     /// Differs from Kafka: it begins with partition 0 and continues with the next one, where Kafka draws them.
     pub(super) fn partition(&mut self, (key, value): &KeyAndValue, further: u64) -> u32 {
-        if let Some(key) = key.as_ref().filter(|_| !self.takes_turns) {
-            return partition_of_key(key, self.partitions);
+        if let Some(partition) = self.partitioner.by_key(key.as_deref(), self.partitions) {
+            return partition;
         }
         let (partition, before) = self.sticky;
         let bytes = before + further + record_bytes(0, None, value.as_deref());
         let head = BATCH_BYTES.saturating_sub(further);
-        self.sticky = match self.takes_turns || head + bytes >= self.batch_size {
+        let is_full = head + bytes >= self.batch_size;
+        let moves_on = match self.partitioner.others {
+            Stickiness::None => true,
+            Stickiness::Batch => is_full || further > 0,
+            Stickiness::Bytes => is_full,
+        };
+        self.sticky = match moves_on {
             true => ((partition + 1) % self.partitions.max(1), 0),
             false => (partition, bytes),
         };
@@ -121,31 +127,40 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             acks: Acks::All,
             retries,
             timeouts: (None, None),
-            takes_turns: false,
+            partitioner: self.java_partitioner(),
             sticky: sticky.copied().unwrap_or_default(),
         };
-        let (grows, mut idempotence) = (self.guide.plan().is_some(), "false");
-        for (name, value) in set {
+        let (grows, mut idempotence) = (self.guide.plan().is_some(), "false".to_owned());
+        for (name, value) in &self.with_producer_defaults(set) {
             let refusal = |why: &str| NotModelled(format!("the producer property {name}={value} {why}"));
             let number = || value.parse::<u64>().map_err(|_| refusal("needs a number"));
             let time = || number().map(|ms| Span::from_us(ms.max(1).saturating_mul(1_000)).min(TIMEOUT_MAX));
             match name.as_str() {
                 "acks" => producer.acks = values::acks(value).map_err(NotModelled)?,
-                "enable.idempotence" if grows || value == "default" => idempotence = value,
-                "delivery.timeout.ms" if grows => producer.timeouts.0 = Some(time()?),
+                "enable.idempotence" if value == "default" && is_librdkafka(set) => {}
+                "enable.idempotence" if grows || value == "default" => value.clone_into(&mut idempotence),
+                "delivery.timeout.ms" | "message.timeout.ms" if grows => producer.timeouts.0 = Some(time()?),
                 "request.timeout.ms" if grows => producer.timeouts.1 = Some(time()?),
                 "batch.size" => producer.batch_size = number()?,
                 "retries" => producer.retries = u8::try_from(number()?).unwrap_or(u8::MAX),
-                "partitioner.class" if value.ends_with(".RoundRobinPartitioner") => producer.takes_turns = true,
+                "partitioner.class" if value.ends_with(".RoundRobinPartitioner") => {
+                    producer.partitioner = Partitioner::ROUND_ROBIN
+                }
                 "partitioner.class" => {
                     return Err(refusal("is not modelled: RoundRobinPartitioner and the default are"));
                 }
+                "partitioner" if is_librdkafka(set) => {
+                    let unknown = || refusal("is not modelled: consistent_random, murmur2_random and random are");
+                    producer.partitioner = Partitioner::of_librdkafka(value).ok_or_else(unknown)?;
+                }
+                "library" if value == "java" || is_librdkafka(set) => {}
+                "library" => return Err(refusal("is not modelled: java and librdkafka are")),
                 "transactional.id" => return Err(refusal("is not modelled: use `.transaction`")),
                 "bootstrap.servers" | "client.id" => {}
                 _ => self.jobs.note_ignored(&format!("the producer property {name}")),
             }
         }
-        if grows && self.is_idempotent(&producer, idempotence)? {
+        if grows && self.is_idempotent(&producer, &idempotence)? {
             producer.id = Some(self.producer_id(client));
         }
         Ok(producer)
@@ -175,7 +190,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             return *id;
         }
         let broker = live(controlled(&self.timed.world)).next().unwrap_or_default();
-        let id = self.transactions.take_id(broker);
+        let id = self.coordinators.producer_ids.take(broker);
         self.clients
             .producer_ids
             .extend(client.map(|name| (name.to_owned(), id)));
@@ -281,7 +296,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns the partition that a producer chooses for a batch.
     fn chosen(&mut self, producer: &mut Producer<'_>, batch: &[KeyAndValue]) -> u32 {
-        if batch[0].0.is_none() && producer.sticky.1 == 0 && !producer.takes_turns {
+        if batch[0].0.is_none() && producer.sticky.1 == 0 && producer.partitioner.others != Stickiness::None {
             producer.sticky.0 = self.guide.drawn_partition().unwrap_or(producer.sticky.0);
         }
         let others = batch[1..]

@@ -1,5 +1,6 @@
 //! Plays the script of a scenario on a cluster under virtual time.
 
+mod applications;
 pub mod explore;
 mod groups;
 mod operator;
@@ -15,7 +16,7 @@ use checker::witness::Reached;
 use models::config::Pace;
 use models::decisions::partition_change::Choice;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{ClientId, Partition};
+use models::terms::ids::{ClientId, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Shared, Span};
@@ -193,6 +194,7 @@ fn played(
     options: &Options,
     watching: Option<&mut dyn FnMut(&Watched)>,
 ) -> Result<Played, Refusal> {
+    let scenario = &*applications::scripted(scenario);
     let built = build(scenario, Some(Pace::Clock))?;
     let bounds = Bounds {
         after_violation,
@@ -217,6 +219,8 @@ struct Player<'p, 'w> {
     writes: usize,
     /// The partition that each client wrote to last.
     wrote_to: BTreeMap<ClientId, Partition>,
+    /// The records of the script so far, with their writers.
+    written: Vec<(ClientId, Partition, RecordId)>,
     /// Number of script events played so far.
     begun: usize,
 }
@@ -231,6 +235,7 @@ impl<'p, 'w> Player<'p, 'w> {
             foreign: BTreeSet::new(),
             writes: 0,
             wrote_to: BTreeMap::new(),
+            written: Vec::new(),
             begun: 0,
         }
     }

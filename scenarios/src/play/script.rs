@@ -3,8 +3,9 @@
 use models::broker::Stage;
 use models::control::kraft::quorum::Roster;
 use models::message::{Command, Knowledge};
+use models::rules::coordination::{Rules, UnknownProducer};
 use models::terms::actions::Event as Happening;
-use models::terms::ids::Node;
+use models::terms::ids::{ClientId, Node, Partition, RecordId};
 use sim_core::{Action, Span};
 
 use super::Player;
@@ -14,7 +15,7 @@ use crate::cluster::execute::Origin;
 use crate::cluster::meanwhile::span;
 use crate::cluster::processes::Process;
 use crate::cluster::view::name;
-use crate::cluster::{Cluster, Journal, ProcessChange};
+use crate::cluster::{Cluster, Journal, ProcessChange, names};
 use crate::command::Command as AnyCommand;
 use crate::command::process::{LinkChange, ProcessCommand};
 use crate::input::time_span::TimeSpan;
@@ -171,6 +172,26 @@ impl<'c, 'w> Player<'c, 'w> {
         }
     }
 
+    /// Returns true if the leader has deleted all records of an idempotent producer, and its release then drops the producer's state
+    /// (KAFKA-7190). The Java client sees the start of the log in the error, and repeats its batch with new numbers.
+    ///
+    /// Differs from Kafka: the refused attempt is no step.
+    fn is_unknown(&self, writer: ClientId, partition: Partition) -> bool {
+        let (config, cluster) = (&self.built.config, &self.cluster);
+        let drops = Rules::of_preset(&self.built.preset).unknown_producer == UnknownProducer::Refused;
+        let leader = cluster.leader_of(&names::name(config, partition));
+        let log = leader.and_then(|(id, _)| cluster.log(id, partition));
+        let Some(log) = log.filter(|_| drops && config.idempotent.contains(&writer)) else {
+            return false;
+        };
+        let is_own = |record: RecordId| {
+            config.records_of(writer).contains(&record.0) || self.written.contains(&(writer, partition, record))
+        };
+        let mut batches = log.batches().iter();
+        let last = batches.rfind(|batch| batch.records.iter().copied().any(is_own));
+        last.is_some_and(|batch| batch.end() <= log.start())
+    }
+
     /// Writes one record. Waits for the response, at most until the next event.
     fn produce(&mut self, event: &Event) {
         let Event::Produce {
@@ -226,7 +247,16 @@ impl<'c, 'w> Player<'c, 'w> {
             name(&self.built, partition)
         );
         let sentence = format!("{what} (acks={})", acks.text());
+        let is_unknown = self.is_unknown(writer, partition);
         self.cluster.announce(sentence, |cluster| cluster.perform(&action));
+        if is_unknown {
+            let place = name(&self.built, partition);
+            let who = &self.built.config.clients[usize::from(writer.0)].name;
+            self.cluster.add_line(format!(
+                "{who}: UNKNOWN_PRODUCER_ID, because {place} has deleted all its records; it starts again at sequence 0"
+            ));
+        }
+        self.written.push((writer, partition, record));
         let limit = self.cluster.next_event.unwrap_or(self.cluster.now() + PATIENCE);
         self.cluster.run(limit, &Goal::Idle(writer));
     }

@@ -1,7 +1,8 @@
 //! The output of `kafka-dump-log`, as recorded in `transactions-combined-4.3` and `segments-combined-3.9`.
 
+use models::replication::segments::{MARKER, Segment, StoredBatch, StoredRecord};
+
 use super::ToolOutput;
-use crate::segments::{MARKER, Segment, StoredBatch, StoredRecord};
 
 /// The beginning of the virtual time in milliseconds since 1970. Only its form matters.
 pub const TIME: i64 = 1_600_000_000_000;

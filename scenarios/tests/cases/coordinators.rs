@@ -178,7 +178,15 @@ fn a_consumer_ends_with_the_error_of_its_settings() {
         (r#"session: "2s""#, "INVALID_SESSION_TIMEOUT"),
         (r#"assignor: "cooperative-sticky""#, "INCONSISTENT_GROUP_PROTOCOL"),
     ] {
-        let lines = run("kraft-4.4", &[C1, &wait("9s"), &with(C2, settings), &wait("9s")]);
+        let lines = run(
+            "kraft-4.4",
+            &[
+                &with(C1, r#"assignor: "range""#),
+                &wait("9s"),
+                &with(C2, settings),
+                &wait("9s"),
+            ],
+        );
         assert_eq!(lines.second(&format!("c2: ends with {error}")), 9);
     }
     let lines = run("kraft-4.4", &[&with(C1, "reset: None"), &wait("9s")]);
@@ -329,4 +337,15 @@ fn the_retention_of_brokers_may_be_given_in_minutes_or_hours() {
         let lines = run_with("kraft-4.4", settings, &[&produce("t", 0), &wait("3h")]);
         assert_eq!(lines.second("retention deletes old segments") / 3_600, hours);
     }
+}
+
+#[test]
+fn the_checks_of_the_retention_count_from_the_start_of_a_process() {
+    let restart = r#"Wait("100s"), Stop(broker: 1, how: Clean), Start(broker: 1)"#;
+    let deleted = |between: &str| {
+        let script = [&produce("t", 0), between, &wait("10min")];
+        run_with("kraft-4.4", r#""log.retention.minutes": 1"#, &script).second("retention deletes old segments")
+    };
+    assert_eq!(deleted(&wait("100s")), 330);
+    assert!((140..150).contains(&deleted(restart)));
 }

@@ -5,7 +5,9 @@
 mod assignors;
 mod clients;
 mod coordinators;
+mod deposed;
 mod extremes;
+mod libraries;
 mod limits;
 mod losses;
 mod quorum;

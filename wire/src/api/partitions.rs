@@ -20,9 +20,9 @@ use kafka_protocol::messages::{
     ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse,
 };
 use models::message::{Code, Election};
+use models::replication::segments::LogSettings;
 use models::terms::ids::{BrokerId, Offset, Partition};
 use scenarios::cluster::admin::{Admin, AdminError};
-use scenarios::segments::LogSettings;
 
 use super::{Call, Header, Reply, nodes, number, number_of, outcome, text};
 

@@ -9,9 +9,9 @@ use kafka_protocol::messages::{ProduceRequest, ProduceResponse, TopicName};
 use models::coordinator::txn::{Producer, Request};
 use models::coordinator::{Partitions, TopicPartition};
 use models::message::{Acks, Msg, Relayed, Sequence};
+use models::replication::segments::LogSettings;
 use models::terms::ids::{BrokerId, Partition, RecordId};
 use scenarios::cluster::outside::is_internal;
-use scenarios::segments::LogSettings;
 use uuid::Uuid;
 
 use super::{Call, Header, Reply, node, number};

@@ -9,9 +9,8 @@ use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 use super::coordination::{Applications, is_hosted};
 use super::topics::{Placed, uses_transactions};
 use super::{Refusal, byte, refuse};
-use crate::cluster::groups::{COORDINATOR, coordinator_client};
+use crate::cluster::coordinators::{COORDINATOR, TRANSACTIONS, writer};
 use crate::cluster::operator::GROUP_OFFSETS;
-use crate::cluster::{TRANSACTIONS, transactions_client};
 use crate::scenario::event::Event;
 use crate::scenario::schema::{self, Client, PartitionIndex, Scenario};
 use crate::scenario::settings::SELECTOR;
@@ -178,11 +177,11 @@ pub(super) fn enlist(
     }
     if let Some(partition) = partitions(placed, GROUP_OFFSETS, None).first().filter(|_| !is_hosted) {
         let id = Some(COORDINATOR.to_owned());
-        let config = coordinator_client(*partition);
+        let config = writer(COORDINATOR, *partition);
         members.push(Member { id, config });
     }
     if uses_transactions(scenario) && !placed.partitions.is_empty() {
-        let config = transactions_client(Partition(0));
+        let config = writer(TRANSACTIONS, Partition(0));
         let id = Some(config.name.clone());
         members.push(Member { id, config });
     }

@@ -126,7 +126,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                     continue;
                 }
                 let segments = self.segments(id, place).unwrap_or_default();
-                let size = segments.iter().map(crate::segments::Segment::size).sum();
+                let size = segments.iter().map(models::replication::segments::Segment::size).sum();
                 folders[at].replicas.push(ReplicaSize { partition, size });
             }
             brokers.push((id, folders));

@@ -1,5 +1,6 @@
 //! The files of a broker, for `ls` and `kafka-dump-log`.
 
+use models::replication::segments::{Segment, StoredBatch};
 use models::terms::ids::{BrokerId, Partition};
 
 use crate::cluster::Cluster;
@@ -11,7 +12,6 @@ use crate::command::files::{Directory, Ls, SegmentPath};
 use crate::command::inspect::DataFile;
 use crate::command::tools::nodes::DumpLog;
 use crate::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};
-use crate::segments::{Segment, StoredBatch};
 use crate::tools::dump_log::{dump, dump_index, without_horizons};
 use crate::tools::edition::Release;
 use crate::tools::files::{File, Listed, list};

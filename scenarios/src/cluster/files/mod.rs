@@ -7,11 +7,10 @@
 //! |---|---|
 //! | `directories` | several log directories of a broker |
 //! | `times` | finds records by their time |
-//! | `upkeep` | applies retention and compaction periodically |
+//! | `upkeep` | fires the timers of retention and compaction |
 //! | `listing` | prints files for `ls` and `kafka-dump-log` |
 //!
-//! Differs from Kafka: only the leader applies retention, and followers delete what their leader has deleted. Records have the time
-//! at which the leader appended them.
+//! Differs from Kafka: records have the time at which the leader appended them.
 
 mod directories;
 mod listing;
@@ -21,6 +20,7 @@ mod upkeep;
 use std::collections::BTreeMap;
 
 use models::Kafka;
+use models::replication::segments::{BATCH_BYTES, LogFiles, LogSettings, Needs, Segment, Upkeep, record_bytes};
 use models::state::log::Batch;
 use models::state::slots::Value;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
@@ -30,11 +30,9 @@ use super::Cluster;
 use super::driver::Guide;
 use super::names::{name, topic};
 use super::view::{controlled, log};
-use crate::segments::{BATCH_BYTES, LogFiles, LogSettings, Segment, record_bytes};
 use crate::tools::TopicPartition;
 
 use directories::Places;
-use upkeep::Deadlines;
 
 /// The number of times of batches that may be kept beyond those of all logs.
 const STALE_TIMES_MAX: usize = 10_000;
@@ -80,7 +78,10 @@ pub(crate) struct Files {
     times: BTreeMap<RecordId, i64>,
     /// The number of batches in each log at the last step, by the place of its slot.
     counts: Vec<usize>,
-    deadlines: Deadlines,
+    /// The timers of retention and compaction of each process that runs.
+    timers: BTreeMap<BrokerId, Upkeep>,
+    /// The needs of all topics for these timers.
+    needs: Needs,
     places: Places,
     /// Log directories that `log.dirs` does not name.
     further: BTreeMap<BrokerId, Vec<String>>,
@@ -94,7 +95,8 @@ impl Files {
             replicas: BTreeMap::new(),
             times: BTreeMap::new(),
             counts: Vec::new(),
-            deadlines: Deadlines::default(),
+            timers: BTreeMap::new(),
+            needs: Needs::default(),
             places: Places::new(),
             further: BTreeMap::new(),
         }

@@ -1,13 +1,15 @@
 //! The requests of a consumer to its coordinator: it joins, sends heartbeats and leaves.
 
+use models::coordinator::CoordinatorError;
 use models::coordinator::group::member::Stage;
 use models::coordinator::group::{Membership, Phase, Response};
 use sim_core::Span;
 
 use super::{Consumer, Groups, Purpose};
 use crate::cluster::Cluster;
+use crate::cluster::coordinators::Tries;
 use crate::cluster::driver::Guide;
-use crate::groups::Protocol;
+use crate::groups::{Library, Protocol};
 
 impl Groups {
     fn call_back(&mut self, consumer: &Consumer, text: String) {
@@ -88,6 +90,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if consumer.failure.is_some() {
             return;
         }
+        self.check_session(consumer);
         if !consumer.polls() {
             return self.stay_without_polls(consumer);
         }
@@ -95,7 +98,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.refresh_metadata(consumer);
         self.release(consumer);
         let is_due = consumer.member.stage != Stage::Stable || now >= consumer.next_heartbeat;
-        if is_due && !consumer.awaits(Purpose::Membership) && self.is_coordinated(&consumer.settings.group) {
+        if is_due && !consumer.awaits(Purpose::Membership) && self.finds_coordinator(consumer) {
             let needs_id = consumer.member.id.is_empty();
             let uuid = if needs_id {
                 self.draw_id(consumer)
@@ -104,7 +107,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             };
             if let Some(request) = consumer.member.request(&consumer.requests, || uuid) {
                 self.release(consumer);
-                self.send_for(consumer, Purpose::Membership, request);
+                self.send_for(consumer, Purpose::Membership, request, Tries::Once);
             }
         }
         self.fetch_offsets(consumer);
@@ -117,8 +120,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if matches!(purpose, Purpose::Membership | Purpose::Background) {
             let interval = match &response {
                 Response::Reconciled(reconciled) => reconciled.interval,
+                Response::Refused(CoordinatorError::NotCoordinator | CoordinatorError::CoordinatorNotAvailable) => {
+                    Span::ZERO
+                }
                 _ => consumer.settings.times.heartbeat,
             };
+            if !matches!(response, Response::Refused(_)) {
+                consumer.last_contact = self.timed.now();
+            }
             consumer.next_heartbeat = self.timed.now() + interval.max(Span::from_ms(1));
         }
         match (purpose, response) {
@@ -137,7 +146,26 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             (Purpose::Fetch, Response::Fetched(fetched)) => self.acquire(consumer, fetched),
             // The next automatic commit has all positions.
             (Purpose::Commit, Response::Refused(_)) => consumer.committed.clear(),
-            (Purpose::Background | Purpose::Fetch | Purpose::Commit, _) => {}
+            (Purpose::Background | Purpose::Fetch | Purpose::Commit | Purpose::Leave, _) => {}
+        }
+    }
+
+    /// A classic member of librdkafka gives up its id and its partitions when it has had no coordinator for a whole session. The Java
+    /// client keeps them. librdkafka: `rd_kafka_cgrp_session_timeout_check`.
+    fn check_session(&mut self, consumer: &mut Consumer) {
+        let (now, own) = (self.timed.now(), &consumer.settings);
+        let checks = (own.library, own.protocol) == (Library::Librdkafka, Protocol::Classic);
+        let is_over = now.saturating_since(consumer.last_contact) >= consumer.requests.session;
+        let is_alone = || self.known_coordinator(consumer).is_none_or(|(id, _)| !self.serves(id));
+        if checks && is_over && consumer.member.stage == Stage::Stable && is_alone() {
+            let text = format!(
+                "consumer {}: loses its partitions, because its session is over without a coordinator",
+                own.client
+            );
+            self.guide.noted(now, text);
+            consumer
+                .member
+                .refused(CoordinatorError::UnknownMemberId, &consumer.requests);
         }
     }
 
@@ -155,11 +183,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             self.guide.noted(now, text);
             return self.leave(consumer);
         }
-        if now >= consumer.next_heartbeat {
+        if now >= consumer.next_heartbeat && self.finds_coordinator(consumer) {
             let mut stable = consumer.member.clone();
             stable.stage = Stage::Stable;
             if let Some(request) = stable.request(&consumer.requests, String::new) {
-                self.send_for(consumer, Purpose::Background, request);
+                self.send_for(consumer, Purpose::Background, request, Tries::Once);
             }
         }
     }
@@ -193,8 +221,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     fn draw_id(&mut self, consumer: &Consumer) -> String {
         let group = &consumer.settings.group;
-        let membership = &self.groups.groups[group].group.membership;
-        let is_upgraded = matches!(membership, Membership::Consumer(group) if !group.members.is_empty());
+        let membership = self.current_group(group).map(|own| &own.membership);
+        let is_upgraded = matches!(membership, Some(Membership::Consumer(group)) if !group.members.is_empty());
         if consumer.settings.protocol == Protocol::Classic && !is_upgraded {
             return self.groups.new_uuid();
         }
@@ -204,16 +232,15 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Commits, if commits are automatic, and leaves the group.
     pub(super) fn close(&mut self, consumer: &mut Consumer) {
-        self.follow_leader(&consumer.settings.group);
         if consumer.settings.auto_commit.is_some() {
-            self.commit_positions(consumer);
+            self.commit_positions(consumer, self.synchronously());
         }
         self.leave(consumer);
     }
 
     fn leave(&mut self, consumer: &mut Consumer) {
         if let Some(request) = consumer.member.leave(&consumer.requests) {
-            self.ask_group(&consumer.settings.group, request);
+            self.send_for(consumer, Purpose::Leave, request, self.synchronously());
         }
     }
 
@@ -247,10 +274,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if !consumer.polls() || consumer.awaits(Purpose::Membership) {
             return false;
         }
-        let is_current = match &self.groups.groups[&consumer.settings.group].group.membership {
-            Membership::Absent => false,
-            Membership::Classic(group) => group.phase == Phase::Stable && group.members.contains_key(&member.id),
-            Membership::Consumer(group) => {
+        let place = self.known_coordinator(consumer).filter(|(id, _)| self.serves(*id));
+        let known = place.and_then(|place| self.coordinators.at(place)?.groups.get(&consumer.settings.group));
+        let is_current = match known.map(|own| &own.group.membership) {
+            None | Some(Membership::Absent) => false,
+            Some(Membership::Classic(group)) => group.phase == Phase::Stable && group.members.contains_key(&member.id),
+            Some(Membership::Consumer(group)) => {
                 let has_topics = group
                     .topics
                     .iter()

@@ -1,61 +1,52 @@
-//! Consumers in groups. The leader of a partition of `__consumer_offsets` runs the handlers of [`models::coordinator::group`].
+//! Consumers in groups. They talk to the coordinators of `super::coordinators`.
 //!
 //! | module | job |
 //! |---|---|
-//! | `settings` | the settings of consumers and coordinators |
-//! | `host` | gives the coordinators their inputs, and performs their effects |
-//! | `storage` | writes their entries to `__consumer_offsets`, and loads them after a failover |
+//! | `settings`, `properties` | the settings of consumers and coordinators |
+//! | `advance` | the work that is due, and the way of requests and responses |
 //! | `member` | the requests of a consumer to its coordinator |
 //! | `reading` | the positions of a consumer, its reads and its commits |
+//! | `acked` | the offsets that coordinators have acknowledged |
 //! | `view` | the groups for tools and properties |
 //!
-//! Differs from Kafka: requests of consumers take no time, and one producer writes for all coordinators.
+//! Differs from Kafka: a consumer reads records from the log of the current leader, without a request.
 
-mod host;
+mod acked;
+mod advance;
 mod member;
 mod properties;
 mod reading;
 mod settings;
-mod storage;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use checker::clients::GroupOffset;
-use models::config::ClientConfig;
 use models::coordinator::group::member::{Member, Settings};
-use models::coordinator::group::{Entry, Group, Request, Response, Timer};
-use models::coordinator::{self, PartitionCounts, Partitions, RequestId};
+use models::coordinator::group::{Offsets, Response};
+use models::coordinator::{self, PartitionCounts, Partitions};
 use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Instant, Span};
 
 use super::Cluster;
+use super::coordinators::{Number, Sender, Tries};
 use super::driver::{Goal, Guide};
-use super::execute::{NotModelled, Ticket};
-use super::writers::writer;
+use super::execute::NotModelled;
 use crate::tools::TopicPartition;
 
 pub use crate::scenario::event::ConsumerChange;
 pub use settings::ConsumerSettings;
 
-use storage::Write;
-
-/// The name of the producer that writes for the coordinators.
-pub(crate) const COORDINATOR: &str = "group coordinator";
+use acked::Unconfirmed;
 
 /// How long a consumer or a tool waits for a commit (`default.api.timeout.ms`).
 const COMMIT_TIMEOUT: Span = Span::from_s(60);
 
-/// The interval between two reads of a consumer (`fetch.max.wait.ms`), and between two tries of a request.
+/// The interval between two reads of a consumer (`fetch.max.wait.ms`), and between two tries to get its positions.
 const POLL: Span = Span::from_ms(500);
 
 /// Offsets by partition.
 type Positions = BTreeMap<TopicPartition, i64>;
-
-/// Returns the producer that writes to `__consumer_offsets`.
-pub(crate) fn coordinator_client(partition: Partition) -> ClientConfig {
-    writer(COORDINATOR, partition, 0)
-}
 
 /// Returns a partition as requests to a coordinator name it.
 pub(super) fn requested(partition: &TopicPartition) -> coordinator::TopicPartition {
@@ -84,10 +75,16 @@ struct Consumer {
     settings: ConsumerSettings,
     requests: Settings,
     member: Member,
+    /// The partition of `__consumer_offsets` with its group.
+    home: Partition,
+    /// The last coordinator that it has found.
+    coordinator: Option<BrokerId>,
     is_paused: bool,
     /// The number of records that its application still takes before it stops polling. `None` is unlimited.
     records_left: Option<u32>,
     last_poll: Instant,
+    /// The time of the last response of a coordinator about its membership.
+    last_contact: Instant,
     /// The purposes of its requests without a response.
     awaited: Vec<Purpose>,
     /// The next offset to read of each of its partitions.
@@ -118,16 +115,16 @@ enum Purpose {
     Background,
     Fetch,
     Commit,
+    Leave,
 }
 
-/// A group with the broker that coordinates it.
+/// The observations about a group over all its coordinators.
 #[derive(Clone, Debug, Default)]
-struct Coordinated {
-    group: Group,
-    coordinator: Option<BrokerId>,
-    /// Whether the process of the coordinator has ended since it loaded the group.
-    has_failed: bool,
-    timers: BTreeMap<Timer, Instant>,
+struct Observed {
+    /// Whether it has had a coordinator.
+    was_loaded: bool,
+    /// The offsets after all entries that were replicated.
+    acked: Offsets,
     /// The last line about its members in the journal.
     summary: String,
 }
@@ -145,47 +142,33 @@ pub(super) struct Reading {
 /// All groups and consumers of a cluster.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Groups {
-    groups: BTreeMap<String, Coordinated>,
+    groups: BTreeMap<String, Observed>,
     /// The consumers by a name that is unique among them.
     consumers: BTreeMap<String, Consumer>,
     /// The errors that have ended consumers, by name.
     failures: BTreeMap<String, String>,
     /// The calls of rebalance listeners that were not taken yet, with the clients. `None` if they are not collected.
     callbacks: Option<Vec<(String, String)>>,
-    /// The number of the consumer that waits for each response.
-    askers: BTreeMap<RequestId, (u32, Purpose)>,
+    /// The purpose of each request of a consumer that has no result.
+    purposes: BTreeMap<Number, Purpose>,
     /// The responses that each consumer has not read yet, by its number.
     responses: BTreeMap<u32, VecDeque<(Purpose, Response)>>,
-    /// Requests of tools and of transactions that wait for a coordinator, with their groups.
-    unsent: VecDeque<(String, Request)>,
-    /// Those that wait for a response. They are repeated after a failover.
-    unanswered: BTreeMap<RequestId, (String, Request)>,
-    /// The content of each record of `__consumer_offsets`, with its group.
-    stored: BTreeMap<RecordId, (String, Entry)>,
-    /// The last offsets that a coordinator has acknowledged, by group.
-    acked: BTreeMap<String, Positions>,
-    /// The last batch of each group that was sent and has no positive response.
-    unconfirmed: BTreeMap<String, Vec<Entry>>,
+    unconfirmed: Vec<Unconfirmed>,
     /// The records that each group has read, by partition.
     readings: BTreeMap<String, BTreeMap<TopicPartition, Reading>>,
     /// Partitions whose new owner has not found the last acknowledged offset, by group.
     misplaced: BTreeMap<String, Vec<GroupOffset>>,
     /// Partitions that a resumed consumer processes together with a newer owner, by group.
     shared: BTreeMap<String, Vec<(String, [String; 2])>>,
-    waiting: VecDeque<Write>,
-    writing: Option<(Ticket, Write)>,
-    /// The earliest time of the next write after a failed one.
-    next_write: Instant,
     /// The time at which the groups are looked at again.
     next_check: Instant,
     /// The time of the next check of the retention.
     next_retention: Instant,
     /// The next change that needs no request: an expiry, or new metadata for a leader.
     next_change: Option<Instant>,
-    /// Numbers of consumers, member ids, requests and refused commits so far.
+    /// Numbers of consumers, member ids and refused commits so far.
     started: u32,
     ids: u32,
-    asked: u64,
     refused: u64,
 }
 
@@ -217,14 +200,17 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.create_offsets_topic()?;
         let now = self.timed.now();
         self.groups.started += 1;
-        self.groups.groups.entry(settings.group.clone()).or_default();
+        self.use_group(&settings.group);
         let consumer = Consumer {
             number: self.groups.started,
             requests,
             member: Member::default(),
+            home: self.partition_of_group(&settings.group).expect("the topic was created"),
+            coordinator: None,
             is_paused: false,
             records_left: None,
             last_poll: now,
+            last_contact: now,
             awaited: Vec::new(),
             positions: Positions::new(),
             committed: Positions::new(),
@@ -254,7 +240,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.renew_offsets(&mut consumer);
         match change {
             ConsumerChange::Close => self.close(&mut consumer),
-            ConsumerChange::Kill => {}
+            ConsumerChange::Kill => self.drop_unsent(&Sender::Consumer(consumer.number)),
             ConsumerChange::Pause | ConsumerChange::Resume => {
                 consumer.is_paused = change == ConsumerChange::Pause;
                 if !consumer.is_paused {
@@ -322,29 +308,29 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Lets all running consumers commit their positions, and waits for the responses. Returns false if a commit fails.
     pub fn commit_all(&mut self) -> bool {
-        self.commit_with(|cluster, _, consumer| cluster.commit_positions(consumer))
+        self.commit_with(|cluster, _, consumer| cluster.commit_positions(consumer, cluster.synchronously()))
     }
 
     /// Commits these offsets of a consumer, and waits for the response. Returns false if the commit fails.
     pub fn commit_offsets(&mut self, consumer: &str, offsets: Vec<(TopicPartition, i64)>) -> bool {
         let commit = |cluster: &mut Self, name: &str, own: &mut Consumer| {
             if name == consumer {
-                cluster.commit(own, offsets.iter().cloned().collect());
+                cluster.commit(own, offsets.iter().cloned().collect(), cluster.synchronously());
             }
         };
         self.groups.consumers.contains_key(consumer) && self.commit_with(commit)
     }
 
-    /// Waits for the coordinators of the running consumers, lets each one commit, and waits for the responses.
+    /// Returns the tries of a call that blocks, such as `commitSync`.
+    fn synchronously(&self) -> Tries {
+        Tries::Until(self.timed.now() + COMMIT_TIMEOUT)
+    }
+
+    /// Lets each running consumer commit, and waits for the responses.
     fn commit_with(&mut self, commit: impl Fn(&mut Self, &str, &mut Consumer)) -> bool {
         let end = self.timed.now() + COMMIT_TIMEOUT;
-        let groups = self.groups.consumers.values().map(|one| &one.settings.group);
-        let places: Vec<Partition> = groups.filter_map(|group| self.partition_of_group(group)).collect();
-        for place in places {
-            self.run(end, &Goal::Led(place));
-        }
         self.groups.next_check = self.timed.now();
-        self.advance_groups();
+        self.advance_clients();
         let refused = self.groups.refused;
         self.for_each_consumer(commit);
         self.run(end, &Goal::GroupsWritten) && refused == self.groups.refused
@@ -363,9 +349,5 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(super) fn wait_for_writes(&mut self) -> bool {
         self.groups.next_check = self.timed.now();
         self.run(self.timed.now() + COMMIT_TIMEOUT, &Goal::GroupsWritten)
-    }
-
-    pub(super) fn are_groups_written(&self) -> bool {
-        self.groups.writing.is_none() && self.groups.waiting.is_empty() && self.groups.unsent.is_empty()
     }
 }

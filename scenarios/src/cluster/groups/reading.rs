@@ -9,6 +9,7 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 
 use super::{Consumer, ConsumerSettings, POLL, Positions, Purpose, Reading, Received, requested, responded};
 use crate::cluster::Cluster;
+use crate::cluster::coordinators::Tries;
 use crate::cluster::driver::Guide;
 use crate::cluster::names::partition;
 use crate::command::tools::admin::Position;
@@ -36,14 +37,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 .iter()
                 .map(|record| (record.partition.clone(), record.offset + 1))
                 .collect();
-            self.commit(consumer, behind);
+            self.commit(consumer, behind, self.synchronously());
         }
         if let Some(interval) = consumer.settings.auto_commit
             && now >= consumer.next_commit
-            && self.is_coordinated(&consumer.settings.group)
+            && self.finds_coordinator(consumer)
         {
             consumer.next_commit = now + interval;
-            self.commit_positions(consumer);
+            self.commit_positions(consumer, Tries::Once);
         }
     }
 
@@ -104,7 +105,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         consumer.positions.insert(partition.clone(), next);
     }
 
-    pub(in crate::cluster) fn leader_of(&self, name: &TopicPartition) -> Option<(BrokerId, Partition)> {
+    pub(crate) fn leader_of(&self, name: &TopicPartition) -> Option<(BrokerId, Partition)> {
         let place = partition(self.timed.world.config(), name)?;
         Some((self.working_leader(place)?, place))
     }
@@ -122,7 +123,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         if consumer.settings.auto_commit.is_some() {
             self.renew_offsets(consumer);
-            self.commit_positions(consumer);
+            self.commit_positions(consumer, self.synchronously());
         }
         for offsets in [&mut consumer.positions, &mut consumer.committed] {
             offsets.retain(|partition, _| consumer.member.owned.contains(&requested(partition)));
@@ -132,7 +133,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Asks for the committed offsets of new partitions. The Java client always asks for stable ones (KIP-447).
     pub(super) fn fetch_offsets(&mut self, consumer: &mut Consumer) {
         let is_due = self.timed.now() >= consumer.next_fetch && !consumer.awaits(Purpose::Fetch);
-        if !is_due || consumer.member.owned.len() == consumer.positions.len() {
+        if !is_due || consumer.member.owned.len() == consumer.positions.len() || !self.finds_coordinator(consumer) {
             return;
         }
         let owned = consumer.member.owned.iter();
@@ -146,7 +147,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             require_stable: library == Library::Java && self.version() >= (2, 5)
                 || isolation == Isolation::ReadCommitted,
         };
-        self.send_for(consumer, Purpose::Fetch, request);
+        self.send_for(consumer, Purpose::Fetch, request, Tries::Once);
     }
 
     /// Sets the positions of new partitions. The consumer asks again for those with an unstable offset or without a leader.
@@ -189,14 +190,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             ..Reading::default()
         };
         readings.entry(partition.clone()).or_insert_with(begun);
-        let acked = self
-            .groups
-            .acked
-            .get(group)
-            .and_then(|acked| acked.get(partition))
-            .copied();
+        let acked = self.acked_offsets(group).get(partition).copied();
         // A suspended consumer may read a response from before the last commit.
-        if acked.is_some() && acked != stored && acked != self.committed(group).get(partition).copied() {
+        let is_outdated = || acked == self.committed(group).get(partition).copied();
+        if acked.is_some() && acked != stored && !is_outdated() && !self.has_unconfirmed(group) {
             self.groups
                 .misplaced
                 .entry(group.to_owned())
@@ -241,10 +238,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Commits the positions of a consumer that have changed.
     ///
     /// Differs from Kafka: the Java client commits all positions each time. [`Self::renew_offsets`] and [`Self::commit_again`] make up for it.
-    pub(super) fn commit_positions(&mut self, consumer: &mut Consumer) {
+    pub(super) fn commit_positions(&mut self, consumer: &mut Consumer, tries: Tries) {
         let mut changed = consumer.positions.clone();
         changed.retain(|partition, offset| consumer.committed.get(partition) != Some(offset));
-        self.commit(consumer, changed);
+        self.commit(consumer, changed, tries);
     }
 
     /// Repeats the last automatic commit if it is old, so that its offsets do not expire early after the consumer stops.
@@ -252,7 +249,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let age = self.timed.now().saturating_since(consumer.last_commit);
         let repeats = consumer.settings.library == Library::Java && consumer.settings.auto_commit.is_some();
         if repeats && !consumer.is_paused && age * 100 > self.group_config().retention {
-            self.commit(consumer, consumer.committed.clone());
+            self.commit(consumer, consumer.committed.clone(), Tries::Once);
         }
     }
 
@@ -263,8 +260,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         own.for_each(|one| one.committed.clear());
     }
 
-    /// Sends a commit. It fails at once without a generation or a coordinator.
-    pub(super) fn commit(&mut self, consumer: &mut Consumer, offsets: Positions) {
+    /// Sends a commit. It fails at once without a generation.
+    pub(super) fn commit(&mut self, consumer: &mut Consumer, offsets: Positions, tries: Tries) {
         if offsets.is_empty() {
             return;
         }
@@ -274,7 +271,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             producer: None,
             offsets: offsets.iter().map(entry).collect(),
         });
-        if consumer.member.generation.is_some() && self.send_for(consumer, Purpose::Commit, request) {
+        if consumer.member.generation.is_some() {
+            self.send_for(consumer, Purpose::Commit, request, tries);
             consumer.committed.extend(offsets);
             consumer.last_commit = self.timed.now();
         } else {

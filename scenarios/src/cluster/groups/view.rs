@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::clients::GroupOffset;
 use models::coordinator::Partitions;
-use models::coordinator::group::{Membership, Phase};
+use models::coordinator::group::{Membership, Offsets, Phase};
 use sim_core::Span;
 
 use super::{Consumer, Reading, responded};
@@ -22,18 +22,16 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(in crate::cluster) fn find_group_coordinators(&mut self, groups: &[String], limit: Span) -> bool {
         let end = self.timed.now() + limit;
         groups.iter().all(|group| {
-            let place = self.partition_of_group(group);
-            let is_found = place.is_some_and(|place| self.run(end, &Goal::Led(place)));
-            if self.groups.groups.contains_key(group) {
-                self.follow_leader(group);
-            }
-            is_found
+            self.partition_of_group(group).is_some_and(|home| {
+                self.use_home(home);
+                self.run(end, &Goal::Coordinated(home))
+            })
         })
     }
 
     /// Returns a group as the tools show it, if it exists.
     pub fn group(&self, name: &str) -> Option<GroupView> {
-        let membership = &self.groups.groups.get(name)?.group.membership;
+        let membership = &self.current_group(name)?.membership;
         let (phase, members, committed) = (membership.phase()?, members(membership), self.committed(name));
         let owned = members.iter().flat_map(|member| &member.partitions);
         let progress = |partition: &TopicPartition| {
@@ -104,21 +102,20 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns the offsets that a group has committed.
     pub(in crate::cluster) fn committed(&self, group: &str) -> BTreeMap<TopicPartition, i64> {
-        let known = self.groups.groups.get(group).into_iter();
-        let offsets = known.flat_map(|known| &known.group.offsets.committed);
-        offsets
-            .map(|(partition, committed)| (responded(partition), committed.offset))
-            .collect()
+        self.current_group(group)
+            .map(|own| positions(&own.offsets))
+            .unwrap_or_default()
     }
 
     /// Returns the last offsets that a coordinator has acknowledged to a group.
     pub(in crate::cluster) fn acked_offsets(&self, group: &str) -> BTreeMap<TopicPartition, i64> {
-        self.groups.acked.get(group).cloned().unwrap_or_default()
+        let known = self.groups.groups.get(group);
+        known.map(|known| positions(&known.acked)).unwrap_or_default()
     }
 
     /// Returns the partitions without an owner, of those that the metadata of all members has. A group without members has none.
     pub(in crate::cluster) fn unowned(&self, name: &str) -> Vec<String> {
-        let Some(membership) = self.groups.groups.get(name).map(|known| &known.group.membership) else {
+        let Some(membership) = self.current_group(name).map(|own| &own.membership) else {
             return Vec::new();
         };
         let owned = membership
@@ -140,9 +137,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// its next request.
     pub(super) fn note_shared(&mut self, consumer: &Consumer) {
         let group = &consumer.settings.group;
-        let members = self.groups.groups[group].group.membership.members();
-        let shared = self.groups.shared.entry(group.clone()).or_default();
-        for (_, other, partitions) in members.into_iter().filter(|(id, ..)| **id != consumer.member.id) {
+        let members = self.current_group(group).map(|own| own.membership.members());
+        let mut shared = Vec::new();
+        for (_, other, partitions) in members
+            .into_iter()
+            .flatten()
+            .filter(|(id, ..)| **id != consumer.member.id)
+        {
             let both = partitions
                 .iter()
                 .filter(|partition| consumer.positions.contains_key(&responded(partition)));
@@ -153,6 +154,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 )
             }));
         }
+        self.groups.shared.entry(group.clone()).or_default().extend(shared);
     }
 
     /// Returns the records that a group has read, by partition.
@@ -195,10 +197,21 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(in crate::cluster) fn group_names(&self) -> Vec<String> {
         let names = self.groups.groups.keys();
         names
-            .filter(|name| self.coordinator_of(name).is_some())
+            .filter(|name| {
+                self.partition_of_group(name)
+                    .and_then(|home| self.current(home))
+                    .is_some()
+            })
             .cloned()
             .collect()
     }
+}
+
+fn positions(offsets: &Offsets) -> BTreeMap<TopicPartition, i64> {
+    let committed = offsets.committed.iter();
+    committed
+        .map(|(partition, own)| (responded(partition), own.offset))
+        .collect()
 }
 
 /// Returns the members as `DescribeGroups` and `ConsumerGroupDescribe` have them. A classic group has assignments only while it is stable.

@@ -1,47 +1,31 @@
-//! Transactional producers. The leader of a partition of `__transaction_state` runs the handlers of [`models::coordinator::txn`].
+//! Transactional producers. They talk to the coordinators of `super::coordinators`.
 //!
 //! | module | job |
 //! |---|---|
+//! | `command` | `.transaction` |
 //! | `producer` | the calls of a transactional producer |
-//! | `host` | gives the coordinators their inputs, and performs their effects |
-//! | `storage` | writes states, records and markers in order |
 //! | `view` | the transactions for consumers and tools |
-//!
-//! Differs from Kafka: requests to a coordinator take no time. One client writes the records, markers and states of all transactions.
 
 mod command;
-mod host;
 mod producer;
-mod storage;
 mod view;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::ClientConfig;
-use models::coordinator::txn::{Metadata, Response, Timer, Transaction};
-use models::coordinator::{Outcome, RequestId};
-use models::terms::ids::{BrokerId, Partition, RecordId};
+use models::coordinator::Outcome;
+use models::terms::ids::{Node, Partition, RecordId};
 use sim_core::{Instant, Span};
 
-use super::execute::Ticket;
-use super::writers::writer;
+use super::Cluster;
+use super::coordinators::{Call, Place, Reply, Sender, TRANSACTION_STATE, TRANSACTIONS};
+use super::driver::Guide;
 
 pub(super) use command::problem;
 pub(crate) use models::coordinator::txn::Producer;
 use producer::Client;
-use storage::Write;
-pub(crate) use storage::{STATE_PARTITIONS, TRANSACTION_STATE};
-
-/// The name of the client that writes for all transactions.
-pub(crate) const TRANSACTIONS: &str = "transactions";
 
 /// How long a producer waits for the coordinator (`max.block.ms`).
 pub(crate) const TIMEOUT: Span = Span::from_s(60);
-
-/// Returns the client that writes for all transactions.
-pub(crate) fn transactions_client(partition: Partition) -> ClientConfig {
-    writer(TRANSACTIONS, partition, u8::MAX)
-}
 
 /// The part of a record that belongs to a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,22 +36,10 @@ pub(crate) enum Mark {
     Ended(Producer, Outcome, i32, Instant),
 }
 
-/// A `transactional.id` with its coordinator.
-#[derive(Clone, Debug, Default)]
-struct Coordinated {
-    transaction: Transaction,
-    /// `None` while the coordinator does not work.
-    coordinator: Option<BrokerId>,
-    timer: Option<(Timer, Instant)>,
-    /// The groups that have got offsets in its transactions.
-    groups: BTreeSet<String>,
-    /// The partitions of `__consumer_offsets` whose markers are in flight, with their groups.
-    group_markers: BTreeMap<Partition, Vec<String>>,
-}
-
 /// A record that a client has written in a transaction.
 #[derive(Clone, Debug)]
 pub(crate) struct Written {
+    pub(crate) record: RecordId,
     pub(crate) transaction: u32,
     pub(crate) producer: Producer,
     pub(crate) partition: Partition,
@@ -83,32 +55,19 @@ pub(crate) struct Written {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Transactions {
     clients: BTreeMap<String, Client>,
-    transactions: BTreeMap<String, Coordinated>,
-    /// The content of the records in `__transaction_state`.
-    stored: BTreeMap<RecordId, (String, Option<Metadata>)>,
+    /// The transactional ids that clients have used, each with whether it has had a coordinator.
+    ids: BTreeMap<String, bool>,
     /// All records that clients have written.
     pub(super) written: Vec<Written>,
-    /// Numbers of transactions and of requests so far.
+    /// The last number of a transaction or of a client.
     count: u32,
-    asked: u64,
     /// The last response of a coordinator. Only one client waits at a time.
-    response: Option<(RequestId, Response)>,
-    waiting: VecDeque<Write>,
-    writing: Option<(Ticket, Write)>,
-    /// The next producer id of each coordinator. Each one reserves a block of ids.
-    next_ids: BTreeMap<BrokerId, i64>,
-    blocks: i64,
-    /// The time from which the periodic checks of the coordinators count.
-    first_check: Option<Instant>,
+    response: Option<Reply>,
+    /// The clients, by number, whose record a leader has refused because of its epoch.
+    fenced: BTreeSet<u32>,
 }
 
 impl Transactions {
-    /// Returns the next time at which a transaction times out, or a `transactional.id` expires.
-    pub(super) fn next(&self) -> Option<Instant> {
-        let working = self.transactions.values().filter(|known| known.coordinator.is_some());
-        working.filter_map(|known| known.timer).map(|(_, at)| at).min()
-    }
-
     fn next_number(&mut self) -> u32 {
         self.count += 1;
         self.count
@@ -118,15 +77,47 @@ impl Transactions {
     pub(super) fn partitions(&self) -> BTreeSet<Partition> {
         self.written.iter().map(|record| record.partition).collect()
     }
+}
 
-    /// Drops the records of an aborted transaction that were not sent yet.
-    fn drop_unsent(&mut self, id: &str) {
-        self.waiting.retain(|write| !write.is_record_of(id));
+impl<'c, G: Guide<'c>> Cluster<'c, G> {
+    /// Gives a producer the result of a request.
+    pub(super) fn producer_gets(&mut self, client: u32, call: &Call, reply: Reply) {
+        let own = &mut self.transactions;
+        match (call, reply) {
+            (Call::Produce(record), Reply::Appended(Ok(offset))) => {
+                let written = own.written.iter_mut().rfind(|one| one.record == *record);
+                written.into_iter().for_each(|one| one.offset = Some(offset.0.into()));
+            }
+            (Call::Produce(_), _) => drop(own.fenced.insert(client)),
+            (Call::Group(..) | Call::Transaction(..) | Call::Mark(..), reply) => own.response = Some(reply),
+        }
     }
 
-    /// Returns true if all records that a client has sent are written.
-    pub(super) fn is_flushed(&self, id: &str) -> bool {
-        let writing = self.writing.iter().map(|(_, write)| write);
-        !writing.chain(&self.waiting).any(|write| write.is_record_of(id))
+    /// Notes that a replica has loaded the transactional ids of its partition.
+    pub(super) fn transactions_loaded(&mut self, (broker, home): Place) {
+        let mut ids: Vec<String> = self.transactions.ids.keys().cloned().collect();
+        ids.retain(|id| self.partition_for(TRANSACTION_STATE, id) == Some(home));
+        for id in ids {
+            if self.transactions.ids.insert(id.clone(), true) == Some(true) {
+                let text = format!("transactional.id={id}: broker {broker} coordinates it now");
+                self.guide.noted(self.timed.now(), text);
+            }
+        }
+    }
+
+    /// Returns true if all records of a client have their results.
+    pub(super) fn is_flushed(&self, client: u32) -> bool {
+        !self.has_request(|sender, call, _| *sender == Sender::Producer(client) && matches!(call, Call::Produce(_)))
+    }
+
+    /// Returns true if the current coordinators wait only for markers in partitions without leaders.
+    pub(super) fn are_transactions_written(&self) -> bool {
+        let mut shards = self.all_current().filter(|(_, shard)| !shard.transactions.is_empty());
+        let is_acknowledged = matches!(self.writer(TRANSACTIONS), Some(Node::Client(id)) if self.client(id).is_idle());
+        is_acknowledged
+            && shards.all(|(_, shard)| {
+                let mut markers = shard.transactions.values().flat_map(|own| own.markers.keys());
+                shard.writes.is_empty() && markers.all(|partition| self.working_leader(*partition).is_none())
+            })
     }
 }

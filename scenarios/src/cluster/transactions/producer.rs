@@ -2,14 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::coordinator::txn::{Request, Version};
+use models::coordinator::group::{self, Commit, Committed};
+use models::coordinator::txn::{Request, Response, Version};
 use models::coordinator::{CoordinatorError, Outcome};
 use models::terms::ids::Partition;
-use sim_core::Span;
+use sim_core::{Instant, Span};
 
-use super::storage::{TRANSACTION_STATE, Task, Write};
-use super::{Mark, Producer, TIMEOUT, TRANSACTIONS, Written};
+use super::{Mark, Producer, TIMEOUT, Written};
 use crate::cluster::Cluster;
+use crate::cluster::build::NEVER;
+use crate::cluster::coordinators::{Call, Reply, Sender, TRANSACTION_STATE, TRANSACTIONS, Tries};
 use crate::cluster::driver::{Goal, Guide};
 use crate::cluster::execute::NotModelled;
 use crate::cluster::groups::requested;
@@ -18,9 +20,14 @@ use crate::groups::Library;
 use crate::tools::TopicPartition;
 use crate::tools::transactions::Answer;
 
+/// How long a script waits after a call, so that its next event sees the markers.
+const MARKER_PATIENCE: Span = Span::from_s(1);
+
 /// A client with a `transactional.id`.
 #[derive(Clone, Debug)]
 pub(super) struct Client {
+    /// Unique among all clients of the run.
+    number: u32,
     id: String,
     library: Library,
     version: Version,
@@ -77,13 +84,17 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if self.producer(TRANSACTIONS, true).is_err() || !self.create_state_topic() {
             return Err(NotModelled("this cluster has no transactions".to_owned()));
         }
-        let request = Request::Init { timeout, current: None };
-        let (producer, error) = match self.ask_coordinator(id, &request, self.timed.now() + TIMEOUT) {
+        let (number, request) = (
+            self.transactions.next_number(),
+            Request::Init { timeout, current: None },
+        );
+        let (producer, error) = match self.ask_coordinator((number, id), &request, self.timed.now() + TIMEOUT) {
             Some(Ok(producer)) => (producer, None),
             Some(Err(_)) => (Producer::default(), Some(Answer::InvalidTimeout)),
             None => (Producer::default(), Some(Answer::TimedOut)),
         };
         let known = Client {
+            number,
             id: id.to_owned(),
             library,
             version: match library == Library::Java && self.version() >= (4, 0) {
@@ -134,7 +145,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let place = place.ok_or_else(|| NotModelled(format!("there is no partition {partition}")))?;
         self.call(client, |cluster, client| {
             cluster.add_partition(client, place)?;
-            let entry = cluster.producer_entry(place, client.producer.id);
+            let leader = cluster.working_leader(place);
+            let entry = leader
+                .map(|id| cluster.producer_entry((id, place), client.producer.id))
+                .unwrap_or_default();
             entry
                 .check_record(client.producer.epoch)
                 .map_err(|error| client.fail(error, true))?;
@@ -146,14 +160,17 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 cluster.ask_for(client, &request, TIMEOUT, true)?;
             }
             cluster.send_record(client, place, value);
-            Ok(())
+            cluster.check_records(client)
         })
     }
 
     fn send_record(&mut self, client: &mut Client, place: Partition, value: &str) {
         let next = client.sequences.entry(place).or_default();
         let sequence = std::mem::replace(next, *next + 1);
+        let now = self.timed.now();
+        let record = self.transactional_record(Some(value), Mark::Written(client.producer, sequence, now));
         self.transactions.written.push(Written {
+            record,
             transaction: client.transaction,
             producer: client.producer,
             partition: place,
@@ -162,14 +179,17 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             offset: None,
             result: None,
         });
-        let (id, now) = (client.id.clone(), self.timed.now());
-        let task = Task::Write(
-            place,
-            Some(value.to_owned()),
-            Mark::Written(client.producer, sequence, now),
-        );
-        self.transactions.waiting.push_back(Write { id, task });
-        self.run(now + TIMEOUT, &Goal::TransactionsWritten);
+        let tries = Tries::Until(now + NEVER);
+        let number = self.request(Sender::Producer(client.number), place, Call::Produce(record), tries);
+        self.run(now + TIMEOUT, &Goal::Written(number));
+    }
+
+    /// Fails if a leader has refused a record of the client.
+    fn check_records(&mut self, client: &mut Client) -> Result<(), Answer> {
+        match self.transactions.fenced.remove(&client.number) {
+            true => Err(client.fail(CoordinatorError::InvalidProducerEpoch, true)),
+            false => Ok(()),
+        }
     }
 
     /// `sendOffsetsToTransaction`: a group gets this offset if the transaction is committed.
@@ -190,9 +210,15 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             // The coordinator of the group checks the producer like the leader of any partition.
             client.partitions.remove(&place);
             cluster.add_partition(client, place)?;
-            cluster.coordinated(&client.id).groups.insert(group.to_owned());
-            cluster.store_pending(group, client.producer.id, &partition, offset);
-            cluster.wait_for_writes().then_some(()).ok_or(Answer::TimedOut)
+            cluster.use_group(group);
+            let commit = Commit {
+                producer: Some(client.producer.id),
+                offsets: vec![(requested(&partition), Committed::at(offset))],
+                ..Commit::default()
+            };
+            let call = Call::Group(group.to_owned(), group::Request::Commit(commit));
+            let reply = cluster.await_reply(client.number, place, call, cluster.now() + TIMEOUT);
+            (reply != Reply::Missing).then_some(()).ok_or(Answer::TimedOut)
         })
     }
 
@@ -235,9 +261,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     fn send_end(&mut self, client: &mut Client, outcome: Outcome, limit: Span) -> Result<Producer, Answer> {
         let end = self.timed.now() + limit;
         match outcome {
-            Outcome::Commit if !self.run(end, &Goal::Flushed(client.id.clone())) => return Err(Answer::TimedOut),
-            Outcome::Commit => {}
-            Outcome::Abort => self.transactions.drop_unsent(&client.id),
+            Outcome::Commit if !self.run(end, &Goal::Flushed(client.number)) => return Err(Answer::TimedOut),
+            Outcome::Commit => self.check_records(client)?,
+            Outcome::Abort => {
+                self.cancel_requests(&Sender::Producer(client.number), |call| {
+                    matches!(call, Call::Produce(_))
+                });
+                self.transactions.fenced.remove(&client.number);
+            }
         }
         if client.partitions.is_empty() && (client.version, outcome) != (Version::Two, Outcome::Abort) {
             return Ok(client.producer);
@@ -269,10 +300,31 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         limit: Span,
         is_produce: bool,
     ) -> Result<Producer, Answer> {
-        let response = self.ask_coordinator(&client.id, request, self.timed.now() + limit);
+        let response = self.ask_coordinator((client.number, &client.id), request, self.timed.now() + limit);
         response
             .ok_or(Answer::TimedOut)?
             .map_err(|error| client.fail(error, is_produce))
+    }
+
+    /// Sends a request to the coordinator, and repeats it after a retriable error. Returns `None` without a response before `end`.
+    fn ask_coordinator(&mut self, (client, id): (u32, &str), request: &Request, end: Instant) -> Option<Response> {
+        let home = self.partition_for(TRANSACTION_STATE, id)?;
+        let is_loaded = self.current(home).is_some();
+        self.transactions.ids.entry(id.to_owned()).or_insert(is_loaded);
+        let Reply::Transaction(response) =
+            self.await_reply(client, home, Call::Transaction(id.to_owned(), request.clone()), end)
+        else {
+            return None;
+        };
+        self.run(self.timed.now() + MARKER_PATIENCE, &Goal::TransactionsWritten);
+        Some(response)
+    }
+
+    fn await_reply(&mut self, client: u32, home: Partition, call: Call, end: Instant) -> Reply {
+        self.transactions.response = None;
+        let number = self.request(Sender::Producer(client), home, call, Tries::Until(end));
+        self.run(end, &Goal::Responded(number));
+        self.transactions.response.take().unwrap_or(Reply::Missing)
     }
 
     /// Performs a call of a client.

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::coordinator::txn::ProducerEntry;
+use models::coordinator::txn::{Marker, Metadata, ProducerEntry};
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_core::{Instant, Span};
 
-use super::storage::{TRANSACTION_STATE, Task, Write};
 use super::{Mark, Producer, TIMEOUT};
 use crate::cluster::Cluster;
+use crate::cluster::coordinators::{Call, Place, Sender, TRANSACTION_STATE, Tries};
 use crate::cluster::driver::{Goal, Guide};
 use crate::cluster::execute::{Executed, NoOutput};
 use crate::cluster::groups::{requested, responded};
@@ -97,9 +97,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 transactional_id_pattern: pattern,
             } => {
                 let is_old = |id: &str, least: u64| {
-                    let stored = self.stored_transaction(id);
+                    let stored = self.current_transaction(id);
                     stored
-                        .and_then(|stored| stored.begun)
+                        .and_then(|(_, stored)| stored.begun)
                         .is_some_and(|begun| begun + Span::from_ms(least) < now)
                 };
                 let mut listed = self.listed_transactions();
@@ -143,16 +143,22 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         })
     }
 
+    /// Returns the replicated state of a `transactional.id` at its coordinator, with that broker.
+    fn current_transaction(&self, id: &str) -> Option<(BrokerId, &Metadata)> {
+        let home = self.partition_for(TRANSACTION_STATE, id)?;
+        let own = self.current(home)?.transactions.get(id)?;
+        Some((self.working_leader(home)?, own.transaction.metadata.as_ref()?))
+    }
+
     /// Returns the transactions whose coordinators work, for `list`.
     pub(in crate::cluster) fn listed_transactions(&self) -> Vec<Listed> {
-        let ids = self.transactions.transactions.iter();
         let config = self.timed.world.config();
-        let listed = ids.filter_map(|(id, known)| {
-            let stored = self.stored_transaction(id)?;
+        let listed = self.transactions.ids.keys().filter_map(|id| {
+            let (coordinator, stored) = self.current_transaction(id)?;
             let place = self.partition_for(TRANSACTION_STATE, id)?;
             Some(Listed {
                 id: id.clone(),
-                coordinator: known.coordinator?.0,
+                coordinator: coordinator.0,
                 partition: config.placed(place).number,
                 producer: stored.producer.id as u32,
                 state: stored.state,
@@ -164,13 +170,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// `describe`. Returns `None` if the coordinator does not work.
     fn describe_transaction(&self, id: &str, first_time: i64) -> Option<ToolOutput> {
         self.working_leader(self.partition_for(TRANSACTION_STATE, id)?)?;
-        let known = self.transactions.transactions.get(id);
-        let Some((known, stored)) = known.zip(self.stored_transaction(id)) else {
+        let Some((coordinator, stored)) = self.current_transaction(id) else {
             return Some(transactions::unknown(id));
         };
         let described = Described {
             id: id.to_owned(),
-            coordinator: known.coordinator?.0,
+            coordinator: coordinator.0,
             producer: (stored.producer.id as u32, stored.producer.epoch.cast_unsigned()),
             state: stored.state,
             timeout: (stored.timeout.as_us() / 1_000) as i64,
@@ -198,15 +203,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         entries
     }
 
-    /// Returns the state of a producer id that the next record meets in a partition, after all writes that wait.
-    pub(super) fn producer_entry(&self, place: Partition, producer: i64) -> ProducerEntry {
-        let mut entries = self.producer_entries(&names::name(self.timed.world.config(), place));
-        let writing = self.transactions.writing.iter().map(|(_, write)| write);
-        for write in writing.chain(&self.transactions.waiting) {
-            if let Task::Write(to, _, mark) = write.task
-                && to == place
-            {
-                apply(&mut entries, mark, i64::MAX);
+    /// Returns the state of a producer id that the next record meets in the log of a replica.
+    pub(in crate::cluster) fn producer_entry(&self, (id, partition): Place, producer: i64) -> ProducerEntry {
+        let mut entries = BTreeMap::new();
+        let log = self.log(id, partition).into_iter();
+        for (offset, record, _) in log.flat_map(|log| log.records(log.start(), log.end())) {
+            if let Some(mark) = self.clients.marked(record) {
+                apply(&mut entries, mark, offset.0.into());
             }
         }
         entries.remove(&producer).unwrap_or_default().0
@@ -274,9 +277,20 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns true if a coordinator has an open transaction of this producer with this partition, or will write its marker.
     fn has_open(&self, producer: u32, place: Partition) -> bool {
         let partition = requested(&names::name(self.timed.world.config(), place));
-        let all = self.transactions.transactions.values();
-        let mut all = all.filter_map(|known| known.transaction.metadata.as_ref());
-        all.any(|one| one.producer.id == i64::from(producer) && one.partitions.contains(&partition))
+        let mut own = self
+            .coordinators
+            .states()
+            .filter(|(_, stored)| stored.producer.id == i64::from(producer));
+        own.any(|(id, _)| {
+            // A coordinator that does not work may have it open.
+            let shard = self
+                .partition_for(TRANSACTION_STATE, id)
+                .and_then(|home| self.current(home));
+            let is_open = |(_, one): (_, &Metadata)| {
+                one.producer.id == i64::from(producer) && one.partitions.contains(&partition)
+            };
+            shard.is_none() || self.current_transaction(id).is_some_and(is_open)
+        })
     }
 
     /// Returns the partitions with an open transaction that no coordinator has open, each with its producer.
@@ -307,11 +321,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             id: producer.id.into(),
             epoch: producer.epoch.cast_signed(),
         };
-        let mark = Mark::Ended(own, Outcome::Abort, epoch, self.timed.now());
-        let task = Task::Write(place, None, mark);
-        let id = String::new();
-        self.transactions.waiting.push_back(Write { id, task });
-        self.run(self.timed.now() + TIMEOUT, &Goal::TransactionsWritten);
+        let marker = Marker {
+            producer: own,
+            outcome: Outcome::Abort,
+        };
+        let end = self.timed.now() + TIMEOUT;
+        let number = self.request(Sender::Tool, place, Call::Mark(marker, epoch), Tries::Until(end));
+        self.run(end, &Goal::Responded(number));
         ToolOutput::success(Vec::new())
     }
 }

@@ -1,11 +1,14 @@
 //! Batches as they are stored, with their sizes.
 
-use crate::tools::transactions::Outcome;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use crate::coordinator::Outcome;
 
 /// Bytes of a batch without records.
 pub const BATCH_BYTES: u64 = 61;
 /// Bytes of the key and the value of a marker.
-pub(crate) const MARKER: (u64, u64) = (4, 6);
+pub const MARKER: (u64, u64) = (4, 6);
 
 /// A record of a batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,10 +104,12 @@ impl StoredBatch {
 
 #[cfg(test)]
 pub(super) mod tests {
+    use alloc::borrow::ToOwned;
+
     use super::*;
 
     /// Returns a batch with a record for each key and value.
-    pub(in crate::segments) fn batch(base: i64, time: i64, records: &[(Option<&str>, Option<&str>)]) -> StoredBatch {
+    pub(crate) fn batch(base: i64, time: i64, records: &[(Option<&str>, Option<&str>)]) -> StoredBatch {
         let records = records.iter().zip(base..).map(|((key, value), offset)| StoredRecord {
             offset,
             key: key.map(str::to_owned),

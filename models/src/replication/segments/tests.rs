@@ -1,5 +1,7 @@
 //! Tests segments, retention and compaction with the sizes of real clusters.
 
+use alloc::format;
+
 use super::batch::tests::batch;
 use super::retention::Bounds;
 use super::*;
@@ -188,7 +190,7 @@ fn compaction_keeps_the_newest_record_of_each_key() {
 
 #[test]
 fn records_of_aborted_transactions_are_removed_and_their_markers_later() {
-    use crate::tools::transactions::Outcome;
+    use crate::coordinator::Outcome;
     let settings = LogSettings {
         segment_bytes: 200,
         compaction_lag_min: 0,

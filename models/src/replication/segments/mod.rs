@@ -7,22 +7,27 @@
 //! | `settings` | the settings of a topic that concern files |
 //! | `retention` | deletes old segments |
 //! | `compaction` | keeps the newest record of each key |
+//! | `upkeep` | the timers that start both, and their handler |
 //!
-//! Times are in milliseconds.
+//! The files are no part of a slot, because searches have no keys, sizes or times of records. Times of records are in milliseconds.
 
 mod batch;
 mod compaction;
 mod retention;
 mod segment;
 mod settings;
+mod upkeep;
 
-use std::collections::BTreeSet;
+use alloc::collections::BTreeSet;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
 
-pub(crate) use batch::MARKER;
-pub use batch::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
+pub use batch::{BATCH_BYTES, MARKER, StoredBatch, StoredRecord, record_bytes};
 pub use retention::{Bounds, NewStart};
 pub use segment::Segment;
 pub use settings::{LogSettings, WHOLE};
+pub use upkeep::{Cleaned, Intervals, Needs, Standing, Task, Upkeep};
 
 use segment::Indexes;
 

@@ -1,5 +1,7 @@
 //! The settings of a log that concern its files.
 
+use alloc::string::String;
+
 /// A ratio in millionths.
 pub const WHOLE: u64 = 1_000_000;
 

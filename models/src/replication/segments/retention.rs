@@ -1,5 +1,7 @@
 //! Deletes the oldest segments of a log.
 
+use alloc::vec::Vec;
+
 use super::segment::Indexes;
 use super::{LogFiles, LogSettings, Segment};
 

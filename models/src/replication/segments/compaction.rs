@@ -1,10 +1,12 @@
 //! Compaction: keeps the newest record of each key. Kafka: `LogCleanerManager`, `Cleaner`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::string::String;
+use alloc::vec::Vec;
 
 use super::settings::WHOLE;
 use super::{LogFiles, LogSettings, Segment, StoredBatch, StoredRecord};
-use crate::tools::transactions::Outcome;
+use crate::coordinator::Outcome;
 
 /// Batches of transactions that are not ordinary records, by their base offsets.
 #[derive(Debug, Default)]
@@ -61,7 +63,7 @@ impl Pass {
         if self.transactions.aborted.contains(&batch.base) {
             return None;
         }
-        let records = std::mem::take(&mut batch.records);
+        let records = core::mem::take(&mut batch.records);
         batch.records = records
             .into_iter()
             .filter(|record| self.is_kept(&batch, record))
@@ -171,7 +173,7 @@ impl LogFiles {
             match batch.ends {
                 None => of_producer.push(batch.base),
                 Some(outcome) => {
-                    let bases = std::mem::take(of_producer);
+                    let bases = core::mem::take(of_producer);
                     if bases.is_empty() || outcome == Outcome::Abort {
                         found.ended.insert(batch.base);
                     }

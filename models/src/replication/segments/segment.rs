@@ -1,5 +1,9 @@
 //! A segment: its batches, its sparse indexes, and its files.
 
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
 use super::batch::StoredBatch;
 use super::settings::LogSettings;
 
@@ -133,7 +137,7 @@ impl Segment {
     /// Removes the batches from an offset on, and builds the indexes again.
     pub(super) fn truncate(&mut self, to: i64) {
         let kept = self.batches.partition_point(|batch| batch.last < to);
-        let mut batches = std::mem::take(&mut self.batches);
+        let mut batches = core::mem::take(&mut self.batches);
         batches.truncate(kept);
         self.rebuild(batches);
     }

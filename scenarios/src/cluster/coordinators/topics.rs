@@ -1,0 +1,173 @@
+//! The internal topics, and the clients of the model that carry their batches.
+
+use models::config::{ClientConfig, ClientKind, ProducerConfig};
+use models::message::{Acks, Command};
+use models::terms::ids::{BrokerId, Node, Partition};
+use sim_core::Span;
+
+use crate::cluster::Cluster;
+use crate::cluster::build::{MIN_ISR, NEVER};
+use crate::cluster::driver::Guide;
+use crate::cluster::execute::NotModelled;
+use crate::cluster::names::topic;
+use crate::cluster::operator::GROUP_OFFSETS;
+use crate::cluster::state::is_working;
+use crate::cluster::view::controlled;
+use crate::tools::Edition;
+use crate::tools::java_hash::string_hash;
+
+/// The name of the client that gets the acknowledgements for `__consumer_offsets`.
+pub(crate) const COORDINATOR: &str = "group coordinator";
+
+/// The name of the client that gets the acknowledgements for the states, records and markers of all transactions.
+pub(crate) const TRANSACTIONS: &str = "transactions";
+
+/// The settings of `__consumer_offsets`. Kafka: `GroupCoordinatorService.groupMetadataTopicConfigs`.
+const OFFSETS_SETTINGS: [(&str, &str); 3] = [
+    ("compression.type", "producer"),
+    ("cleanup.policy", "compact"),
+    ("segment.bytes", "104857600"),
+];
+
+/// The topic with the states of all transactions.
+pub(crate) const TRANSACTION_STATE: &str = "__transaction_state";
+
+/// `transaction.state.log.num.partitions`
+pub(crate) const STATE_PARTITIONS: u32 = 50;
+
+/// The settings of `__transaction_state`. Kafka: `TransactionCoordinator.transactionStateTopicConfigs`.
+const STATE_SETTINGS: [(&str, &str); 4] = [
+    ("compression.type", "uncompressed"),
+    ("cleanup.policy", "compact"),
+    ("segment.bytes", "104857600"),
+    ("unclean.leader.election.enable", "false"),
+];
+
+/// Returns the client [`COORDINATOR`] or [`TRANSACTIONS`].
+pub(crate) fn writer(name: &str, partition: Partition) -> ClientConfig {
+    ClientConfig {
+        name: name.to_owned(),
+        kind: ClientKind::Producer(ProducerConfig {
+            partition,
+            acks: Acks::All,
+            batches: 0,
+            batch_records: 1,
+            retries: if name == TRANSACTIONS { u8::MAX } else { 0 },
+        }),
+    }
+}
+
+impl<'c, G: Guide<'c>> Cluster<'c, G> {
+    /// Returns the major and the minor number of the cluster's release.
+    pub(in crate::cluster) fn version(&self) -> (u32, u32) {
+        let preset = self.guide.preset().and_then(Edition::version_of_preset);
+        preset.unwrap_or(self.edition.release().version())
+    }
+
+    /// Refuses a feature that came after the cluster's release.
+    pub(in crate::cluster) fn require(&self, feature: &str, (major, minor): (u32, u32)) -> Result<(), NotModelled> {
+        match self.version() >= (major, minor) {
+            true => Ok(()),
+            false => Err(NotModelled(format!("{feature} needs Kafka {major}.{minor}"))),
+        }
+    }
+
+    /// Returns a setting of the brokers that is a number of milliseconds.
+    pub(in crate::cluster) fn millis(&self, name: &str, default: Span) -> Span {
+        let given = self.given.of_file(name).and_then(|ms| ms.parse::<u64>().ok());
+        given.map_or(default, |ms| Span::from_us(ms.saturating_mul(1_000)).min(NEVER))
+    }
+
+    /// Returns the client with this name.
+    pub(in crate::cluster) fn writer(&self, name: &str) -> Option<Node> {
+        let config = self.timed.world.config();
+        let mut clients = config.client_ids();
+        let writer = clients.find(|id| config.clients[usize::from(id.0)].name == name);
+        writer.map(Node::Client)
+    }
+
+    /// Creates `__consumer_offsets` if a client uses it for the first time.
+    pub(crate) fn create_offsets_topic(&mut self) -> Result<(), NotModelled> {
+        self.room_for_internal_topic(GROUP_OFFSETS)?;
+        if self.guide.plan().is_some() {
+            self.producer(COORDINATOR, false)?;
+        }
+        self.note_missing_brokers();
+        match self.create_internal(GROUP_OFFSETS, &OFFSETS_SETTINGS) {
+            true => Ok(()),
+            false => Err(NotModelled("this cluster has no consumer groups".to_owned())),
+        }
+    }
+
+    /// Notes that a real cluster of this size could not create `__consumer_offsets`.
+    fn note_missing_brokers(&mut self) {
+        let wanted = self.given.of_file("offsets.topic.replication.factor");
+        let wanted = wanted.and_then(|factor| factor.parse().ok()).unwrap_or(3);
+        if !self.has_topic(GROUP_OFFSETS) && self.timed.world.config().broker_ids().count() < wanted {
+            let text = format!(
+                "{GROUP_OFFSETS} gets fewer than {wanted} replicas; on a real cluster groups wait until offsets.topic.replication.factor is lower"
+            );
+            if self.guide.plan().is_some() {
+                self.jobs.note(&text);
+            }
+            self.guide.noted(self.timed.now(), text);
+        }
+    }
+
+    /// Returns the partition of `__consumer_offsets` that stores a group.
+    pub(in crate::cluster) fn partition_of_group(&self, group: &str) -> Option<Partition> {
+        self.partition_for(GROUP_OFFSETS, group)
+    }
+
+    /// Creates `__transaction_state` if a client uses it for the first time. Returns false if the cluster cannot have it.
+    pub(in crate::cluster) fn create_state_topic(&mut self) -> bool {
+        let config = self.timed.world.config();
+        let Some(index) = topic(config, TRANSACTION_STATE) else {
+            return false;
+        };
+        let min_isr = config.topics[usize::from(index.0)].settings.min_isr.to_string();
+        let settings = STATE_SETTINGS.into_iter().chain([(MIN_ISR, min_isr.as_str())]);
+        self.create_internal(TRANSACTION_STATE, &settings.collect::<Vec<_>>())
+    }
+
+    /// Creates a topic of a coordinator, if a client uses it for the first time. Returns false if the cluster cannot have it.
+    fn create_internal(&mut self, name: &str, settings: &[(&str, &str)]) -> bool {
+        let Some(index) = topic(self.timed.world.config(), name) else {
+            return false;
+        };
+        if !self.has_topic(name) {
+            self.order(Command::CreateTopic(index));
+            let owned = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
+            let settings: Vec<(String, String)> = settings.iter().map(owned).collect();
+            self.guide.configured(Some(name), &settings);
+            self.given.create(name, settings.into_iter().collect());
+            self.plan_upkeep();
+        }
+        true
+    }
+
+    /// Returns the partition of a coordinator's topic that stores this key.
+    ///
+    /// Kafka: `GroupMetadataManager.partitionFor`, `TransactionStateManager.partitionFor`.
+    pub(in crate::cluster) fn partition_for(&self, topic_name: &str, key: &str) -> Option<Partition> {
+        let config = self.timed.world.config();
+        let index = topic(config, topic_name)?;
+        let count = config.partitions_of(index).count();
+        let hash = string_hash(key).checked_abs().unwrap_or(0);
+        let number = hash.unsigned_abs() as usize % count.max(1);
+        config.partitions_of(index).nth(number)
+    }
+
+    /// Returns true if a partition of an existing topic has no leader that works.
+    pub(crate) fn lacks_a_leader(&self) -> bool {
+        let cluster = controlled(&self.timed.world);
+        let mut all = self.timed.world.config().all_partitions();
+        all.any(|partition| cluster.partition(partition).is_some() && self.working_leader(partition).is_none())
+    }
+
+    /// Returns the leader of a partition, if it works.
+    pub(in crate::cluster) fn working_leader(&self, partition: Partition) -> Option<BrokerId> {
+        let leader = controlled(&self.timed.world).partition(partition)?.leader?;
+        is_working(&self.timed.world, leader).then_some(leader)
+    }
+}
