@@ -8,7 +8,7 @@ use models::fact::Fact;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
 use models::{Kafka, World};
-use sim_core::{Failure, Instance, Op, Registered, Scratch, StepProperty};
+use sim_core::{Failure, Instance, Op, Registered, Scratch, SmallVec, StepProperty};
 
 use crate::properties::Liveness;
 use crate::quiescence::is_for_good;
@@ -151,17 +151,21 @@ impl Watch {
     }
 
     /// Returns the instances that read a slot touched by the last action, in order.
-    fn touched(&self, scratch: &Scratch<Kafka>) -> Vec<usize> {
-        let by_slot = scratch.touched.iter().flat_map(|place| &self.by_slot[*place]);
-        let mut readers: Vec<usize> = by_slot.copied().collect();
+    fn touched(&self, scratch: &Scratch<Kafka>) -> SmallVec<[usize; 14]> {
+        let mut readers = SmallVec::new();
+        for place in &scratch.touched {
+            readers.extend_from_slice(&self.by_slot[*place]);
+        }
         for (_, op) in &scratch.ops {
             let Op::Record(_, fact) = op else {
                 continue;
             };
             match (fact, fact.partition()) {
                 // The registration of a broker that lost data affects all its partitions, and so may the commit of a client.
-                (Fact::Registered(..) | Fact::Progress(_), _) => readers.extend(self.by_promise.values().flatten()),
-                (_, Some(partition)) => readers.extend(self.by_promise.get(&partition).into_iter().flatten()),
+                (Fact::Registered(..) | Fact::Progress(_), _) => {
+                    readers.extend(self.by_promise.values().flatten().copied())
+                }
+                (_, Some(partition)) => readers.extend(self.by_promise.get(&partition).into_iter().flatten().copied()),
                 (_, None) => {}
             }
         }
@@ -177,7 +181,7 @@ impl Watch {
 
     fn check(&self, world: &World<'_>, at: usize) -> Option<Violation> {
         let (instance, places) = &*self.instances[at];
-        let values: Vec<&Value> = places.iter().map(|place| &world.values()[*place]).collect();
+        let values: SmallVec<[&Value; 3]> = places.iter().map(|place| &world.values()[*place]).collect();
         let failure = (instance.check)(world.config(), &values).err()?;
         Some(Violation {
             property: instance.name,

@@ -52,6 +52,7 @@ pub struct Offer<M: Model> {
 
 impl<M: Model> Offer<M> {
     /// Creates an action without effects.
+    #[inline]
     pub fn new(action: Action<M>) -> Self {
         Self {
             action,
@@ -70,6 +71,7 @@ impl<M: Model> Offer<M> {
 
     /// Adds an operation.
     #[must_use]
+    #[inline(always)]
     pub fn op(mut self, slot: M::Slot, op: Op<M>) -> Self {
         self.ops.push((slot, op));
         self
@@ -77,6 +79,7 @@ impl<M: Model> Offer<M> {
 
     /// Adds a step.
     #[must_use]
+    #[inline(always)]
     pub fn step(mut self, node: M::Node, input: Input<M>) -> Self {
         self.steps.push((node, input));
         self

@@ -61,16 +61,24 @@ impl<'a, M: Model> Offers<'a, M> {
 
     /// Adds an offer that spends this fault. `complete` adds its effects, and is called only if the collector stores
     /// them.
+    #[inline(always)]
     pub fn add(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(Offer<M>) -> Offer<M>) {
-        let whole = |action| {
-            let offer = complete(Offer::new(action));
-            Offer { spends, ..offer }
-        };
         match &mut self.kept {
-            Kept::Whole(list) => list.push(whole(action)),
             Kept::Names(list) => list.push(Candidate { action, spends }),
-            Kept::One(wanted, found) if **wanted == action && found.is_none() => **found = Some(whole(action)),
-            Kept::One(..) => {}
+            Kept::One(wanted, found) if found.is_some() || **wanted != action => {}
+            Kept::Whole(_) | Kept::One(..) => self.keep(action, spends, complete),
+        }
+    }
+
+    /// Stores a complete offer. Few offers get here, so this code stays out of their callers.
+    #[inline(never)]
+    fn keep(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(Offer<M>) -> Offer<M>) {
+        let mut offer = complete(Offer::new(action));
+        offer.spends = spends;
+        match &mut self.kept {
+            Kept::Whole(list) => list.push(offer),
+            Kept::One(_, found) => **found = Some(offer),
+            Kept::Names(_) => unreachable!("names have no effects"),
         }
     }
 }

@@ -15,9 +15,16 @@ pub trait Sampler<M: Model> {
 
 /// The possible actions of a world, stored per slot. An update recomputes only changed slots.
 pub struct Enabled<M: Model> {
+    /// The actions of each slot that the fault budget allows.
     by_slot: Vec<Vec<Candidate<M>>>,
     /// The indexes of slots that offer at least one action, in order. Most slots offer none.
     busy: Vec<usize>,
+    /// Number of actions of all slots.
+    len: usize,
+    /// The kinds of faults that slots have offered, and whether the budget allows each.
+    faults: Vec<(M::Fault, bool)>,
+    /// The index of the budget, once a slot has offered a fault.
+    budget: Option<usize>,
 }
 
 impl<M: Model> Enabled<M> {
@@ -26,16 +33,21 @@ impl<M: Model> Enabled<M> {
         let mut enabled = Self {
             by_slot: Vec::new(),
             busy: Vec::new(),
+            len: 0,
+            faults: Vec::new(),
+            budget: None,
         };
         enabled.by_slot.resize_with(world.slots().len(), Vec::new);
-        for place in 0..world.slots().len() {
-            enabled.renew(world, place);
-        }
+        enabled.renew_all(world);
         enabled
     }
 
     /// Recomputes the actions of the slots that the last action touched.
     pub fn update(&mut self, world: &World<'_, M>, touched: &[usize]) {
+        let has_changed = |(fault, allowed): &(M::Fault, bool)| world.affords(Some(*fault)) != *allowed;
+        if self.budget.is_some_and(|budget| touched.contains(&budget)) && self.faults.iter().any(has_changed) {
+            return self.renew_all(world);
+        }
         for (at, place) in touched.iter().enumerate() {
             if !touched[..at].contains(place) {
                 self.renew(world, *place);
@@ -43,25 +55,46 @@ impl<M: Model> Enabled<M> {
         }
     }
 
+    fn renew_all(&mut self, world: &World<'_, M>) {
+        self.faults.clear();
+        (0..self.by_slot.len()).for_each(|place| self.renew(world, place));
+    }
+
     fn renew(&mut self, world: &World<'_, M>, place: usize) {
         let kept = &mut self.by_slot[place];
+        let before = kept.len();
         kept.clear();
         let (slot, value) = (world.slots()[place], &world.values()[place]);
         M::offers(world.config(), slot, value, &mut Offers::names(kept));
-        match (self.busy.binary_search(&place), kept.is_empty()) {
-            (Ok(at), true) => {
-                self.busy.remove(at);
+        kept.retain(|candidate| {
+            let Some(fault) = candidate.spends else { return true };
+            if let Some((_, allowed)) = self.faults.iter().find(|(known, _)| *known == fault) {
+                return *allowed;
             }
-            (Err(at), false) => self.busy.insert(at, place),
-            (Ok(_), false) | (Err(_), true) => {}
+            let budget = *self.budget.insert(world.index(M::faults()));
+            let allowed = M::allows(&world.values()[budget], fault);
+            self.faults.push((fault, allowed));
+            allowed
+        });
+        self.len = self.len - before + kept.len();
+        if (before == 0) != kept.is_empty() {
+            match self.busy.binary_search(&place) {
+                Ok(at) => _ = self.busy.remove(at),
+                Err(at) => self.busy.insert(at, place),
+            }
         }
     }
 
-    /// Collects the actions that the fault budget allows, in canonical order.
+    /// Collects the actions that the fault budget allows, in canonical order. `world` is the one of the last update.
     pub fn affordable<'e>(&'e self, world: &World<'_, M>, out: &mut Vec<&'e Candidate<M>>) {
+        debug_assert!(
+            (self.faults.iter()).all(|(fault, allowed)| world.affords(Some(*fault)) == *allowed),
+            "an update follows each change of the budget"
+        );
         out.clear();
-        let offered = self.busy.iter().flat_map(|place| &self.by_slot[*place]);
-        let mut affords = world.affording();
-        out.extend(offered.filter(|candidate| affords(candidate.spends)));
+        out.reserve(self.len);
+        for place in &self.busy {
+            out.extend(&self.by_slot[*place]);
+        }
     }
 }

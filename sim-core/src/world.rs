@@ -64,17 +64,19 @@ impl Directory {
         self.table[row] = (key, place as u32);
     }
 
+    #[inline]
     fn row(&self, key: u64) -> usize {
         (key.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> self.shift) as usize
     }
 
+    #[inline]
     fn find(&self, key: u64) -> Option<usize> {
         let mut row = self.row(key);
         loop {
             match self.table[row] {
                 (_, EMPTY) => return None,
                 (known, place) if known == key => return Some(place as usize),
-                _ => row = (row + 1) % self.table.len(),
+                _ => row = (row + 1) & (self.table.len() - 1),
             }
         }
     }
@@ -118,6 +120,7 @@ pub struct Scratch<M: Model> {
     effects: Effects<M>,
     names: Vec<M::Slot>,
     places: Vec<usize>,
+    /// The values of a footprint during its step, and placeholders between steps.
     lent: Vec<M::Value>,
 }
 
@@ -252,7 +255,7 @@ impl<'m, M: Model> World<'m, M> {
     }
 
     /// Returns [`affords`](Self::affords) for many faults in turn. It finds the budget only once.
-    pub(crate) fn affording(&self) -> impl FnMut(Option<M::Fault>) -> bool {
+    fn affording(&self) -> impl FnMut(Option<M::Fault>) -> bool {
         let mut budget = None;
         move |fault| {
             fault.is_none_or(|fault| {
@@ -267,9 +270,11 @@ impl<'m, M: Model> World<'m, M> {
     pub fn find(&self, action: &Action<M>) -> Option<Offer<M>> {
         let slot = M::offered_by(&self.config, action);
         let place = self.directory.find(M::key(slot));
-        let offered = place.and_then(|place| Offers::find(&*self.config, slot, &self.values[place], action));
-        let offered = offered.filter(|offer| self.affords(offer.spends));
-        offered.or_else(|| M::scripted(&self.config, action))
+        let mut offered = place.and_then(|place| Offers::find(&*self.config, slot, &self.values[place], action));
+        if !offered.as_ref().is_some_and(|offer| self.affords(offer.spends)) {
+            offered = M::scripted(&self.config, action);
+        }
+        offered
     }
 
     /// Performs exactly one action. Its effects are in `scratch` afterwards.
@@ -294,23 +299,18 @@ impl<'m, M: Model> World<'m, M> {
     fn step(&mut self, node: M::Node, input: &Input<M>, chooser: &mut dyn Chooser, scratch: &mut Scratch<M>) {
         outcome::footprint(&*self.config, node, input, &mut scratch.names);
         scratch.places.clear();
-        for at in 0..scratch.names.len() {
-            let place = self.index(scratch.names[at]);
-            scratch.places.push(place);
-            scratch.touched.push(place);
-            scratch.lent.push(core::mem::take(&mut self.values[place]));
+        scratch
+            .places
+            .extend(scratch.names.iter().map(|name| self.index(*name)));
+        scratch.touched.extend_from_slice(&scratch.places);
+        let lent = scratch.places.len();
+        if scratch.lent.len() < lent {
+            scratch.lent.resize_with(lent, Default::default);
         }
-        outcome::run(
-            &*self.config,
-            node,
-            input,
-            &mut scratch.lent,
-            chooser,
-            &mut scratch.effects,
-        );
-        for (place, value) in scratch.places.iter().zip(scratch.lent.drain(..)) {
-            self.values[*place] = value;
-        }
+        self.swap_lent(scratch);
+        let values = &mut scratch.lent[..lent];
+        outcome::run(&*self.config, node, input, values, chooser, &mut scratch.effects);
+        self.swap_lent(scratch);
         scratch.armed.append(&mut scratch.effects.armed);
         scratch.stamped.append(&mut scratch.effects.stamped);
         scratch.choices.append(&mut scratch.effects.choices);
@@ -323,6 +323,13 @@ impl<'m, M: Model> World<'m, M> {
             self.operate(slot, op, scratch);
         }
         scratch.effects.ops = ops;
+    }
+
+    /// Exchanges the values of a footprint with the placeholders of the scratch.
+    fn swap_lent(&mut self, scratch: &mut Scratch<M>) {
+        for (place, lent) in scratch.places.iter().zip(&mut scratch.lent) {
+            core::mem::swap(&mut self.values[*place], lent);
+        }
     }
 
     fn operate(&mut self, slot: M::Slot, op: Op<M>, scratch: &mut Scratch<M>) {

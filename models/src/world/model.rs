@@ -34,6 +34,7 @@ impl Model for Kafka {
         slots::layout(config)
     }
 
+    #[inline]
     fn key(slot: Slot) -> u64 {
         slot.key()
     }

@@ -34,6 +34,9 @@ pub fn seed_under_way() -> Option<u64> {
 /// that are down then stay down.
 const STAYS_DOWN: u64 = 3;
 
+/// Most runs have fewer decisions.
+const DECISIONS_USUAL: usize = 256;
+
 /// Returns whether a run collects its states: at first one in 16 runs, later one in 1,000, so that they fit in memory.
 fn collects_states(at: u64) -> bool {
     at.is_multiple_of(if at < 1 << 16 { 16 } else { 1_000 })
@@ -71,7 +74,7 @@ pub struct Outcome {
 /// Runs one seed after the other from the same initial state.
 pub struct Runner<'c> {
     config: &'c Config,
-    initial: Vec<Value>,
+    initial: World<'c>,
     /// Switches that settling read.
     reads: u128,
     watch: Watch,
@@ -98,7 +101,7 @@ impl<'c> Runner<'c> {
             config,
             watch,
             reads: config.reads.take(),
-            initial: world.into_values(),
+            initial: world,
             sampler: plan.sampler,
             steps_max: plan.steps_max,
         }
@@ -116,8 +119,7 @@ impl<'c> Runner<'c> {
 
     fn journal(&mut self, seed: u64, at: u64) -> (Outcome, Vec<Decision<Kafka>>) {
         SEED_UNDER_WAY.set(Some(seed));
-        let mut world = World::new(self.config);
-        world.set_values(self.initial.clone());
+        let mut world = self.initial.clone();
         let mut rest = Stream::new(seed, Purpose::Rest);
         let stays_down = self.stays_down(&mut rest);
         let mut journal = Journal {
@@ -126,7 +128,7 @@ impl<'c> Runner<'c> {
                 seed,
                 ..Outcome::default()
             },
-            decisions: Vec::new(),
+            decisions: Vec::with_capacity(self.steps_max.min(DECISIONS_USUAL)),
             steps_max: self.steps_max,
             stays_down,
             fingerprint: None,

@@ -1,8 +1,6 @@
 //! Swarm sampling: each run draws its own fault kinds and weights, so that different runs behave differently.
 //! After Groce et al., "Swarm testing" (ISSTA 2012).
 
-use std::collections::BTreeMap;
-
 use models::Kafka;
 use models::config::Config;
 use models::message::Lane;
@@ -10,6 +8,7 @@ use models::state::slots::Slot;
 use models::terms::actions::{Event, Timer};
 use models::terms::faults::Fault;
 use models::terms::ids::Node;
+use rustc_hash::FxHashMap;
 use sim_core::{Action, Candidate, Purpose, Sampler, Stream};
 
 /// Number of action classes with their own weight.
@@ -27,7 +26,7 @@ pub struct Swarm {
     classes: [u32; CLASSES],
     faults: Vec<u32>,
     /// Index of each node in `nodes`.
-    places: BTreeMap<Node, usize>,
+    places: FxHashMap<Node, usize>,
     nodes: Vec<u32>,
     /// Weight of each pair of nodes, ordered by sender. Empty in clusters with too many pairs.
     lanes: Vec<u32>,
@@ -47,7 +46,7 @@ impl Swarm {
         // Fault kinds from `Snapshot` on are drawn last, so that older seeds keep their runs.
         let (early, late) = Fault::ALL.split_at(Fault::Snapshot as usize);
         let mut faults: Vec<u32> = early.iter().map(|_| draw(FAULT_WEIGHTS)).collect();
-        let places: BTreeMap<Node, usize> = config.nodes().zip(0..).collect();
+        let places: FxHashMap<Node, usize> = config.nodes().zip(0..).collect();
         let nodes: Vec<u32> = config.nodes().map(|_| draw(&[1, 4, 16])).collect();
         let pairs = Some(nodes.len().pow(2)).filter(|pairs| *pairs <= PAIRS_MAX);
         let lanes = (0..pairs.unwrap_or(0)).map(|_| draw(&[1, 8, 8, 8])).collect();
@@ -69,6 +68,7 @@ impl Swarm {
         }
     }
 
+    #[inline]
     fn weight(&self, candidate: &Candidate<Kafka>) -> u32 {
         if let Some(fault) = candidate.spends {
             return if self.step < self.calm_until {
@@ -81,8 +81,8 @@ impl Swarm {
         let place = |node: &Node| self.places.get(node).copied();
         let node = node.and_then(|node| place(&node));
         let lane = match &candidate.action {
-            Action::Deliver(Slot::Queue(from, to, _)) => {
-                let pair = place(from).zip(place(to));
+            Action::Deliver(Slot::Queue(from, ..)) => {
+                let pair = place(from).zip(node);
                 let lane = pair.and_then(|(from, to)| self.lanes.get(from * self.nodes.len() + to));
                 lane.copied().unwrap_or(8)
             }

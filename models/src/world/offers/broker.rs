@@ -2,7 +2,7 @@
 
 use sim_core::{Action, Hold, Input, Offer, Op};
 
-use super::parts::{Offers, environment, firing, to_keepers};
+use super::parts::{Offers, cost, environment, firing, to_keepers};
 use super::{hosting, raft_host, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, Pace};
@@ -15,13 +15,11 @@ use crate::terms::{BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark,
 
 pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
     let me = Node::Broker(id);
-    let simple = |event, fault, local| environment(event).spending(fault).step(me, Input::Local(local));
-    out.extend(
-        life.timers
-            .ready()
-            .iter()
-            .map(|timer| firing_of_life(config, id, life, *timer)),
-    );
+    for timer in life.timers.ready() {
+        out.add(Action::Fire(me, *timer), cost(*timer), |_| {
+            firing_of_life(config, id, life, *timer)
+        });
+    }
     if !life.is_up() {
         return of_a_broker_that_is_down(config, id, life, out);
     }
@@ -32,9 +30,8 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
     fault(Event::Power(id), Fault::Power, &|offer| {
         end(config, offer, id, End::Power)
     });
-    let failed = Input::Local(Local::Disk(Disk::Failed));
     fault(Event::FailDisk(id), Fault::DirFail, &|offer| {
-        end(config, offer, id, End::Kill).step(me, failed.clone())
+        end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)))
     });
     // Differs from Kafka: the broker halts as soon as the disk is full, not at its next append.
     fault(Event::FillDisk(id), Fault::FullDisk, &|offer| {
@@ -46,7 +43,9 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         });
     }
     if matches!(life.stage, Stage::Serving | Stage::Loaded) {
-        out.push(simple(Event::Stop(id), Fault::Stop, Local::Stop));
+        fault(Event::Stop(id), Fault::Stop, &|offer| {
+            offer.step(me, Input::Local(Local::Stop))
+        });
     }
     if life.timers.is_frozen() {
         out.push(resume(config, id));
@@ -264,10 +263,12 @@ pub(super) fn of_replica(
             order.step(me, Input::Commanded(command.clone())).spending(Fault::Admin)
         }));
     }
-    out.extend(replica.timers.ready().iter().map(|timer| match timer {
-        Timer::Exit(_) => end(config, Offer::new(Action::Fire(me, *timer)), id, End::Exit),
-        timer => hosting::followed(config, firing(me, *timer)),
-    }));
+    for timer in replica.timers.ready() {
+        out.add(Action::Fire(me, *timer), cost(*timer), |offer| match timer {
+            Timer::Exit(_) => end(config, offer, id, End::Exit),
+            timer => hosting::followed(config, firing(me, *timer)),
+        });
+    }
 }
 
 pub(super) fn of_faults(config: &Config, faults: &Faults, out: &mut Offers<'_>) {

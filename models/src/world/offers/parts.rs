@@ -55,30 +55,39 @@ pub(super) fn to_keepers(config: &Config, offer: Offer<Kafka>, mark: Mark) -> Of
 }
 
 pub(super) fn fire(node: Node, timers: &[Timer], out: &mut Offers<'_>) {
-    out.extend(timers.iter().map(|timer| firing(node, *timer)));
+    for timer in timers {
+        out.add(Action::Fire(node, *timer), cost(*timer), |_| firing(node, *timer));
+    }
 }
 
 pub(super) fn firing(node: Node, timer: Timer) -> Offer<Kafka> {
-    let offer = Offer::new(Action::Fire(node, timer)).step(node, Input::Fired(timer));
+    let mut offer = Offer::new(Action::Fire(node, timer)).step(node, Input::Fired(timer));
+    offer.spends = cost(timer);
+    offer
+}
+
+/// Returns the fault that a timer spends when it fires.
+pub(super) fn cost(timer: Timer) -> Option<Fault> {
     match timer {
-        Timer::Lag(..) | Timer::Request | Timer::ProduceWait(..) | Timer::ReadReplica => offer.spending(Fault::Expiry),
-        Timer::Session(_) | Timer::Balance | Timer::FirstBalance | Timer::Retry | Timer::Heartbeat => offer,
-        Timer::FetchWait(..) | Timer::FetchBackoff(_) | Timer::Checkpoint(_) | Timer::Slice(..) => offer,
-        Timer::ClientRetry | Timer::Delivery | Timer::IsrCheck | Timer::Propose(_) => offer,
-        Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::LookAgain(_) => offer,
-        Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => offer,
-        Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => offer,
-        Timer::Coordinator(..) | Timer::Lookup(_) => offer,
+        Timer::Lag(..) | Timer::Request | Timer::ProduceWait(..) | Timer::ReadReplica => Some(Fault::Expiry),
+        Timer::Session(_) | Timer::Balance | Timer::FirstBalance | Timer::Retry | Timer::Heartbeat => None,
+        Timer::FetchWait(..) | Timer::FetchBackoff(_) | Timer::Checkpoint(_) | Timer::Slice(..) => None,
+        Timer::ClientRetry | Timer::Delivery | Timer::IsrCheck | Timer::Propose(_) => None,
+        Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::LookAgain(_) => None,
+        Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => None,
+        Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => None,
+        Timer::Coordinator(..) | Timer::Lookup(_) => None,
     }
 }
 
 /// Session timeouts. Without a clock they are free for an unreachable broker. For any other broker they spend an
 /// `expiry` fault.
 pub(super) fn fire_sessions(config: &Config, keeper: Node, timers: &[Timer], silent: &Silences, out: &mut Offers<'_>) {
-    out.extend(timers.iter().map(|timer| match timer {
-        Timer::Session(id) if config.pace == Pace::Free && !silent.concern(*id) => {
-            firing(keeper, *timer).spending(Fault::Expiry)
-        }
-        timer => firing(keeper, *timer),
-    }));
+    for timer in timers {
+        let spends = match timer {
+            Timer::Session(id) if config.pace == Pace::Free && !silent.concern(*id) => Some(Fault::Expiry),
+            timer => cost(*timer),
+        };
+        out.add(Action::Fire(keeper, *timer), spends, |_| firing(keeper, *timer));
+    }
 }

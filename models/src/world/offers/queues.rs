@@ -20,7 +20,12 @@ pub(super) fn of_queue(
     out: &mut Offers<'_>,
 ) {
     let slot = Slot::Queue(from, to, lane);
-    out.extend(arrival(config, (from, to, lane), queue).map(|offer| hosting::followed(config, offer)));
+    if queue.is_bounced() || queue.head().is_some() {
+        out.add(Action::Deliver(slot), None, |_| {
+            let arrival = arrival(config, (from, to, lane), queue);
+            hosting::followed(config, arrival.expect("the queue has an arrival"))
+        });
+    }
     if let Some(msg) = queue.overdue() {
         let received = Input::Received {
             from,
@@ -70,14 +75,14 @@ fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
         return out.push(twice.op(slot, Op::Repeat));
     }
     let back = Slot::Queue(to, from, lane);
-    let reset = environment(Event::Reset(from, to, lane)).spending(Fault::Reset);
     // The final message of a process arrives over its own connection, which is separate from that of the next process.
     let ended = queue.messages().last().is_some_and(Msg::is_farewell);
-    out.push(
-        reset
+    let reset = Action::Environment(Event::Reset(from, to, lane));
+    out.add(reset, Some(Fault::Reset), |offer| {
+        offer
             .op(slot, if ended { Op::Break } else { Op::Reset })
-            .op(back, Op::Reset),
-    );
+            .op(back, Op::Reset)
+    });
     // ZooKeeper handles the requests of a session in order, regardless of the connection. So does its client with the
     // responses.
     if [from, to].contains(&Node::ZooKeeper) {
@@ -85,8 +90,10 @@ fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
     }
     // Only a request can be handled after its connection has closed. Responses from a closed connection are dropped.
     if queue.messages().first().is_some_and(Msg::is_request) {
-        let late = environment(Event::Late(from, to, lane)).spending(Fault::Late);
-        out.push(late.op(slot, Op::Outlive).op(slot, Op::Reset).op(back, Op::Reset));
+        let late = Action::Environment(Event::Late(from, to, lane));
+        out.add(late, Some(Fault::Late), |offer| {
+            offer.op(slot, Op::Outlive).op(slot, Op::Reset).op(back, Op::Reset)
+        });
     }
 }
 
