@@ -88,6 +88,23 @@ fn properties_see_the_same_values_in_worlds_that_need_a_condition_of_the_rule() 
     }
 }
 
+#[test]
+fn steps_at_once_hide_only_a_commit_with_an_isr_that_already_has_the_minimum_size() {
+    for (min_isr, hidden) in [(1, 1), (2, 0)] {
+        let mut case = Case::new("kip-320", 2, 1, &[Expiry]);
+        case.config.topics[0].settings.min_isr = min_isr;
+        let space = case.space(Reference::Whole);
+        let all = observe(&space, 100_000).expect("the world is small");
+        let reduced = observe(&space.with_steps_at_once(case.at_once()), u64::MAX).expect("there is no limit");
+        let expected = Missed {
+            facts: hidden,
+            ..Missed::default()
+        };
+        assert_eq!(all.missed_by(&reduced), expected, "minimum ISR {min_isr}");
+        assert_eq!(all.violated, reduced.violated);
+    }
+}
+
 /// Lets each of these offers go first that meets the general conditions and changes no slot of the controller.
 struct Hasty(fn(&Offer<Kafka>) -> bool);
 

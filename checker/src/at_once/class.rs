@@ -44,7 +44,7 @@ pub enum Class {
     /// Metadata reaches a leader that has this state of the partition from the response to its ISR proposal.
     KnownIsr,
     /// Metadata reaches a leader before the response to its proposal of a larger ISR. The leader already counts the members of both ISRs
-    /// (KIP-497).
+    /// (KIP-497). Its commits report another size of the ISR, so both sizes must reach the minimum ISR.
     ProposedIsr,
     /// A response to an ISR proposal of an older leader epoch. The broker ignores it, and its leader epoch only rises.
     OldProposal,

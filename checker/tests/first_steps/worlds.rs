@@ -138,7 +138,8 @@ impl Case {
         }
     }
 
-    fn at_once(&self) -> Box<Steps<'_>> {
+    /// Returns the steps that commute.
+    pub fn at_once(&self) -> Box<Steps<'_>> {
         let states: Vec<_> = self.properties().filter_map(|entry| entry.states).collect();
         Box::new(Steps::new(&self.config, &states).expect("a KRaft cluster without a clock"))
     }
