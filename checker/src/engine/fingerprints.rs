@@ -20,8 +20,8 @@ const REST_BITS: u32 = 46;
 const DISTANCE_MAX: u64 = 3;
 /// The fewest lines for which the rest of a fingerprint has at most [`REST_BITS`] bits.
 const LINES_MIN: usize = 1 << (64 - PARTITION_BITS - REST_BITS);
-/// Maximum length of a small set.
-const FEW_MAX: usize = LINES_MIN * PLACES / 10 * 7;
+/// Maximum length of a small set. Its rows then need about the memory of the smallest large set.
+const FEW_MAX: usize = LINES_MIN * 6;
 /// Rows of a new set.
 const FIRST_ROWS: usize = 1 << 8;
 
@@ -125,8 +125,8 @@ impl Fingerprints {
     pub(super) fn growth(&self, more: usize) -> u64 {
         match self {
             Self::Few(few) if few.len + more > FEW_MAX => LINES_MIN as u64 * 64,
-            Self::Few(few) if (few.len + more) * 3 <= few.rows.len() * 2 => 0,
-            Self::Few(few) => few.rows.len() as u64 * 16,
+            Self::Few(few) if few.has_room(more) => 0,
+            Self::Few(few) => (few.len + more) as u64 * 16,
             Self::Many(many) if (many.len + more) * 5 <= many.lines.len() * PLACES * 4 => 0,
             Self::Many(many) => many.more_lines() as u64 * 64,
         }
@@ -140,10 +140,16 @@ pub(super) struct Few {
 }
 
 impl Few {
+    #[inline]
     fn home(&self, fingerprint: u64) -> usize {
-        (fingerprint << PARTITION_BITS >> 40) as usize & (self.rows.len() - 1)
+        (((fingerprint << PARTITION_BITS >> 32) * self.rows.len() as u64) >> 32) as usize
     }
 
+    fn has_room(&self, more: usize) -> bool {
+        (self.len + more) * 5 <= self.rows.len() * 4
+    }
+
+    #[inline]
     fn insert(&mut self, fingerprint: u64) -> bool {
         // Zero marks a free row. One fingerprint of all counts as its neighbour.
         let fingerprint = fingerprint.max(1);
@@ -152,19 +158,25 @@ impl Few {
             if self.rows[row] == fingerprint {
                 return false;
             }
-            row = (row + 1) & (self.rows.len() - 1);
+            row = if row + 1 == self.rows.len() { 0 } else { row + 1 };
         }
         self.rows[row] = fingerprint;
         self.len += 1;
-        if self.len * 3 > self.rows.len() * 2 {
-            let doubled = vec![0; self.rows.len() * 2];
-            let rows = std::mem::replace(&mut self.rows, doubled);
-            self.len = 0;
-            for fingerprint in rows.into_iter().filter(|row| *row != 0) {
-                self.insert(fingerprint);
-            }
+        if !self.has_room(0) {
+            self.grow();
         }
         true
+    }
+
+    /// Adds a quarter of the rows. Rows are nearly in the order of their fingerprints, so both lists are read and written in order.
+    #[cold]
+    fn grow(&mut self) {
+        let larger = vec![0; self.rows.len() / 4 * 5];
+        let rows = std::mem::replace(&mut self.rows, larger);
+        self.len = 0;
+        for fingerprint in rows.into_iter().filter(|row| *row != 0) {
+            self.insert(fingerprint);
+        }
     }
 }
 
