@@ -198,6 +198,16 @@ pub fn search_in_order<'s, 'c>(
     search.run_watched(system, watch)
 }
 
+/// Like [`search_in_order`], with the report of [`search`].
+pub fn check_in_order(
+    search: &Search,
+    space: &Interned<'_, Kafka>,
+    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
+) -> CompactReport<Decision<Kafka>> {
+    let system = InternedSystem::new(space);
+    engine::systems::search(&system, search, watch).summary(|trace| system.decisions(trace))
+}
+
 /// Explores all states of a cluster and their steps, with the optimization level of this crate.
 ///
 /// # Errors

@@ -4,8 +4,8 @@
 //! |---|---|
 //! | [`system`] | interface of searchable systems: [`System`], [`Steps`], [`Findings`] |
 //! | [`sample`] | random runs of clusters, quorums and any system, with one file per sampling strategy |
-//! | [`search`] | breadth-first, depth-first, iterative deepening; verdicts; liveness |
-//! | [`engine`] | exhaustive search of a model: threads, fingerprints, checkpoints |
+//! | [`search`] | options and verdicts of a search of any system; liveness |
+//! | [`engine`] | exhaustive search of systems and models: threads, fingerprints, checkpoints |
 //! | [`interned`] | any model as a world for [`engine`]: every value has an ID, and every local step runs once |
 //! | [`at_once`] | steps of a cluster that a search takes at once |
 //! | [`spec`] | published replication specifications and two-phase commit, with their exact state counts |

@@ -130,6 +130,7 @@ impl<S: System + ?Sized> Default for Steps<S> {
 impl<S: System + ?Sized> Steps<S> {
     /// Adds a step and returns its findings, so that the caller can judge the step: `steps.add(action,
     /// next).reached("committed")`.
+    #[inline]
     pub fn add(&mut self, action: S::Action, state: S::State) -> &mut Findings {
         let found = Findings::default();
         self.list.push(Step { action, state, found });
@@ -196,6 +197,7 @@ impl Findings {
         self.0.as_ref().map_or(&[], |names| &names.reached)
     }
 
+    #[inline]
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_none()
     }

@@ -1,12 +1,12 @@
-//! The engine finds the same as a plain search that calculates all steps of each state.
+//! A search with moves finds the same as one of whole states, which calculates all steps of each state.
 
 use std::ops::ControlFlow;
 
 use checker::Search;
 use checker::at_once::Steps;
-use checker::cluster::{answers_a_fetch, interned, search, search_in_order};
+use checker::cluster::{answers_a_fetch, check_in_order, interned, search};
 use checker::engine::{Compact, CompactReport, CompactVerdict, Stopped};
-use checker::interned::{Interned, InternedSystem};
+use checker::interned::Interned;
 use checker::properties::{REGISTERED, STEP};
 use checker::search::OnViolation;
 use models::Kafka;
@@ -28,16 +28,14 @@ fn found(space: &Interned<'_, Kafka>, bounds: &Compact) -> Found {
     report.expect("a temporary file can be written")
 }
 
-/// Searches with the plain search and with the engine.
+/// Searches whole states, and then with moves.
 fn both(space: &Interned<'_, Kafka>, bounds: &Compact) -> [Found; 2] {
-    let system = InternedSystem::new(space);
     let plain = Search {
         max_depth: bounds.max_depth,
         on_violation: bounds.on_violation,
         ..Search::breadth_first()
     };
-    let plain = search_in_order(&plain, &system, &mut |_| ControlFlow::Continue(()));
-    let plain = CompactReport::of(plain, |trace| system.decisions(trace));
+    let plain = check_in_order(&plain, space, &mut |_| ControlFlow::Continue(()));
     [plain, found(space, bounds)]
 }
 

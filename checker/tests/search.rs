@@ -470,6 +470,80 @@ reached    0 of 1 witness; never: went down
     assert_eq!(bounded, expected);
 }
 
+/// One step from the start to each of `WIDTH` states, and one from each of those to a further state. Levels have many rounds.
+struct Fan {
+    bad: u32,
+    /// Judging this state panics.
+    broken: Option<u32>,
+}
+
+const WIDTH: u32 = 70_000;
+
+impl System for Fan {
+    type State = u32;
+    type Action = u32;
+
+    fn initial(&self) -> Vec<u32> {
+        vec![0, 0]
+    }
+
+    fn successors(&self, at: &u32, steps: &mut Steps<Self>) {
+        let targets = if *at == 0 {
+            1..=WIDTH
+        } else {
+            at + WIDTH..=(at + WIDTH).min(2 * WIDTH)
+        };
+        targets.for_each(|to| _ = steps.add(to, to));
+    }
+
+    fn properties(&self) -> Vec<&'static str> {
+        vec!["good"]
+    }
+
+    fn judge(&self, at: &u32, found: &mut Findings) {
+        assert_ne!(Some(*at), self.broken);
+        if *at == self.bad {
+            found.violated("good");
+        }
+    }
+}
+
+#[test]
+fn a_wide_search_ends_at_the_same_step_with_any_number_of_threads() {
+    let fan = Fan {
+        bad: WIDTH + 66_000,
+        broken: None,
+    };
+    for threads in [1, 3] {
+        let run = |search: Search| search.run_on(threads, &fan, &mut |_| ControlFlow::Continue(()));
+        let report = run(Search::breadth_first());
+        let Verdict::Violated { trace, .. } = &report.verdict else {
+            panic!("{report}")
+        };
+        assert_eq!(trace.states().copied().collect::<Vec<_>>(), [0, 66_000, fan.bad]);
+        assert_eq!((report.levels, report.transitions), (vec![1, 70_000, 66_000], 136_000));
+        let full = run(Search::breadth_first().max_states(100_000));
+        assert_eq!(
+            (full.stopped_by(), full.states, full.transitions),
+            (Some(Why::MaxStates), 100_000, 100_000)
+        );
+    }
+}
+
+#[test]
+fn a_panic_of_a_system_ends_all_threads() {
+    let fan = Fan {
+        bad: 0,
+        broken: Some(WIDTH + 1_000),
+    };
+    let search = || {
+        Search::breadth_first()
+            .count_all()
+            .run_on(3, &fan, &mut |_| ControlFlow::Continue(()))
+    };
+    assert!(std::panic::catch_unwind(search).is_err());
+}
+
 fn toys() -> impl Strategy<Value = Toy> {
     let edges = prop::collection::vec(prop::collection::btree_set(0..30_u8, 0..4), 30);
     let set = || prop::collection::btree_set(0..30_u8, 0..3);

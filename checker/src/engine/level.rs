@@ -6,7 +6,7 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 
 use super::block::Block;
 use super::checkpoint::{Reader, Writer};
-use super::shared::{BLOCK, ROUND};
+use super::phases::{BLOCK, ROUND};
 
 /// Blocks of states, first in, first out.
 #[derive(Default)]

@@ -41,7 +41,6 @@ impl Thread<'_, '_> {
     #[inline]
     fn look_up(&mut self, offer: u32) {
         let number = self.move_of(offer);
-        self.goes_on |= self.moves.moves[number as usize].goes_on;
         self.list.push(number);
     }
 
@@ -88,7 +87,6 @@ impl Thread<'_, '_> {
                 if place < SLEEPERS && earlier >> place & 1 != 0 && self.list.len() < SLEEPERS {
                     sleeping |= u64::from(known.writes & step == 0) << self.list.len();
                 }
-                self.goes_on |= known.goes_on;
                 self.list.push(*number);
             } else if self.changed.get(next) != Some(&known.slot) {
                 self.look_up(known.offer);

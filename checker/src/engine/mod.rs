@@ -1,8 +1,17 @@
-//! Exhaustive breadth-first search in which each state carries its moves.
+//! The exhaustive search, for worlds of slots and for any [`System`](crate::System).
 //!
 //! | file | job |
 //! |---|---|
-//! | `bounds`, `report` | bounds and result of a search |
+//! | `bounds`, `tally`, `report` | bounds, counts and result of a search |
+//! | `levels` | the breadth-first loop |
+//! | `phases` | the phases of a round on all threads |
+//! | `parents` | steps to each state |
+//! | `systems` | whole states of a system |
+//!
+//! In a world of slots, each state carries its moves:
+//!
+//! | file | job |
+//! |---|---|
 //! | `source` | interface of the worlds that can be searched |
 //! | `moves`, `learning` | known moves, their outcomes and verdicts; new ones from the world |
 //! | `listing` | the moves of a new state |
@@ -11,9 +20,8 @@
 //! | `block`, `level` | states to expand |
 //! | `known`, `fingerprints` | set of the known states |
 //! | `recent` | cache of fingerprints |
-//! | `parents` | steps to each state |
-//! | `thread`, `shared` | the phases of a round, and the data of all threads |
-//! | `walk` | levels, bounds, counts |
+//! | `thread`, `shared` | the work of each phase, and the data of all threads |
+//! | `walk` | rounds and memory |
 //! | `checkpoint` | a search in a file |
 //! | `together` | a search of several processes |
 //!
@@ -30,14 +38,18 @@ mod fingerprints;
 mod known;
 mod learning;
 mod level;
+mod levels;
 mod listing;
 mod memo;
 mod moves;
 mod parents;
+mod phases;
 mod recent;
 mod report;
 mod shared;
 pub(crate) mod source;
+pub(crate) mod systems;
+mod tally;
 mod thread;
 mod together;
 mod walk;
@@ -53,6 +65,7 @@ pub use source::{Change, Marks};
 
 use crate::interned::{Interned, KINDS, Shareable};
 use crate::search::Progress;
+use tally::Names;
 
 /// Searches a world within these bounds, and reports progress to `watch`.
 ///
@@ -76,39 +89,13 @@ pub(crate) fn search_world<M: Shareable>(
 ) -> Result<CompactReport<Decision<M>>, Trouble> {
     let names = space.properties().len().max(space.witnesses().len());
     assert!(names <= 32, "a set of properties or witnesses has 32 bits");
-    let found = walk::search(bounds, world, watch)?;
-    let counts = &found.counts;
-    let count = |(at, name): (usize, &&'static str)| Counted {
-        name,
-        violating_states: counts.states[at],
-        violating_steps: counts.steps[at],
+    let (found, steps) = walk::search(bounds, world, watch)?;
+    let names = Names {
+        properties: space.properties(),
+        witnesses: space.witnesses(),
+        kinds: &KINDS,
     };
-    let reached = |(at, name): (usize, &&'static str)| {
-        let depth = found.reached.iter().position(|reached| reached >> at & 1 != 0);
-        (*name, depth)
-    };
-    let verdict = match (&found.violation, found.stopped) {
-        (Some(path), _) => CompactVerdict::Violated {
-            property: space.properties()[path.property],
-            trace: space.single_steps(&path.steps),
-        },
-        (None, Some(stopped)) => CompactVerdict::Inconclusive(stopped),
-        (None, None) => CompactVerdict::Holds,
-    };
-    let kinds = KINDS.iter().zip(&counts.kinds);
-    Ok(CompactReport {
-        verdict,
-        states: found.levels.iter().sum(),
-        transitions: counts.transitions,
-        complete_to: found.complete_to,
-        frontier: found.frontier,
-        digest: counts.digest,
-        properties: space.properties().iter().enumerate().map(count).collect(),
-        witnesses: space.witnesses().iter().enumerate().map(reached).collect(),
-        kinds: kinds.map(|(name, count)| (*name, *count)).collect(),
-        exact: bounds.exact,
-        memory: found.memory,
-        unsaved: found.unsaved,
-        levels: found.levels,
-    })
+    Ok(CompactReport::new(found, &names, bounds.exact, || {
+        space.single_steps(&steps)
+    }))
 }

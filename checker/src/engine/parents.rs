@@ -31,20 +31,20 @@ impl Siblings {
 
     /// Adds a state: its parent, and the number of the step among all steps of the parent.
     #[inline]
-    pub(super) fn push(&mut self, parent: u64, step: u16) {
+    pub(super) fn push(&mut self, parent: u64, step: u32) {
         write(parent - self.last, &mut self.bytes);
         write(u64::from(step), &mut self.bytes);
         self.last = parent;
     }
 
-    fn states(&self) -> impl Iterator<Item = (u64, u16)> {
+    fn states(&self) -> impl Iterator<Item = (u64, u32)> {
         let (mut at, mut parent) = (0, self.parent);
         std::iter::from_fn(move || {
             if at == self.bytes.len() {
                 return None;
             }
             parent += read(&self.bytes, &mut at);
-            Some((parent, read(&self.bytes, &mut at) as u16))
+            Some((parent, read(&self.bytes, &mut at) as u32))
         })
     }
 }
@@ -73,7 +73,7 @@ pub(super) fn read(bytes: &[u8], at: &mut usize) -> u64 {
     }
 }
 
-/// The parents of all states but the initial one.
+/// The parents of all states but the initial ones.
 #[derive(Default)]
 pub(super) struct Parents {
     lists: Vec<Siblings>,
@@ -124,12 +124,26 @@ impl Parents {
         Ok(parents)
     }
 
-    /// Returns the parent of a state and the step. `None` for the initial state, and for those that are not in a list.
-    pub(super) fn parent(&self, state: u64) -> Option<(u64, u16)> {
+    /// Returns the parent of a state and the step. `None` for initial states, and for those that are not in a list.
+    pub(super) fn parent(&self, state: u64) -> Option<(u64, u32)> {
         let list = self.lists.partition_point(|list| list.first <= state).checked_sub(1)?;
         let list = &self.lists[list];
         list.states().nth((state - list.first) as usize)
     }
+}
+
+/// Returns the initial state from which a state was found, and the steps from there. `parent` answers like [`Parents::parent`].
+pub(super) fn path<E>(
+    state: u64,
+    mut parent: impl FnMut(u64) -> Result<Option<(u64, u32)>, E>,
+) -> Result<(u64, Vec<u32>), E> {
+    let (mut at, mut steps) = (state, Vec::new());
+    while let Some((parent, step)) = parent(at)? {
+        steps.push(step);
+        at = parent;
+    }
+    steps.reverse();
+    Ok((at, steps))
 }
 
 #[cfg(test)]
@@ -143,7 +157,7 @@ mod tests {
         for first in (1..10_000).step_by(1_111) {
             let mut siblings = Siblings::after(first / 3);
             for state in first..first + 1_111 {
-                siblings.push(state / 3, (state % 3) as u16 * 100);
+                siblings.push(state / 3, (state % 3) as u32 * 100);
             }
             parents.add(first, siblings);
         }

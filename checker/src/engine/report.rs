@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::tally::{Found, Names};
 use crate::search::{Extent, Report, Trace, Verdict, Why};
 use crate::system::System;
 
@@ -76,7 +77,40 @@ pub struct Counted {
 }
 
 impl<A> CompactReport<A> {
-    /// Converts the report of a [`Search`](crate::Search). `actions` returns the steps of a trace.
+    /// Names the results of a search. `trace` returns the steps to its first violation.
+    pub(super) fn new(found: Found, names: &Names<'_>, exact: bool, trace: impl FnOnce() -> Vec<A>) -> Self {
+        let (tally, counts) = (&found.tally, &found.tally.counts);
+        let count = |(at, name): (usize, &&'static str)| Counted {
+            name,
+            violating_states: counts.states[at],
+            violating_steps: counts.steps[at],
+        };
+        CompactReport {
+            verdict: match (tally.violation, found.stopped) {
+                (Some(violation), _) => CompactVerdict::Violated {
+                    property: names.properties[violation.property as usize],
+                    trace: trace(),
+                },
+                (None, Some(stopped)) => CompactVerdict::Inconclusive(stopped),
+                (None, None) => CompactVerdict::Holds,
+            },
+            states: tally.states,
+            transitions: counts.transitions,
+            complete_to: tally.complete_to,
+            frontier: tally.states - tally.expanded,
+            digest: counts.digest,
+            properties: names.properties.iter().enumerate().map(count).collect(),
+            witnesses: names.witnesses.iter().copied().zip(found.witnesses).collect(),
+            kinds: names.kinds.iter().copied().zip(counts.kinds.iter().copied()).collect(),
+            exact,
+            memory: tally.memory,
+            unsaved: found.unsaved,
+            levels: found.tally.levels,
+        }
+    }
+
+    /// Converts the report of a [`Search`](crate::Search), for existing users. `actions` returns the steps of a trace.
+    #[doc(hidden)]
     pub fn of<S: System>(report: Report<S>, actions: impl Fn(&Trace<S>) -> Vec<A>) -> Self {
         let unfinished = match report.extent {
             Extent::Partial(unfinished) => Some(unfinished),

@@ -1,7 +1,6 @@
 //! One thread of a search: expands blocks, drops known successors, creates new states.
 
 use std::hint::black_box;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
 
 use super::block::{Block, Head};
@@ -12,8 +11,10 @@ use super::learning::Learning;
 use super::listing::SLEEPERS;
 use super::moves::{Moves, Outcome};
 use super::parents::Siblings;
-use super::shared::{Asked, BLOCK, Candidate, Chains, Counts, Desk, Phase, Shared, lock};
+use super::phases::{BLOCK, Phase, lock, lock_soon};
+use super::shared::{Asked, Candidate, Chains, Desk, Shared};
 use super::source::{Renumbered, Sums};
+use super::tally::Counts;
 
 /// Fingerprints that are read from memory together.
 const BATCH: usize = 64;
@@ -34,8 +35,6 @@ pub(super) struct Thread<'s, 'w> {
     bytes: Vec<u8>,
     /// The new states of a block.
     open: Block,
-    /// Whether a move of the state happens without new faults or commands.
-    pub(super) goes_on: bool,
 }
 
 impl<'s, 'w> Thread<'s, 'w> {
@@ -50,27 +49,20 @@ impl<'s, 'w> Thread<'s, 'w> {
             chain: Chain::new(shared.has_chains && !shared.is_exact),
             bytes: Vec::new(),
             open: Block::default(),
-            goes_on: false,
         }
     }
 
     /// Works on a phase until nothing is left of it.
     pub(super) fn work(&mut self, phase: Phase) {
-        let run = || {
-            self.refresh();
-            while let Some(at) = self.shared.claim(phase) {
-                match phase {
-                    Phase::Expand if self.shared.has_chains => self.expand::<true>(at),
-                    Phase::Expand => self.expand::<false>(at),
-                    Phase::Filter => self.filter(at),
-                    Phase::Answer => self.answer(at),
-                    Phase::Create => self.create(at),
-                    Phase::End => {}
-                }
+        self.refresh();
+        while let Some(at) = self.shared.phases.claim(phase) {
+            match phase {
+                Phase::Expand if self.shared.has_chains => self.expand::<true>(at),
+                Phase::Expand => self.expand::<false>(at),
+                Phase::Filter => self.filter(at),
+                Phase::Answer => self.answer(at),
+                Phase::Create => self.create(at),
             }
-        };
-        if let Err(panic) = catch_unwind(AssertUnwindSafe(run)) {
-            lock(&self.shared.panic).get_or_insert(panic);
         }
     }
 
@@ -85,7 +77,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     #[cold]
     #[inline(never)]
     pub(super) fn learn(&mut self, add: impl FnOnce(&mut Learning<'w>, &[u32])) {
-        let mut learning = lock(&self.shared.learning);
+        let mut learning = lock_soon(&self.shared.learning);
         add(&mut learning, &self.state);
         self.moves.catch_up(&learning.moves);
         self.shared.version.store(learning.moves.version(), Ordering::Release);
@@ -169,7 +161,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     #[inline(never)]
     fn filter(&mut self, partition: usize) {
         let mut seen = lock(&self.shared.seen[partition]);
-        for at in 0..self.shared.blocks.load(Ordering::Relaxed) {
+        for at in 0..self.shared.phases.blocks() {
             let mut list = lock(&self.shared.sorted[at * PARTITIONS + partition]);
             let seen = match &mut *seen {
                 Known::Fingerprints(seen) => seen,
@@ -247,11 +239,11 @@ impl<'s, 'w> Thread<'s, 'w> {
             }
             let parent = *first + source as u64;
             let (fingerprint, head) = self.successor(block, candidate, chains.of(number), |violated| {
-                let violation = Counts::tally(&mut counts.states, violated, parent, Some(candidate.step));
+                let violation = Counts::tally(&mut counts.states, violated, parent, Some(candidate.step.into()));
                 counts.first_state.get_or_insert(violation);
             });
             counts.digest = counts.digest.wrapping_add(fingerprint);
-            siblings.push(parent, candidate.step);
+            siblings.push(parent, candidate.step.into());
             self.open.push(head, &self.state, &self.list);
             if self.open.len() == BLOCK {
                 found.push(self.open.take());
@@ -313,7 +305,6 @@ impl<'s, 'w> Thread<'s, 'w> {
         self.list.clear();
         let (mut asleep, mut unfinished) = (0, 0);
         if !self.shared.is_last_level.load(Ordering::Relaxed) {
-            self.goes_on = false;
             if outcome.spends {
                 self.all_moves();
             } else {
@@ -345,7 +336,6 @@ impl<'s, 'w> Thread<'s, 'w> {
             Known::States(states) => states.insert(state, &mut self.bytes),
         };
         self.list.clear();
-        self.goes_on = false;
         let violated = self.judge_all();
         self.all_moves();
         self.visit();
@@ -397,8 +387,9 @@ impl<'s, 'w> Thread<'s, 'w> {
 
     /// Returns the properties that the new state violates if it is quiescent.
     fn judge_at_rest(&self) -> u32 {
+        let goes_on = |number: &u32| self.moves.moves[*number as usize].goes_on;
         match self.shared.at_rest {
-            Some(at_rest) if !self.goes_on => at_rest(&self.state),
+            Some(at_rest) if !self.list.iter().any(goes_on) => at_rest(&self.state),
             Some(_) | None => 0,
         }
     }
@@ -420,7 +411,7 @@ fn note_steps<'o>(counts: &mut Counts, outcomes: impl Iterator<Item = &'o Outcom
     for (step, outcome) in (step..).zip(outcomes) {
         counts.reached |= outcome.reached;
         if outcome.violated != 0 {
-            let violation = Counts::tally(&mut counts.steps, outcome.violated, source, Some(step as u16));
+            let violation = Counts::tally(&mut counts.steps, outcome.violated, source, Some(step as u32));
             counts.first_step.get_or_insert(violation);
         }
     }

@@ -1,81 +1,105 @@
-//! The levels of a search: rounds, bounds, counts.
+//! The search of a world of slots: rounds, memory and checkpoints.
 
 use std::io;
-use std::ops::ControlFlow;
-use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use super::bounds::Compact;
 use super::checkpoint::{self, Checkpointing, Reader, Schedule, Trouble, Writer};
 use super::level::Level;
-use super::parents::Parents;
+use super::levels::{self, Frontier, Watch};
+use super::parents::{self, Parents};
+use super::phases::{BLOCK, Phase, ROUND, lock};
 use super::report::Stopped;
-use super::shared::{BLOCK, Counts, Phase, ROUND, Shared, Violation, lock};
+use super::shared::Shared;
 use super::source::World;
+use super::tally::{Counts, Found, Tally};
 use super::thread::Thread;
 use super::together::{Mesh, STRIP_BLOCKS, Strips, share};
-use crate::search::{OnViolation, Progress};
+use crate::search::Progress;
 
 /// Memory of a state to expand without its values, in bytes.
 const BYTES_OF_MOVES: usize = 64;
 
-/// The result of a search.
-pub(super) struct Found {
-    pub(super) stopped: Option<Stopped>,
-    pub(super) violation: Option<Path>,
-    pub(super) counts: Counts,
-    pub(super) levels: Vec<u64>,
-    /// By level: the witnesses that its steps reach.
-    pub(super) reached: Vec<u32>,
-    pub(super) complete_to: Option<usize>,
-    pub(super) frontier: u64,
-    /// The largest occupied memory in bytes.
-    pub(super) memory: u64,
-    /// Why the last checkpoint was not written.
-    pub(super) unsaved: Option<String>,
-}
-
-/// The way to a violation.
-pub(super) struct Path {
-    pub(super) property: usize,
-    /// The numbers of the steps.
-    pub(super) steps: Vec<u16>,
-}
-
-/// Searches a world. Any number of threads finds the same.
-pub(super) fn search(
-    bounds: &Compact,
-    world: World<'_>,
-    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<Found, Trouble> {
-    let counts = Counts::new(world.kinds, world.properties);
-    let threads = bounds.threads.max(1);
-    let mut mesh = bounds.processes.as_ref().map(Mesh::connect).transpose()?;
+/// Searches a world. Returns the result, and the numbers of the steps to its first violation. Any number of threads finds the same.
+pub(super) fn search(bounds: &Compact, world: World<'_>, watch: &mut Watch<'_>) -> Result<(Found, Vec<u16>), Trouble> {
+    let tally = Tally::new(Counts::new(world.kinds, world.properties), bounds.on_violation);
+    let mesh = bounds.processes.as_ref().map(Mesh::connect).transpose()?;
     let blocks = if mesh.is_some() { STRIP_BLOCKS } else { ROUND };
-    let shared = Shared::new(world, threads, bounds.exact, blocks);
-    let found = std::thread::scope(|scope| {
-        for _ in 1..threads {
-            scope.spawn(|| {
-                let mut thread = Thread::new(&shared);
-                shared.help(|phase| thread.work(phase));
-            });
-        }
-        let mut walk = Walk::new(bounds, &shared, counts);
-        let found = catch_unwind(AssertUnwindSafe(|| {
-            let stopped = walk.all(mesh.as_mut(), watch)?;
-            walk.found(stopped, mesh.as_mut())
-        }));
-        shared.run(Phase::End, || ());
-        found
-    });
-    found.unwrap_or_else(|panic| resume_unwind(panic))
+    let shared = Shared::new(world, bounds.threads, bounds.exact, blocks);
+    let helper = || {
+        let mut thread = Thread::new(&shared);
+        move |phase| thread.work(phase)
+    };
+    shared.phases.with_threads(helper, || {
+        let walk = Walk::new(bounds, &shared, tally);
+        let mut process = Process { walk, mesh };
+        process.begin()?;
+        let stopped = levels::search(&mut process, bounds.max_depth, watch)?;
+        process.walk.found(stopped, process.mesh.as_mut())
+    })
 }
 
 /// Only temporary files are read and written without a path.
 impl From<io::Error> for Trouble {
     fn from(error: io::Error) -> Trouble {
         Trouble::Io(std::env::temp_dir(), error)
+    }
+}
+
+/// A search with its connections to other processes.
+struct Process<'x, 's, 'w> {
+    walk: Walk<'x, 's, 'w>,
+    mesh: Option<Mesh>,
+}
+
+impl Process<'_, '_, '_> {
+    fn begin(&mut self) -> Result<(), Trouble> {
+        match (&self.walk.bounds.checkpoint, &mut self.mesh) {
+            (Some(from), Some(mesh)) if from.resume => self.walk.resume_together(from, mesh)?,
+            (Some(from), None) if from.resume => self.walk.resume(from)?,
+            _ => self.walk.begin(),
+        }
+        Ok(())
+    }
+}
+
+impl Frontier for Process<'_, '_, '_> {
+    type Trouble = Trouble;
+
+    fn tally(&mut self) -> &mut Tally {
+        &mut self.walk.tally
+    }
+
+    fn is_expanded(&self) -> bool {
+        match self.walk.strips.is_shared() {
+            true => self.walk.strips.is_expanded(),
+            false => self.walk.now.len() == 0,
+        }
+    }
+
+    fn round(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Trouble> {
+        let walk = &mut self.walk;
+        let is_last = walk.bounds.max_depth == Some(walk.tally.begun);
+        walk.shared.is_last_level.store(is_last, Ordering::Relaxed);
+        match &mut self.mesh {
+            Some(mesh) if walk.strips.is_shared() => walk.round_together(mesh, watch),
+            Some(_) | None => walk.round_alone(watch),
+        }
+    }
+
+    fn has_next(&self) -> bool {
+        self.walk.next.len() + self.walk.strips.next_len() > 0
+    }
+
+    /// The states of the last level have no moves, so their successors are not known.
+    fn may_lead_further(&self) -> bool {
+        true
+    }
+
+    fn advance(&mut self) -> Result<(), Trouble> {
+        self.walk.now = std::mem::take(&mut self.walk.next);
+        self.mesh.as_mut().map_or(Ok(()), |mesh| self.walk.share_level(mesh))
     }
 }
 
@@ -86,19 +110,9 @@ pub(super) struct Walk<'x, 's, 'w> {
     pub(super) thread: Thread<'s, 'w>,
     pub(super) now: Level,
     pub(super) next: Level,
-    pub(super) parents: Parents,
-    /// Number of states.
-    pub(super) states: u64,
-    /// Number of expanded states.
-    pub(super) expanded: u64,
-    /// Number of levels whose expansion has begun.
-    pub(super) begun: usize,
-    pub(super) counts: Counts,
-    pub(super) levels: Vec<u64>,
-    pub(super) reached: Vec<u32>,
-    pub(super) complete_to: Option<usize>,
-    pub(super) violation: Option<Violation>,
-    pub(super) memory: u64,
+    pub(super) tally: Tally,
+    /// By bit of a witness: its distance from the start.
+    witnesses: Vec<Option<usize>>,
     pub(super) schedule: Schedule,
     pub(super) unsaved: Option<String>,
     /// The strips of a search with several processes.
@@ -106,83 +120,34 @@ pub(super) struct Walk<'x, 's, 'w> {
 }
 
 impl<'x, 's, 'w> Walk<'x, 's, 'w> {
-    fn new(bounds: &'x Compact, shared: &'s Shared<'w>, counts: Counts) -> Self {
+    fn new(bounds: &'x Compact, shared: &'s Shared<'w>, tally: Tally) -> Self {
         Walk {
             bounds,
             shared,
             thread: Thread::new(shared),
             now: Level::default(),
             next: Level::default(),
-            parents: Parents::default(),
-            states: 0,
-            expanded: 0,
-            begun: 0,
-            counts,
-            levels: Vec::new(),
-            reached: Vec::new(),
-            complete_to: None,
-            violation: None,
-            memory: 0,
+            tally,
+            witnesses: vec![None; u32::BITS as usize],
             schedule: Schedule::new(bounds.checkpoint.as_ref().map(|to| to.every)),
             unsaved: None,
             strips: Strips::default(),
         }
     }
 
-    /// Searches all levels. Returns the reason if a bound ends the search.
-    fn all(
-        &mut self,
-        mut mesh: Option<&mut Mesh>,
-        watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<Option<Stopped>, Trouble> {
-        match (&self.bounds.checkpoint, &mut mesh) {
-            (Some(from), Some(mesh)) if from.resume => self.resume_together(from, mesh)?,
-            (Some(from), None) if from.resume => self.resume(from)?,
-            _ => self.begin(),
+    /// Expands the next blocks without other processes. Returns the reason if a bound ends the search.
+    fn round_alone(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Trouble> {
+        self.round()?;
+        let stopped = match self.over_a_bound()? {
+            _ if self.tally.is_over() => None,
+            None if watch(self.progress()).is_break() => Some(Stopped::Interrupted),
+            stopped => stopped,
+        };
+        // Several processes save only what they share.
+        if self.bounds.processes.is_none() && (stopped.is_some() || self.schedule.is_due()) {
+            self.save();
         }
-        loop {
-            let is_last = self.bounds.max_depth == Some(self.begun);
-            self.shared.is_last_level.store(is_last, Ordering::Relaxed);
-            let stopped = match &mut mesh {
-                Some(mesh) if self.strips.is_shared() => self.level_together(mesh, watch)?,
-                Some(_) | None => self.level(watch)?,
-            };
-            if stopped.is_some() || self.is_over() {
-                return Ok(stopped);
-            }
-            self.complete_to = self.levels.len().checked_sub(1);
-            if self.next.len() + self.strips.next_len() == 0 {
-                return Ok(None);
-            }
-            if is_last {
-                return Ok(Some(Stopped::MaxDepth));
-            }
-            self.now = std::mem::take(&mut self.next);
-            self.begun += 1;
-            if let Some(mesh) = &mut mesh {
-                self.share_level(mesh)?;
-            }
-        }
-    }
-
-    /// Expands this level. Returns the reason if a bound ends the search.
-    fn level(&mut self, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> Result<Option<Stopped>, Trouble> {
-        while self.now.len() > 0 && !self.is_over() {
-            self.round()?;
-            let stopped = match self.over_a_bound()? {
-                _ if self.is_over() => None,
-                None if watch(self.progress()).is_break() => Some(Stopped::Interrupted),
-                stopped => stopped,
-            };
-            // Several processes save only what they share.
-            if self.bounds.processes.is_none() && (stopped.is_some() || self.schedule.is_due()) {
-                self.save();
-            }
-            if stopped.is_some() {
-                return Ok(stopped);
-            }
-        }
-        Ok(None)
+        Ok(stopped)
     }
 
     /// Writes a checkpoint, if there is a file for it. The search continues if the disk is full, and later tries again.
@@ -210,14 +175,24 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
 
     fn write(&self, to: &Checkpointing, out: &mut Writer) -> io::Result<()> {
         out.record(&self.name(to))?;
-        out.record(&self.expanded)?;
+        out.record(&self.tally.expanded)?;
         out.record(&self.strips)?;
         out.bytes(&lock(&self.shared.learning).source.save())?;
-        out.record(&(self.states, self.begun, self.complete_to, self.memory))?;
-        out.record(&(&self.counts, &self.levels, &self.reached, self.violation))?;
+        out.record(&(
+            self.tally.states,
+            self.tally.begun,
+            self.tally.complete_to,
+            self.tally.memory,
+        ))?;
+        out.record(&(
+            &self.tally.counts,
+            &self.tally.levels,
+            &self.witnesses,
+            self.tally.violation,
+        ))?;
         self.now.save(out)?;
         self.next.save(out)?;
-        self.parents.save(out)?;
+        self.tally.parents.save(out)?;
         self.shared.seen.iter().try_for_each(|seen| lock(seen).save(out))
     }
 
@@ -238,15 +213,25 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
 
     /// Reads what [`write`](Self::write) wrote after the name.
     fn read(&mut self, input: &mut Reader) -> io::Result<()> {
-        self.expanded = input.record()?;
+        self.tally.expanded = input.record()?;
         self.strips = input.record()?;
         let restored = lock(&self.shared.learning).source.restore(&input.bytes()?);
         let ids = restored.map_err(io::Error::other)?;
-        (self.states, self.begun, self.complete_to, self.memory) = input.record()?;
-        (self.counts, self.levels, self.reached, self.violation) = input.record()?;
+        (
+            self.tally.states,
+            self.tally.begun,
+            self.tally.complete_to,
+            self.tally.memory,
+        ) = input.record()?;
+        (
+            self.tally.counts,
+            self.tally.levels,
+            self.witnesses,
+            self.tally.violation,
+        ) = input.record()?;
         self.now = Level::restore(input, |block| self.thread.renew(block, &ids))?;
         self.next = Level::restore(input, |block| self.thread.renew(block, &ids))?;
-        self.parents = Parents::restore(input)?;
+        self.tally.parents = Parents::restore(input)?;
         for seen in &self.shared.seen {
             lock(seen).restore(input, &ids)?;
         }
@@ -257,18 +242,12 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
         let (state, sums) = lock(&self.shared.learning).source.initial();
         let (fingerprint, block, violated) = self.thread.initial(&state, sums);
         if violated != 0 {
-            self.violation = Some(Counts::tally(&mut self.counts.states, violated, 0, None));
+            self.tally.violation = Some(Counts::tally(&mut self.tally.counts.states, violated, 0, None));
         }
-        self.counts.digest = fingerprint;
+        self.tally.counts.digest = fingerprint;
         self.next.push(block);
-        self.states = 1;
-        self.levels.push(1);
-        self.reached.push(0);
-    }
-
-    /// Whether a violation ends the search.
-    pub(super) fn is_over(&self) -> bool {
-        self.violation.is_some() && self.bounds.on_violation == OnViolation::Stop
+        self.tally.states = 1;
+        self.tally.levels.push(1);
     }
 
     /// Expands the next blocks.
@@ -278,12 +257,12 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
             && let Some(block) = self.now.pop()?
         {
             let mut desk = lock(&self.shared.desks[blocks]);
-            desk.first = self.expanded;
-            self.expanded += block.len() as u64;
+            desk.first = self.tally.expanded;
+            self.tally.expanded += block.len() as u64;
             desk.block = block;
             blocks += 1;
         }
-        self.shared.blocks.store(blocks, Ordering::Relaxed);
+        self.shared.phases.begin(blocks);
         for phase in [Phase::Expand, Phase::Filter, Phase::Create] {
             self.phase(phase);
         }
@@ -293,24 +272,21 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
 
     /// Runs a phase on all threads.
     pub(super) fn phase(&mut self, phase: Phase) {
-        self.shared.run(phase, || self.thread.work(phase));
-        if let Some(panic) = lock(&self.shared.panic).take() {
-            resume_unwind(panic);
-        }
+        self.shared.phases.run(phase, || self.thread.work(phase));
     }
 
     /// Adds the results of a round, in the order of its blocks.
     fn collect(&mut self, blocks: usize) {
         for desk in &self.shared.desks[..blocks] {
             let mut desk = lock(desk);
-            self.counts.take(&mut desk.counts);
-            let first = self.states;
+            self.tally.counts.take(&mut desk.counts);
+            let first = self.tally.states;
             for block in desk.found.drain(..) {
-                self.states += block.len() as u64;
+                self.tally.states += block.len() as u64;
                 self.next.push(block);
             }
-            if self.states > first {
-                self.parents.add(first, std::mem::take(&mut desk.siblings));
+            if self.tally.states > first {
+                self.tally.parents.add(first, std::mem::take(&mut desk.siblings));
             }
         }
         self.add_up(self.next.len(), self.occupied());
@@ -318,22 +294,20 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
 
     /// Updates the results after a round. The next level has this many states so far.
     pub(super) fn add_up(&mut self, next: u64, occupied: u64) {
-        let first = [self.counts.first_state, self.counts.first_step];
-        self.violation = self.violation.or(first.into_iter().flatten().min());
-        let depth = self.begun;
-        if next > 0 {
-            self.levels.resize(depth + 1, 0);
-            self.levels[depth] = next;
+        let first = [self.tally.counts.first_state, self.tally.counts.first_step];
+        self.tally.violation = self.tally.violation.or(first.into_iter().flatten().min());
+        self.tally.note_level(next);
+        let reached = std::mem::take(&mut self.tally.counts.reached);
+        for (bit, depth) in self.witnesses.iter_mut().enumerate() {
+            *depth = depth.or((reached >> bit & 1 != 0).then_some(self.tally.begun));
         }
-        self.reached.resize(depth + 1, 0);
-        self.reached[depth] |= std::mem::take(&mut self.counts.reached);
-        self.memory = self.memory.max(occupied);
+        self.tally.memory = self.tally.memory.max(occupied);
     }
 
     /// The occupied memory in bytes.
     pub(super) fn occupied(&self) -> u64 {
         let seen: u64 = self.shared.seen.iter().map(|seen| lock(seen).bytes()).sum();
-        seen + self.parents.bytes() + self.now.memory() + self.next.memory()
+        seen + self.tally.parents.bytes() + self.now.memory() + self.next.memory()
     }
 
     /// The memory that the next round needs in addition, in bytes.
@@ -346,7 +320,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     }
 
     fn over_a_bound(&mut self) -> io::Result<Option<Stopped>> {
-        if self.bounds.max_states.is_some_and(|max| self.states >= max) {
+        if self.bounds.max_states.is_some_and(|max| self.tally.states >= max) {
             return Ok(Some(Stopped::MaxStates));
         }
         self.over_memory()
@@ -364,58 +338,37 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     }
 
     pub(super) fn progress(&self) -> Progress {
-        Progress {
-            states: self.states as usize,
-            transitions: self.counts.transitions,
-            frontier: (self.states - self.expanded) as usize,
-            depth: self.begun.saturating_sub(1),
-            memory: self.occupied(),
-        }
+        self.tally.progress(self.occupied())
     }
 
-    fn found(&mut self, stopped: Option<Stopped>, mut mesh: Option<&mut Mesh>) -> Result<Found, Trouble> {
-        let violation = match self.violation {
-            None => None,
-            Some(violation) => {
-                let mut steps = self.path(violation.source, mesh.as_deref_mut())?;
-                steps.extend(violation.step);
-                if self.shared.has_chains {
-                    let (initial, _) = lock(&self.shared.learning).source.initial();
-                    steps = self.thread.with_chains(&initial, &steps);
-                }
-                let property = usize::from(violation.property);
-                Some(Path { property, steps })
+    fn found(mut self, stopped: Option<Stopped>, mut mesh: Option<&mut Mesh>) -> Result<(Found, Vec<u16>), Trouble> {
+        let mut steps = Vec::new();
+        if let Some(violation) = self.tally.violation {
+            let (_, path) = parents::path(violation.source, |state| self.parent(state, mesh.as_deref_mut()))?;
+            steps.extend(path.into_iter().chain(violation.step).map(|step| step as u16));
+            if self.shared.has_chains {
+                let (initial, _) = lock(&self.shared.learning).source.initial();
+                steps = self.thread.with_chains(&initial, &steps);
             }
-        };
+        }
         if let Some(mesh) = mesh {
             self.learn_all_values(mesh)?;
         }
-        Ok(Found {
+        let found = Found {
+            tally: self.tally,
             stopped,
-            violation,
-            counts: std::mem::take(&mut self.counts),
-            levels: std::mem::take(&mut self.levels),
-            reached: std::mem::take(&mut self.reached),
-            complete_to: self.complete_to,
-            frontier: self.states - self.expanded,
-            memory: self.memory,
-            unsaved: self.unsaved.take(),
-        })
+            witnesses: self.witnesses,
+            unsaved: self.unsaved,
+        };
+        Ok((found, steps))
     }
 
-    /// Returns the steps from the initial state to this one. Each process has the parents of its own states.
-    fn path(&self, state: u64, mut mesh: Option<&mut Mesh>) -> Result<Vec<u16>, Trouble> {
-        let (mut at, mut path) = (state, Vec::new());
-        loop {
-            let mut known = self.parents.parent(at);
-            if let Some(mesh) = &mut mesh {
-                known = share(mesh, &known)?.into_iter().flatten().next();
-            }
-            let Some((parent, step)) = known else { break };
-            path.push(step);
-            at = parent;
+    /// Returns the parent of a state and the step. Each process has the parents of its own states.
+    fn parent(&self, state: u64, mesh: Option<&mut Mesh>) -> Result<Option<(u64, u32)>, Trouble> {
+        let own = self.tally.parents.parent(state);
+        match mesh {
+            Some(mesh) => Ok(share(mesh, &own)?.into_iter().flatten().next()),
+            None => Ok(own),
         }
-        path.reverse();
-        Ok(path)
     }
 }

@@ -1,21 +1,20 @@
-//! Exhaustive search of any [`System`]. This file has its options, `walk` its loop, and `report` its results.
+//! Exhaustive search of any [`System`]. This file has its options and `report` its results. The [`engine`](crate::engine) runs it.
 
-mod ahead;
 pub mod drawing;
 pub mod fairness;
 pub mod liveness;
 mod report;
-mod store;
-mod tally;
-mod walk;
 
 use std::ops::ControlFlow;
 
 pub(crate) use report::counted;
 pub use report::{Extent, Judged, Reached, Report, Trace, Traces, Unfinished, Verdict, Why};
-pub use tally::NO_DEADLOCK;
 
+use crate::engine::systems;
 use crate::system::System;
+
+/// The property that a state without successors violates, where deadlocks are looked for.
+pub const NO_DEADLOCK: &str = "no-deadlock";
 
 /// A search with its order, its bounds, and its reaction to violations.
 ///
@@ -152,15 +151,23 @@ impl Search {
         }
     }
 
+    /// Returns whether the traces of this search are the shortest.
+    pub fn traces(&self) -> Traces {
+        match self.order {
+            Order::BreadthFirst | Order::Iterative => Traces::Shortest,
+            Order::DepthFirst => Traces::AsFound,
+        }
+    }
+
     /// Searches `system`.
     pub fn run<S: System>(&self, system: &S) -> Report<S> {
         self.run_watched(system, &mut |_| ControlFlow::Continue(()))
     }
 
-    /// Searches `system`, and reports progress to `watch` about every thousand states. If `watch` breaks, the search ends and reports
+    /// Searches `system`, and reports progress to `watch` at least every 8,192 states. If `watch` breaks, the search ends and reports
     /// its results so far.
     pub fn run_watched<S: System>(&self, system: &S, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> Report<S> {
-        walk::run(system, self, (ahead::alone, 1), watch)
+        systems::search(system, self, watch).report()
     }
 
     /// Like [`run_watched`](Self::run_watched), with several threads. The result is the same. A depth-first search uses one of them.
@@ -177,6 +184,6 @@ impl Search {
     where
         S: System<State: Send + Sync> + Sync,
     {
-        walk::run(system, self, (ahead::together, threads.max(1)), watch)
+        systems::search_on(threads, system, self, watch).report()
     }
 }

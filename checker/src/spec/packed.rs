@@ -3,7 +3,7 @@
 use std::io;
 use std::ops::ControlFlow;
 
-use crate::engine::{Compact, CompactReport, Space, Trouble};
+use crate::engine::{Compact, CompactReport, Space, Trouble, systems};
 use crate::search::{Progress, Search, Trace};
 use crate::system::System;
 
@@ -46,7 +46,7 @@ impl<S: System> Space for PackedSpace<'_, S> {
             ..Search::breadth_first()
         };
         let actions = |trace: &Trace<S>| trace.actions().cloned().collect();
-        Ok(CompactReport::of(search.run_watched(self.0, watch), actions))
+        Ok(systems::search(self.0, &search, watch).summary(actions))
     }
 }
 

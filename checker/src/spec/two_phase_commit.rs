@@ -18,13 +18,34 @@ pub struct TwoPhaseCommit {
 }
 
 /// State of one resource manager.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Manager {
-    #[default]
     Working,
     Prepared,
     Committed,
     Aborted,
+}
+
+/// States of all resource managers, two bits each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Managers(u32);
+
+impl Managers {
+    const WORKING: Managers = Managers(0);
+
+    fn get(self, manager: usize) -> Manager {
+        let all = [
+            Manager::Working,
+            Manager::Prepared,
+            Manager::Committed,
+            Manager::Aborted,
+        ];
+        all[(self.0 >> (2 * manager) & 3) as usize]
+    }
+
+    fn with(self, manager: usize, now: Manager) -> Managers {
+        Managers(self.0 & !(3 << (2 * manager)) | (now as u32) << (2 * manager))
+    }
 }
 
 /// Decision of the transaction manager. It is sent to all resource managers at once.
@@ -39,7 +60,7 @@ enum Decision {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
     decision: Decision,
-    managers: [Manager; MAX_MANAGERS],
+    managers: Managers,
     /// Resource managers that have sent "prepared", one bit each.
     said_prepared: u16,
     /// Resource managers whose "prepared" the transaction manager has received, one bit each.
@@ -98,10 +119,9 @@ impl System for TwoPhaseCommit {
     type Action = Action;
 
     fn initial(&self) -> Vec<State> {
-        let managers = [Manager::Working; MAX_MANAGERS];
         vec![State {
             decision: Decision::None,
-            managers,
+            managers: Managers::WORKING,
             said_prepared: 0,
             heard_prepared: 0,
         }]
@@ -109,15 +129,14 @@ impl System for TwoPhaseCommit {
 
     /// Adds the steps in canonical order, so they need no sorting.
     fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        let with = |manager: usize, now: Manager| {
-            let mut next = *state;
-            next.managers[manager] = now;
-            next
+        let with = |manager: usize, now: Manager| State {
+            managers: state.managers.with(manager, now),
+            ..*state
         };
         if state.decision == Decision::None {
             self.decide(state, steps);
         }
-        let working = || (0..self.managers).filter(|manager| state.managers[*manager] == Manager::Working);
+        let working = || (0..self.managers).filter(|manager| state.managers.get(*manager) == Manager::Working);
         for manager in working() {
             let said_prepared = state.said_prepared | 1 << manager;
             let prepared = with(manager, Manager::Prepared);
@@ -150,19 +169,25 @@ impl System for TwoPhaseCommit {
     }
 
     fn judge(&self, state: &State, found: &mut Findings) {
-        let managers = &state.managers[..self.managers];
-        if managers.contains(&Manager::Committed) && managers.contains(&Manager::Aborted) {
+        let count = |now| {
+            (0..self.managers)
+                .filter(|manager| state.managers.get(*manager) == now)
+                .count()
+        };
+        let (committed, aborted) = (count(Manager::Committed), count(Manager::Aborted));
+        if committed > 0 && aborted > 0 {
             found.violated("consistent");
         }
-        if managers.iter().all(|&manager| manager == Manager::Aborted) {
+        if aborted == self.managers {
             found.reached("all aborted");
         }
-        if managers.iter().all(|&manager| manager == Manager::Committed) {
+        if committed == self.managers {
             found.reached("all committed");
         }
     }
 
     /// Resource managers are interchangeable, so the representative lists them in sorted order.
+    #[inline]
     fn representative(&self, state: State) -> State {
         match self.symmetry {
             Symmetry::Off => state,
@@ -170,7 +195,7 @@ impl System for TwoPhaseCommit {
                 let bit = |set: u16, at: usize| set >> at & 1;
                 let about = |at| {
                     (
-                        state.managers[at],
+                        state.managers.get(at),
                         bit(state.said_prepared, at),
                         bit(state.heard_prepared, at),
                     )
@@ -183,7 +208,7 @@ impl System for TwoPhaseCommit {
                     ..state
                 };
                 for (at, (manager, said, heard)) in all.into_iter().enumerate() {
-                    sorted.managers[at] = manager;
+                    sorted.managers = sorted.managers.with(at, manager);
                     sorted.said_prepared |= said << at;
                     sorted.heard_prepared |= heard << at;
                 }
@@ -192,6 +217,7 @@ impl System for TwoPhaseCommit {
         }
     }
 
+    #[inline]
     fn kind(&self, action: &Action) -> &'static str {
         match action {
             Action::Commits => "commits",

@@ -9,7 +9,7 @@ use super::super::checkpoint::Trouble;
 use super::super::fingerprints::PARTITIONS;
 use super::super::known::Known;
 use super::super::level::Level;
-use super::super::shared::{BLOCK, lock};
+use super::super::phases::{BLOCK, lock};
 use super::super::source::Renumbered;
 use super::super::walk::Walk;
 use super::mesh::Mesh;

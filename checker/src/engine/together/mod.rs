@@ -21,19 +21,18 @@ mod mesh;
 mod net;
 mod strips;
 
-use std::ops::ControlFlow;
 use std::path::PathBuf;
-use std::sync::atomic::Ordering;
 
 use serde::{Deserialize, Serialize};
 
 use super::checkpoint::{self, Checkpointing, Trouble};
 use super::fingerprints::PARTITIONS;
+use super::levels::Watch;
 use super::parents::Siblings;
+use super::phases::{Phase, lock};
 use super::report::Stopped;
-use super::shared::{Counts, Phase, lock};
+use super::tally::Counts;
 use super::walk::Walk;
-use crate::search::Progress;
 #[cfg(all(feature = "processes", not(target_family = "wasm")))]
 use net::open;
 
@@ -53,21 +52,6 @@ struct Round {
 }
 
 impl Walk<'_, '_, '_> {
-    /// Expands this level with the other processes. Returns the reason if a bound ends the search.
-    pub(super) fn level_together(
-        &mut self,
-        mesh: &mut Mesh,
-        watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<Option<Stopped>, Trouble> {
-        while !self.strips.is_expanded() && !self.is_over() {
-            let stopped = self.round_together(mesh, watch)?;
-            if stopped.is_some() {
-                return Ok(stopped);
-            }
-        }
-        Ok(None)
-    }
-
     /// Gives each process its part of a new level, if the level is large enough.
     pub(super) fn share_level(&mut self, mesh: &mut Mesh) -> Result<(), Trouble> {
         self.strips.advance();
@@ -79,22 +63,22 @@ impl Walk<'_, '_, '_> {
         Ok(())
     }
 
-    /// Expands the next strip of each process.
-    fn round_together(
+    /// Expands the next strip of each process. Returns the reason if a bound ends the search.
+    pub(super) fn round_together(
         &mut self,
         mesh: &mut Mesh,
-        watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
+        watch: &mut Watch<'_>,
     ) -> Result<Option<Stopped>, Trouble> {
         let (sizes, blocks) = self.strips.round(mesh.count());
-        let mut first = self.expanded + sizes.iter().take(mesh.own).sum::<u64>();
+        let mut first = self.tally.expanded + sizes.iter().take(mesh.own).sum::<u64>();
         for desk in &self.shared.desks[..blocks] {
             let mut desk = lock(desk);
             desk.block = self.now.pop()?.expect("a strip has all its blocks");
             desk.first = first;
             first += desk.block.len() as u64;
         }
-        self.expanded += sizes.iter().sum::<u64>();
-        self.shared.blocks.store(blocks, Ordering::Relaxed);
+        self.tally.expanded += sizes.iter().sum::<u64>();
+        self.shared.phases.begin(blocks);
         self.phase(Phase::Expand);
         self.ask(mesh, blocks)?;
         self.phase(Phase::Create);
@@ -150,13 +134,8 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Adds the results of a round, in the order of the processes. Returns the reason if one of them has to stop.
-    fn gather(
-        &mut self,
-        mesh: &mut Mesh,
-        blocks: usize,
-        watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<Option<Stopped>, Trouble> {
-        let mut counts = Counts::new(self.counts.kinds.len(), self.counts.states.len());
+    fn gather(&mut self, mesh: &mut Mesh, blocks: usize, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Trouble> {
+        let mut counts = Counts::new(self.tally.counts.kinds.len(), self.tally.counts.states.len());
         let (mut states, mut siblings) = (0, Vec::new());
         self.next.close();
         let known = self.next.blocks();
@@ -186,20 +165,20 @@ impl Walk<'_, '_, '_> {
         };
         let mut rounds: Vec<Round> = share(mesh, &round)?;
         let states_of = |rounds: &[Round]| rounds.iter().map(|round| round.states).sum::<u64>();
-        let first = self.states + states_of(&rounds[..mesh.own]);
+        let first = self.tally.states + states_of(&rounds[..mesh.own]);
         for (offset, siblings) in siblings {
-            self.parents.add(first + offset, siblings);
+            self.tally.parents.add(first + offset, siblings);
         }
-        self.states += states_of(&rounds);
+        self.tally.states += states_of(&rounds);
         for round in &mut rounds {
-            self.counts.take(&mut round.counts);
+            self.tally.counts.take(&mut round.counts);
         }
         self.strips
             .add(rounds.iter().map(|round| round.states), self.next.blocks() - known);
         self.add_up(self.strips.next_len(), rounds.iter().map(|round| round.memory).sum());
         let stopped = match rounds.iter().find_map(|round| round.stops) {
-            _ if self.is_over() => None,
-            None if self.bounds.max_states.is_some_and(|max| self.states >= max) => Some(Stopped::MaxStates),
+            _ if self.tally.is_over() => None,
+            None if self.bounds.max_states.is_some_and(|max| self.tally.states >= max) => Some(Stopped::MaxStates),
             stopped => stopped,
         };
         if stopped.is_some() || rounds.iter().any(|round| round.saves) {

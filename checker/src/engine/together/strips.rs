@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use serde::{Deserialize, Serialize};
 
-use super::super::shared::BLOCK;
+use super::super::phases::BLOCK;
 
 /// States of a new strip.
 const STRIP: u64 = 1 << 14;
@@ -31,7 +31,7 @@ impl Strips {
         !self.now.is_empty() || !self.next.is_empty()
     }
 
-    pub(super) fn is_expanded(&self) -> bool {
+    pub(in super::super) fn is_expanded(&self) -> bool {
         self.now.is_empty()
     }
 

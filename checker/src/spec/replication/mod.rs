@@ -258,6 +258,7 @@ impl System for Replication {
         claim(self.bounds.isr_non_empty(state), "IsrNonEmpty");
     }
 
+    #[inline]
     fn representative(&self, state: State) -> State {
         match self.renamings.as_slice() {
             [_identity] => state,
@@ -269,6 +270,12 @@ impl System for Replication {
         }
     }
 
+    #[inline]
+    fn fingerprint(&self, state: &State) -> u64 {
+        state.hashed(self.bounds.replicas)
+    }
+
+    #[inline]
     fn kind(&self, action: &Action) -> &'static str {
         match action {
             Action::ControllerRemoves(_) => "controller removes",

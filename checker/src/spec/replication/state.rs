@@ -1,6 +1,10 @@
 //! State of the replication specifications: logs, replica views, all requests issued so far, and the quorum's leader
 //! and ISR. Unused array slots are always zero, so that equal states have equal bytes.
 
+use std::hash::Hasher;
+
+use rustc_hash::FxHasher;
+
 use crate::spec::replicas::{MAX_REPLICAS, Replica, ReplicaSet};
 
 /// Maximum log size.
@@ -168,6 +172,30 @@ impl State {
         self.quorum.leader == Some(replica)
             && self.leads(replica)
             && self.view(replica).leader_epoch == self.quorum_epoch()
+    }
+
+    /// Hashes the used parts of the state in words of eight bytes. The derived hash multiplies for each byte.
+    #[inline]
+    pub(super) fn hashed(&self, replicas: usize) -> u64 {
+        let decision = |leader: Option<Replica>, isr: ReplicaSet| [leader.map_or(u8::MAX, |leader| leader.0), isr.0];
+        let mut hasher = FxHasher::default();
+        for (log, view) in self.logs.iter().zip(&self.views).take(replicas) {
+            let [a, b, c, d, e, f] = log.records.map(|record| record.0);
+            let [leader, isr] = decision(view.leader, view.isr);
+            hasher.write_u64(u64::from_le_bytes([log.end.0, a, b, c, d, e, f, 0]));
+            hasher.write_u32(u32::from_le_bytes([
+                view.high_watermark.0,
+                view.leader_epoch.0 as u8,
+                leader,
+                isr,
+            ]));
+        }
+        for request in self.requests.iter().take(self.decided.into()) {
+            hasher.write_u16(u16::from_le_bytes(decision(request.leader, request.isr)));
+        }
+        let [leader, isr] = decision(self.quorum.leader, self.quorum.isr);
+        hasher.write_u32(u32::from_le_bytes([self.next_record, self.decided, leader, isr]));
+        hasher.finish()
     }
 
     /// Returns this state with every replica renamed.

@@ -1,4 +1,4 @@
-//! Selects the search engine. Breadth-first search stores fingerprints, the other orders store whole states.
+//! Prepares and runs the search. Breadth-first search stores fingerprints, the other orders store whole states.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,6 @@ use std::{fs, io};
 
 use checker::cluster::{self, answers_a_fetch, at_rest, interned};
 use checker::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
-use checker::interned::InternedSystem;
 use checker::search::{OnViolation, Progress as Come, Search, Traces};
 use models::Kafka;
 use models::state::slots::Slot;
@@ -30,7 +29,7 @@ const WHOLE_STATES_MAX: usize = 2_000_000;
 /// Interval between two checkpoints.
 const BETWEEN_CHECKPOINTS: Duration = Duration::from_secs(60);
 
-/// The result of a search by either engine.
+/// The result of a search in any order.
 pub struct Answer {
     pub report: CompactReport<Decision<Kafka>>,
     /// Whether the trace of a violation is the shortest.
@@ -346,15 +345,14 @@ fn in_order(call: &Call<'_>, args: &Check, built: &Built, order: Order) -> Answe
         ..search.max_states(max_states)
     };
     let space = interned(&built.config, &built.properties, &built.step_properties);
-    let system = InternedSystem::new(&space);
     let mut progress = Progress::new(call.settings.talk);
-    let report = cluster::search_in_order(&search, &system, &mut |come| {
+    let report = cluster::check_in_order(&search, &space, &mut |come| {
         progress.tick(|seconds| told(come, seconds));
         interrupt::flow()
     });
     Answer {
-        traces: report.traces,
-        report: CompactReport::of(report, |trace| system.decisions(trace)),
+        traces: search.traces(),
+        report,
         reductions: Vec::new(),
         reductions_note: None,
         ends: Ends::NotJudged,

@@ -1,0 +1,213 @@
+//! The phases of a round on whole states: expands blocks, drops known successors, judges new states.
+
+use std::hint::black_box;
+use std::sync::{Mutex, PoisonError, RwLock, RwLockReadGuard};
+
+use super::known::{Known, partition_of};
+use super::notes::{About, Kinds, judged, stuck};
+use crate::engine::fingerprints::PARTITIONS;
+use crate::engine::phases::{Phase, Phases, ROUND, lock};
+use crate::search::Search;
+use crate::system::{Findings, Step, Steps, System};
+
+/// The place of a stored state.
+#[derive(Clone, Copy)]
+pub(super) struct Stored {
+    partition: u8,
+    index: u32,
+}
+
+/// A step from a state of a block. The order is that of the search.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Turn {
+    /// The expanded state, as its place in the block.
+    pub(super) source: u32,
+    /// The number of the step among all steps of that state.
+    pub(super) step: u32,
+}
+
+/// A successor: first the state itself, then its place.
+#[derive(Clone, Copy)]
+pub(super) struct Successor<T> {
+    pub(super) turn: Turn,
+    pub(super) fingerprint: u64,
+    pub(super) state: T,
+}
+
+/// The findings of a step, or of the new state after it.
+pub(super) struct Note {
+    pub(super) turn: Turn,
+    /// `None` for an expanded state without steps.
+    pub(super) about: Option<About>,
+    pub(super) found: Findings,
+}
+
+/// A block with its results.
+#[derive(Default)]
+pub(super) struct Desk {
+    pub(super) block: Vec<Stored>,
+    pub(super) kinds: Kinds,
+    /// The new states in their order.
+    pub(super) new: Vec<Successor<Stored>>,
+    /// The findings in their order.
+    pub(super) notes: Vec<Note>,
+}
+
+/// The successors of one block in one partition.
+struct Sorted<T> {
+    candidates: Vec<Successor<T>>,
+    new: Vec<Successor<Stored>>,
+}
+
+/// All known states, while no thread adds any.
+pub(super) struct States<'b, T>([RwLockReadGuard<'b, Known<T>>; PARTITIONS]);
+
+impl<T: Eq> States<'_, T> {
+    #[inline]
+    pub(super) fn get(&self, stored: Stored) -> &T {
+        &self.0[usize::from(stored.partition)].states[stored.index as usize]
+    }
+
+    pub(super) fn contains(&self, fingerprint: u64, state: &T) -> bool {
+        self.0[partition_of(fingerprint)].contains(fingerprint, state)
+    }
+}
+
+/// The data that the threads of a search share.
+pub(super) struct Blocks<'s, S: System> {
+    pub(super) system: &'s S,
+    pub(super) search: &'s Search,
+    pub(super) phases: Phases,
+    pub(super) desks: Vec<Mutex<Desk>>,
+    /// By block and partition.
+    sorted: Vec<Mutex<Sorted<S::State>>>,
+    known: [RwLock<Known<S::State>>; PARTITIONS],
+}
+
+impl<'s, S: System> Blocks<'s, S> {
+    pub(super) fn new(system: &'s S, search: &'s Search, threads: usize) -> Self {
+        let sorted = |_| {
+            let (candidates, new) = (Vec::new(), Vec::new());
+            Mutex::new(Sorted { candidates, new })
+        };
+        Blocks {
+            system,
+            search,
+            phases: Phases::new(threads),
+            desks: (0..ROUND).map(|_| Mutex::default()).collect(),
+            sorted: (0..ROUND * PARTITIONS).map(sorted).collect(),
+            known: std::array::from_fn(|_| RwLock::new(Known::new())),
+        }
+    }
+
+    pub(super) fn states(&self) -> States<'_, S::State> {
+        let known = self.known.each_ref();
+        States(known.map(|known| known.read().unwrap_or_else(PoisonError::into_inner)))
+    }
+
+    /// Adds an initial state. Returns its place if it is new.
+    pub(super) fn insert(&self, fingerprint: u64, state: S::State) -> Option<Stored> {
+        let partition = partition_of(fingerprint);
+        let mut known = self.known[partition].write().unwrap_or_else(PoisonError::into_inner);
+        let (partition, index) = (partition as u8, known.insert(fingerprint, state)?);
+        Some(Stored { partition, index })
+    }
+
+    /// Works on a phase until nothing is left of it.
+    pub(super) fn work(&self, phase: Phase) {
+        while let Some(at) = self.phases.claim(phase) {
+            match phase {
+                Phase::Expand => self.expand(at),
+                Phase::Filter => self.filter(at),
+                Phase::Create => self.judge(at),
+                Phase::Answer => unreachable!("one process searches a system"),
+            }
+        }
+    }
+
+    /// Calculates all successors of a block, sorted by partition.
+    #[inline(never)]
+    fn expand(&self, at: usize) {
+        let Desk {
+            block, kinds, notes, ..
+        } = &mut *lock(&self.desks[at]);
+        let mut sorted: [_; PARTITIONS] =
+            std::array::from_fn(|partition| lock(&self.sorted[at * PARTITIONS + partition]));
+        let (system, states, mut steps) = (self.system, self.states(), Steps::default());
+        kinds.clear();
+        notes.clear();
+        let mut note = |turn, about, found: Findings| {
+            if !found.is_empty() {
+                notes.push(Note { turn, about, found });
+            }
+        };
+        for (source, stored) in (0..).zip(block.iter()) {
+            let parent = states.get(*stored);
+            let (own, possible) = (system.fingerprint(parent), steps.of(system, parent));
+            if possible.is_empty() {
+                note(Turn { source, step: 0 }, None, stuck(system, self.search, parent));
+            }
+            for (step, Step { action, state, found }) in (0..).zip(possible.drain(..)) {
+                let turn = Turn { source, step };
+                kinds.add(system.kind(&action), 1);
+                note(turn, Some(About::Step), found);
+                let state = system.representative(state);
+                let fingerprint = system.fingerprint(&state);
+                // Many steps of specifications change nothing.
+                if fingerprint != own || state != *parent {
+                    let candidates = &mut sorted[partition_of(fingerprint)].candidates;
+                    candidates.push(Successor {
+                        turn,
+                        fingerprint,
+                        state,
+                    });
+                }
+            }
+        }
+    }
+
+    /// Stores the new successors of a partition, in the order of the blocks.
+    #[inline(never)]
+    fn filter(&self, partition: usize) {
+        let mut known = self.known[partition].write().unwrap_or_else(PoisonError::into_inner);
+        for at in 0..self.phases.blocks() {
+            let Sorted { candidates, new } = &mut *lock(&self.sorted[at * PARTITIONS + partition]);
+            let rows = candidates.iter().map(|candidate| known.touch(candidate.fingerprint));
+            black_box(rows.fold(0, u32::wrapping_add));
+            for Successor {
+                turn,
+                fingerprint,
+                state,
+            } in candidates.drain(..)
+            {
+                if let Some(index) = known.insert(fingerprint, state) {
+                    let partition = partition as u8;
+                    let state = Stored { partition, index };
+                    new.push(Successor {
+                        turn,
+                        fingerprint,
+                        state,
+                    });
+                }
+            }
+        }
+    }
+
+    /// Judges the new successors of a block, in their order.
+    fn judge(&self, at: usize) {
+        let Desk { new, notes, .. } = &mut *lock(&self.desks[at]);
+        new.clear();
+        for sorted in &self.sorted[at * PARTITIONS..][..PARTITIONS] {
+            new.append(&mut lock(sorted).new);
+        }
+        new.sort_unstable_by_key(|new| u64::from(new.turn.source) << 32 | u64::from(new.turn.step));
+        let states = self.states();
+        for Successor { turn, state, .. } in new.iter().copied() {
+            let (about, found) = (Some(About::State), judged(self.system, states.get(state)));
+            if !found.is_empty() {
+                notes.push(Note { turn, about, found });
+            }
+        }
+        notes.sort_by_key(|note| (note.turn, note.about));
+    }
+}
