@@ -1,50 +1,26 @@
-//! Compares search engines on the same models: the plain search and the engine of this project, and Stateright.
+//! Searches one specification with our engine or with Stateright, and prints the number of its states. `benches/search.py` compares
+//! their times. `cargo bench -p sim-benches --bench engines -- MODEL ENGINE THREADS`
 //!
-//! All engines use the same successor function and the same state checks. Every run must count the same distinct
-//! states. Stateright first asks for actions, and later for the state after each action. Here the action is that state,
-//! so that each successor is computed once, as in the other engines. After the times, the benchmark prints the memory
-//! per state.
+//! Both engines use the same successor function and the same state checks. Stateright first asks for actions, and later for the state
+//! after each action. Here the action is that state, so that each successor is computed once.
 
 use std::fmt::Debug;
-use std::fs;
-use std::hash::Hash;
 use std::ops::ControlFlow;
-use std::process::Command;
 
-use checker::cluster::{Cluster, interned};
-use checker::engine::Compact;
-use checker::properties::{REGISTERED, STEP};
-use checker::search::OnViolation;
 use checker::spec::Symmetry;
 use checker::spec::replication::{Bounds, Replication, Variant};
 use checker::spec::two_phase_commit::TwoPhaseCommit;
 use checker::{Findings, Search, Steps, System};
-use criterion::{Criterion, SamplingMode, Throughput};
-use models::rules::Features;
-use sim_benches::smallest;
 use stateright::{Checker, Model, Property};
-
-/// Environment variable of a child process that runs one engine to measure its memory. Contains the name of the run.
-const ONE_RUN: &str = "ENGINES_ONE_RUN";
-
-/// A model on one engine.
-struct Run {
-    model: &'static str,
-    engine: &'static str,
-    /// The expected number of distinct states.
-    states: u64,
-    count: Box<dyn Fn() -> u64>,
-}
 
 /// Adapts a system to Stateright, with one of its properties. The property must hold, because a violation would end the
 /// search.
-#[derive(Clone)]
 struct Peer<S> {
     system: S,
     claim: &'static str,
 }
 
-impl<S: System<State: Hash>> Model for Peer<S> {
+impl<S: System> Model for Peer<S> {
     type State = S::State;
     type Action = S::State;
 
@@ -70,146 +46,45 @@ impl<S: System<State: Hash>> Model for Peer<S> {
     }
 }
 
-/// Returns the number of states of the smallest cluster, and the memory that the engine counts.
-fn on_moves(threads: usize) -> (u64, u64) {
-    let config = smallest(Features::KRAFT_4_3);
-    let search = Compact {
-        threads,
-        on_violation: OnViolation::CountAll,
-        ..Compact::default()
-    };
-    let report = search.run(&interned(&config, REGISTERED, STEP), &mut |_| ControlFlow::Continue(()));
-    let report = report.expect("nothing is written to disk");
-    (report.states, report.memory)
-}
-
-/// Returns the runs of all engines on a specification.
-fn specification<S>(model: &'static str, states: u64, claim: &'static str, system: S) -> Vec<Run>
+/// Returns the number of states of a specification in which `claim` holds.
+fn count<S>(system: S, claim: &'static str, engine: &str, threads: usize) -> usize
 where
-    S: System<State: Hash + Debug + Send + Sync + 'static> + Clone + Send + Sync + 'static,
+    S: System<State: Debug + Send + Sync + 'static> + Send + Sync + 'static,
 {
-    let run = |engine, count: Box<dyn Fn() -> u64>| Run {
-        model,
-        engine,
-        states,
-        count,
-    };
-    let plain = system.clone();
-    let peer = Peer { system, claim };
-    let other = peer.clone();
-    let stateright = |peer: Peer<S>, threads| peer.checker().threads(threads).spawn_bfs().join().unique_state_count();
-    vec![
-        run(
-            "plain",
-            Box::new(move || Search::breadth_first().count_all().run(&plain).states as u64),
-        ),
-        run(
-            "stateright, 1 thread",
-            Box::new(move || stateright(peer.clone(), 1) as u64),
-        ),
-        run(
-            "stateright, 2 threads",
-            Box::new(move || stateright(other.clone(), 2) as u64),
-        ),
-    ]
-}
-
-/// Counts the states of the smallest cluster with the plain engine.
-fn cluster_states() -> u64 {
-    let config = smallest(Features::KRAFT_4_3);
-    let cluster = Cluster::new(&config, REGISTERED, STEP);
-    Search::breadth_first().count_all().run(&cluster).states as u64
-}
-
-/// Returns the runs of our engines on the smallest cluster. Stateright cannot run it, because threads cannot share a
-/// cluster's statistics.
-fn cluster(states: u64) -> Vec<Run> {
-    let run = |engine, count: Box<dyn Fn() -> u64>| Run {
-        model: "2 brokers, 1 record, 1 kill",
-        engine,
-        states,
-        count,
-    };
-    vec![
-        run("engine, 1 thread", Box::new(|| on_moves(1).0)),
-        run("engine, 2 threads", Box::new(|| on_moves(2).0)),
-        run("plain", Box::new(cluster_states)),
-    ]
-}
-
-fn commit() -> TwoPhaseCommit {
-    TwoPhaseCommit::new(7, Symmetry::Off).expect("seven is within the bounds")
-}
-
-fn kip_320() -> Replication {
-    let bounds = Bounds::new(3, 1, 1, 2).expect("within the bounds");
-    Replication::new(Variant::Kip320, bounds, Symmetry::Off)
-}
-
-/// Returns all runs. `cluster_states` is the number of states of the smallest cluster.
-fn runs(cluster_states: u64) -> Vec<Run> {
-    let mut runs = specification("two-phase commit, 7 resource managers", 296_448, "consistent", commit());
-    runs.extend(specification("KIP-320, 3 1 1 2", 97_531, "StrongIsr", kip_320()));
-    runs.extend(cluster(cluster_states));
-    runs
-}
-
-/// The peak and the current resident memory of this process, in KiB. `None` without `/proc`.
-fn resident() -> Option<(u64, u64)> {
-    let status = fs::read_to_string("/proc/self/status").ok()?;
-    let line = |name| status.lines().find_map(|line: &str| line.strip_prefix(name));
-    let number = |text: &str| text.split_whitespace().next()?.parse().ok();
-    Some((number(line("VmHWM:")?)?, number(line("VmRSS:")?)?))
-}
-
-/// Runs one engine in this process, and prints the growth of its memory in KiB.
-fn one_run(name: &str) {
-    let runs = runs(0);
-    let run = runs.iter().find(|run| format!("{}/{}", run.model, run.engine) == name);
-    let run = run.expect("the parent names a run");
-    let before = resident();
-    (run.count)();
-    match (before, resident()) {
-        (Some((_, before)), Some((most, _))) => println!("{}", most.saturating_sub(before)),
-        _ => println!(),
-    }
-}
-
-/// Prints the peak resident memory per state. Each engine runs in its own process.
-fn memory(runs: &[Run]) {
-    let this = std::env::current_exe().expect("a running program has a file");
-    for run in runs {
-        let name = format!("{}/{}", run.model, run.engine);
-        let output = Command::new(&this).env(ONE_RUN, &name).output();
-        let output = output.expect("the program that runs can be run again");
-        let grown = String::from_utf8_lossy(&output.stdout).trim().parse::<u64>();
-        match grown {
-            Ok(kib) => println!("{name}: {} bytes/state, peak resident", kib * 1024 / run.states),
-            Err(_) => println!("{name}: memory not measured, there is no /proc"),
+    match engine {
+        "sim" => {
+            let search = Search::breadth_first().count_all();
+            search
+                .run_on(threads, &system, &mut |_| ControlFlow::Continue(()))
+                .states
         }
+        "stateright" => {
+            let checker = Peer { system, claim }.checker().threads(threads);
+            checker.spawn_bfs().join().unique_state_count()
+        }
+        other => panic!("the engines are `sim` and `stateright`, not `{other}`"),
     }
-    let (states, bytes) = on_moves(1);
-    println!(
-        "smallest cluster/engine: {} bytes/state, as it counts itself",
-        bytes / states
-    );
 }
 
 fn main() {
-    if let Ok(name) = std::env::var(ONE_RUN) {
-        return one_run(&name);
-    }
-    let runs = runs(cluster_states());
-    let mut criterion = Criterion::default().configure_from_args();
-    for run in &runs {
-        let mut group = criterion.benchmark_group(run.model);
-        group.sample_size(10).sampling_mode(SamplingMode::Flat);
-        group.throughput(Throughput::Elements(run.states));
-        group.bench_function(run.engine, |bencher| {
-            bencher.iter(|| assert_eq!((run.count)(), run.states));
-        });
-        group.finish();
-    }
-    criterion.final_summary();
-    memory(&runs);
+    let mut words = std::env::args().skip(1).filter(|word| word != "--bench");
+    let [model, engine, threads] = ["commit", "sim", "1"].map(|default| words.next().unwrap_or(default.to_owned()));
+    let threads = threads.parse().expect("a number of threads");
+    let states = match model.as_str() {
+        "commit" => {
+            let commit = TwoPhaseCommit::new(8, Symmetry::Off).expect("eight is within the bounds");
+            count(commit, "consistent", &engine, threads)
+        }
+        "kip-320" => {
+            let bounds = Bounds::new(3, 2, 2, 2).expect("within the bounds");
+            count(
+                Replication::new(Variant::Kip320, bounds, Symmetry::Off),
+                "StrongIsr",
+                &engine,
+                threads,
+            )
+        }
+        other => panic!("the models are `commit` and `kip-320`, not `{other}`"),
+    };
+    println!("{states} states");
 }

@@ -1,4 +1,4 @@
-//! Measures distinct states per second of the plain engine, on the smallest cluster and on a published specification.
+//! Measures distinct states per second of a search of whole states, on the smallest cluster and on a published specification.
 //! Also measures content digests per second.
 
 use checker::Search;
@@ -16,7 +16,7 @@ fn search(criterion: &mut Criterion) {
     let states = Search::breadth_first()
         .run(&Cluster::new(&config, REGISTERED, STEP))
         .states;
-    let mut group = criterion.benchmark_group("plain search");
+    let mut group = criterion.benchmark_group("whole states");
     group.sample_size(10).throughput(Throughput::Elements(states as u64));
     group.bench_function("2 brokers, 1 record, 1 kill", |bencher| {
         bencher.iter(|| {

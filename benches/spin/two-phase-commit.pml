@@ -1,6 +1,6 @@
-/* Two-phase commit with nine resource managers, for SPIN: the same states as `checker::spec::two_phase_commit`.
-     spin -a two-phase-commit.pml && gcc -O2 -DNOREDUCE -DSAFETY -o pan pan.c && ./pan -m2000000 -w25 */
-byte manager[9]; /* 0 working, 1 prepared, 2 committed, 3 aborted */
+/* Two-phase commit with eight resource managers, for SPIN: the same states as `checker::spec::two_phase_commit`.
+     spin -a two-phase-commit.pml && gcc -O2 -DNOREDUCE -DSAFETY -o pan pan.c && ./pan -m10000 -w22 */
+byte manager[8]; /* 0 working, 1 prepared, 2 committed, 3 aborted */
 byte decision;   /* 0 none, 1 commit, 2 abort */
 short sent, received; /* the managers that have sent "prepared", and those that the coordinator knows */
 bit commit, abort;    /* the messages of the coordinator */
@@ -15,8 +15,8 @@ bit commit, abort;    /* the messages of the coordinator */
 active proctype protocol() {
 end:
     do
-    :: d_step { decision == 0 && received == 511 -> decision = 1; commit = 1 }
+    :: d_step { decision == 0 && received == 255 -> decision = 1; commit = 1 }
     :: d_step { decision == 0 -> decision = 2; abort = 1 }
-    MANAGER(0) MANAGER(1) MANAGER(2) MANAGER(3) MANAGER(4) MANAGER(5) MANAGER(6) MANAGER(7) MANAGER(8)
+    MANAGER(0) MANAGER(1) MANAGER(2) MANAGER(3) MANAGER(4) MANAGER(5) MANAGER(6) MANAGER(7)
     od
 }

@@ -1,11 +1,13 @@
 //! Prints the speed of the engine of `sim check`. The default world is that of `scenarios/worlds/two-records.ron`.
-//! `cargo run --release -p sim-benches --bin check ROUNDS THREADS BROKERS RECORDS KILLS EAGER`
+//! `cargo run --release -p sim-benches --bin check ROUNDS THREADS BROKERS RECORDS KILLS REDUCE LATE RESETS`
+//!
+//! `REDUCE` is 0 for `none`, 1 for `eager` and 2 for `first`.
 
 use std::fs;
 use std::ops::ControlFlow;
 use std::time::Instant;
 
-use checker::at_once::Steps;
+use checker::at_once::{FirstSteps, Steps};
 use checker::cluster::{at_rest, interned, search};
 use checker::engine::Compact;
 use checker::properties::{REGISTERED, STEP};
@@ -29,19 +31,29 @@ fn main() {
     let mut numbers = std::env::args().skip(1).map(|text| text.parse().expect("a number"));
     let mut next = |default: u8| numbers.next().unwrap_or(default);
     let (rounds, threads, brokers, records, kills) = (next(3), next(1), next(3), next(2), next(1));
-    let is_eager = next(0) > 0;
+    let (reduce, late, resets) = (next(0), next(0), next(0));
     let mut config = Config::small(Features::KRAFT_4_3, brokers, records.into());
-    config.faults = Faults::default().with(Fault::Kill, kills);
+    config.faults = Faults::default()
+        .with(Fault::Kill, kills)
+        .with(Fault::Late, late)
+        .with(Fault::Reset, resets);
     let bounds = Compact {
         threads: threads.into(),
         on_violation: OnViolation::CountAll,
         ..Compact::default()
     };
+    let mut states = REGISTERED.to_vec();
+    states.retain(|property| FirstSteps::knows(property.name));
     for _ in 0..rounds {
-        let space = interned(&config, REGISTERED, STEP).resting(at_rest(&[]));
-        let steps = Steps::new(&config, REGISTERED).ok().filter(|_| is_eager);
+        let space = interned(&config, &states, STEP).resting(at_rest(&[]));
+        let steps = Steps::new(&config, &states).ok().filter(|_| reduce > 0);
         let space = match steps {
             Some(steps) => space.with_steps_at_once(Box::new(steps)),
+            None => space,
+        };
+        let names = states.iter().map(|property| property.name);
+        let space = match FirstSteps::new(&config, names).ok().filter(|_| reduce > 1) {
+            Some(steps) => space.with_first_steps(Box::new(steps)),
             None => space,
         };
         let (begun, before) = (Instant::now(), processor());
