@@ -1,10 +1,32 @@
 //! Tests segments, retention and compaction with the sizes of real clusters.
 
+use alloc::borrow::ToOwned;
 use alloc::format;
 
-use super::batch::tests::batch;
 use super::retention::Bounds;
 use super::*;
+use crate::coordinator::Outcome;
+
+/// Returns a batch with a record for each key and value.
+fn batch(base: i64, time: i64, records: &[(Option<&str>, Option<&str>)]) -> StoredBatch {
+    let records = records.iter().zip(base..).map(|((key, value), offset)| StoredRecord {
+        offset,
+        key: key.map(str::to_owned),
+        value: value.map(str::to_owned),
+    });
+    let records: Vec<StoredRecord> = records.collect();
+    StoredBatch {
+        base,
+        last: base + records.len() as i64 - 1,
+        epoch: 0,
+        time,
+        producer: None,
+        idempotent: None,
+        ends: None,
+        horizon: None,
+        records,
+    }
+}
 
 /// Returns the base offsets of the segments with the offsets of their records.
 fn layout(files: &LogFiles) -> Vec<(i64, Vec<i64>)> {
@@ -190,7 +212,6 @@ fn compaction_keeps_the_newest_record_of_each_key() {
 
 #[test]
 fn records_of_aborted_transactions_are_removed_and_their_markers_later() {
-    use crate::coordinator::Outcome;
     let settings = LogSettings {
         segment_bytes: 200,
         compaction_lag_min: 0,
@@ -225,4 +246,21 @@ fn truncation_removes_later_segments() {
     assert_eq!(layout(&files)[1], (6, vec![6, 7]));
     files.append(batch(8, 100, &[(None, Some("new"))]), &small());
     assert_eq!(files.end(), 9);
+}
+
+#[test]
+fn batches_have_the_sizes_of_a_real_log() {
+    let bytes = |value: &str| batch(0, 0, &[(None, Some(value))]).bytes();
+    assert_eq!((bytes("a1"), bytes("plain"), bytes(&"x".repeat(100))), (70, 73, 170));
+    let marker = StoredBatch {
+        ends: Some(Outcome::Commit),
+        ..batch(0, 0, &[])
+    };
+    assert_eq!(marker.bytes(), 78);
+}
+
+#[test]
+fn a_hundred_records_of_24_bytes_are_a_batch_of_3197_bytes() {
+    let record = (None, Some("test message send test-i"));
+    assert_eq!(batch(0, 0, &[record; 100]).bytes(), 3197);
 }
