@@ -163,7 +163,9 @@ public final class Agent {
             try {
                 results.add(sent.get().partition() + "@" + sent.get().offset());
             } catch (ExecutionException failed) {
-                boolean isExpired = failed.getCause() instanceof org.apache.kafka.common.errors.TimeoutException;
+                // The same class stands for a request that timed out, and for a record that the producer gave up.
+                boolean isExpired = failed.getCause() instanceof org.apache.kafka.common.errors.TimeoutException
+                    && String.valueOf(failed.getCause().getMessage()).matches("(?s).*(Expiring|metadata).*");
                 results.add(isExpired ? "_MSG_TIMED_OUT" : Errors.forException(failed.getCause()).name());
             }
         }

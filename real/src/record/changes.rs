@@ -8,7 +8,7 @@ use scenarios::recording::Recording;
 use serde::Serialize;
 
 /// The parts of a line that differ between two runs, each with its replacement.
-const FREE: [(&str, &str); 9] = [
+const FREE: [(&str, &str); 11] = [
     (r"(node-\d+|localhost):\d+", "HOST"),
     (
         r#"(TopicId: |[cC]luster[iI]d: *|directoryId": "| -t )[\w-]{22}"#,
@@ -18,7 +18,9 @@ const FREE: [(&str, &str); 9] = [
     (r"\b1\d{12}\b", "TIME"),
     (r#""brokerEpoch":\d+"#, r#""brokerEpoch":N"#),
     (r"(adminclient|console-consumer|producer)-\d+", "$1"),
-    (r"(correlation id |ConsumerRecord@|timeout=)\w+", "${1}N"),
+    (r"(correlation id |deadlineMs=|\.\.\. )\d+", "${1}N"),
+    (r"(\sEpoch|HighWatermark|MaxFollowerLag\w*):\s*-?\d+\s*$", "$1: N"),
+    (r"^(\s*\d+\s+[\w-]{22})\s+-?\d+\s+\d+\s", "$1 N N "),
     (r"\['([^']*)'\]$", "$1"),
     (r"[ \t]+", " "),
 ];

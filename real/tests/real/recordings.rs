@@ -37,6 +37,17 @@ fn a_comparison_ignores_ids_and_times_and_finds_other_results() {
 }
 
 #[test]
+fn offsets_of_the_metadata_log_are_no_change() {
+    let [old, new] = [40, 43].map(|offset| {
+        let table = format!("  Feature: a\tEpoch: {offset}\n  HighWatermark:  {offset}\n! \t... {offset} more\n");
+        let row = format!("  3\tAAAAAAAAAAAAAAAAAAAAAA\t{offset}\t0\tLeader\n");
+        text("4.3", &format!("[ 1.00] $ kafka-features describe\n{table}{row}"))
+    });
+    let [first, second] = [&old, &new].map(|text| Recording::parse(text).unwrap());
+    assert_eq!(compare((&first, &old), (&second, &new)).changes, []);
+}
+
+#[test]
 fn a_recording_that_cannot_be_repeated_names_its_line() {
     let why = |blocks: &str, release| obstacle(&Recording::parse(&text("4.3", blocks)).unwrap(), release);
     assert_eq!(why("[ 1.00] == cut 1--10\n[ 2.00] == power 1\n", (4, 4)), None);
