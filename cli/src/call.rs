@@ -1,9 +1,9 @@
 //! The output and the settings that each command gets.
 
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
-use scenarios::scenario::text::Text;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::text::Text;
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::output::{Format, Output};
 use crate::settings::{Settings, Source};
 
@@ -34,9 +34,9 @@ impl Call<'_> {
     }
 
     /// Refuses `--format json` for a flag that prints only text. Ignores such a format from sim.ron.
-    pub fn text_only(&mut self, flag: &str) -> Result<(), Refusal> {
+    pub fn text_only(&mut self, flag: &str) -> Result<(), CallError> {
         if self.out.format != Format::Human && *self.settings.source("format") == Source::Flag {
-            let refusal = Refusal::usage(format!("{flag} prints text only"));
+            let refusal = CallError::usage(format!("{flag} prints text only"));
             return Err(refusal.help("remove --format"));
         }
         self.out.format = Format::Human;

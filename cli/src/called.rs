@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use clap::CommandFactory;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 
 use crate::args::Cli;
 

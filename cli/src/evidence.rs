@@ -7,7 +7,7 @@ use autopsy::world::{Moment, table};
 use autopsy::{Error, History, Options};
 
 use crate::args::Verb;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::settings::Settings;
 
 /// The histories that were read, by their paths. A command opens its input several times.
@@ -31,7 +31,7 @@ fn history(given: &str) -> Result<Option<Arc<History>>, Error> {
 }
 
 /// Returns the table of topics that such files show, or `None` for any other input.
-pub fn topics(given: &str, moment: Moment) -> Result<Option<String>, Refusal> {
+pub fn topics(given: &str, moment: Moment) -> Result<Option<String>, CallError> {
     match history(given) {
         Ok(history) => Ok(history.and_then(|history| table(&history, moment).ok())),
         Err(why @ Error::TwoClusters(..)) => Err(why.into()),

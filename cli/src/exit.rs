@@ -1,7 +1,7 @@
 //! Defines the exit codes, and the errors that end a command without an answer.
 
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Severity};
-use scenarios::scenario::names::{Listing, unknown_name};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
+use scenarios::input::spelling::{Listing, unknown_name};
 
 /// The exit codes, as `sim help` documents them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -71,9 +71,9 @@ impl Exit {
 
 /// The problems that ended a command without an answer.
 #[derive(Debug)]
-pub struct Refusal(pub Vec<Diagnostic>);
+pub struct CallError(pub Vec<Diagnostic>);
 
-impl Refusal {
+impl CallError {
     /// Returns the exit code of the first error.
     pub fn exit(&self) -> Exit {
         let error = self.0.iter().find(|problem| problem.severity == Severity::Error);
@@ -81,18 +81,18 @@ impl Refusal {
     }
 
     /// Reports wrong usage of the command line.
-    pub fn usage(message: impl Into<String>) -> Refusal {
+    pub fn usage(message: impl Into<String>) -> CallError {
         Diagnostic::error(Kind::Usage, message.into()).into()
     }
 
     /// Reports a file that cannot be read or written.
-    pub fn io(message: impl Into<String>) -> Refusal {
+    pub fn io(message: impl Into<String>) -> CallError {
         Diagnostic::error(Kind::Io, message.into()).into()
     }
 
     /// Adds a help line to the first problem.
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Refusal {
+    pub fn help(mut self, help: impl Into<String>) -> CallError {
         if let Some(first) = self.0.first_mut() {
             first.help = Some(help.into().into());
         }
@@ -100,23 +100,23 @@ impl Refusal {
     }
 }
 
-impl From<Diagnostic> for Refusal {
+impl From<Diagnostic> for CallError {
     fn from(problem: Diagnostic) -> Self {
-        Refusal(vec![problem])
+        CallError(vec![problem])
     }
 }
 
-impl From<Vec<Diagnostic>> for Refusal {
+impl From<Vec<Diagnostic>> for CallError {
     fn from(problems: Vec<Diagnostic>) -> Self {
-        Refusal(problems)
+        CallError(problems)
     }
 }
 
 /// The result of a command.
-pub type Ended = Result<Exit, Refusal>;
+pub type Ended = Result<Exit, CallError>;
 
 /// Refuses a word that is not among the valid names. `list` is the `sim list` subcommand that prints them.
-pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), Refusal> {
+pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), CallError> {
     match unknown_name(what, Listing::Command(list), word, valid) {
         None => Ok(()),
         Some(unknown) => Err(Diagnostic::error(Kind::Usage, unknown.message)

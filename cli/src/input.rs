@@ -8,14 +8,14 @@ use scenarios::build::names;
 use scenarios::builtin::{self, Builtin};
 use scenarios::encoding;
 use scenarios::import::{Files, Imported};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Severity};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
+use scenarios::input::quote::quoted;
+use scenarios::input::spelling::did_you_mean;
 use scenarios::scenario::load;
-use scenarios::scenario::names::did_you_mean;
 use scenarios::scenario::schema::Scenario;
-use scenarios::scenario::shell::quoted;
 
 use crate::evidence;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 pub use crate::exit::{known, reason};
 use crate::kind::{self, File};
 use crate::output::Output;
@@ -32,9 +32,9 @@ const NAME_LEN_MAX: usize = 60;
 pub fn scenario(
     given: &str,
     settings: &Settings,
-    change: impl FnOnce(&mut Scenario) -> Result<(), Refusal>,
+    change: impl FnOnce(&mut Scenario) -> Result<(), CallError>,
     out: &mut Output,
-) -> Result<Scenario, Refusal> {
+) -> Result<Scenario, CallError> {
     let loaded = match table(given) {
         Some(text) => pasted(given, &text, settings, out)?,
         None => read(given)?,
@@ -51,9 +51,9 @@ pub fn changed(
     mut scenario: Scenario,
     given: &str,
     settings: &Settings,
-    change: impl FnOnce(&mut Scenario) -> Result<(), Refusal>,
+    change: impl FnOnce(&mut Scenario) -> Result<(), CallError>,
     out: &mut Output,
-) -> Result<Scenario, Refusal> {
+) -> Result<Scenario, CallError> {
     let before = scenario.clone();
     if let Some(preset) = settings.preset() {
         preset.clone_into(&mut scenario.preset);
@@ -68,7 +68,7 @@ pub fn changed(
     let problems = load::check(&scenario, &names());
     if problems.iter().any(|problem| problem.severity == Severity::Error) {
         let note = "it was changed by flags, variables or sim.ron";
-        return Err(Refusal(
+        return Err(CallError(
             problems
                 .into_iter()
                 .map(|problem| problem.in_file(given).note(note))
@@ -87,20 +87,20 @@ fn table(given: &str) -> Option<String> {
 }
 
 /// Makes a scenario of a pasted table, whose state it has.
-pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<Imported, Refusal> {
+pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<Imported, CallError> {
     let mut files = Files::default();
     if let Some(preset) = settings.preset() {
         files.set_preset(preset);
     }
     let unread = files.add_topics(text);
     if !unread.is_empty() {
-        return Err(Refusal(crate::pasted::unread(given, &unread)));
+        return Err(CallError(crate::pasted::unread(given, &unread)));
     }
-    files.scenario(&name_of(given)).map_err(Refusal::io)
+    files.scenario(&name_of(given)).map_err(CallError::io)
 }
 
 /// Makes a scenario of a pasted table, and prints what the table does not determine.
-fn pasted(given: &str, text: &str, settings: &Settings, out: &mut Output) -> Result<load::Loaded, Refusal> {
+fn pasted(given: &str, text: &str, settings: &Settings, out: &mut Output) -> Result<load::Loaded, CallError> {
     let imported = imported(given, text, settings)?;
     let problems = load::check(&imported.scenario, &names());
     let (errors, warnings): (Vec<_>, Vec<_>) = problems
@@ -108,7 +108,7 @@ fn pasted(given: &str, text: &str, settings: &Settings, out: &mut Output) -> Res
         .map(|problem| problem.in_file(given))
         .partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
-        return Err(Refusal(with_commands_for_any_size(errors, given, &imported.scenario)));
+        return Err(CallError(with_commands_for_any_size(errors, given, &imported.scenario)));
     }
     let assumed = Diagnostic::warning(Kind::Layout, "the table does not determine all of the cluster").in_file(given);
     let notes = imported.assumed.iter().map(|sentence| format!("assumed: {sentence}"));
@@ -146,14 +146,14 @@ fn name_of(file: &str) -> String {
     }
 }
 
-fn read(given: &str) -> Result<load::Loaded, Refusal> {
+fn read(given: &str) -> Result<load::Loaded, CallError> {
     let path = Path::new(given);
     if let Some(builtin) = builtin::find(given).filter(|_| !path.is_file()) {
         return Ok(load::load(&builtin.file(), builtin.text.as_bytes(), &names())?);
     }
     let looks_like_path = given.contains(['/', '\\']) || given.ends_with(".ron");
     if !path.exists() && !looks_like_path {
-        let refusal = Refusal::from(Diagnostic::error(
+        let refusal = CallError::from(Diagnostic::error(
             Kind::Io,
             format!("there is no file and no scenario `{given}`"),
         ));
@@ -177,7 +177,7 @@ fn read(given: &str) -> Result<load::Loaded, Refusal> {
 }
 
 /// Adds the position in the file to a problem that was found after parsing.
-pub fn placed(problem: Diagnostic, given: &str) -> Refusal {
+pub fn placed(problem: Diagnostic, given: &str) -> CallError {
     let embedded = builtin::find(given).filter(|_| !Path::new(given).is_file());
     let text = match embedded {
         Some(builtin) => Ok((builtin.file(), builtin.text.to_owned())),
@@ -190,7 +190,7 @@ pub fn placed(problem: Diagnostic, given: &str) -> Refusal {
 }
 
 /// Reads the bytes of a file; `-` is standard input.
-pub fn bytes(given: &str, kind: Kind, bytes_max: u64) -> Result<Vec<u8>, Refusal> {
+pub fn bytes(given: &str, kind: Kind, bytes_max: u64) -> Result<Vec<u8>, CallError> {
     if kind == Kind::Layout
         && let Some(table) = evidence::topics(given, Moment::End)?
     {
@@ -203,14 +203,14 @@ pub fn bytes(given: &str, kind: Kind, bytes_max: u64) -> Result<Vec<u8>, Refusal
         path => std::fs::File::open(path).and_then(|file| file.take(bytes_max + 1).read_to_end(&mut bytes)),
     };
     if let Err(why) = read {
-        return Err(Refusal::io(format!("cannot read {given}: {}", reason(&why))));
+        return Err(CallError::io(format!("cannot read {given}: {}", reason(&why))));
     }
     within(given, kind, &bytes, bytes_max)?;
     Ok(bytes)
 }
 
 /// Refuses the content of a file that is larger than allowed.
-pub fn within(given: &str, kind: Kind, bytes: &[u8], bytes_max: u64) -> Result<(), Refusal> {
+pub fn within(given: &str, kind: Kind, bytes: &[u8], bytes_max: u64) -> Result<(), CallError> {
     if bytes.len() as u64 <= bytes_max {
         return Ok(());
     }
@@ -220,7 +220,7 @@ pub fn within(given: &str, kind: Kind, bytes: &[u8], bytes_max: u64) -> Result<(
 }
 
 /// Reads a file with tables or a scenario. Returns `None` for the name of a built-in scenario.
-pub fn tables(given: &str) -> Result<Option<String>, Refusal> {
+pub fn tables(given: &str) -> Result<Option<String>, CallError> {
     let is_builtin = builtin::find(given).is_some() && !Path::new(given).is_file();
     match is_builtin {
         true => Ok(None),
@@ -229,7 +229,7 @@ pub fn tables(given: &str) -> Result<Option<String>, Refusal> {
 }
 
 /// Reads and decodes a text file; `-` is standard input.
-pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, Refusal> {
+pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, CallError> {
     let bytes = bytes(given, kind, bytes_max)?;
     encoding::decode(given, kind, &bytes).map_err(|problem| (*problem).into())
 }

@@ -1,12 +1,12 @@
 //! Recognises files that a command does not accept, and suggests the command that accepts them.
 
 use scenarios::import::Form;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::input::outer_fields;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 use scenarios::tools::pasted;
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::settings::SETTINGS;
 
 /// Lines to inspect. Recordings and tables show their format within the first lines.
@@ -221,7 +221,7 @@ impl File {
 
     /// Returns the error of a command that expects other files. `kind` is the kind of the error, `wanted` describes the
     /// expected files.
-    pub fn refusal(self, given: &str, kind: Kind, wanted: &str) -> Refusal {
+    pub fn refusal(self, given: &str, kind: Kind, wanted: &str) -> CallError {
         let problem = Diagnostic::error(kind, format!("this is {}, not {wanted}", self.name()));
         problem.in_file(given).help(self.help(given)).into()
     }
@@ -243,7 +243,7 @@ fn above(file: &str, levels: usize) -> String {
 }
 
 /// Refuses a text of a known kind that is not in `taken`. Accepts unknown texts, because their parser reports the error.
-pub fn expect(given: &str, text: &str, taken: &[File], kind: Kind, wanted: &str) -> Result<(), Refusal> {
+pub fn expect(given: &str, text: &str, taken: &[File], kind: Kind, wanted: &str) -> Result<(), CallError> {
     match File::of(text).or_else(|| File::of_output(text)) {
         Some(file) if !taken.contains(&file) => Err(file.refusal(given, kind, wanted)),
         Some(_) | None => Ok(()),

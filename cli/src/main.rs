@@ -32,7 +32,7 @@ use clap::FromArgMatches;
 use clap::error::ErrorKind;
 
 use args::{Cli, Verb};
-use exit::{Exit, Refusal};
+use exit::{CallError, Exit};
 use output::{Characters, Format, Output, Talk, When};
 use settings::{Settings, Timing};
 
@@ -94,12 +94,12 @@ fn call(cli: Cli) -> Exit {
 fn ended(out: &mut Output, exit: Exit) -> Exit {
     out.flush();
     match out.failure() {
-        Some(reason) => refuse(out, &Refusal::io(format!("cannot write the answer: {reason}"))),
+        Some(reason) => refuse(out, &CallError::io(format!("cannot write the answer: {reason}"))),
         None => exit,
     }
 }
 
-fn refuse(out: &mut Output, refusal: &Refusal) -> Exit {
+fn refuse(out: &mut Output, refusal: &CallError) -> Exit {
     out.problems(&refusal.0);
     refusal.exit()
 }

@@ -7,8 +7,8 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use anstyle::{AnsiColor, Style};
-use scenarios::scenario::diagnostic::Diagnostic;
-use scenarios::scenario::render::{Color, render_all};
+use scenarios::input::diagnostic::Diagnostic;
+use scenarios::input::render::{Color, render_all};
 use serde::Serialize;
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;

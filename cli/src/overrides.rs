@@ -3,12 +3,12 @@
 use models::config::Pace;
 use models::terms::faults::Fault;
 use scenarios::build::{CONSUMER_FAULTS, names};
+use scenarios::input::spelling::did_you_mean;
 use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::names::did_you_mean;
 use scenarios::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
 use scenarios::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
 
-use crate::exit::{Refusal, known};
+use crate::exit::{CallError, known};
 use crate::settings::Settings;
 
 /// Fields that `--set` accepts besides settings, switches and `faults.KIND`.
@@ -22,9 +22,9 @@ const FIELDS: [&str; 6] = [
 ];
 
 /// Applies one `--set KEY=VALUE`.
-pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), Refusal> {
+pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
     let Some((key, value)) = word.split_once('=') else {
-        return Err(Refusal::usage(format!("--set expects KEY=VALUE, got `{word}`")));
+        return Err(CallError::usage(format!("--set expects KEY=VALUE, got `{word}`")));
     };
     if let Some(kind) = key.strip_prefix("faults.") {
         return fault(&mut scenario.faults, kind, value, word);
@@ -76,7 +76,7 @@ pub fn both_values(scenario: &Scenario, word: &str) -> Option<String> {
     Some(format!("{key}={},{value}", own?))
 }
 
-fn unknown(key: &str) -> Refusal {
+fn unknown(key: &str) -> CallError {
     let settings = SETTINGS
         .iter()
         .filter(|setting| matches!(setting.scope, Scope::Topic | Scope::Node));
@@ -84,7 +84,7 @@ fn unknown(key: &str) -> Refusal {
         .map(|setting| setting.name)
         .chain(names().switches.iter().map(|switch| switch.name))
         .chain(FIELDS);
-    let refusal = Refusal::usage(format!("--set knows no field, setting or switch `{key}`"));
+    let refusal = CallError::usage(format!("--set knows no field, setting or switch `{key}`"));
     match did_you_mean(key, names) {
         Some(name) => refusal.help(format!("did you mean `{name}`?")),
         None => refusal.help(format!(
@@ -94,8 +94,8 @@ fn unknown(key: &str) -> Refusal {
     }
 }
 
-fn field(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), Refusal> {
-    let refuse = |expected: &str| Refusal::usage(format!("--set {key} expects {expected}, got `{value}`"));
+fn field(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), CallError> {
+    let refuse = |expected: &str| CallError::usage(format!("--set {key} expects {expected}, got `{value}`"));
     let Bounds {
         steps,
         time,
@@ -127,17 +127,17 @@ fn one_of<T: Copy>(word: &str, known: [(&str, T); 2]) -> Option<T> {
 
 /// Replaces the fault budget by that of `--faults`. Kinds without a number do not happen. `admin=N` keeps the first N
 /// commands of the scenario's own list.
-pub fn faults(scenario: &mut Scenario, words: &[String]) -> Result<(), Refusal> {
+pub fn faults(scenario: &mut Scenario, words: &[String]) -> Result<(), CallError> {
     let mut budget = Faults::default();
     for word in words {
         let Some((kind, number)) = word.split_once('=') else {
-            return Err(Refusal::usage(format!("--faults expects KIND=N, got `{word}`")));
+            return Err(CallError::usage(format!("--faults expects KIND=N, got `{word}`")));
         };
         if kind == "admin" {
             let listed = &scenario.faults.admin;
             let Some(first) = number.parse().ok().and_then(|number: usize| listed.get(..number)) else {
                 let count = listed.len();
-                let refusal = Refusal::usage(format!("`{word}`: the scenario lists {count} commands of an operator"));
+                let refusal = CallError::usage(format!("`{word}`: the scenario lists {count} commands of an operator"));
                 return Err(refusal.help("write more of them into `faults: (admin: [...])` of a scenario file"));
             };
             budget.admin = first.to_vec();
@@ -151,7 +151,7 @@ pub fn faults(scenario: &mut Scenario, words: &[String]) -> Result<(), Refusal> 
     Ok(())
 }
 
-fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<(), Refusal> {
+fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<(), CallError> {
     let of_consumers = CONSUMER_FAULTS.iter().map(|(name, _)| *name);
     let names: Vec<&str> = Fault::ALL
         .iter()
@@ -166,17 +166,17 @@ fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<()
         None => Some(&mut budget.consumer_pause),
     };
     let Some(left) = left else {
-        let refusal = Refusal::usage("the number of operator commands is the length of the scenario's list");
+        let refusal = CallError::usage("the number of operator commands is the length of the scenario's list");
         return Err(refusal.help("write them into `faults: (admin: [...])` of a scenario file"));
     };
     *left = number
         .parse()
-        .map_err(|_| Refusal::usage(format!("a budget is a number from 0 to 255, got `{word}`")))?;
+        .map_err(|_| CallError::usage(format!("a budget is a number from 0 to 255, got `{word}`")))?;
     Ok(())
 }
 
 /// Refuses a property of `--property` that does not apply to the scenario.
-pub fn applicable(scenario: &Scenario, names: &[String], pace: Pace) -> Result<(), Refusal> {
+pub fn applicable(scenario: &Scenario, names: &[String], pace: Pace) -> Result<(), CallError> {
     let without = scenarios::build::not_applicable(scenario, pace);
     match without.iter().find(|none| names.iter().any(|name| name == none.name)) {
         None => Ok(()),
@@ -185,7 +185,7 @@ pub fn applicable(scenario: &Scenario, names: &[String], pace: Pace) -> Result<(
                 "`{}` is not applicable to {}: {}",
                 none.name, scenario.name, none.reason
             );
-            Err(Refusal::usage(text).help("name another property, or a scenario that has what it needs"))
+            Err(CallError::usage(text).help("name another property, or a scenario that has what it needs"))
         }
     }
 }
@@ -200,7 +200,7 @@ pub fn in_heading(settings: &Settings, faults: &[String], is_shown: impl Fn(&str
 }
 
 /// Limits the checks to the named properties. Without names, the scenario keeps its own.
-pub fn properties(scenario: &mut Scenario, names: &[String]) -> Result<(), Refusal> {
+pub fn properties(scenario: &mut Scenario, names: &[String]) -> Result<(), CallError> {
     for name in names {
         known("property", "properties", name, scenarios::build::names().properties)?;
     }

@@ -6,14 +6,14 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use clap::Parser;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::whole_file;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::args::{Cli, Verb};
 use crate::call::Call;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::input;
 use crate::settings::{Settings, Source};
 
@@ -88,7 +88,7 @@ pub struct Part {
 
 impl Part {
     /// Writes a file.
-    pub fn save(self, file: &str) -> Result<(), Refusal> {
+    pub fn save(self, file: &str) -> Result<(), CallError> {
         let head = Head {
             schema: format!("{SCHEMA}{FORMAT}"),
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -99,25 +99,25 @@ impl Part {
         };
         let head = serde_json::to_string(&head).expect("the head can be written as JSON");
         whole_file::write(Path::new(file), format!("{head}\n{}{END}", self.lines)).map_err(|why| {
-            let refusal = Refusal::io(format!("cannot write {file}: {}", input::reason(&why)));
+            let refusal = CallError::io(format!("cannot write {file}: {}", input::reason(&why)));
             refusal.help("choose another place with --save")
         })
     }
 }
 
 /// Returns the error for a file of parts.
-fn refused(file: &str, why: &str) -> Refusal {
+fn refused(file: &str, why: &str) -> CallError {
     Diagnostic::error(Kind::Io, format!("{file}: {why}")).into()
 }
 
 /// Returns the error for a line. The first line behind the head has number 0.
-pub fn damaged(file: &str, line: usize) -> Refusal {
+pub fn damaged(file: &str, line: usize) -> CallError {
     refused(file, &format!("line {} is damaged", line + 2))
 }
 
 impl Parts {
     /// Reads the parts of one command.
-    pub fn read(files: &[String]) -> Result<Parts, Refusal> {
+    pub fn read(files: &[String]) -> Result<Parts, CallError> {
         let mut parts: Option<Parts> = None;
         for file in files {
             let mut text = input::text(file, Kind::Io, BYTES_MAX)?;
@@ -160,11 +160,11 @@ impl Parts {
             }
             parts.files.push((file.clone(), text));
         }
-        parts.ok_or_else(|| Refusal::usage("sim merge needs files"))
+        parts.ok_or_else(|| CallError::usage("sim merge needs files"))
     }
 
     /// Parses each line of all parts.
-    pub fn rows<T>(&self, parse: impl Fn(&str) -> Option<T>) -> Result<Vec<T>, Refusal> {
+    pub fn rows<T>(&self, parse: impl Fn(&str) -> Option<T>) -> Result<Vec<T>, CallError> {
         let mut rows = Vec::new();
         for (file, text) in &self.files {
             for (number, line) in text.lines().enumerate() {
@@ -175,7 +175,7 @@ impl Parts {
     }
 
     /// Parses the command line of the parts, and applies its global flags to this call.
-    pub fn typed(&self, call: &mut Call<'_>) -> Result<Verb, Refusal> {
+    pub fn typed(&self, call: &mut Call<'_>) -> Result<Verb, CallError> {
         let line = std::iter::once("sim").chain(self.words.iter().map(String::as_str));
         match Cli::try_parse_from(line) {
             Ok(Cli {
@@ -189,7 +189,7 @@ impl Parts {
                 }
                 Ok(verb)
             }
-            _ => Err(Refusal::usage(format!("`sim {}` has no parts", self.words.join(" ")))),
+            _ => Err(CallError::usage(format!("`sim {}` has no parts", self.words.join(" ")))),
         }
     }
 

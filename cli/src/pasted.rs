@@ -1,10 +1,10 @@
 //! Reads pasted tables of topics. No command leaves out a row that it cannot read, and only comparisons accept a part of a
 //! table.
 
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
 use scenarios::tools::pasted::{self, Fault, Pasted, UnreadLine};
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::kind::File;
 
 /// Returns an error for each line of a paste that cannot be parsed. Many lines have one error for the rest.
@@ -37,7 +37,7 @@ pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
 }
 
 /// Parses a table of topics. Refuses a text with a row that cannot be read, with missing rows, or without a table.
-pub fn topics(file: &str, text: &str) -> Result<Pasted, Refusal> {
+pub fn topics(file: &str, text: &str) -> Result<Pasted, CallError> {
     let read = pasted::parse(text);
     if !read.unread.is_empty() {
         return Err(unread(file, &read.unread).into());
@@ -49,7 +49,7 @@ pub fn topics(file: &str, text: &str) -> Result<Pasted, Refusal> {
 }
 
 /// Refuses a text with a row that cannot be read. Comparisons accept a part of a table, such as the output of a filter.
-pub fn rows(file: &str, text: String) -> Result<String, Refusal> {
+pub fn rows(file: &str, text: String) -> Result<String, CallError> {
     let mut lines = pasted::parse(&text).unread;
     lines.retain(|line| line.fault == Fault::Unreadable);
     match lines.is_empty() {
@@ -59,15 +59,15 @@ pub fn rows(file: &str, text: String) -> Result<String, Refusal> {
 }
 
 /// Says what a text without a table of topics is, or which words are looked for.
-pub fn no_table(file: &str, text: &str) -> Refusal {
+pub fn no_table(file: &str, text: &str) -> CallError {
     if let Some(other) = File::of(text).or_else(|| File::of_output(text)) {
         return other.refusal(file, Kind::Layout, "a table of `kafka-topics --describe`");
     }
     let name = if file == "-" { "standard input" } else { file };
     if text.trim().is_empty() {
-        return Refusal::io(format!("{name} is empty")).help(HELP);
+        return CallError::io(format!("{name} is empty")).help(HELP);
     }
-    let refusal = Refusal::io(format!(
+    let refusal = CallError::io(format!(
         "{name} has no table of `kafka-topics --describe`: its rows have `Topic:`, `Partition:`, `Leader:`, `Replicas:` and `Isr:`"
     ));
     refusal.help(HELP)

@@ -2,18 +2,18 @@
 
 use scenarios::trace::TraceFile;
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 /// Returns the step that a place names. Step 0 is the initial state.
-pub fn of(trace: &TraceFile, flag: &str, word: &str) -> Result<usize, Refusal> {
+pub fn of(trace: &TraceFile, flag: &str, word: &str) -> Result<usize, CallError> {
     let last = trace.steps.len();
-    let refuse = |message: String| Err(Refusal::usage(message));
+    let refuse = |message: String| Err(CallError::usage(message));
     if let Some(label) = word.strip_prefix("label:") {
         return match trace.header.labels.get(label) {
             Some(step) => Ok(*step),
             None => {
                 let names: Vec<&str> = trace.header.labels.keys().map(String::as_str).collect();
-                let refusal = Refusal::usage(format!("this trace has no label `{label}`"));
+                let refusal = CallError::usage(format!("this trace has no label `{label}`"));
                 let known = if names.is_empty() {
                     "it has no labels".to_owned()
                 } else {
@@ -31,7 +31,7 @@ pub fn of(trace: &TraceFile, flag: &str, word: &str) -> Result<usize, Refusal> {
             Ok(step) if step <= last => Ok(step),
             Ok(_) => refuse(format!("{flag} {word} is after the end: the trace has {last} steps")),
             Err(_) if word.ends_with('s') && word.starts_with(|first: char| first.is_ascii_digit()) => {
-                let refusal = Refusal::usage(format!("{flag} {word}: a trace does not record times"));
+                let refusal = CallError::usage(format!("{flag} {word}: a trace does not record times"));
                 Err(refusal.help("name a step, a label, end or violation"))
             }
             Err(_) => refuse(format!(

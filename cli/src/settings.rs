@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use scenarios::encoding;
+use scenarios::input::diagnostic::{Diagnostic, Kind, Place};
 use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Place};
 use scenarios::scenario::ron_options;
 use serde::Deserialize;
 
 use crate::args::{Global, Lang, Reduce};
-use crate::exit::{Refusal, known, reason};
+use crate::exit::{CallError, known, reason};
 use crate::output::{Characters, Format, Talk, When};
 use crate::parse;
 
@@ -163,7 +163,7 @@ impl Settings {
     ///
     /// # Errors
     /// If sim.ron cannot be parsed, or if a setting has an invalid value.
-    pub fn of(global: &Global) -> Result<Settings, Refusal> {
+    pub fn of(global: &Global) -> Result<Settings, CallError> {
         let found = if global.no_config { None } else { find_file() };
         let file = found
             .map(|(path, shown)| read_file(&path, &shown).map(|file| (file, shown)))
@@ -312,7 +312,7 @@ fn name_of<T: ValueEnum>(value: T) -> String {
 }
 
 /// Refuses a preset that does not exist.
-pub fn known_preset(preset: &str) -> Result<(), Refusal> {
+pub fn known_preset(preset: &str) -> Result<(), CallError> {
     let names = scenarios::build::names().presets;
     known("preset", "presets", preset, names)
 }
@@ -355,14 +355,14 @@ fn variable_of(name: &str) -> String {
     format!("SIM_{}", name.to_ascii_uppercase().replace('-', "_"))
 }
 
-fn refused(setting: &Setting, value: &str, source: &Source, expected: &str) -> Refusal {
+fn refused(setting: &Setting, value: &str, source: &Source, expected: &str) -> CallError {
     let message = format!(
         "the setting {} from {source} expects {expected}, got `{value}`",
         setting.name
     );
     match source {
         Source::File(file) => Diagnostic::error(Kind::Io, message).in_file(file.clone()).into(),
-        Source::Flag | Source::Variable(_) | Source::Default => Refusal::usage(message),
+        Source::Flag | Source::Variable(_) | Source::Default => CallError::usage(message),
     }
 }
 
@@ -392,7 +392,7 @@ fn find_file() -> Option<(PathBuf, String)> {
     files.find(|(path, _)| path.is_file())
 }
 
-fn read_file(path: &Path, shown: &str) -> Result<File, Refusal> {
+fn read_file(path: &Path, shown: &str) -> Result<File, CallError> {
     let refuse = |message: String| Diagnostic::error(Kind::Io, message).in_file(shown);
     let size = fs::metadata(path).map(|meta| meta.len()).unwrap_or(0);
     if size > FILE_BYTES_MAX {

@@ -7,16 +7,16 @@ use checker::explore::Found;
 use models::config::Pace;
 use scenarios::bugs::releases::plane;
 use scenarios::builtin;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::scenario::load::to_ron;
 use scenarios::scenario::schema::{Control, Scenario};
-use scenarios::scenario::shell::quoted;
 use scenarios::trace::{Run, TraceFile};
 use scenarios::whole_file;
 use wire::Session;
 
 use crate::call::Call;
-use crate::exit::{Exit, Refusal};
+use crate::exit::{CallError, Exit};
 use crate::kind::{self, File};
 use crate::output::Output;
 use crate::settings::{Settings, Source};
@@ -34,7 +34,7 @@ const ENDING: &str = ".trace.ron";
 const SAME_NAME_MAX: usize = 999;
 
 /// Reads a trace, or the session of `sim serve --kafka`; `-` is standard input.
-pub fn read(given: &str) -> Result<TraceFile, Refusal> {
+pub fn read(given: &str) -> Result<TraceFile, CallError> {
     let limit = if is_session(given) {
         SESSION_BYTES_MAX
     } else {
@@ -59,13 +59,13 @@ pub fn is_session(given: &str) -> bool {
 }
 
 /// Reads a session.
-pub fn session(given: &str) -> Result<Session, Refusal> {
+pub fn session(given: &str) -> Result<Session, CallError> {
     let text = input::text(given, Kind::Trace, SESSION_BYTES_MAX)?;
     Session::parse(&text).map_err(|why| of_session(given, &why))
 }
 
 /// Returns the refusal for an error in a session.
-pub fn of_session(given: &str, why: &wire::Error) -> Refusal {
+pub fn of_session(given: &str, why: &wire::Error) -> CallError {
     Diagnostic::error(Kind::Trace, format!("{given}: {why}")).into()
 }
 
@@ -136,13 +136,13 @@ pub fn has_no_seed(call: &mut Call<'_>, trace: &TraceFile, verb: &str, seed: Opt
 }
 
 /// Refuses an `--out` folder that is not writable. Searches call this first.
-pub fn check_folder(settings: &Settings) -> Result<(), Refusal> {
+pub fn check_folder(settings: &Settings) -> Result<(), CallError> {
     let folder = settings.out();
     if *settings.source("out") != Source::Flag {
         return Ok(());
     }
     let refuse = |what: &str, why: &std::io::Error| {
-        let refusal = Refusal::io(format!("cannot {what} the folder {folder}: {}", input::reason(why)));
+        let refusal = CallError::io(format!("cannot {what} the folder {folder}: {}", input::reason(why)));
         refusal.help("choose another place with --out")
     };
     let mut there = Path::new(folder).ancestors();
@@ -157,7 +157,7 @@ pub fn check_folder(settings: &Settings) -> Result<(), Refusal> {
 }
 
 /// Replaces exit code 0 if the trace could not be written. An unexpected verdict keeps its own code.
-pub fn exit_with(trace: Option<&Result<String, Refusal>>, exit: Exit) -> Exit {
+pub fn exit_with(trace: Option<&Result<String, CallError>>, exit: Exit) -> Exit {
     match (trace, exit) {
         (Some(Err(refusal)), Exit::Expected) => refusal.exit(),
         _ => exit,
@@ -165,7 +165,7 @@ pub fn exit_with(trace: Option<&Result<String, Refusal>>, exit: Exit) -> Exit {
 }
 
 /// Records a violation that a search without a clock has found.
-pub fn record(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, Refusal> {
+pub fn record(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, CallError> {
     let run = Run {
         scenario,
         pace: Pace::Free,
@@ -173,17 +173,17 @@ pub fn record(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile
         decisions: &found.decisions,
         violation: Some(&found.violation),
     };
-    TraceFile::record(&run).map_err(|problem| Refusal::from(*problem))
+    TraceFile::record(&run).map_err(|problem| CallError::from(*problem))
 }
 
 /// Writes a trace to a folder and returns its path. Creates a missing folder. If the name belongs to another trace, appends
 /// a number to the name.
-pub fn keep(trace: &TraceFile, folder: &str, name: &str, out: &mut Output) -> Result<String, Refusal> {
+pub fn keep(trace: &TraceFile, folder: &str, name: &str, out: &mut Output) -> Result<String, CallError> {
     keep_text(&trace.to_text(), folder, (name, ENDING, "trace"), Some(out))
 }
 
 /// Like [`keep`], but without a hint for each name that is taken.
-pub fn keep_quietly(trace: &TraceFile, folder: &str, name: &str) -> Result<String, Refusal> {
+pub fn keep_quietly(trace: &TraceFile, folder: &str, name: &str) -> Result<String, CallError> {
     keep_text(&trace.to_text(), folder, (name, ENDING, "trace"), None)
 }
 
@@ -194,7 +194,7 @@ pub fn keep_scenario(
     folder: &str,
     name: &str,
     out: &mut Output,
-) -> Result<String, Refusal> {
+) -> Result<String, CallError> {
     let comment = match seed {
         0 => String::new(),
         seed => format!("// Run it with --seed {seed}.\n"),
@@ -208,7 +208,7 @@ pub fn keep_scenario(
 }
 
 /// Writes a session to a folder as [`keep`] writes a trace.
-pub fn keep_session(session: &Session, folder: &str, name: &str, out: &mut Output) -> Result<String, Refusal> {
+pub fn keep_session(session: &Session, folder: &str, name: &str, out: &mut Output) -> Result<String, CallError> {
     keep_text(&session.to_text(), folder, (name, ".session", "session"), Some(out))
 }
 
@@ -217,9 +217,9 @@ fn keep_text(
     folder: &str,
     (name, ending, kind): (&str, &str, &str),
     mut out: Option<&mut Output>,
-) -> Result<String, Refusal> {
+) -> Result<String, CallError> {
     if let Err(why) = std::fs::create_dir_all(folder) {
-        let refusal = Refusal::io(format!("cannot make the folder {folder}: {}", input::reason(&why)));
+        let refusal = CallError::io(format!("cannot make the folder {folder}: {}", input::reason(&why)));
         return Err(refusal.help("choose another place with --out"));
     }
     for at in 1..=SAME_NAME_MAX {
@@ -237,18 +237,18 @@ fn keep_text(
             Err(_) if Path::new(&path).exists() => {}
             Err(_) => {
                 let written = whole_file::write(Path::new(&path), text);
-                let refused = |why| Refusal::io(format!("cannot write {path}: {}", input::reason(&why)));
+                let refused = |why| CallError::io(format!("cannot write {path}: {}", input::reason(&why)));
                 return written.map_err(refused).map(|()| path);
             }
         }
     }
-    Err(Refusal::io(format!(
+    Err(CallError::io(format!(
         "{folder} has {SAME_NAME_MAX} files called {name} already"
     )))
 }
 
 /// Refuses a path that [`save_as`] cannot write. Commands call this before a long search.
-pub fn can_save_as(path: &str) -> Result<(), Refusal> {
+pub fn can_save_as(path: &str) -> Result<(), CallError> {
     has_folder(path)?;
     match std::fs::read_to_string(path) {
         Ok(there) if File::of(&there) != Some(File::Trace) => Err(taken(path)),
@@ -257,7 +257,7 @@ pub fn can_save_as(path: &str) -> Result<(), Refusal> {
 }
 
 /// Writes a trace to a path of the user's choice. Refuses to overwrite a file that has another content.
-pub fn save_as(trace: &TraceFile, path: &str) -> Result<(), Refusal> {
+pub fn save_as(trace: &TraceFile, path: &str) -> Result<(), CallError> {
     match std::fs::read_to_string(path) {
         Ok(there) if there == trace.to_text() => Ok(()),
         Ok(_) => Err(taken(path)),
@@ -265,20 +265,20 @@ pub fn save_as(trace: &TraceFile, path: &str) -> Result<(), Refusal> {
     }
 }
 
-fn taken(path: &str) -> Refusal {
-    Refusal::io(format!("{path} already exists with different content")).help("choose another name")
+fn taken(path: &str) -> CallError {
+    CallError::io(format!("{path} already exists with different content")).help("choose another name")
 }
 
-fn save(trace: &TraceFile, path: &str) -> Result<(), Refusal> {
+fn save(trace: &TraceFile, path: &str) -> Result<(), CallError> {
     has_folder(path)?;
     trace.save(Path::new(path)).map_err(|problem| (*problem).into())
 }
 
 /// Refuses a path whose folder does not exist.
-pub fn has_folder(path: &str) -> Result<(), Refusal> {
+pub fn has_folder(path: &str) -> Result<(), CallError> {
     let folder = Path::new(path).parent().filter(|folder| !folder.as_os_str().is_empty());
     if folder.is_some_and(|folder| !folder.is_dir()) {
-        let refusal = Refusal::io(format!("cannot write {path}: the folder does not exist"));
+        let refusal = CallError::io(format!("cannot write {path}: the folder does not exist"));
         return Err(refusal.help("create it, or choose another place"));
     }
     Ok(())

@@ -35,6 +35,6 @@ mod wasm;
 mod words;
 
 pub use api::Simulator;
-pub use run::Outcome;
+pub use run::StepResult;
 pub use session::{Session, Step, orders_topic};
 pub use show::Show;

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use crate::marks::Kind;
 use crate::player::Player;
-use crate::run::Outcome;
+use crate::run::StepResult;
 use crate::session::{Session, Step};
 use crate::show::{Setup, Show};
 use crate::words::{Words, release, say, subject};
@@ -157,7 +157,7 @@ fn of_steps(session: &Session, time: u64) -> Vec<Change> {
 fn without_faults(session: &Session, show: &Show, time: u64) -> Vec<Change> {
     let faults = show.outcomes.iter().enumerate().rev();
     let faults = faults.filter(|(_, outcome)| outcome.at <= time && outcome.mark.kind == Kind::Fault);
-    let without = |(place, outcome): (usize, &Outcome)| {
+    let without = |(place, outcome): (usize, &StepResult)| {
         let (mut changed, Words { en, ko }) = (session.clone(), &outcome.mark.text);
         changed.steps.remove(place);
         (say!("without “{en}”", "“{ko}” 없이"), changed)

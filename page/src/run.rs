@@ -26,7 +26,7 @@ const LINES_MAX: usize = 5_000;
 /// The result of a step.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Outcome {
+pub struct StepResult {
     /// The time at which it began.
     pub at: u64,
     /// The time at which it ended.
@@ -44,7 +44,7 @@ pub struct Run {
     shell: Shell,
     pub(crate) stage: Stage,
     pub(crate) steps: Vec<Step>,
-    pub(crate) outcomes: Vec<Outcome>,
+    pub(crate) outcomes: Vec<StepResult>,
     /// The time at which the script of the scenario has ended.
     pub(crate) script_end: u64,
 }
@@ -109,7 +109,7 @@ impl Run {
         }
         let mark = Mark::of_step(&executing.commands, &step.line);
         self.steps.push(step.clone());
-        self.outcomes.push(Outcome {
+        self.outcomes.push(StepResult {
             at,
             end: self.stage.now(),
             transcript,

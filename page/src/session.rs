@@ -3,10 +3,10 @@
 use scenarios::bugs::releases::plane;
 use scenarios::build::names;
 use scenarios::compare::{Plane, under_preset};
+use scenarios::input::diagnostic::{Diagnostic, Severity};
+use scenarios::input::render::{Color, render_all};
 use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::diagnostic::{Diagnostic, Severity};
 use scenarios::scenario::load;
-use scenarios::scenario::render::{Color, render_all};
 use scenarios::scenario::schema::{Control, Scenario, Topic};
 use serde::{Deserialize, Serialize};
 

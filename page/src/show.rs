@@ -6,7 +6,7 @@ use scenarios::scenario::schema::{Control, Scenario};
 use serde::Serialize;
 
 use crate::marks::Mark;
-use crate::run::{Outcome, Run};
+use crate::run::{Run, StepResult};
 use crate::session::{MIN_ISR, UNCLEAN};
 use crate::verdict::{Verdict, verdicts};
 
@@ -17,7 +17,7 @@ pub struct Show {
     /// The states of the cluster.
     pub film: Film,
     /// The result of each step.
-    pub outcomes: Vec<Outcome>,
+    pub outcomes: Vec<StepResult>,
     pub(crate) verdicts: Track<Verdict>,
     /// Faults that are no steps, and so cannot be moved.
     marks: Vec<(u64, Mark)>,

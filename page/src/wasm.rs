@@ -12,7 +12,7 @@ thread_local! {
     static SIMULATOR: RefCell<Simulator> = RefCell::default();
 }
 
-/// Gives the buffer this length, for the next request.
+/// Resizes the buffer for the next request.
 #[unsafe(no_mangle)]
 pub extern "C" fn reserve(length: usize) {
     BUFFER.set(vec![0; length]);

@@ -6,7 +6,7 @@ use std::path::Path;
 use expect_test::{Expect, expect};
 use scenarios::build::{build, names};
 use scenarios::import::{Files, Form};
-use scenarios::scenario::diagnostic::Severity;
+use scenarios::input::diagnostic::Severity;
 use scenarios::scenario::load::{check, to_ron};
 
 fn read(name: &str) -> Option<String> {

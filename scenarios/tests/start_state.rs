@@ -8,7 +8,7 @@ use proptest::sample::{select, subsequence};
 use scenarios::build::{Built, build, build_session, names};
 use scenarios::cluster::{Cluster, ProcessChange};
 use scenarios::import::{Files, Imported};
-use scenarios::scenario::diagnostic::{Diagnostic, Severity};
+use scenarios::input::diagnostic::{Diagnostic, Severity};
 use scenarios::scenario::load::{check, load, to_ron};
 use scenarios::scenario::schema::NodeId;
 use scenarios::tools::pasted::parse;

@@ -41,7 +41,6 @@ impl Fingerprint {
         }
     }
 
-    /// Returns the fingerprint.
     pub fn value(&self) -> u64 {
         self.sum
     }

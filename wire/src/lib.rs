@@ -59,7 +59,7 @@ pub use control::Plan;
 pub use listeners::Listener;
 pub use options::Options;
 pub use scenarios::losses::{Loss, LostRecord};
-pub use session::{Excerpt, Extent, Outcome, Purpose, Session, Window};
+pub use session::{Excerpt, Extent, Purpose, Session, SessionResult, Window};
 pub use status::{BrokerStatus, GroupStatus, PartitionStatus, Status};
 
 /// The reason why a cluster does not start, or a command fails.

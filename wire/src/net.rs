@@ -11,7 +11,7 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::listeners::HOST;
-use crate::server::Event;
+use crate::server::ServerMessage;
 
 /// Maximum size of a request in bytes (`socket.request.max.bytes`).
 const REQUEST_BYTES_MAX: u32 = 16 << 20;
@@ -29,7 +29,7 @@ pub(crate) struct Port {
 
 impl Port {
     /// Opens a port, or any free one for 0. Its connections are sent to `events` with the index of their endpoint.
-    pub(crate) fn open(number: u16, endpoint: usize, events: Sender<Event>) -> io::Result<Self> {
+    pub(crate) fn open(number: u16, endpoint: usize, events: Sender<ServerMessage>) -> io::Result<Self> {
         let listener = TcpListener::bind((HOST, number))?;
         let number = listener.local_addr()?.port();
         let is_closing = Arc::new(AtomicBool::new(false));
@@ -38,7 +38,7 @@ impl Port {
             for stream in listener.incoming() {
                 match stream {
                     _ if is_over.load(Ordering::SeqCst) => return,
-                    Ok(stream) => drop(events.send(Event::Accepted(endpoint, stream))),
+                    Ok(stream) => drop(events.send(ServerMessage::Accepted(endpoint, stream))),
                     Err(_) => thread::park_timeout(ACCEPT_BACKOFF),
                 }
             }
@@ -77,7 +77,7 @@ pub(crate) struct Socket {
 
 impl Socket {
     /// Starts the thread of a connection. It sends each request to `events` with this id.
-    pub(crate) fn serve(stream: TcpStream, id: u64, events: Sender<Event>) -> io::Result<Self> {
+    pub(crate) fn serve(stream: TcpStream, id: u64, events: Sender<ServerMessage>) -> io::Result<Self> {
         stream.set_nodelay(true)?;
         let stream = Arc::new(stream);
         let (responses, answered) = channel::<Bytes>();
@@ -88,7 +88,7 @@ impl Socket {
                     Ok(request) => request,
                     Err(problem) => break problem,
                 };
-                let is_sent = events.send(Event::Request(id, request)).is_ok();
+                let is_sent = events.send(ServerMessage::Request(id, request)).is_ok();
                 if !(is_sent
                     && answered
                         .recv()
@@ -97,7 +97,7 @@ impl Socket {
                     break None;
                 }
             };
-            let _ = events.send(Event::Closed(id, problem));
+            let _ = events.send(ServerMessage::Closed(id, problem));
         })?;
         Ok(Self { stream, responses })
     }

@@ -35,7 +35,7 @@ const IDLE_PAUSE: Duration = Duration::from_millis(50);
 pub(crate) type Task = Box<dyn FnMut(&mut Server) -> bool + Send>;
 
 /// A message to the server's thread.
-pub(crate) enum Event {
+pub(crate) enum ServerMessage {
     /// The endpoint with this index has a new connection.
     Accepted(usize, TcpStream),
     Request(u64, Bytes),
@@ -59,7 +59,7 @@ pub(crate) struct Server {
     /// The virtual time that earlier clusters at these ports have run.
     earlier: Span,
     options: Options,
-    events: Sender<Event>,
+    events: Sender<ServerMessage>,
     /// The port of each endpoint, while its broker listens.
     ports: Vec<Option<Port>>,
     connections: BTreeMap<u64, Connection>,
@@ -71,7 +71,7 @@ pub(crate) struct Server {
 
 impl Server {
     /// Opens a cluster and its ports.
-    pub(crate) fn open(options: Options, events: Sender<Event>) -> Result<Self, String> {
+    pub(crate) fn open(options: Options, events: Sender<ServerMessage>) -> Result<Self, String> {
         let simulation = simulation(&options, 0)?;
         let (mut endpoints, mut ports) = (Vec::new(), Vec::new());
         for listener in &options.listeners {
@@ -104,8 +104,8 @@ impl Server {
         })
     }
 
-    /// Serves until [`Event::Stop`].
-    pub(crate) fn run(mut self, inbox: &Receiver<Event>) {
+    /// Serves until [`ServerMessage::Stop`].
+    pub(crate) fn run(mut self, inbox: &Receiver<ServerMessage>) {
         let mut wake = Instant::now();
         loop {
             let first = inbox.recv_timeout(wake.saturating_duration_since(Instant::now()));
@@ -134,23 +134,23 @@ impl Server {
     }
 
     /// Returns false if the server ends.
-    fn take(&mut self, event: Event, now: Instant) -> bool {
+    fn take(&mut self, event: ServerMessage, now: Instant) -> bool {
         match event {
-            Event::Accepted(endpoint, stream) => self.accept(endpoint, stream),
-            Event::Request(id, request) => {
+            ServerMessage::Accepted(endpoint, stream) => self.accept(endpoint, stream),
+            ServerMessage::Request(id, request) => {
                 if let Some(connection) = self.connections.get_mut(&id) {
                     let link = self.links.entry(self.edge.endpoints[connection.endpoint].broker);
                     connection.receive(request, link.or_default(), now);
                 }
             }
-            Event::Closed(id, problem) => {
+            ServerMessage::Closed(id, problem) => {
                 if self.connections.get(&id).is_some_and(Connection::is_open) {
                     self.connections.remove(&id);
                 }
                 problem.into_iter().for_each(|problem| self.edge.warn(problem));
             }
-            Event::Task(task) => self.tasks.push(task),
-            Event::Stop => return false,
+            ServerMessage::Task(task) => self.tasks.push(task),
+            ServerMessage::Stop => return false,
         }
         true
     }

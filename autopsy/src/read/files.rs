@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use flate2::bufread::MultiGzDecoder;
 use scenarios::encoding;
-use scenarios::scenario::diagnostic::Kind as Problem;
+use scenarios::input::diagnostic::Kind as Problem;
 use scenarios::tools::pasted;
 
 use super::{dump, segment};

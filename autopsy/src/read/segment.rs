@@ -12,7 +12,7 @@ use super::schema;
 use crate::record::{Batch, Record};
 use crate::time::Time;
 
-/// The size of the header of a batch, and of its part before the counted bytes.
+/// The size of the header of a batch, and the size of the fields that its length does not count.
 const HEADER_BYTES: usize = 61;
 const UNCOUNTED_BYTES: usize = 12;
 /// Kafka writes batches of metadata of at most 8 MiB.
@@ -80,7 +80,7 @@ pub(crate) enum Stop {
     End,
     /// The file ends inside a batch.
     Cut,
-    /// The next bytes are no batch.
+    /// The next bytes are not a batch.
     Damaged,
 }
 

@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::BrokerId;
+use scenarios::input::diagnostic::Diagnostic;
 use scenarios::player::{Options, Played, play};
 use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::diagnostic::Diagnostic;
 use scenarios::scenario::schema::{Control, Expectation, PartitionIndex, Scenario, Topic};
 use scenarios::scenario::start_state::PartitionStart;
 use scenarios::tools::Edition;

@@ -1,8 +1,9 @@
 //! Formats paragraphs with a label and a step number, 100 characters wide.
 
-use std::fmt::{self, Write};
+use std::fmt;
 
 use models::terms::ids::BrokerId;
+use textwrap::{Options, WordSplitter};
 
 use crate::narrate::joined;
 
@@ -41,19 +42,12 @@ pub fn paragraph(label: &str, step: Option<usize>, words: &str) -> String {
     format!(" {label:<10} {step:<8} {text}").trim_end().to_string() + "\n"
 }
 
-/// Splits a text into lines of at most `width` characters.
+/// Splits a text at spaces into lines of at most `width` columns.
 pub(super) fn wrapped(words: &str, width: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for (at, word) in words.split(' ').enumerate() {
-        let line = lines.last_mut().expect("it starts with one line");
-        if at > 0 && line.chars().count() + 1 + word.chars().count() > width {
-            lines.push(word.to_owned());
-        } else {
-            let space = if at > 0 { " " } else { "" };
-            let _ = write!(line, "{space}{word}");
-        }
-    }
-    lines
+    let options = Options::new(width)
+        .break_words(false)
+        .word_splitter(WordSplitter::NoHyphenation);
+    textwrap::wrap(words, options).into_iter().map(Into::into).collect()
 }
 
 /// `broker 1`, `brokers 1 and 2`, `brokers 1, 2 and 3`.

@@ -3,7 +3,7 @@
 //! The next step of a chain is the first one in the order of slots and offers. A chain also ends if it returns to one of its states, or
 //! after [`CHAIN_MAX`] steps. The search takes all steps of each stored state, so an endless chain cannot postpone a step indefinitely.
 
-use super::moves::{Moves, Outcome};
+use super::moves::{MoveOutcome, Moves};
 use super::recent::Recent;
 use super::source::Change;
 use super::thread::Thread;
@@ -134,7 +134,7 @@ impl Thread<'_, '_> {
 
     /// Applies an outcome to the current state. Returns the outcome that goes first after it.
     #[inline]
-    fn advance(&mut self, outcome: &Outcome) -> Option<u32> {
+    fn advance(&mut self, outcome: &MoveOutcome) -> Option<u32> {
         let (changes, pending) = (&self.moves.changes[outcome.changes.range()], &mut self.chain.pending);
         for change in changes {
             let word = std::mem::replace(&mut self.state[usize::from(change.at)], change.word);

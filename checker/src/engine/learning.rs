@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use super::moves::{Move, Moves, NODE, Outcome, Span, append, set};
+use super::moves::{Move, MoveOutcome, Moves, NODE, Span, append, set};
 use super::source::{Change, Offered, Performed, Source};
 
 /// The moves, with the world that determines them.
@@ -110,7 +110,7 @@ impl<'w> Learning<'w> {
             let moves = &mut self.moves;
             let judged_with = append(&mut moves.slots, judged_with);
             moves.image_gains.push(outcome.gain.image);
-            moves.outcomes.push(Outcome {
+            moves.outcomes.push(MoveOutcome {
                 gain: outcome.gain.own,
                 writes: changed(&outcome.changes),
                 changes: append(&mut moves.changes, outcome.changes.iter().copied()),

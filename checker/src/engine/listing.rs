@@ -1,6 +1,6 @@
 //! Lists the moves of a new state: inherits them from its parent, or looks them up.
 
-use super::moves::Outcome;
+use super::moves::MoveOutcome;
 use super::thread::Thread;
 
 /// Moves of a state that can be asleep.
@@ -46,8 +46,8 @@ impl Thread<'_, '_> {
 
     /// Lists the slots that an outcome and its chain write. Returns them as a set.
     #[inline]
-    pub(super) fn note_changes(&mut self, outcome: &Outcome, links: &[u32]) -> u64 {
-        let slots = |outcome: &Outcome| {
+    pub(super) fn note_changes(&mut self, outcome: &MoveOutcome, links: &[u32]) -> u64 {
+        let slots = |outcome: &MoveOutcome| {
             self.moves.changes[outcome.changes.range()]
                 .iter()
                 .map(|change| change.at)

@@ -72,7 +72,7 @@ impl Move {
 
 /// An outcome of a move.
 #[derive(Clone, Copy)]
-pub(super) struct Outcome {
+pub(super) struct MoveOutcome {
     /// The difference of the fingerprints.
     pub(super) gain: u64,
     /// The set of slots that it writes.
@@ -97,7 +97,7 @@ pub(super) const NODE: u32 = 1 << 31;
 /// Moves, outcomes and verdicts. The tables only grow, so that a number has the same meaning in all copies.
 pub(super) struct Moves {
     pub(super) moves: Vec<Move>,
-    pub(super) outcomes: Vec<Outcome>,
+    pub(super) outcomes: Vec<MoveOutcome>,
     /// By outcome: the difference of the sums of the images. All are zero without images.
     pub(super) image_gains: Vec<u64>,
     pub(super) changes: Vec<Change>,
@@ -215,7 +215,7 @@ impl Moves {
     /// Returns the properties that a state violates after this outcome, if they are known. The state before it must not
     /// violate any.
     #[inline]
-    pub(super) fn verdict(&self, number: u32, outcome: &Outcome, state: &[u32]) -> Option<u32> {
+    pub(super) fn verdict(&self, number: u32, outcome: &MoveOutcome, state: &[u32]) -> Option<u32> {
         match outcome.judged_with {
             None => Some(0),
             Some(slots) => self.verdicts.get(number, &self.slots[slots.range()], state),

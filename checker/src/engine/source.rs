@@ -122,11 +122,11 @@ pub(crate) struct Performed {
     /// The slots that determine the result.
     pub(crate) reads: Vec<u16>,
     /// One outcome for each combination of choices.
-    pub(crate) outcomes: Vec<Outcome>,
+    pub(crate) outcomes: Vec<SourceOutcome>,
 }
 
 /// One outcome of an offer.
-pub(crate) struct Outcome {
+pub(crate) struct SourceOutcome {
     /// The difference of the fingerprints.
     pub(crate) gain: Sums,
     /// The changed slots, in ascending order.

@@ -9,7 +9,7 @@ use super::fingerprints::{Fingerprints, PARTITIONS, partition};
 use super::known::Known;
 use super::learning::Learning;
 use super::listing::SLEEPERS;
-use super::moves::{Moves, Outcome};
+use super::moves::{MoveOutcome, Moves};
 use super::parents::Siblings;
 use super::phases::{BLOCK, Phase, lock, lock_soon};
 use super::shared::{Asked, Candidate, Chains, Desk, Shared};
@@ -376,7 +376,7 @@ impl<'s, 'w> Thread<'s, 'w> {
 
     /// Returns the properties that the new state violates after this outcome.
     #[inline]
-    fn judge(&mut self, number: u32, outcome: &Outcome) -> u32 {
+    fn judge(&mut self, number: u32, outcome: &MoveOutcome) -> u32 {
         loop {
             match self.moves.verdict(number, outcome, &self.state) {
                 Some(violated) => return violated,
@@ -407,7 +407,7 @@ fn touch(seen: &Fingerprints, batch: impl Iterator<Item = u64>) {
 
 /// Counts the violated step properties and the reached witnesses of a move. `step` is the number of its first outcome.
 #[cold]
-fn note_steps<'o>(counts: &mut Counts, outcomes: impl Iterator<Item = &'o Outcome>, source: u64, step: usize) {
+fn note_steps<'o>(counts: &mut Counts, outcomes: impl Iterator<Item = &'o MoveOutcome>, source: u64, step: usize) {
     for (step, outcome) in (step..).zip(outcomes) {
         counts.reached |= outcome.reached;
         if outcome.violated != 0 {

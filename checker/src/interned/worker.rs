@@ -66,7 +66,7 @@ struct Offered {
 
 /// One outcome of a step. The pool of IDs has its changes, as pairs of slot and value, and its operations on other slots.
 #[derive(Clone, Copy)]
-struct Outcome {
+struct StepOutcome {
     changes: Run,
     ops: Run,
     /// The answers to the choices.
@@ -96,7 +96,7 @@ pub struct Worker<M: Shareable> {
     /// By step: the slots of its footprint, in `ids`.
     footprints: Vec<Run>,
     steps: Steps,
-    outcomes: Vec<Outcome>,
+    outcomes: Vec<StepOutcome>,
     /// The pool of IDs: operations, steps, places and values.
     ids: Vec<u32>,
     /// By instance of a property: whether it holds for the values of its slots.
@@ -588,7 +588,7 @@ impl<M: Shareable> Worker<M> {
             let changes = pooled(&mut self.ids, changes);
             let ops = pooled(&mut self.ids, plan::ops(space, &mut arena, outcome.ops));
             let choices = pooled(&mut self.ids, outcome.choices.iter().map(|choice| choice.taken));
-            outcomes.push(Outcome {
+            outcomes.push(StepOutcome {
                 changes,
                 ops,
                 choices,

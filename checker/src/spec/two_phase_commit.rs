@@ -1,5 +1,5 @@
 //! Two-phase commit as specified by Gray and Lamport ("Consensus on Transaction Commit", 2004). It has a transaction
-//! manager, resource managers, and a set of messages that never shrinks. It is no part of Kafka. It serves as a
+//! manager, resource managers, and a set of messages that never shrinks. It is not part of Kafka. It serves as a
 //! benchmark, because the number of its states is known from other checkers.
 
 use std::fmt::{self, Display, Formatter};

@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use scenarios::audit::FaultKind;
-use scenarios::scenario::time_span::TimeSpan;
+use scenarios::input::time_span::TimeSpan;
 
 /// `sim audit`
 #[derive(Args, Debug)]

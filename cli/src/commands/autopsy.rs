@@ -7,15 +7,15 @@ use autopsy::metrics::Server;
 use autopsy::watch::{Danger, Watch};
 use autopsy::world::Incident;
 use autopsy::{Answer, History, Options, Verdict};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::scenario::load::to_ron;
-use scenarios::scenario::shell::quoted;
 use scenarios::trace::write_whole;
 use serde::Serialize;
 
 use super::Call;
 use crate::args::Autopsy;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::Format;
 use crate::{input, interrupt, traces};
 
@@ -54,7 +54,7 @@ struct Saved {
 pub fn run(call: &mut Call<'_>, args: &Autopsy) -> Ended {
     let preset = call.settings.preset().and_then(models::rules::preset);
     if let Some(other) = preset.filter(|preset| !preset.name.starts_with("kraft-")) {
-        let refusal = Refusal::usage(format!("`{}` is no release with KRaft", other.name));
+        let refusal = CallError::usage(format!("`{}` is no release with KRaft", other.name));
         return Err(refusal.help("remove --preset: the files show their release"));
     }
     let options = Options {
@@ -97,15 +97,15 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> Ended {
     Ok(exit)
 }
 
-fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Result<Saved, Refusal> {
+fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Result<Saved, CallError> {
     let incident = Incident::of(history, answer, args.partition.as_deref()).map_err(|why| match &args.partition {
-        Some(name) => Refusal::io(format!("the files do not show the state of a partition `{name}`")),
+        Some(name) => CallError::io(format!("the files do not show the state of a partition `{name}`")),
         None => why.into(),
     })?;
-    let refused = |problem: Box<Diagnostic>| Refusal::from(*problem);
+    let refused = |problem: Box<Diagnostic>| CallError::from(*problem);
     let (played, differs) = incident.play().map_err(refused)?;
     std::fs::create_dir_all(folder)
-        .map_err(|why| Refusal::io(format!("cannot write {folder}: {}", input::reason(&why))))?;
+        .map_err(|why| CallError::io(format!("cannot write {folder}: {}", input::reason(&why))))?;
     let file = |name: &str| format!("{}/{name}", folder.trim_end_matches('/'));
     let (before, scenario, trace) = (file("before.ron"), file("incident.ron"), file("incident.trace.ron"));
     // The trace comes first: a folder with another incident is refused before any of its files is replaced.
@@ -144,7 +144,7 @@ fn print_saved(call: &mut Call<'_>, saved: &Saved) {
 fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> Ended {
     let (mut watch, mut dangers) = Watch::start(&args.paths, options)?;
     let bind = |address| {
-        Server::bind(address).map_err(|why| Refusal::io(format!("cannot listen at {address}: {}", why.kind())))
+        Server::bind(address).map_err(|why| CallError::io(format!("cannot listen at {address}: {}", why.kind())))
     };
     let server = args.metrics.map(bind).transpose()?;
     if let Some(server) = &server {
@@ -182,7 +182,7 @@ fn print_danger(call: &mut Call<'_>, danger: &Danger) {
     }
 }
 
-impl From<autopsy::Error> for Refusal {
+impl From<autopsy::Error> for CallError {
     fn from(why: autopsy::Error) -> Self {
         Diagnostic::error(Kind::Io, why.to_string()).help(why.help()).into()
     }

@@ -3,7 +3,7 @@
 use checker::narrate::Tale;
 use models::Kafka;
 use models::config::Pace;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 use scenarios::trace::{Run, TraceFile};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
@@ -11,7 +11,7 @@ use sim_core::{Action, Recorded, Scratch};
 use super::Call;
 use super::replay::{self, Opened, QUIET_STEPS_MAX, harmless_step};
 use crate::args::Branch;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::counted;
 use crate::{place, traces};
 
@@ -30,7 +30,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
             place::of(&opened.trace, "--at", &args.at)?;
             return super::branch_script::run(call, &opened, label, &args.action.join(" "));
         }
-        let refusal = Refusal::usage("sim branch needs a trace without a clock: this one comes from `sim run`");
+        let refusal = CallError::usage("sim branch needs a trace without a clock: this one comes from `sim run`");
         return Err(refusal.help("branch at a label of its script with --at label:NAME, or change the script"));
     }
     let at = place::of(&opened.trace, "--at", &args.at)?;
@@ -64,7 +64,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
 }
 
 /// Returns the action with this number or text. Returns `None` for `nothing`.
-fn chosen(wanted: &str, actions: &[Action<Kafka>], texts: &[String]) -> Result<Option<Action<Kafka>>, Refusal> {
+fn chosen(wanted: &str, actions: &[Action<Kafka>], texts: &[String]) -> Result<Option<Action<Kafka>>, CallError> {
     if wanted == NOTHING {
         return Ok(None);
     }
@@ -92,7 +92,7 @@ fn chosen(wanted: &str, actions: &[Action<Kafka>], texts: &[String]) -> Result<O
             } else {
                 "no action matches"
             };
-            let refusal = Refusal::usage(format!("{what} `{wanted}` at this step"));
+            let refusal = CallError::usage(format!("{what} `{wanted}` at this step"));
             Err(refusal.help("the same command without an action lists all of them"))
         }
     }
@@ -162,7 +162,7 @@ fn save(call: &mut Call<'_>, opened: &Opened, at: usize, branched: Branched) -> 
         decisions: &branched.decisions,
         violation: branched.violation.as_ref(),
     })
-    .map_err(|problem| Refusal::from(*problem))?;
+    .map_err(|problem| CallError::from(*problem))?;
     trace.header.parent = Some(format!("{} at step {at}", opened.name));
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, &format!("{}-branch-{at}", opened.name), call.out)?;

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use models::terms::ids::BrokerId;
+use scenarios::input::quote::quoted;
 use scenarios::player::{Options, Played, Until, play};
 use scenarios::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use scenarios::scenario::schema::Scenario;
-use scenarios::scenario::shell::quoted;
 
 use super::Call;
 use super::replay::Opened;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::counted;
 use crate::traces;
 
@@ -22,7 +22,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened, label: &str, wanted: &str) -> E
     let is_label =
         |event: &Event| matches!(event, Event::Label(name) | Event::Settle { label: Some(name), .. } if name == label);
     let Some(at) = original.script.iter().position(is_label) else {
-        return Err(Refusal::usage(format!("the script has no label `{label}`")));
+        return Err(CallError::usage(format!("the script has no label `{label}`")));
     };
     if wanted.is_empty() {
         call.out
@@ -47,7 +47,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened, label: &str, wanted: &str) -> E
             ),
             ref words => {
                 let refusal = || {
-                    Refusal::usage(format!("no action matches `{}`", action.trim()))
+                    CallError::usage(format!("no action matches `{}`", action.trim()))
                         .help(format!("a script takes {ACTIONS}"))
                 };
                 script.extend(events(original, words).ok_or_else(refusal)?);
@@ -63,9 +63,9 @@ pub fn run(call: &mut Call<'_>, opened: &Opened, label: &str, wanted: &str) -> E
         seed: opened.trace.header.seed,
         until: Until::Quiet,
     };
-    let played = |scenario| play(scenario, &options, None).map_err(|problem| Refusal::from(*problem));
+    let played = |scenario| play(scenario, &options, None).map_err(|problem| CallError::from(*problem));
     let (before, after) = (played(original)?, played(&changed)?);
-    let mut trace = after.trace().map_err(|problem| Refusal::from(*problem))?;
+    let mut trace = after.trace().map_err(|problem| CallError::from(*problem))?;
     trace.header.parent = Some(format!("{} at label {label}", opened.name));
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, &format!("{}-branch", opened.name), call.out)?;

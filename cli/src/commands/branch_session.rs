@@ -1,11 +1,11 @@
 //! `sim branch` for a session: adds or leaves out a command, and keeps the requests of the clients.
 
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 
 use super::Call;
 use super::replay::window::{seconds, time};
 use crate::args::Branch;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::traces;
 
 /// Runs a command at a place of a session. Without one, lists the later commands.
@@ -33,7 +33,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
         }
         _ => session.with_command(at, &wanted),
     };
-    let changed = changed.map_err(|why| Refusal::usage(why.0))?;
+    let changed = changed.map_err(|why| CallError::usage(why.0))?;
     for (name, run) in [("as recorded", &session), ("the branch", &changed)] {
         let outcome = run.outcome().map_err(|why| traces::of_session(given, &why))?;
         call.out.line(format_args!("{name:<11}  {outcome}"));

@@ -15,7 +15,7 @@ use sim_core::Span;
 
 use super::{Call, describe, replay};
 use crate::args::{Compare, ControlPlane};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted};
 use crate::{crash, input, overrides, traces};
 
@@ -52,7 +52,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
         Experiment::Script(Box::new(scenario))
     };
     if let (Experiment::Trace(_), false) = (&experiment, args.control.is_empty()) {
-        return Err(Refusal::usage("a trace belongs to one control plane")
+        return Err(CallError::usage("a trace belongs to one control plane")
             .help("compare a scenario instead: its script runs under each control plane"));
     }
     let mut sides = Vec::new();
@@ -66,7 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
                 played(&name, &scenario, &Options { seed, until })
             }
         };
-        sides.push(side.map_err(|problem| Refusal::from(*problem))?);
+        sides.push(side.map_err(|problem| CallError::from(*problem))?);
     }
     let differ = match &experiment {
         Experiment::Trace(_) => steps_apart(&sides),
@@ -81,7 +81,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
 }
 
 /// Reads the trace. This build need not repeat all of it, because each side runs only the steps that its rules allow.
-fn trace(call: &mut Call<'_>, args: &Compare) -> Result<TraceFile, Refusal> {
+fn trace(call: &mut Call<'_>, args: &Compare) -> Result<TraceFile, CallError> {
     let trace = traces::read(&args.input)?;
     traces::has_no_seed(call, &trace, "compare", args.seed);
     let opened = replay::repeat(trace, &args.input)?;
@@ -99,7 +99,11 @@ fn trace(call: &mut Call<'_>, args: &Compare) -> Result<TraceFile, Refusal> {
 }
 
 /// Returns the scenario under each set of rules, with the name of the set.
-fn variants(call: &mut Call<'_>, args: &Compare, experiment: &Experiment) -> Result<Vec<(String, Scenario)>, Refusal> {
+fn variants(
+    call: &mut Call<'_>,
+    args: &Compare,
+    experiment: &Experiment,
+) -> Result<Vec<(String, Scenario)>, CallError> {
     let scenario = experiment.scenario();
     // A trace keeps its own preset, unless the command line names one.
     let chosen =
@@ -118,7 +122,9 @@ fn variants(call: &mut Call<'_>, args: &Compare, experiment: &Experiment) -> Res
     }
     if let Some(vary) = &args.vary {
         let Some((key, values)) = vary.split_once('=') else {
-            return Err(Refusal::usage(format!("--vary expects KEY=VALUE,VALUE, got `{vary}`")));
+            return Err(CallError::usage(format!(
+                "--vary expects KEY=VALUE,VALUE, got `{vary}`"
+            )));
         };
         for value in values.split(',') {
             let word = format!("{key}={value}");
@@ -147,7 +153,7 @@ fn variants(call: &mut Call<'_>, args: &Compare, experiment: &Experiment) -> Res
         variants.push((name.to_owned(), scenario));
     }
     if variants.len() < 2 {
-        return Err(Refusal::usage("a comparison needs two sets of rules or more").help("separate them with commas"));
+        return Err(CallError::usage("a comparison needs two sets of rules or more").help("separate them with commas"));
     }
     Ok(variants)
 }

@@ -6,13 +6,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use scenarios::builtin;
 use scenarios::conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use scenarios::input::spelling::did_you_mean;
 use scenarios::recording::{Recording, RecordingError};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use scenarios::scenario::names::did_you_mean;
 
 use super::Call;
 use crate::args::Conform;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
 use crate::output::Format;
 use crate::progress::Progress;
@@ -40,7 +40,7 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
         None => Kinds::all(),
         Some(words) => words
             .parse()
-            .map_err(|why: String| Refusal::usage(format!("--only: {why}")))?,
+            .map_err(|why: String| CallError::usage(format!("--only: {why}")))?,
     };
     let read = read_all(&args.files)?;
     let reports = reports(call, &read, &only);
@@ -61,7 +61,7 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
 }
 
 /// Reads all files. Returns an error if one of them is not a recording, so that the command runs none of them.
-pub(super) fn read_all(files: &[String]) -> Result<Vec<Read<'_>>, Refusal> {
+pub(super) fn read_all(files: &[String]) -> Result<Vec<Read<'_>>, CallError> {
     let (mut read, mut problems) = (Vec::new(), Vec::new());
     for file in files {
         match text(file) {
@@ -78,12 +78,12 @@ pub(super) fn read_all(files: &[String]) -> Result<Vec<Read<'_>>, Refusal> {
     if problems.is_empty() {
         Ok(read)
     } else {
-        Err(Refusal(problems))
+        Err(CallError(problems))
     }
 }
 
 /// Returns the text of a file, or of the built-in recording with this name.
-fn text(given: &str) -> Result<String, Refusal> {
+fn text(given: &str) -> Result<String, CallError> {
     let path = Path::new(given);
     if let Some(recorded) = builtin::recording(given).filter(|_| !path.is_file()) {
         return Ok(recorded.text.to_owned());
@@ -92,7 +92,7 @@ fn text(given: &str) -> Result<String, Refusal> {
     if path.exists() || looks_like_path {
         return input::text(given, Kind::Recording, BYTES_MAX);
     }
-    let refusal = Refusal::io(format!("there is no file and no recording `{given}`"));
+    let refusal = CallError::io(format!("there is no file and no recording `{given}`"));
     let names = builtin::RECORDINGS.iter().map(|recorded| recorded.name);
     Err(match did_you_mean(given, names) {
         Some(name) => refusal.help(format!(

@@ -5,12 +5,12 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::Duration;
 
-use scenarios::scenario::diagnostic::Kind;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::diagnostic::Kind;
+use scenarios::input::quote::quoted;
 
 use super::Call;
 use crate::args::Ctl;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::{input, interrupt};
 
 /// Maximum size of the commands in bytes.
@@ -33,7 +33,7 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
             .join(" "),
     };
     let refused = |why: &dyn std::fmt::Display| {
-        let refusal = Refusal::io(format!("no cluster for real clients at port {}: {why}", args.port));
+        let refusal = CallError::io(format!("no cluster for real clients at port {}: {why}", args.port));
         refusal.help("start one with `sim serve --kafka 9092`, or name the port of its page with --port")
     };
     let Some(response) = post(args.port, &lines).map_err(|why| refused(&why.kind()))? else {

@@ -6,11 +6,11 @@ use models::state::slots::Value;
 use models::terms::ids::BrokerId;
 use scenarios::build::{Built, build};
 use scenarios::builtin;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
+use scenarios::input::time_span::TimeSpan;
 use scenarios::player::{Entry, Options, Until, play};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::schema::Scenario;
-use scenarios::scenario::shell::quoted;
-use scenarios::scenario::time_span::TimeSpan;
 use scenarios::tools::configs::Given;
 use scenarios::tools::describe::{Filter, describe};
 use scenarios::tools::edition::Dialect;
@@ -22,7 +22,7 @@ use sim_core::Span;
 use super::Call;
 use super::replay;
 use crate::args::Describe;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
 use crate::output::Format;
 use crate::{input, pasted, place, traces};
@@ -128,7 +128,7 @@ fn table(args: &Describe) -> Table {
 }
 
 /// Returns the table to compare with: a stored one, or that of another place.
-fn against(call: &mut Call<'_>, args: &Describe, other: &str) -> Result<String, Refusal> {
+fn against(call: &mut Call<'_>, args: &Describe, other: &str) -> Result<String, CallError> {
     if is_file(other) {
         let stored = input::text(other, Kind::Layout, input::TABLE_BYTES_MAX)?;
         let wanted = if args.quorum { File::Quorum } else { File::Table };
@@ -159,14 +159,14 @@ fn against(call: &mut Call<'_>, args: &Describe, other: &str) -> Result<String, 
     text(args, &state)
 }
 
-fn no_table(file: &str) -> Refusal {
+fn no_table(file: &str) -> CallError {
     let problem = Diagnostic::error(Kind::Layout, "this does not look like describe output").in_file(file);
     let help = "save a table first: `sim describe tour > table.txt`, or name a place instead of a file";
     problem.help(help).into()
 }
 
 /// Returns the state at a place of a trace or of a scenario.
-fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State, Refusal> {
+fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State, CallError> {
     if is_trace(&args.input) {
         let opened = replay::open(call, &args.input)?;
         traces::has_no_seed(call, &opened.trace, "describe", args.seed);
@@ -205,7 +205,7 @@ pub fn is_trace(given: &str) -> bool {
 }
 
 /// Plays a scenario up to a place, and returns the state.
-fn played(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<&str>) -> Result<State, Refusal> {
+fn played(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<&str>) -> Result<State, CallError> {
     let label = at.and_then(|at| at.strip_prefix("label:"));
     let until = match at {
         None | Some("end") => Until::Quiet,
@@ -215,7 +215,7 @@ fn played(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<
             (_, Ok(time)) => Until::Time(Span::from_us(time.micros())),
             (Err(_), Err(_)) => {
                 let expected = "a step, a time such as 12.5s, label:NAME or end";
-                return Err(Refusal::usage(format!("a place is {expected}, got `{word}`")));
+                return Err(CallError::usage(format!("a place is {expected}, got `{word}`")));
             }
         },
     };
@@ -250,7 +250,7 @@ fn played(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<
         }),
         None => {
             let labels: Vec<&str> = played.labels.keys().map(String::as_str).collect();
-            let refusal = Refusal::usage(format!("the script has no label `{label}`"));
+            let refusal = CallError::usage(format!("the script has no label `{label}`"));
             Err(refusal.help(format!("labels: {}", labels.join(", "))))
         }
     }
@@ -274,7 +274,7 @@ fn only_tables_are_filtered(call: &mut Call<'_>, args: &Describe) {
     }
 }
 
-fn text(args: &Describe, state: &State) -> Result<String, Refusal> {
+fn text(args: &Describe, state: &State) -> Result<String, CallError> {
     let mut world = World::new(&state.built.config);
     world.set_values(state.values.clone());
     if args.logs {
@@ -283,7 +283,7 @@ fn text(args: &Describe, state: &State) -> Result<String, Refusal> {
     if args.quorum {
         return match state.built.config.has_quorum() {
             true => Ok(quorum_text(&state.built, &world)),
-            false => Err(Refusal::usage(
+            false => Err(CallError::usage(
                 "--quorum needs a cluster with a quorum of controllers".to_owned(),
             )),
         };
@@ -294,14 +294,15 @@ fn text(args: &Describe, state: &State) -> Result<String, Refusal> {
         Some(name) => {
             let names: Vec<&str> = Dialect::ALL.iter().map(|dialect| dialect.name()).collect();
             let known = Dialect::ALL.into_iter().find(|dialect| dialect.name() == name);
-            known.ok_or_else(|| Refusal::usage(format!("--kafka expects one of {}, got `{name}`", names.join(", "))))?
+            known
+                .ok_or_else(|| CallError::usage(format!("--kafka expects one of {}, got `{name}`", names.join(", "))))?
         }
     };
     let view = View::new(&state.built, &world, seen).with(state.given.as_ref());
     let mut topics = view.topics(dialect);
     if let Some(name) = &args.topic {
         if !topics.iter().any(|topic| topic.name == *name) {
-            return Err(Refusal::usage(format!("there is no topic `{name}` at this place")));
+            return Err(CallError::usage(format!("there is no topic `{name}` at this place")));
         }
         topics.retain(|topic| topic.name == *name);
     }
@@ -322,7 +323,7 @@ fn filter(args: &Describe) -> Filter {
     }
 }
 
-fn seen(args: &Describe, built: &Built) -> Result<Seen, Refusal> {
+fn seen(args: &Describe, built: &Built) -> Result<Seen, CallError> {
     let Some(word) = &args.view else {
         return Ok(Seen::ByController);
     };
@@ -332,6 +333,6 @@ fn seen(args: &Describe, built: &Built) -> Result<Seen, Refusal> {
         .and_then(|id| id.parse().ok())
         .map(BrokerId);
     let known = id.filter(|id| built.config.broker_ids().any(|other| other == *id));
-    let refuse = || Refusal::usage(format!("--view expects one of {}, got `{word}`", ids.join(", ")));
+    let refuse = || CallError::usage(format!("--view expects one of {}, got `{word}`", ids.join(", ")));
     known.map(Seen::ByBroker).ok_or_else(refuse)
 }

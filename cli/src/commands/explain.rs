@@ -11,14 +11,14 @@ use models::terms::ids::RecordId;
 use scenarios::build::build;
 use scenarios::cause::{Cause, Causes, causes};
 use scenarios::compare::under_preset;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 use serde::Serialize;
 use wire::Purpose;
 
 use super::Call;
 use super::replay::{self, Opened};
 use crate::args::Explain;
-use crate::exit::{Ended, Refusal};
+use crate::exit::{CallError, Ended};
 use crate::output::Format;
 
 /// Explains a trace.
@@ -34,7 +34,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
         sections.push(("dot", causality.to_dot(&tale, &all)));
     }
     if let Some(path) = &args.why {
-        let answer = why(&tale, &causality, path).map_err(|error| Refusal::usage(error.to_string()))?;
+        let answer = why(&tale, &causality, path).map_err(|error| CallError::usage(error.to_string()))?;
         let mut text = answer.text(&tale);
         if tale.last() < opened.trace.steps.len() {
             text.push_str(&format!(
@@ -48,7 +48,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
         let only = replay::only(&[format!("message:{record}")])?;
         let text = steps_about(&opened, &tale, &only);
         if text.is_empty() {
-            return Err(Refusal::usage(format!("no step of this trace is about `{record}`")));
+            return Err(CallError::usage(format!("no step of this trace is about `{record}`")));
         }
         sections.push(("message", format!("what happened to {record}\n\n{text}")));
     }
@@ -67,7 +67,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
     } else if explains {
         let explanation = opened.explanation(&tale, &causality);
         let explanation = explanation.ok_or_else(|| match opened.extent {
-            Some(_) => Refusal::usage("there is no violation and no lost record to explain")
+            Some(_) => CallError::usage("there is no violation and no lost record to explain")
                 .help("add --record m17, --why PATH or --step N"),
             None => nothing_to_explain(),
         })?;
@@ -159,13 +159,13 @@ fn of_record(
     [("story", story)].into_iter().chain(lost).collect()
 }
 
-fn nothing_to_explain() -> Refusal {
-    let refusal = Refusal::usage("this trace has no violation to explain");
+fn nothing_to_explain() -> CallError {
+    let refusal = CallError::usage("this trace has no violation to explain");
     refusal.help("add --why PATH, --message RECORD or --step N")
 }
 
 /// Describes a recorded violation that this build does not reproduce, with the steps about its subject.
-fn as_recorded(opened: &Opened, tale: &Tale<'_>) -> Result<String, Refusal> {
+fn as_recorded(opened: &Opened, tale: &Tale<'_>) -> Result<String, CallError> {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(nothing_to_explain());
     };
@@ -203,7 +203,7 @@ fn steps_about(opened: &Opened, tale: &Tale<'_>, only: &replay::Only) -> String 
 }
 
 /// Lists the causes of a step, the nearest one last.
-fn of_step(opened: &Opened, tale: &Tale<'_>, causality: &Causality, number: usize) -> Result<String, Refusal> {
+fn of_step(opened: &Opened, tale: &Tale<'_>, causality: &Causality, number: usize) -> Result<String, CallError> {
     if let Some((_, step)) = opened.recorded().find(|(other, _)| *other == number) {
         let (what, last) = (&step.what, tale.last());
         return Ok(format!(
@@ -211,7 +211,7 @@ fn of_step(opened: &Opened, tale: &Tale<'_>, causality: &Causality, number: usiz
         ));
     }
     let Some(step) = tale.step(number) else {
-        return Err(Refusal::usage(format!(
+        return Err(CallError::usage(format!(
             "there is no step {number}: the trace has steps 1 to {}",
             opened.trace.steps.len()
         )));
@@ -226,9 +226,9 @@ fn of_step(opened: &Opened, tale: &Tale<'_>, causality: &Causality, number: usiz
 }
 
 /// Lists counterfactuals under the trace's own rules and under other rules.
-fn otherwise(opened: &Opened, tale: &Tale<'_>, explanation: &Explanation) -> Result<String, Refusal> {
+fn otherwise(opened: &Opened, tale: &Tale<'_>, explanation: &Explanation) -> Result<String, CallError> {
     let property = &explanation.finding.property;
-    let judge = Judge::named(property).ok_or_else(|| Refusal::usage(format!("there is no property `{property}`")))?;
+    let judge = Judge::named(property).ok_or_else(|| CallError::usage(format!("there is no property `{property}`")))?;
     let configs = rivals(opened);
     let rivals = as_rivals(&configs);
     Ok(table(

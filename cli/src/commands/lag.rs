@@ -6,15 +6,15 @@ use std::path::Path;
 use scenarios::builtin;
 use scenarios::groups::lag::{Commit, Status, evaluate};
 use scenarios::groups::pasted::{Row, Snapshot, read};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::player::{Entry, Options, Until, play};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::tools::TopicPartition;
 use scenarios::tools::groups::GroupView;
 use serde::Serialize;
 
 use super::Call;
 use crate::args::Lag;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::input;
 use crate::kind::File;
 use crate::output::Format;
@@ -124,13 +124,13 @@ fn status(tables: &[(i64, Snapshot)], key: &(String, TopicPartition)) -> Status 
 }
 
 /// Returns the tables with their times in seconds.
-fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, Refusal> {
+fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, CallError> {
     let mut tables = Vec::new();
     for given in &args.tables {
         let Some(text) = text(given)? else {
             return match args.tables.as_slice() {
                 [only] => of_scenario(call, only),
-                _ => Err(Refusal::usage(format!(
+                _ => Err(CallError::usage(format!(
                     "{given} is a scenario: it cannot follow other tables"
                 ))),
             };
@@ -157,7 +157,7 @@ fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, Refus
 }
 
 /// Reads a file with tables. Returns `None` for a scenario.
-fn text(given: &str) -> Result<Option<String>, Refusal> {
+fn text(given: &str) -> Result<Option<String>, CallError> {
     if builtin::find(given).is_some() && !Path::new(given).is_file() {
         return Ok(None);
     }
@@ -166,26 +166,26 @@ fn text(given: &str) -> Result<Option<String>, Refusal> {
 }
 
 /// Says what a text without a table of offsets is.
-fn no_table(given: &str, text: &str) -> Refusal {
+fn no_table(given: &str, text: &str) -> CallError {
     let other = File::of(text).or_else(|| File::of_output(text));
     if let Some(other) = other.filter(|other| *other != File::Group) {
         return other.refusal(given, Kind::Layout, "a table of `kafka-consumer-groups --describe`");
     }
     let name = if given == "-" { "standard input" } else { given };
-    let refusal = Refusal::io(format!(
+    let refusal = CallError::io(format!(
         "{name} has no table of `kafka-consumer-groups --describe`: its first line has `TOPIC`, `PARTITION` and `CURRENT-OFFSET`"
     ));
     refusal.help("paste several of them, one after the other")
 }
 
 /// Plays a scenario, and returns the groups at each label and at the end.
-fn of_scenario(call: &mut Call<'_>, name: &str) -> Result<Vec<(i64, Snapshot)>, Refusal> {
+fn of_scenario(call: &mut Call<'_>, name: &str) -> Result<Vec<(i64, Snapshot)>, CallError> {
     let scenario = input::scenario(name, &call.settings, |_| Ok(()), call.out)?;
     let options = Options {
         seed: 0,
         until: Until::Quiet,
     };
-    let played = play(&scenario, &options, None).map_err(|problem| Refusal::from(*problem))?;
+    let played = play(&scenario, &options, None).map_err(|problem| CallError::from(*problem))?;
     let seconds = |time: sim_core::Span| (time.as_us() / 1_000_000) as i64;
     let labelled = played.entries.iter().filter_map(|entry| match entry {
         Entry::Label { time, groups, .. } => Some((seconds(*time), snapshot(groups))),
@@ -195,7 +195,7 @@ fn of_scenario(call: &mut Call<'_>, name: &str) -> Result<Vec<(i64, Snapshot)>, 
     tables.push((seconds(played.time), snapshot(&played.groups)));
     tables.retain(|(_, table)| !table.is_empty());
     match tables.is_empty() {
-        true => Err(Refusal::io(format!("{name} has no consumer groups"))),
+        true => Err(CallError::io(format!("{name} has no consumer groups"))),
         false => Ok(tables),
     }
 }

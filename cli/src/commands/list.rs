@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::{Call, mutants, spec};
 use crate::args::{Lang, List, Lists};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::Format;
 use crate::{input, settings};
 
@@ -111,7 +111,7 @@ fn print(call: &mut Call<'_>, what: &'static str, items: &[Item]) -> Ended {
     Ok(Exit::Expected)
 }
 
-fn items(call: &Call<'_>, what: Lists) -> Result<(&'static str, Vec<Item>), Refusal> {
+fn items(call: &Call<'_>, what: Lists) -> Result<(&'static str, Vec<Item>), CallError> {
     Ok(match what {
         Lists::Scenarios => ("scenarios", scenarios(call.settings.lang())),
         Lists::Recordings => (
@@ -173,7 +173,7 @@ fn items(call: &Call<'_>, what: Lists) -> Result<(&'static str, Vec<Item>), Refu
 }
 
 /// Lists the bugs of the catalogue.
-fn bugs() -> Result<Vec<Item>, Refusal> {
+fn bugs() -> Result<Vec<Item>, CallError> {
     let catalogue = mutants::catalogue(None)?;
     let rows = catalogue.bugs.iter().map(|bug| {
         Item::new(&bug.name, &bug.card.title)

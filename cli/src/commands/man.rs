@@ -2,7 +2,7 @@
 
 use super::Call;
 use crate::args::Man;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::map;
 use crate::{input, usage};
 
@@ -14,12 +14,12 @@ pub fn run(call: &mut Call<'_>, args: &Man) -> Ended {
     command.build();
     if let Some(name) = &args.command {
         let found = command.find_subcommand(name).cloned();
-        let unknown = || Refusal::usage(format!("`{name}` is not a command")).help(usage::command_meant(name));
+        let unknown = || CallError::usage(format!("`{name}` is not a command")).help(usage::command_meant(name));
         command = found.ok_or_else(unknown)?;
     }
     let mut page = Vec::new();
     let rendered = clap_mangen::Man::new(command).render(&mut page);
-    rendered.map_err(|why| Refusal::io(format!("cannot render the manual: {}", input::reason(&why))))?;
+    rendered.map_err(|why| CallError::io(format!("cannot render the manual: {}", input::reason(&why))))?;
     call.out.verbatim(String::from_utf8_lossy(&page));
     Ok(Exit::Expected)
 }

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::{Call, mutants};
 use crate::args::Matrix;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, grouped};
 use crate::parts::{Part, Parts, share};
 use crate::progress::Progress;
@@ -37,7 +37,7 @@ pub fn run(call: &mut Call<'_>, args: &Matrix) -> Ended {
             Ok(row) => rows.push(row),
             Err(Unfinished::Interrupted) => break,
             Err(Unfinished::Refused(problem)) => return Err((*problem).into()),
-            Err(Unfinished::Trouble(trouble)) => return Err(Refusal::io(trouble.to_string())),
+            Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
         }
     }
     drop(progress);
@@ -87,7 +87,7 @@ fn effort(call: &Call<'_>, args: &Matrix) -> Effort {
 }
 
 /// Returns all releases, or only the one of `--preset`.
-fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, Refusal> {
+fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, CallError> {
     // Ignores a preset of sim.ron that is not a release, because that preset is meant for scenarios.
     let named = call.settings.preset_flag().is_some();
     let only = call.settings.preset().filter(|preset| named || plane(preset).is_some());
@@ -95,7 +95,7 @@ fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, Refusal> {
     let wanted: Vec<&str> = all.filter(|name| only.is_none_or(|only| only == *name)).collect();
     match (only, wanted.is_empty()) {
         (Some(only), true) => {
-            let refusal = Refusal::usage(format!("`{only}` is not a release: it has the rules of one proposal"));
+            let refusal = CallError::usage(format!("`{only}` is not a release: it has the rules of one proposal"));
             Err(refusal.help("`sim list presets` lists the releases, such as zk-2.5 and kraft-4.0"))
         }
         _ => Ok(wanted),

@@ -2,7 +2,7 @@
 
 use super::{Call, explore, matrix, mutants};
 use crate::args::{Merge, Verb};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::expected::worst;
 use crate::parts::Parts;
 
@@ -14,7 +14,7 @@ pub fn run(call: &mut Call<'_>, args: &Merge) -> Ended {
         Verb::Explore(args) => explore::merge(call, &args, parts)?,
         Verb::Mutants(args) => mutants::merge(call, &args, &parts)?,
         Verb::Matrix(args) => matrix::merge(call, &args, &parts)?,
-        _ => return Err(Refusal::usage("this command has no parts")),
+        _ => return Err(CallError::usage("this command has no parts")),
     };
     if missing.is_empty() {
         return Ok(exit);

@@ -6,14 +6,14 @@ use std::path::Path;
 
 use scenarios::bugs::draft::{Draft, Given, draft_with};
 use scenarios::bugs::{BUDGETS, BUDGETS_FILE};
+use scenarios::input::quote::quoted;
 use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::shell::quoted;
 use scenarios::whole_file;
 use serde::Serialize;
 
 use super::{Call, mutants, replay};
 use crate::args::{New, Thing};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted};
 use crate::{input, traces};
 
@@ -28,10 +28,10 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
 }
 
 /// Refuses a name that has other letters than the files of this project.
-fn check_name(args: &New) -> Result<(), Refusal> {
+fn check_name(args: &New) -> Result<(), CallError> {
     let plain = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-';
     if args.name.is_empty() || !args.name.chars().all(plain) {
-        let refusal = Refusal::usage(format!("`{}` is no name for a folder", args.name));
+        let refusal = CallError::usage(format!("`{}` is no name for a folder", args.name));
         return Err(refusal.help("use small letters, digits and `-`, such as kafka-7128"));
     }
     Ok(())
@@ -42,12 +42,12 @@ fn bug(call: &mut Call<'_>, args: &New) -> Ended {
         .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
     check_name(args)?;
     let [from] = args.from.as_slice() else {
-        return Err(Refusal::usage("a bug has one trace: remove the other --from"));
+        return Err(CallError::usage("a bug has one trace: remove the other --from"));
     };
     let catalogue = args.folder.as_deref().unwrap_or(CATALOGUE);
     let folder = format!("{catalogue}/{}", args.name);
     if Path::new(&folder).exists() {
-        return Err(Refusal::io(format!("{folder} is there already")).help("choose another name"));
+        return Err(CallError::io(format!("{folder} is there already")).help("choose another name"));
     }
     let given = given(args)?;
     let opened = replay::load(call, from)?;
@@ -57,7 +57,7 @@ fn bug(call: &mut Call<'_>, args: &New) -> Ended {
     let known = mutants::catalogue(has_budgets.then_some(catalogue))?;
     let tries = call.settings.number("max-tries");
     let made = draft_with(&args.name, &opened.trace, &known.budgets, &given, tries);
-    let made = made.map_err(|problem| Refusal::from(*problem))?;
+    let made = made.map_err(|problem| CallError::from(*problem))?;
     write(&folder, &made)?;
     if !has_budgets {
         write_file(&budgets, BUDGETS)?;
@@ -97,16 +97,16 @@ fn bug(call: &mut Call<'_>, args: &New) -> Ended {
 }
 
 /// Reads `--layer` and `--safeguard`.
-fn given(args: &New) -> Result<Given, Refusal> {
+fn given(args: &New) -> Result<Given, CallError> {
     let safeguard = args.safeguard.iter().map(|word| {
         let (key, value) = word.split_once('=').ok_or_else(|| {
-            Refusal::usage(format!("a safeguard is KEY=VALUE, got `{word}`")).help("such as isr_eligible=on")
+            CallError::usage(format!("a safeguard is KEY=VALUE, got `{word}`")).help("such as isr_eligible=on")
         })?;
         Ok((key.to_owned(), ConfigValue::of_text(value)))
     });
     Ok(Given {
         layer: args.layer.as_deref().map(mutants::layer).transpose()?,
-        safeguard: safeguard.collect::<Result<_, Refusal>>()?,
+        safeguard: safeguard.collect::<Result<_, CallError>>()?,
     })
 }
 
@@ -120,7 +120,7 @@ struct Json<'n> {
     exit: u8,
 }
 
-fn write(folder: &str, made: &Draft) -> Result<(), Refusal> {
+fn write(folder: &str, made: &Draft) -> Result<(), CallError> {
     std::fs::create_dir_all(folder).map_err(|why| refused(folder, &why))?;
     for (file, text) in [
         ("bug.ron", &made.card),
@@ -132,11 +132,11 @@ fn write(folder: &str, made: &Draft) -> Result<(), Refusal> {
     traces::save_as(&made.regression, &format!("{folder}/regression.trace.ron"))
 }
 
-fn write_file(path: &str, text: &str) -> Result<(), Refusal> {
+fn write_file(path: &str, text: &str) -> Result<(), CallError> {
     whole_file::write(Path::new(path), text).map_err(|why| refused(path, &why))
 }
 
-fn refused(what: &str, why: &std::io::Error) -> Refusal {
-    let refusal = Refusal::io(format!("cannot write {what}: {}", input::reason(why)));
+fn refused(what: &str, why: &std::io::Error) -> CallError {
+    let refusal = CallError::io(format!("cannot write {what}: {}", input::reason(why)));
     refusal.help("choose another place with --folder")
 }

@@ -7,14 +7,14 @@ use checker::properties::applies::NotApplicable;
 use checker::watch::Violation;
 use models::config::Pace;
 use scenarios::expect::Verdict;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
+use scenarios::input::time_span::TimeSpan;
 use scenarios::losses::Loss;
 use scenarios::player::{
     AfterFault, AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as Shown, Until, play_and,
 };
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::schema::{Expectation, Scenario};
-use scenarios::scenario::shell::quoted;
-use scenarios::scenario::time_span::TimeSpan;
 use scenarios::tools::pasted::{Table as Stored, differences, has_table};
 use scenarios::whole_file;
 use serde::Serialize;
@@ -24,7 +24,7 @@ use super::Call;
 use super::history::{self, History, JsonHistory};
 use super::{page, shell};
 use crate::args::Run;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::expected::Expected;
 use crate::kind::{self, File};
 use crate::output::{Format, counted};
@@ -88,7 +88,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
         store(&played.tables(&show), file)?;
     }
     if let Some(file) = &args.save {
-        let trace = played.trace().map_err(|problem| Refusal::from(*problem))?;
+        let trace = played.trace().map_err(|problem| CallError::from(*problem))?;
         traces::save_as(&trace, file)?;
         call.out
             .hint(format_args!("  see it      sim replay {} --diff", quoted(file)));
@@ -102,27 +102,27 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
 }
 
 /// Reads the table of `--expect-file`.
-fn stored(file: &str) -> Result<String, Refusal> {
+fn stored(file: &str) -> Result<String, CallError> {
     let text = input::text(file, Kind::Io, input::TABLE_BYTES_MAX)?;
     kind::expect(file, &text, &[File::Table, File::Quorum], Kind::Io, "a table")?;
     pasted::rows(file, text)
 }
 
 /// Refuses `--brokers` and `--no-wait` for a scenario, which names its brokers and its waits.
-fn without_brokers(args: &Run) -> Result<(), Refusal> {
+fn without_brokers(args: &Run) -> Result<(), CallError> {
     if args.no_wait && args.then.is_empty() {
-        return Err(Refusal::usage("--no-wait needs a file with commands, or --then"));
+        return Err(CallError::usage("--no-wait needs a file with commands, or --then"));
     }
     if args.brokers.is_none() {
         return Ok(());
     }
-    let refusal = Refusal::usage("--brokers needs a file with commands, because a scenario names its brokers");
+    let refusal = CallError::usage("--brokers needs a file with commands, because a scenario names its brokers");
     Err(refusal.help("`sim run notes.sh --brokers 3` runs the commands of notes.sh"))
 }
 
-fn until(word: Option<&str>) -> Result<Until, Refusal> {
+fn until(word: Option<&str>) -> Result<Until, CallError> {
     let refuse = |word: &str| {
-        Refusal::usage(format!(
+        CallError::usage(format!(
             "--until expects a time such as 12.5s, a step, or quiet, got `{word}`"
         ))
     };
@@ -177,13 +177,13 @@ pub fn cut_short(played: &Played) -> Option<String> {
 }
 
 /// Returns the play as a [`Tale`], if `--history` asks for it.
-fn tale<'p>(played: &'p Played, args: &Run) -> Result<Option<Tale<'p>>, Refusal> {
+fn tale<'p>(played: &'p Played, args: &Run) -> Result<Option<Tale<'p>>, CallError> {
     if !args.history {
         return Ok(None);
     }
     let initial = played.built.initial().into_values();
     let tale = Tale::outline(&played.built.config, &initial, &played.decisions);
-    let told = tale.map_err(|stuck| Refusal::from(Diagnostic::error(Kind::Internal, stuck.to_string())));
+    let told = tale.map_err(|stuck| CallError::from(Diagnostic::error(Kind::Internal, stuck.to_string())));
     told.map(Some)
 }
 
@@ -278,7 +278,7 @@ fn same(call: &mut Call<'_>, tables: &str, stored: &str, file: &str) -> bool {
 }
 
 /// Refuses to write tables over a file that holds something else.
-fn can_store(file: &str) -> Result<(), Refusal> {
+fn can_store(file: &str) -> Result<(), CallError> {
     traces::has_folder(file)?;
     if !Path::new(file).exists() {
         return Ok(());
@@ -287,14 +287,14 @@ fn can_store(file: &str) -> Result<(), Refusal> {
     match File::of(&there) {
         Some(File::Table | File::Quorum) => Ok(()),
         None if there.trim().is_empty() || has_table(&there) => Ok(()),
-        _ => Err(Refusal::io(format!("{file} already exists and is not a table")).help("choose another name")),
+        _ => Err(CallError::io(format!("{file} already exists and is not a table")).help("choose another name")),
     }
 }
 
 /// Stores the tables for `--expect-file`.
-fn store(tables: &str, file: &str) -> Result<(), Refusal> {
+fn store(tables: &str, file: &str) -> Result<(), CallError> {
     whole_file::write(Path::new(file), tables)
-        .map_err(|why| Refusal::io(format!("cannot write {file}: {}", input::reason(&why))))
+        .map_err(|why| CallError::io(format!("cannot write {file}: {}", input::reason(&why))))
 }
 
 #[derive(Serialize)]
@@ -303,7 +303,7 @@ struct Json<'p> {
     scenario: &'p str,
     preset: &'p str,
     seed: u64,
-    events: Vec<Event<'p>>,
+    events: Vec<EventLine<'p>>,
     steps: usize,
     time_us: u64,
     tables: String,
@@ -348,7 +348,7 @@ fn violation<'p>(((step, violation), reason): (&'p (usize, Violation), &'p Strin
 }
 
 #[derive(Serialize)]
-struct Event<'p> {
+struct EventLine<'p> {
     step: usize,
     time_us: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -357,15 +357,15 @@ struct Event<'p> {
     label: Option<&'p str>,
 }
 
-fn event(entry: &Entry) -> Event<'_> {
+fn event(entry: &Entry) -> EventLine<'_> {
     match entry {
-        Entry::Line { step, time, text, .. } => Event {
+        Entry::Line { step, time, text, .. } => EventLine {
             step: *step,
             time_us: time.as_us(),
             text: Some(text),
             label: None,
         },
-        Entry::Label { step, time, name, .. } => Event {
+        Entry::Label { step, time, name, .. } => EventLine {
             step: *step,
             time_us: time.as_us(),
             text: None,

@@ -3,12 +3,12 @@
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use checker::explore::{OnViolation, Outcome, Plan, Runner, SamplerKind};
+use checker::explore::{OnViolation, Plan, RunOutcome, Runner, SamplerKind};
 use models::config::Pace;
 use scenarios::build::{Built, build};
 use scenarios::builtin;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::player::{Options, Until, play};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::schema::Scenario;
 use scenarios::trace::RULES_REVISION;
 use serde::Serialize;
@@ -16,7 +16,7 @@ use sim_core::digest::{Digest, content};
 
 use super::Call;
 use crate::args::Selfcheck;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, grouped};
 use crate::progress::Progress;
 use crate::{crash, interrupt};
@@ -115,8 +115,8 @@ struct Json<'r> {
 }
 
 /// Runs the seeds of a scenario twice in order, once in reverse order, and once on several threads.
-fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Result<Checked, Refusal> {
-    let built = build(scenario, Some(Pace::Free)).map_err(|problem| Refusal::from(*problem))?;
+fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
+    let built = build(scenario, Some(Pace::Free)).map_err(|problem| CallError::from(*problem))?;
     let plan = Plan {
         sampler: SamplerKind::Swarm,
         runs: seeds,
@@ -172,7 +172,7 @@ fn in_parallel(plan: &Plan<'_>, built: &Built, seeds: u64, threads: usize) -> Ve
 }
 
 /// Returns a digest of the states, the events and the violation of a run.
-fn ran(outcome: &Outcome) -> Ran {
+fn ran(outcome: &RunOutcome) -> Ran {
     let states: Vec<u64> = outcome.states.iter().flatten().copied().collect();
     let found = outcome.found.as_ref().map(|found| {
         let decisions: Vec<String> = found
@@ -191,14 +191,14 @@ fn ran(outcome: &Outcome) -> Ran {
 }
 
 /// Plays a scripted scenario twice for each seed.
-fn timed(scenario: &Scenario, seeds: u64) -> Result<Checked, Refusal> {
+fn timed(scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
     crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
-    let once = |seed| -> Result<Ran, Refusal> {
+    let once = |seed| -> Result<Ran, CallError> {
         let options = Options {
             seed,
             until: Until::Quiet,
         };
-        let played = play(scenario, &options, None).map_err(|problem| Refusal::from(*problem))?;
+        let played = play(scenario, &options, None).map_err(|problem| CallError::from(*problem))?;
         let decisions: Vec<String> = played
             .decisions
             .iter()
@@ -216,7 +216,7 @@ fn timed(scenario: &Scenario, seeds: u64) -> Result<Checked, Refusal> {
     Ok(summary(&scenario.name, "played", &first))
 }
 
-fn compare(name: &str, how: &str, first: &[Ran], other: &[Ran]) -> Result<(), Refusal> {
+fn compare(name: &str, how: &str, first: &[Ran], other: &[Ran]) -> Result<(), CallError> {
     match first.iter().zip(other).position(|(one, other)| one != other) {
         None => Ok(()),
         Some(seed) => {

@@ -2,14 +2,14 @@
 
 use checker::explore::Found;
 use checker::shrink::{Minimal, Shrinker, Shrunk};
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 use scenarios::trace::{Replay, Run, TraceFile};
 use serde::Serialize;
 
 use super::Call;
 use super::replay::{self, Opened};
 use crate::args::Shrink;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted, grouped};
 use crate::traces;
 
@@ -40,18 +40,18 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> Ended {
 }
 
 /// Replays the trace and returns its violation.
-fn found(opened: &Opened) -> Result<Found, Refusal> {
+fn found(opened: &Opened) -> Result<Found, CallError> {
     let replayed = Replay::new(&opened.trace, &opened.built).finish();
-    let replayed = replayed.map_err(|divergence| Refusal::from(divergence.diagnostic()))?;
+    let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
     let Some((step, violation)) = replayed.violation else {
-        return Err(Refusal::usage("this trace has no violation, so it cannot be shrunk"));
+        return Err(CallError::usage("this trace has no violation, so it cannot be shrunk"));
     };
     let mut decisions = opened.trace.decisions();
     decisions.truncate(step);
     Ok(Found { violation, decisions })
 }
 
-fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk) -> Result<String, Refusal> {
+fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk) -> Result<String, CallError> {
     let run = Run {
         scenario: &opened.trace.scenario,
         pace: opened.trace.pace(),
@@ -59,7 +59,7 @@ fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk) ->
         decisions: &shrunk.found.decisions,
         violation: Some(&shrunk.found.violation),
     };
-    let mut trace = TraceFile::record(&run).map_err(|problem| Refusal::from(*problem))?;
+    let mut trace = TraceFile::record(&run).map_err(|problem| CallError::from(*problem))?;
     trace.header.parent = opened.trace.header.parent.clone();
     trace.header.why = opened.trace.header.why.clone();
     let smaller = trace.steps.len() < opened.trace.steps.len();

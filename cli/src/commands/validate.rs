@@ -7,10 +7,10 @@ use scenarios::bugs::{budget_problems, card_problems};
 use scenarios::build::{build, names};
 use scenarios::encoding;
 use scenarios::groups;
+use scenarios::input::diagnostic::{Diagnostic, JsonDiagnostic, Kind, Severity};
+use scenarios::input::quote::quoted;
 use scenarios::recording::Recording;
-use scenarios::scenario::diagnostic::{Diagnostic, JsonDiagnostic, Kind, Severity};
 use scenarios::scenario::load::{self, FILE_BYTES_MAX};
-use scenarios::scenario::shell::quoted;
 use scenarios::trace::TraceFile;
 use serde::Serialize;
 

@@ -2,15 +2,15 @@
 
 use autopsy::world::Moment;
 use scenarios::import::Files;
-use scenarios::scenario::diagnostic::Kind;
-use scenarios::scenario::names::listed;
+use scenarios::input::diagnostic::Kind;
+use scenarios::input::spelling::listed;
 use scenarios::tools::view::TopicView;
 use scenarios::whence::{Cause, explain};
 use serde::Serialize;
 
 use super::Call;
 use crate::args::Whence;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted};
 use crate::{evidence, input, pasted};
 
@@ -25,10 +25,10 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> Ended {
         files.set_preset(preset);
     }
     files.add_topics(&before.0);
-    let imported = files.scenario("whence").map_err(Refusal::io)?;
+    let imported = files.scenario("whence").map_err(CallError::io)?;
     let scenario = input::changed(imported.scenario, &args.before, &call.settings, |_| Ok(()), call.out)?;
     let explained = explain(&scenario, &before.1, &after.1, usize::from(args.max_events));
-    let explained = explained.map_err(|problem| Refusal::from(*problem))?;
+    let explained = explained.map_err(|problem| CallError::from(*problem))?;
     let words = |sequence: &Vec<Cause>| sequence.iter().map(Cause::words).collect::<Vec<_>>();
     let found: Vec<Vec<String>> = explained.sequences.iter().map(words).collect();
     let exit = match (found.is_empty(), explained.is_cut) {
@@ -82,11 +82,11 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> Ended {
 }
 
 /// Reads the first table. Files of a cluster alone have both states.
-fn first_table(args: &Whence) -> Result<(String, Vec<TopicView>), Refusal> {
+fn first_table(args: &Whence) -> Result<(String, Vec<TopicView>), CallError> {
     if args.after.is_some() {
         return table(&args.before);
     }
-    let refusal = || Refusal::usage("the second table is missing").help("`sim whence before.txt after.txt`");
+    let refusal = || CallError::usage("the second table is missing").help("`sim whence before.txt after.txt`");
     parsed(
         &args.before,
         evidence::topics(&args.before, Moment::Before)?.ok_or_else(refusal)?,
@@ -94,11 +94,11 @@ fn first_table(args: &Whence) -> Result<(String, Vec<TopicView>), Refusal> {
 }
 
 /// Reads a table. Returns its text and its topics.
-fn table(file: &str) -> Result<(String, Vec<TopicView>), Refusal> {
+fn table(file: &str) -> Result<(String, Vec<TopicView>), CallError> {
     parsed(file, input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)?)
 }
 
-fn parsed(file: &str, text: String) -> Result<(String, Vec<TopicView>), Refusal> {
+fn parsed(file: &str, text: String) -> Result<(String, Vec<TopicView>), CallError> {
     let read = pasted::topics(file, &text)?;
     Ok((text, read.topics.into_iter().map(|topic| topic.view).collect()))
 }

@@ -17,7 +17,7 @@ use crate::terms::{BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch,
 /// The controller component of a broker. It is active while the broker owns `/controller`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct KafkaController {
-    /// State of the elected controller, if this broker is it.
+    /// The state of the controller, if this broker is elected.
     pub active: Option<Active>,
     /// Timers of the periodic preferred leader election.
     pub timers: Timers<Timer>,

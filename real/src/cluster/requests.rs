@@ -31,9 +31,9 @@ const SHORT: Duration = Duration::from_secs(2);
 const ORDER: Duration = Duration::from_secs(30);
 
 /// The error of a response, or the reason why there is no response.
-pub type Refusal = String;
+pub type Rejection = String;
 
-fn call<R: Request>(to: SocketAddr, version: i16, request: &R, limit: Duration) -> Result<R::Response, Refusal> {
+fn call<R: Request>(to: SocketAddr, version: i16, request: &R, limit: Duration) -> Result<R::Response, Rejection> {
     let header = RequestHeader::default()
         .with_request_api_key(R::KEY)
         .with_request_api_version(version)
@@ -69,7 +69,7 @@ fn ids(brokers: &[NodeId]) -> Vec<BrokerId> {
 }
 
 /// Returns the first error among some codes, with the name that Kafka's `Errors` gives it.
-fn check(codes: impl IntoIterator<Item = i16>) -> Result<(), Refusal> {
+fn check(codes: impl IntoIterator<Item = i16>) -> Result<(), Rejection> {
     let Some(error) = codes.into_iter().find_map(ResponseError::try_from_code) else {
         return Ok(());
     };
@@ -82,13 +82,13 @@ fn check(codes: impl IntoIterator<Item = i16>) -> Result<(), Refusal> {
 }
 
 /// Returns a broker's view of all topics.
-pub fn metadata(broker: SocketAddr) -> Result<MetadataResponse, Refusal> {
+pub fn metadata(broker: SocketAddr) -> Result<MetadataResponse, Rejection> {
     let request = MetadataRequest::default().with_topics(None);
     call(broker, 7, &request.with_allow_auto_topic_creation(false), SHORT)
 }
 
 /// Returns the high watermark of a leader whose log contains the offset `from`, or ends there.
-pub fn high_watermark(leader: SocketAddr, partition: &TopicPartition, from: i64) -> Result<i64, Refusal> {
+pub fn high_watermark(leader: SocketAddr, partition: &TopicPartition, from: i64) -> Result<i64, Rejection> {
     let wanted = FetchPartition::default()
         .with_partition(partition.partition.0 as i32)
         .with_fetch_offset(from);
@@ -101,7 +101,7 @@ pub fn high_watermark(leader: SocketAddr, partition: &TopicPartition, from: i64)
 }
 
 /// Writes one batch, and returns its first offset.
-pub fn produce(broker: SocketAddr, partition: &TopicPartition, acks: i16, values: &[String]) -> Result<i64, Refusal> {
+pub fn produce(broker: SocketAddr, partition: &TopicPartition, acks: i16, values: &[String]) -> Result<i64, Rejection> {
     let records = (0..).zip(values).map(|(offset, value)| Record {
         transactional: false,
         control: false,
@@ -138,7 +138,7 @@ pub fn produce(broker: SocketAddr, partition: &TopicPartition, acks: i16, values
 }
 
 /// Creates a topic with these replicas of each partition, and with settings such as `min.insync.replicas=2`.
-pub fn create(to: SocketAddr, topic: &str, replicas: &[Vec<NodeId>], settings: &[String]) -> Result<(), Refusal> {
+pub fn create(to: SocketAddr, topic: &str, replicas: &[Vec<NodeId>], settings: &[String]) -> Result<(), Rejection> {
     let assignments = (0..).zip(replicas).map(|(index, brokers)| {
         let assignment = CreatableReplicaAssignment::default().with_partition_index(index);
         assignment.with_broker_ids(ids(brokers))
@@ -158,13 +158,13 @@ pub fn create(to: SocketAddr, topic: &str, replicas: &[Vec<NodeId>], settings: &
     check(response.topics.iter().map(|topic| topic.error_code))
 }
 
-pub fn delete(to: SocketAddr, topic: &str) -> Result<(), Refusal> {
+pub fn delete(to: SocketAddr, topic: &str) -> Result<(), Rejection> {
     let request = DeleteTopicsRequest::default().with_topic_names(vec![name(topic)]);
     let response = call(to, 4, &request.with_timeout_ms(ORDER.as_millis() as i32), ORDER)?;
     check(response.responses.iter().map(|topic| topic.error_code))
 }
 
-pub fn reassign(to: SocketAddr, partition: &TopicPartition, target: &[NodeId]) -> Result<(), Refusal> {
+pub fn reassign(to: SocketAddr, partition: &TopicPartition, target: &[NodeId]) -> Result<(), Rejection> {
     let moved = ReassignablePartition::default()
         .with_partition_index(partition.partition.0 as i32)
         .with_replicas(Some(ids(target)));
@@ -176,7 +176,7 @@ pub fn reassign(to: SocketAddr, partition: &TopicPartition, target: &[NodeId]) -
 }
 
 /// Elects the preferred leader.
-pub fn elect(to: SocketAddr, partition: &TopicPartition) -> Result<(), Refusal> {
+pub fn elect(to: SocketAddr, partition: &TopicPartition) -> Result<(), Rejection> {
     let wanted = TopicPartitions::default()
         .with_topic(name(&partition.topic))
         .with_partitions(vec![partition.partition.0 as i32]);

@@ -54,7 +54,7 @@ impl Obstacle {
 
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum Confirmation {
     /// All steps were forced, and this observation confirms the claim.
     Seen(String),
     /// All steps were forced, and this observation refutes the claim.
@@ -97,7 +97,7 @@ pub fn drive(
     stage: &mut dyn Stage,
     patience: Patience,
     progress: &mut dyn FnMut(&Step),
-) -> Result<Outcome, Error> {
+) -> Result<Confirmation, Error> {
     for step in &plan.steps {
         progress(step);
         stage.begin(step);
@@ -124,9 +124,9 @@ pub fn drive(
         Some(outcome) => Ok(outcome),
         None => examined.map(|(shows, text)| {
             if shows {
-                Outcome::Seen(text)
+                Confirmation::Seen(text)
             } else {
-                Outcome::NotSeen(text)
+                Confirmation::NotSeen(text)
             }
         }),
     }
@@ -152,7 +152,7 @@ fn failure(
     (step, title): (usize, &str),
     error: Option<Error>,
     patience: Patience,
-) -> Result<Option<Outcome>, Error> {
+) -> Result<Option<Confirmation>, Error> {
     if (patience.is_interrupted)() {
         return Err(Error::new("interrupted"));
     }
@@ -161,8 +161,8 @@ fn failure(
         title: title.to_owned(),
         why,
     };
-    let disturbed = stage.disturbance().map(obstacle).map(Outcome::Disturbed);
-    Ok(disturbed.or(error.map(|error| Outcome::NotForced(obstacle(error.message)))))
+    let disturbed = stage.disturbance().map(obstacle).map(Confirmation::Disturbed);
+    Ok(disturbed.or(error.map(|error| Confirmation::NotForced(obstacle(error.message)))))
 }
 
 /// Describes the conditions of the last step.

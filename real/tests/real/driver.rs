@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use real::confirm::plan::{Act, Step, Subject, Symptom};
-use real::confirm::{Outcome, Stage, drive};
+use real::confirm::{Confirmation, Stage, drive};
 use real::{Error, Patience};
 
 use crate::plans::finding;
@@ -59,7 +59,7 @@ impl Stage for StandIn {
     }
 }
 
-fn run(deviation: Deviation, is_interrupted: fn() -> bool) -> Result<Outcome, Error> {
+fn run(deviation: Deviation, is_interrupted: fn() -> bool) -> Result<Confirmation, Error> {
     let mut stage = StandIn {
         deviation,
         step: 0,
@@ -78,16 +78,19 @@ fn run(deviation: Deviation, is_interrupted: fn() -> bool) -> Result<Outcome, Er
 
 #[test]
 fn only_the_symptom_decides_after_all_steps() {
-    assert_eq!(run(Deviation::Never, || false), Ok(Outcome::Seen("Lost".to_owned())));
+    assert_eq!(
+        run(Deviation::Never, || false),
+        Ok(Confirmation::Seen("Lost".to_owned()))
+    );
     assert_eq!(
         run(Deviation::Recovers, || false),
-        Ok(Outcome::NotSeen("Lost".to_owned()))
+        Ok(Confirmation::NotSeen("Lost".to_owned()))
     );
 }
 
 #[test]
 fn a_state_that_is_not_reached_names_the_step_and_both_states() {
-    let Ok(Outcome::NotForced(obstacle)) = run(Deviation::Differs(10), || false) else {
+    let Ok(Confirmation::NotForced(obstacle)) = run(Deviation::Differs(10), || false) else {
         panic!("it is forced")
     };
     assert_eq!(obstacle.step, 10);
@@ -101,7 +104,7 @@ fn a_state_that_is_not_reached_names_the_step_and_both_states() {
 fn a_missed_heartbeat_is_no_result_about_kafka() {
     let outcome = run(Deviation::MissesHeartbeats(12), || false);
     assert!(
-        matches!(outcome, Ok(Outcome::Disturbed(obstacle)) if (obstacle.step, obstacle.why.as_str()) == (12, "busy"))
+        matches!(outcome, Ok(Confirmation::Disturbed(obstacle)) if (obstacle.step, obstacle.why.as_str()) == (12, "busy"))
     );
 }
 

@@ -64,7 +64,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let own_group = format!("console-consumer-{}", FIRST_GROUP + self.jobs.own_groups);
         let mut settings = self.settings_with("console-consumer", &own_group, &flags.properties())?;
         let is_alone = settings.group == own_group;
-        let notice = protocol_notice(self.edition).filter(|_| settings.protocol == Protocol::Classic);
+        let is_classic_member = settings.protocol == Protocol::Classic && flags.partition.is_none();
+        let notice = protocol_notice(self.edition).filter(|_| is_classic_member);
         let warning = flags
             .topic
             .as_ref()

@@ -87,7 +87,7 @@ pub struct FailingPlay {
 }
 
 /// The result of one play.
-struct Outcome {
+struct PlayResult {
     seed: u64,
     repeated: Vec<(String, u64)>,
     steps: u64,
@@ -163,7 +163,7 @@ pub fn explore(trials: &Trials<'_>, tick: &mut dyn FnMut(u64, u64) -> ControlFlo
 }
 
 impl Plays {
-    fn add(&mut self, outcome: Outcome) {
+    fn add(&mut self, outcome: PlayResult) {
         self.runs += 1;
         self.steps += outcome.steps;
         self.restless += u64::from(outcome.is_restless);
@@ -189,7 +189,7 @@ impl Plays {
 }
 
 /// Plays the script once with these faults. Returns the outcome, and how long the play lasts.
-fn one(scenario: &Scenario, faults: Vec<Event>, seed: u64) -> Result<(Outcome, Span), Refusal> {
+fn one(scenario: &Scenario, faults: Vec<Event>, seed: u64) -> Result<(PlayResult, Span), Refusal> {
     let scenario = Scenario {
         meanwhile: faults,
         ..scenario.clone()
@@ -219,7 +219,7 @@ fn one(scenario: &Scenario, faults: Vec<Event>, seed: u64) -> Result<(Outcome, S
         unclean_elections: played.unclean_elections(),
         steps: *step,
     });
-    let outcome = Outcome {
+    let outcome = PlayResult {
         seed,
         repeated: played.repeated.clone(),
         steps: played.decisions.len() as u64,

@@ -88,7 +88,7 @@ pub enum Shrinking {
 }
 
 /// Result of the seeds, before the comparison with the expectation.
-struct Outcome {
+struct SeedsResult {
     runs: u64,
     reached: Reached,
     first: Option<(u64, TraceFile, Option<Found>)>,
@@ -154,7 +154,7 @@ fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed,
     })
 }
 
-fn sampled(scenario: &Scenario, built: &Built, seeds: &Range<u64>) -> Result<Outcome, Refusal> {
+fn sampled(scenario: &Scenario, built: &Built, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
     let (properties, step_properties, liveness) = watched(scenario, built);
     let plan = Plan {
         config: &built.config,
@@ -174,7 +174,7 @@ fn sampled(scenario: &Scenario, built: &Built, seeds: &Range<u64>) -> Result<Out
         Some((seed, found)) => Some((seed, recorded(scenario, seed, &found)?, Some(found))),
         None => None,
     };
-    Ok(Outcome {
+    Ok(SeedsResult {
         runs: tried.runs,
         reached: tried.thoroughness.reached,
         first,
@@ -209,8 +209,8 @@ fn recorded(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, 
     })
 }
 
-fn played(scenario: &Scenario, seeds: &Range<u64>) -> Result<Outcome, Refusal> {
-    let mut outcome = Outcome {
+fn played(scenario: &Scenario, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
+    let mut outcome = SeedsResult {
         runs: 0,
         reached: Reached::default(),
         first: None,

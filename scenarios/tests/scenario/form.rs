@@ -2,8 +2,8 @@
 
 use super::sample::{problems, sample_with};
 use expect_test::{Expect, expect};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use scenarios::scenario::render::{Color, render_all};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use scenarios::input::render::{Color, render_all};
 use unicode_width::UnicodeWidthStr;
 
 fn check(diagnostic: &Diagnostic, expected: Expect) {

@@ -3,8 +3,8 @@
 
 use super::sample::{NAMES, SAMPLE, problems, said, sample_with};
 use expect_test::{Expect, expect};
+use scenarios::input::render::{Color, render_all};
 use scenarios::scenario::load::{FILE_BYTES_MAX, load, load_file};
-use scenarios::scenario::render::{Color, render_all};
 
 fn check(text: &str, expected: Expect) {
     expected.assert_eq(&said(text));

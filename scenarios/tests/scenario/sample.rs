@@ -1,9 +1,9 @@
 //! Shared parts of these tests: names of presets and properties, and a function from a text to its messages.
 
-use scenarios::scenario::diagnostic::Diagnostic;
+use scenarios::input::diagnostic::Diagnostic;
+use scenarios::input::render::{Color, render_all};
 use scenarios::scenario::load::{Loaded, load};
 use scenarios::scenario::names::{Names, SwitchName};
-use scenarios::scenario::render::{Color, render_all};
 
 pub const NAMES: Names<'static> = Names {
     presets: &[

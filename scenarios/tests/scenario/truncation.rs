@@ -2,8 +2,8 @@
 
 use super::sample::{NAMES, SAMPLE};
 use proptest::prelude::*;
+use scenarios::input::render::{Color, render_all};
 use scenarios::scenario::load::load;
-use scenarios::scenario::render::{Color, render_all};
 
 /// Loads the bytes, and returns the messages about them.
 fn check(bytes: &[u8]) -> String {

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use scenarios::scenario::schema::{Control, Scenario};
 use sim_core::{Purpose, Span, Stream};
 
-/// The time without a fault, and the length of one, in milliseconds. A broker's session lasts 9 s.
+/// The pause between two faults, and the duration of a fault, in milliseconds. A broker's session lasts 9 s.
 const PAUSE: RangeInclusive<u64> = 4_000..=10_000;
 const LENGTH: RangeInclusive<u64> = 1_000..=15_000;
 

@@ -11,14 +11,14 @@ use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
 use models::terms::ids::BrokerId;
+use scenarios::input::time_span::TimeSpan;
 use scenarios::losses::Loss;
 use scenarios::scenario::schema::Scenario;
-use scenarios::scenario::time_span::TimeSpan;
 use scenarios::shell::Shell;
 use sim_core::Span;
 
 use crate::Error;
-use crate::server::{Event, Server};
+use crate::server::{Server, ServerMessage};
 use crate::status::{self, Status};
 use condition::Condition;
 
@@ -46,13 +46,13 @@ All other lines are commands of Kafka's tools, or of a shell.
 /// The way to the thread of a server.
 #[derive(Clone)]
 pub(crate) struct Control {
-    events: Sender<Event>,
+    events: Sender<ServerMessage>,
     /// The variables and files that earlier commands have set.
     shell: Arc<Mutex<Shell>>,
 }
 
 impl Control {
-    pub(crate) fn new(events: Sender<Event>, scenario: &Scenario) -> Self {
+    pub(crate) fn new(events: Sender<ServerMessage>, scenario: &Scenario) -> Self {
         // Commands come over HTTP, too, so they read no files of this machine.
         let shell = Arc::new(Mutex::new(Shell::new(scenario, |_| None)));
         Self { events, shell }
@@ -66,7 +66,7 @@ impl Control {
         let (result, has_result) = channel();
         let task = move |server: &mut Server| poll(server).map(|value| result.send(value)).is_some();
         // A server that has ended drops the task.
-        let _ = self.events.send(Event::Task(Box::new(task)));
+        let _ = self.events.send(ServerMessage::Task(Box::new(task)));
         has_result.recv().map_err(|_| Error("the cluster has ended".to_owned()))
     }
 
@@ -80,7 +80,7 @@ impl Control {
     }
 
     pub(crate) fn stop(&self) {
-        let _ = self.events.send(Event::Stop);
+        let _ = self.events.send(ServerMessage::Stop);
     }
 
     /// Waits while virtual time passes.

@@ -3,9 +3,9 @@
 use std::sync::PoisonError;
 
 use scenarios::command::Command;
-use scenarios::command::ids::NodeId;
 use scenarios::command::process::{Process, ProcessChange, ProcessCommand};
 use scenarios::command::tools::Tool;
+use scenarios::ids::NodeId;
 use scenarios::shell::{Entered, Lines, Machine};
 use scenarios::tools::ToolOutput;
 

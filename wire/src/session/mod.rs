@@ -143,14 +143,14 @@ pub struct Session {
 
 /// The result of a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct SessionResult {
     /// The first violated property, and the reason.
     pub violation: Option<String>,
     /// The number of acknowledged records that consumers cannot read at the end.
     pub missing: usize,
 }
 
-impl fmt::Display for Outcome {
+impl fmt::Display for SessionResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (&self.violation, self.missing) {
             (Some(violation), _) => write!(f, "VIOLATED {violation}"),
@@ -308,14 +308,14 @@ impl Session {
     ///
     /// # Errors
     /// If an input does not fit its cluster.
-    pub fn outcome(&self) -> Result<Outcome, Error> {
+    pub fn outcome(&self) -> Result<SessionResult, Error> {
         let mut run = Repeat::new(self)?;
         while run.cluster.violations().is_empty() && run.advance(NEVER)? {
             run.forget();
         }
         let cluster = run.cluster;
         let first = cluster.violations().first();
-        Ok(Outcome {
+        Ok(SessionResult {
             violation: first.map(|(_, violation)| format!("{}: {}", violation.property, violation.failure.reason)),
             missing: cluster.losses().iter().map(|loss| loss.records.len()).sum(),
         })

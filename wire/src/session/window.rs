@@ -7,8 +7,8 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use models::{World, authority};
 use scenarios::build::build;
+use scenarios::input::diagnostic::Diagnostic;
 use scenarios::losses::{Loss, LostRecord};
-use scenarios::scenario::diagnostic::Diagnostic;
 use scenarios::trace::{Run, TraceFile};
 use sim_core::Span;
 

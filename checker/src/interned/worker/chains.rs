@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use sim_core::Op;
 
 use super::Worker;
-use crate::engine::source::Outcome;
+use crate::engine::source::SourceOutcome;
 use crate::interned::first::{GoFirst, Unobserved};
 use crate::interned::{Interned, Shareable};
 
@@ -13,7 +13,7 @@ use crate::interned::{Interned, Shareable};
 pub(super) struct Performance<'p> {
     pub(super) offer: u32,
     pub(super) state: &'p [u32],
-    pub(super) outcomes: &'p [Outcome],
+    pub(super) outcomes: &'p [SourceOutcome],
     /// The IDs of its operations.
     pub(super) operations: &'p [u32],
 }

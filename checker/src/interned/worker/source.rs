@@ -2,7 +2,7 @@
 
 use super::chains::Performance;
 use super::{Follow, Taken, Worker, entry};
-use crate::engine::source::{JudgeAtRest, Offered, Outcome, Performed, Renumbered, Source, Sums, World};
+use crate::engine::source::{JudgeAtRest, Offered, Performed, Renumbered, Source, SourceOutcome, Sums, World};
 use crate::engine::{Change, Marks};
 use crate::interned::{Interned, KINDS, Shareable, Successors};
 
@@ -163,13 +163,13 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
                     }
                 }
             };
-            Outcome {
+            SourceOutcome {
                 gain,
                 changes,
                 marks: out.marks(number),
             }
         };
-        let outcomes: Vec<Outcome> = (0..out.len()).map(outcome).collect();
+        let outcomes: Vec<SourceOutcome> = (0..out.len()).map(outcome).collect();
         let (mut reads, operations) = self.touched(&log);
         let step = Performance {
             offer,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::rules::readable;
 use models::terms::faults::Fault;
 
-use super::run::{Found, Outcome, Runner};
+use super::run::{Found, RunOutcome, Runner};
 use super::{OnViolation, Plan};
 use crate::witness::{self, Reached};
 
@@ -80,7 +80,7 @@ pub struct Part {
 }
 
 impl Part {
-    pub(super) fn of(mut outcomes: Vec<(u64, Outcome)>, interrupted: bool) -> Self {
+    pub(super) fn of(mut outcomes: Vec<(u64, RunOutcome)>, interrupted: bool) -> Self {
         outcomes.sort_by_key(|(at, _)| *at);
         let mut part = Self {
             interrupted,

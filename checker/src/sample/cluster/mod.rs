@@ -18,7 +18,10 @@ use sim_core::{Registered, StepProperty};
 use crate::properties::{Liveness, REGISTERED, STEP};
 
 pub use aggregate::{Part, Run, Thoroughness, Tried};
-pub use run::{Found, Outcome, Runner, seed_under_way};
+pub use run::{Found, RunOutcome, Runner, seed_under_way};
+
+/// The name of [`RunOutcome`] in earlier releases.
+pub type Outcome = RunOutcome;
 pub use series::{Series, median, series};
 
 /// Strategy that picks the next action.

@@ -52,7 +52,7 @@ pub struct Found {
 
 /// Outcome of one run.
 #[derive(Clone, Debug, Default)]
-pub struct Outcome {
+pub struct RunOutcome {
     /// Seed of the run.
     pub seed: u64,
     /// Number of performed actions.
@@ -113,20 +113,20 @@ impl<'c> Runner<'c> {
     }
 
     /// Performs the run with this seed, the `at`-th of its plan.
-    pub fn run(&mut self, seed: u64, at: u64) -> Outcome {
+    pub fn run(&mut self, seed: u64, at: u64) -> RunOutcome {
         self.journal(seed, at).0
     }
 
-    fn journal(&mut self, seed: u64, at: u64) -> (Outcome, Vec<Decision<Kafka>>) {
+    fn journal(&mut self, seed: u64, at: u64) -> (RunOutcome, Vec<Decision<Kafka>>) {
         SEED_UNDER_WAY.set(Some(seed));
         let mut world = self.initial.clone();
         let mut rest = Stream::new(seed, Purpose::Rest);
         let stays_down = self.stays_down(&mut rest);
         let mut journal = Journal {
             watch: &self.watch,
-            outcome: Outcome {
+            outcome: RunOutcome {
                 seed,
-                ..Outcome::default()
+                ..RunOutcome::default()
             },
             decisions: Vec::with_capacity(self.steps_max.min(DECISIONS_USUAL)),
             steps_max: self.steps_max,
@@ -244,7 +244,7 @@ impl<S: Sampler<Kafka>> Sampler<Kafka> for UntilQuiet<S> {
 /// Record of a run.
 struct Journal<'w> {
     watch: &'w Watch,
-    outcome: Outcome,
+    outcome: RunOutcome,
     decisions: Vec<Decision<Kafka>>,
     steps_max: usize,
     stays_down: bool,

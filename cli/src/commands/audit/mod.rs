@@ -14,14 +14,14 @@ use scenarios::audit::{
     large, single_failures, warnings,
 };
 use scenarios::build::build;
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
 use scenarios::tools::view::TopicView;
 use scenarios::view::{Seen, View, dialect};
 
 use super::{Call, shell};
 use crate::args::Audit;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
 use crate::output::Format;
 use crate::{input, interrupt, pasted, traces};
@@ -66,7 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> Ended {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
     let layout = layout(call, args)?;
-    let refused = |problem: Box<_>| Refusal::from(*problem);
+    let refused = |problem: Box<_>| CallError::from(*problem);
     let single = single_failures(&layout.base, &layout.topics, args.min_isr(), &layout.racks).map_err(refused)?;
     let release = Release::of(&layout.base).map_err(refused)?;
     let groups = groups(&layout.topics, args.min_isr());
@@ -89,7 +89,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> Ended {
 }
 
 /// Reads a table, or builds the topics of a scenario.
-fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, Refusal> {
+fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
     let given = args.layout.as_str();
     let text = input::tables(given)?;
     if let Some(large) = text.as_deref().and_then(large) {
@@ -146,11 +146,11 @@ fn kind(text: &str) -> Option<File> {
 }
 
 /// Returns the racks of the scenario and of `--racks`.
-fn racks(args: &Audit, base: &Scenario) -> Result<BTreeMap<u32, String>, Refusal> {
+fn racks(args: &Audit, base: &Scenario) -> Result<BTreeMap<u32, String>, CallError> {
     let mut given: BTreeMap<u32, &String> = BTreeMap::new();
     for (id, rack) in &args.racks {
         if given.insert(*id, rack).is_some_and(|known| known != rack) {
-            return Err(Refusal::usage(format!("--racks has two racks for broker {id}")).help("remove one of them"));
+            return Err(CallError::usage(format!("--racks has two racks for broker {id}")).help("remove one of them"));
         }
     }
     let known = base.racks.iter().map(|(id, rack)| (id.0, rack));
@@ -165,7 +165,7 @@ fn answered(
     layout: &Layout,
     groups: Vec<Group>,
     brokers: usize,
-) -> Result<Vec<Answered>, Refusal> {
+) -> Result<Vec<Answered>, CallError> {
     let limits = Limits {
         faults_max: usize::from(args.max_faults),
         kinds: args.kinds(),
@@ -193,7 +193,7 @@ fn answered(
         let mut own = Vec::new();
         while let Some((found, (_, change, _))) = found.next_if(|(_, (of, ..))| *of == at) {
             let Some(found) = found else { return Ok(answered) };
-            own.push((*change, found.map_err(|problem| Refusal::from(*problem))?));
+            own.push((*change, found.map_err(|problem| CallError::from(*problem))?));
         }
         let mut own = own.into_iter();
         let (_, as_it_is) = own.next().expect("each group has a job");
@@ -244,7 +244,7 @@ fn in_parallel<J: Sync, R: Send>(jobs: &[J], threads: usize, work: impl Fn(&J) -
 }
 
 /// Saves the traces of the answers.
-fn saved(call: &Call<'_>, group: &Group, answers: Vec<Answer>) -> Result<Vec<(Answer, Option<String>)>, Refusal> {
+fn saved(call: &Call<'_>, group: &Group, answers: Vec<Answer>) -> Result<Vec<(Answer, Option<String>)>, CallError> {
     let folder = call.settings.out().to_owned();
     let mut saved = Vec::new();
     for (question, answer) in Question::WITH_STOPS.into_iter().zip(answers) {

@@ -1,8 +1,8 @@
 //! Prints the results of `sim audit` as text.
 
 use scenarios::audit::{ALL_ORDERS_MAX, Answer, Condition, Harm, Question};
-use scenarios::scenario::names::listed;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
+use scenarios::input::spelling::listed;
 use scenarios::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{Answered, Audited, Changed, Layout};

@@ -11,7 +11,7 @@ use checker::search::{OnViolation, Progress as Come, Search, Traces};
 use models::Kafka;
 use models::state::slots::Slot;
 use scenarios::build::Built;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
 use sim_core::trace::Decision;
 
 use crate::args::{Check, Order};
@@ -19,7 +19,7 @@ use crate::commands::Call;
 use crate::commands::check::reductions::{EAGER, Reductions};
 use crate::commands::check::whole;
 use crate::commands::check::workers::processes;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::interrupt;
 use crate::output::grouped;
 use crate::progress::Progress;
@@ -69,7 +69,13 @@ pub enum Ends {
 }
 
 /// Searches the scenario within the bounds of the call.
-pub fn search(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject: &str) -> Result<Answer, Refusal> {
+pub fn search(
+    call: &mut Call<'_>,
+    args: &Check,
+    built: &Built,
+    name: &str,
+    subject: &str,
+) -> Result<Answer, CallError> {
     let order = args.search.unwrap_or(Order::Bfs);
     if order == Order::Bfs {
         return on_ids(call, args, built, name, subject);
@@ -82,7 +88,7 @@ pub fn search(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subj
         (args.workers.is_some(), "--workers"),
     ] {
         if given {
-            return Err(Refusal::usage(format!("{flag} needs --search bfs")));
+            return Err(CallError::usage(format!("{flag} needs --search bfs")));
         }
     }
     if args.max_mem.is_some() {
@@ -94,7 +100,7 @@ pub fn search(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subj
     Ok(in_order(call, args, built, order))
 }
 
-fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject: &str) -> Result<Answer, Refusal> {
+fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject: &str) -> Result<Answer, CallError> {
     let reductions = Reductions::of(&call.settings, args, built);
     let names = reductions.names();
     let mut search = bounds(call, args);
@@ -220,16 +226,16 @@ fn checkpoint(
     args: &Check,
     name: &str,
     world: String,
-) -> Result<Option<(Checkpointing, Lock)>, Refusal> {
+) -> Result<Option<(Checkpointing, Lock)>, CallError> {
     let Some(folder) = &args.checkpoint else {
         return Ok(None);
     };
     let path = PathBuf::from(folder).join(format!("{name}.checkpoint"));
-    fs::create_dir_all(folder).map_err(|error| Refusal::io(format!("{folder}: {error}")))?;
+    fs::create_dir_all(folder).map_err(|error| CallError::io(format!("{folder}: {error}")))?;
     let lock = Lock::of(&path)?;
     if path.exists() && !args.resume {
         let text = format!("{} contains an unfinished search", path.display());
-        let refusal = Refusal::usage(text);
+        let refusal = CallError::usage(text);
         return Err(refusal.help("--resume continues it; remove the file to start again"));
     }
     let mut kept = Checkpointing {
@@ -239,7 +245,7 @@ fn checkpoint(
         resume: args.resume,
     };
     if kept.resume {
-        resume(call, &mut kept).map_err(|error| Refusal::io(format!("{}: {error}", kept.path.display())))?;
+        resume(call, &mut kept).map_err(|error| CallError::io(format!("{}: {error}", kept.path.display())))?;
     }
     Ok(Some((kept, lock)))
 }
@@ -252,14 +258,14 @@ struct Lock {
 }
 
 impl Lock {
-    fn of(checkpoint: &Path) -> Result<Lock, Refusal> {
+    fn of(checkpoint: &Path) -> Result<Lock, CallError> {
         let path = checkpoint.with_extension("lock");
         loop {
             let mut options = File::options();
             let file = options.create(true).truncate(false).write(true).open(&path);
-            let file = file.map_err(|error| Refusal::io(format!("{}: {error}", path.display())))?;
+            let file = file.map_err(|error| CallError::io(format!("{}: {error}", path.display())))?;
             if is_locked(&file) {
-                let refusal = Refusal::io(format!("another search uses {}", checkpoint.display()));
+                let refusal = CallError::io(format!("another search uses {}", checkpoint.display()));
                 return Err(refusal.help("wait until it ends, or choose another folder with --checkpoint"));
             }
             // The previous search has removed this file after it was opened, so a new one is needed.
@@ -307,14 +313,14 @@ fn resume(call: &mut Call<'_>, kept: &mut Checkpointing) -> io::Result<()> {
     Ok(())
 }
 
-fn refusal(trouble: Trouble) -> Refusal {
+fn refusal(trouble: Trouble) -> CallError {
     let help = match &trouble {
         Trouble::Io(..) => None,
         Trouble::Damaged(..) => Some("remove it and start again without --resume"),
         Trouble::Process(_) => Some("start all processes again; --resume continues from the last checkpoint"),
         Trouble::OtherSubject(_) => Some("scenario, preset, faults and flags must match the saved search"),
     };
-    let refusal = Refusal::io(trouble.to_string());
+    let refusal = CallError::io(trouble.to_string());
     match help {
         Some(help) => refusal.help(help),
         None => refusal,

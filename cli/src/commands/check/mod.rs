@@ -24,7 +24,7 @@ use engine::Answer;
 use super::Call;
 use super::explore::{TOUR, expected_on_tour, suits_a_search};
 use crate::args::Check;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::expected::Expected;
 use crate::output::grouped;
 use crate::{crash, input, interrupt, overrides, traces};
@@ -47,7 +47,7 @@ struct Searched<'b> {
 struct Counterexample {
     violation: Violation,
     decisions: Vec<Decision<models::Kafka>>,
-    path: Result<String, Refusal>,
+    path: Result<String, CallError>,
 }
 
 /// Searches one scenario, or a small version of the tour.
@@ -134,7 +134,7 @@ fn exit<A>(report: &CompactReport<A>, expected: &Expected, missing: &[String]) -
 }
 
 /// Returns the scenario, the claimed verdict, and the base name of its traces.
-fn subject(call: &mut Call<'_>, args: &Check) -> Result<(Scenario, Expected, String), Refusal> {
+fn subject(call: &mut Call<'_>, args: &Check) -> Result<(Scenario, Expected, String), CallError> {
     let (mut scenario, given) = world(call, args.scenario.as_deref(), &args.faults, &args.property, args.small)?;
     let expected = match given {
         TOUR if args.scenario.is_some() => expected_on_tour(&mut scenario, args.expect).0,
@@ -155,7 +155,7 @@ pub fn world<'a>(
     faults: &[String],
     properties: &[String],
     small: bool,
-) -> Result<(Scenario, &'a str), Refusal> {
+) -> Result<(Scenario, &'a str), CallError> {
     let given = named.unwrap_or(TOUR);
     let change = |scenario: &mut Scenario| {
         if named.is_none() {
@@ -174,14 +174,14 @@ pub fn world<'a>(
 }
 
 /// Returns the small world of a bug.
-fn small_world(scenario: &Scenario) -> Result<Scenario, Refusal> {
-    let catalogue = Catalogue::embedded().map_err(Refusal)?;
+fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
+    let catalogue = Catalogue::embedded().map_err(CallError)?;
     let bug = catalogue.find(&scenario.name).ok_or_else(|| {
         let problem = format!("--small needs a bug of the catalogue, and `{}` is none", scenario.name);
-        Refusal::usage(problem)
+        CallError::usage(problem)
             .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
     })?;
-    let small = Small::of(bug).map_err(|problem| Refusal(vec![*problem]))?;
+    let small = Small::of(bug).map_err(|problem| CallError(vec![*problem]))?;
     Ok(small.world(scenario))
 }
 
@@ -209,7 +209,7 @@ fn make_smallest(tour: &mut Scenario) {
 }
 
 /// Saves the trace of a violation.
-fn keep(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> Result<Counterexample, Refusal> {
+fn keep(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> Result<Counterexample, CallError> {
     let trace = traces::record(scenario, 0, &found)?;
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, name, call.out);

@@ -9,6 +9,7 @@ use models::config::ClientKind;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
 use scenarios::build::uncounted_losses;
+use scenarios::input::wrap;
 use serde::Serialize;
 use sim_core::Budget;
 
@@ -20,7 +21,7 @@ use crate::commands::Call;
 use crate::exit::Exit;
 use crate::output::{Format, Tone, counted, grouped};
 use crate::overrides;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 
 /// Maximum steps of a counterexample that fit on the first screen.
 const STEPS_SHOWN: usize = 12;
@@ -254,16 +255,9 @@ pub fn wrapped(call: &mut Call<'_>, heading: &str, text: &str) {
     if call.out.wraps() {
         return call.out.line(format_args!("{heading}{text}"));
     }
-    let mut line = heading.to_owned();
-    for word in text.split(' ') {
-        if line.len() + word.len() > 100 {
-            call.out.line(&line);
-            line = " ".repeat(heading.len());
-        }
-        line.push_str(word);
-        line.push(' ');
-    }
-    call.out.line(line);
+    let indent = format!("\n{:1$}", "", heading.len());
+    let lines = wrap::lines(text, 100 - heading.len());
+    call.out.line(format_args!("{heading}{}", lines.join(&indent)));
 }
 
 fn coverage(call: &mut Call<'_>, searched: &Searched<'_>) {

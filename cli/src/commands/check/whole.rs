@@ -14,7 +14,7 @@ use sim_core::trace::Decision;
 use super::engine::Ends;
 use crate::commands::Call;
 use crate::commands::graph::json;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::interrupt;
 use crate::output::grouped;
 use crate::progress::Progress;
@@ -23,10 +23,10 @@ use crate::progress::Progress;
 const STATES_WRITTEN: usize = 1_000_000;
 
 /// Writes all states and steps to a file.
-pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Result<(), Refusal> {
+pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Result<(), CallError> {
     let graph = explored(call, space, STATES_WRITTEN).map_err(|TooLarge| {
         let most = grouped(STATES_WRITTEN as u64);
-        let refusal = Refusal::usage(format!("--save-graph writes at most {most} states, and there are more"));
+        let refusal = CallError::usage(format!("--save-graph writes at most {most} states, and there are more"));
         refusal.help("give fewer faults or records; `sim graph --max-nodes 100` draws the states nearest to the start")
     })?;
     let drawing = drawing(&graph);
@@ -38,10 +38,10 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
         text + "\n"
     };
     if std::fs::read_to_string(path).is_ok_and(|there| there != text) {
-        let refusal = Refusal::io(format!("{path} already exists with different content"));
+        let refusal = CallError::io(format!("{path} already exists with different content"));
         return Err(refusal.help("choose another name"));
     }
-    write_whole(Path::new(path), &text).map_err(|problem| Refusal::from(*problem))?;
+    write_whole(Path::new(path), &text).map_err(|problem| CallError::from(*problem))?;
     let (states, steps) = (grouped(graph.states() as u64), grouped(graph.steps() as u64));
     call.out
         .note(format_args!("{states} states and {steps} steps are in {path}"));

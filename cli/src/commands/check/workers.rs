@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use checker::engine::Processes;
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 
 use crate::args::Check;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::input;
 
 /// Maximum number of processes.
@@ -21,20 +21,20 @@ const SILENCE_MAX: Duration = Duration::from_secs(30);
 const SHARED_MIN: u64 = 1 << 15;
 
 /// Returns the processes of a search. `search` describes the search.
-pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Refusal> {
+pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, CallError> {
     let (Some(file), Some(own)) = (&args.workers, args.process) else {
         return Ok(None);
     };
     if args.exact || args.save_graph.is_some() {
         let flag = if args.exact { "--exact" } else { "--save-graph" };
-        return Err(Refusal::usage(format!(
+        return Err(CallError::usage(format!(
             "{flag} needs a search of one process, without --workers"
         )));
     }
     let addresses = addresses(file, &input::text(file, Kind::Io, BYTES_MAX)?)?;
     if own >= addresses.len() {
         let last = addresses.len() - 1;
-        let refusal = Refusal::usage(format!("{file} has no process {own}: the last one is {last}"));
+        let refusal = CallError::usage(format!("{file} has no process {own}: the last one is {last}"));
         return Err(refusal.help("its first address is that of process 0"));
     }
     Ok(Some(Processes {
@@ -54,35 +54,37 @@ pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Refu
 }
 
 /// Reads a password, without the white space around it.
-fn password(file: &str) -> Result<String, Refusal> {
+fn password(file: &str) -> Result<String, CallError> {
     match input::text(file, Kind::Io, BYTES_MAX)?.trim() {
-        "" => Err(Refusal::usage(format!("{file} has no password: it is empty"))),
+        "" => Err(CallError::usage(format!("{file} has no password: it is empty"))),
         password => Ok(password.to_owned()),
     }
 }
 
 /// Reads the addresses. Empty lines and those that start with `#` are comments.
-fn addresses(file: &str, text: &str) -> Result<Vec<String>, Refusal> {
+fn addresses(file: &str, text: &str) -> Result<Vec<String>, CallError> {
     let mut addresses: Vec<String> = Vec::new();
     let lines = text.lines().map(str::trim).zip(1..);
     for (line, number) in lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')) {
         let port = line.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
         if port.is_none_or(|port| port == 0) {
-            let refusal = Refusal::usage(format!("{file}, line {number}: `{line}` is no address"));
+            let refusal = CallError::usage(format!("{file}, line {number}: `{line}` is no address"));
             return Err(refusal.help("write host and port, such as 10.0.0.2:7000"));
         }
         if addresses.iter().any(|known| known == line) {
-            return Err(Refusal::usage(format!("{file}, line {number}: {line} is listed twice")));
+            return Err(CallError::usage(format!(
+                "{file}, line {number}: {line} is listed twice"
+            )));
         }
         addresses.push(line.to_owned());
     }
     match addresses.len() {
         0 | 1 => {
-            let refusal = Refusal::usage(format!("{file} has too few addresses: a shared search needs two"));
+            let refusal = CallError::usage(format!("{file} has too few addresses: a shared search needs two"));
             Err(refusal.help("--jobs uses the cores of one machine"))
         }
         2..=MAX => Ok(addresses),
-        more => Err(Refusal::usage(format!(
+        more => Err(CallError::usage(format!(
             "{file} has {more} addresses: at most {MAX} processes share a search"
         ))),
     }

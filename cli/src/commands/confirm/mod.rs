@@ -8,13 +8,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use real::cluster::{Cluster, Runtime};
-use real::confirm::{Live, Outcome, Plan, Timeouts, drive};
+use real::confirm::{Confirmation, Live, Plan, Timeouts, drive};
 use real::{Kafka, Patience};
 
 use self::report::{Report, Run};
 use super::Call;
 use crate::args::Confirm;
-use crate::exit::{Ended, Exit, Refusal, reason};
+use crate::exit::{CallError, Ended, Exit, reason};
 use crate::{interrupt, traces};
 
 /// Maximum number of further runs in place of disturbed ones.
@@ -22,10 +22,10 @@ const SPARE_RUNS: usize = 2;
 /// A shorter session would end between two heartbeats.
 const SESSION_MIN: Duration = Duration::from_secs(2);
 
-impl From<real::Error> for Refusal {
+impl From<real::Error> for CallError {
     fn from(error: real::Error) -> Self {
-        let refusal = Refusal::io(error.message);
-        error.help.into_iter().fold(refusal, Refusal::help)
+        let refusal = CallError::io(error.message);
+        error.help.into_iter().fold(refusal, CallError::help)
     }
 }
 
@@ -34,7 +34,9 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
     call.settings.flag("out", args.out.clone());
     let session = args.session;
     if session < SESSION_MIN || args.wait <= session {
-        return Err(Refusal::usage("--session must be at least 2s, and shorter than --wait"));
+        return Err(CallError::usage(
+            "--session must be at least 2s, and shorter than --wait",
+        ));
     }
     let mut report = Report::default();
     match (source::plan(call, &args.counterexample)?, &args.kafka) {
@@ -79,14 +81,14 @@ pub fn patience(limit: Duration) -> Patience {
 }
 
 /// Finds the Kafka of `--kafka`, and prepares it for clusters whose transcripts go to the folder of `--out`.
-pub fn runtime(call: &mut Call<'_>, kafka: &str, patience: Patience) -> Result<Runtime, Refusal> {
+pub fn runtime(call: &mut Call<'_>, kafka: &str, patience: Patience) -> Result<Runtime, CallError> {
     traces::check_folder(&call.settings)?;
     let mut hint = |line: &str| call.out.hint(line);
     Ok(Runtime::prepare(&Kafka::find(kafka, &mut hint)?, patience, &mut hint)?)
 }
 
 /// Writes the transcript of a cluster under a free name, and returns its path.
-pub fn keep(call: &Call<'_>, cluster: &Cluster) -> Result<String, Refusal> {
+pub fn keep(call: &Call<'_>, cluster: &Cluster) -> Result<String, CallError> {
     let name = cluster.head().name.replace(['/', '\\'], "-");
     let further = (2_u64..).map(|number| format!("{name}-{number}"));
     let names = [name.clone()].into_iter().chain(further);
@@ -96,10 +98,10 @@ pub fn keep(call: &Call<'_>, cluster: &Cluster) -> Result<String, Refusal> {
     Ok(path.display().to_string())
 }
 
-fn write(path: &Path, text: &str) -> Result<(), Refusal> {
+fn write(path: &Path, text: &str) -> Result<(), CallError> {
     let made = path.parent().map_or(Ok(()), fs::create_dir_all);
     let written = made.and_then(|()| fs::write(path, text));
-    written.map_err(|why| Refusal::io(format!("cannot write {}: {}", path.display(), reason(&why))))
+    written.map_err(|why| CallError::io(format!("cannot write {}: {}", path.display(), reason(&why))))
 }
 
 fn play_all(
@@ -108,7 +110,7 @@ fn play_all(
     (plan, runs): (&Plan, usize),
     timeouts: Timeouts,
     report: &mut Report,
-) -> Result<(), Refusal> {
+) -> Result<(), CallError> {
     while report.counted() < runs && report.runs.len() < runs + SPARE_RUNS {
         let number = report.runs.len() + 1;
         call.out.hint(format_args!(
@@ -122,8 +124,8 @@ fn play_all(
         })?;
         let cluster = live.finish();
         let transcript = keep(call, &cluster)?;
-        let logs =
-            (!matches!(outcome, Outcome::Seen(_))).then(|| format!("{}-logs", transcript.trim_end_matches(".txt")));
+        let logs = (!matches!(outcome, Confirmation::Seen(_)))
+            .then(|| format!("{}-logs", transcript.trim_end_matches(".txt")));
         for (folder, (process, text)) in logs.iter().cycle().zip(cluster.logs()) {
             write(&Path::new(folder).join(format!("node-{process}.log")), &text)?;
         }

@@ -1,6 +1,6 @@
 //! Prints the runs of `sim confirm` as text or JSON, and finds the exit code.
 
-use real::confirm::{Obstacle, Outcome};
+use real::confirm::{Confirmation, Obstacle};
 use serde_json::{Value, json};
 
 use crate::exit::Exit;
@@ -8,7 +8,7 @@ use crate::output::{Format, Output};
 
 /// One run on a new cluster.
 pub struct Run {
-    pub outcome: Outcome,
+    pub outcome: Confirmation,
     /// The path of the recording.
     pub transcript: String,
     /// The folder with the logs of the servers, unless the violation has shown.
@@ -27,13 +27,13 @@ pub struct Report {
 impl Report {
     /// Returns the number of runs that the machine has not disturbed.
     pub fn counted(&self) -> usize {
-        self.count(|outcome| !matches!(outcome, Outcome::Disturbed(_)))
+        self.count(|outcome| !matches!(outcome, Confirmation::Disturbed(_)))
     }
 
     pub fn exit(&self) -> Exit {
         match (
             self.seen(),
-            self.count(|outcome| matches!(outcome, Outcome::NotSeen(_))),
+            self.count(|outcome| matches!(outcome, Confirmation::NotSeen(_))),
         ) {
             (0, 0) => Exit::Unsettled,
             (0, _) => Exit::Unexpected,
@@ -49,10 +49,10 @@ impl Report {
         let mut rows: Vec<_> = self.claim.iter().map(|claim| row("claim", claim.clone())).collect();
         for (number, run) in (1..).zip(&self.runs) {
             let text = match &run.outcome {
-                Outcome::Seen(text) => format!("seen: {text}"),
-                Outcome::NotSeen(text) => format!("not seen: {text}"),
-                Outcome::NotForced(obstacle) => format!("not forced: {}", sentence(obstacle)),
-                Outcome::Disturbed(obstacle) => format!("not counted: {}", sentence(obstacle)),
+                Confirmation::Seen(text) => format!("seen: {text}"),
+                Confirmation::NotSeen(text) => format!("not seen: {text}"),
+                Confirmation::NotForced(obstacle) => format!("not forced: {}", sentence(obstacle)),
+                Confirmation::Disturbed(obstacle) => format!("not counted: {}", sentence(obstacle)),
             };
             rows.extend([
                 row(&format!("run {number}"), text),
@@ -72,20 +72,20 @@ impl Report {
     }
 
     fn seen(&self) -> usize {
-        self.count(|outcome| matches!(outcome, Outcome::Seen(_)))
+        self.count(|outcome| matches!(outcome, Confirmation::Seen(_)))
     }
 
-    fn count(&self, is_meant: fn(&Outcome) -> bool) -> usize {
+    fn count(&self, is_meant: fn(&Confirmation) -> bool) -> usize {
         self.runs.iter().filter(|run| is_meant(&run.outcome)).count()
     }
 
     fn json(&self) -> Value {
         let run = |run: &Run| {
             let (outcome, observed, obstacle) = match &run.outcome {
-                Outcome::Seen(text) => ("seen", Some(text), None),
-                Outcome::NotSeen(text) => ("not-seen", Some(text), None),
-                Outcome::NotForced(obstacle) => ("not-forced", None, Some(obstacle)),
-                Outcome::Disturbed(obstacle) => ("disturbed", None, Some(obstacle)),
+                Confirmation::Seen(text) => ("seen", Some(text), None),
+                Confirmation::NotSeen(text) => ("not-seen", Some(text), None),
+                Confirmation::NotForced(obstacle) => ("not-forced", None, Some(obstacle)),
+                Confirmation::Disturbed(obstacle) => ("disturbed", None, Some(obstacle)),
             };
             json!({"outcome": outcome, "observed": observed, "obstacle": obstacle, "transcript": run.transcript, "logs": run.logs})
         };

@@ -8,17 +8,17 @@ use models::config::Pace;
 use models::settle::settled;
 use real::confirm::{FINDINGS, Obstacle, Plan};
 use scenarios::build::build;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
-use scenarios::scenario::shell::quoted;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::trace::TraceFile;
 
 use crate::commands::{Call, replay};
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::kind::File;
 use crate::{input, interrupt, traces};
 
 /// Returns the plan, or the step that no plan can force.
-pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, Refusal> {
+pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, CallError> {
     let is_file = given == "-" || Path::new(given).is_file();
     let finding = FINDINGS.iter().find(|(name, _)| *name == given && !is_file);
     let text = match finding {
@@ -33,7 +33,7 @@ pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, 
     }
     let trace = match File::of(&text) {
         Some(File::Trace) if finding.is_some() || given == "-" => {
-            TraceFile::parse(given, &text).map_err(|why| Refusal::from(*why))?
+            TraceFile::parse(given, &text).map_err(|why| CallError::from(*why))?
         }
         Some(File::Trace) => traces::read(given)?,
         _ => search(call, given)?,
@@ -46,10 +46,10 @@ pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, 
 }
 
 /// Returns the shrunk trace of the first violation that sampling finds in a scenario.
-fn search(call: &mut Call<'_>, given: &str) -> Result<TraceFile, Refusal> {
+fn search(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
     let scenario = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
     let by_hand = |message: String, verb: &str| {
-        Refusal::io(message).help(format!(
+        CallError::io(message).help(format!(
             "`sim {verb} {}` may write a trace, which `sim confirm` takes",
             quoted(given)
         ))

@@ -23,7 +23,7 @@ use scenarios::scenario::schema::Scenario;
 
 use super::Call;
 use crate::args::Explore;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::expected::worst;
 use crate::output::grouped;
 use crate::parts::Parts;
@@ -85,12 +85,12 @@ enum Runs<'p> {
 }
 
 /// Applies the flags, and returns the sets of rules to explore.
-fn prepare(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, Refusal> {
+fn prepare(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     apply_flags(call, args)?;
     rules::of(call, args)
 }
 
-fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), Refusal> {
+fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), CallError> {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     call.settings.flag("runs", args.runs.map(|runs| runs.to_string()));
     call.settings.flag("out", args.out.clone());
@@ -107,7 +107,7 @@ fn answer(
     args: &Explore,
     sets: Vec<RuleSet>,
     runs: &mut Runs<'_>,
-) -> Result<(Exit, Vec<Row>), Refusal> {
+) -> Result<(Exit, Vec<Row>), CallError> {
     let mut progress = Progress::new(call.settings.talk);
     let mut rows = Vec::new();
     for set in sets {
@@ -139,7 +139,7 @@ fn row(
     set: RuleSet,
     runs: &mut Runs<'_>,
     progress: &mut Progress,
-) -> Result<Row, Refusal> {
+) -> Result<Row, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     let built = build(&set.scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
     crash::working_on(format!("{}, rules {}", set.scenario.name, set.label));
@@ -253,7 +253,7 @@ fn keep(
     file: &str,
     seed: Option<u64>,
     found: &Found,
-) -> Result<Lost, Refusal> {
+) -> Result<Lost, CallError> {
     let initial = settled(&built.config).into_values();
     let (small, minimal) = if args.no_shrink {
         (found.clone(), None)
@@ -272,7 +272,7 @@ fn keep(
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, file, call.out);
     let tale = Tale::of(&built.config, &initial, &small.decisions);
-    let tale = tale.map_err(|stuck| Refusal::from(internal(&stuck.to_string())))?;
+    let tale = tale.map_err(|stuck| CallError::from(internal(&stuck.to_string())))?;
     Ok(Lost {
         seed,
         property: small.violation.property,
@@ -284,8 +284,8 @@ fn keep(
     })
 }
 
-fn internal(why: &str) -> scenarios::scenario::diagnostic::Diagnostic {
-    use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+fn internal(why: &str) -> scenarios::input::diagnostic::Diagnostic {
+    use scenarios::input::diagnostic::{Diagnostic, Kind};
     Diagnostic::error(
         Kind::Internal,
         format!("a trace does not replay right after it was found: {why}"),

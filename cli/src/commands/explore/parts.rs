@@ -9,7 +9,7 @@ use checker::witness::Reached;
 use super::RuleSet;
 use super::report::Row;
 use crate::args::Explore;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::parts::{Part, Parts, damaged};
 
 /// The runs of several files. By label: the scenario as JSON, and its runs.
@@ -20,7 +20,7 @@ fn scenario(set: &RuleSet) -> String {
 }
 
 /// Writes the runs of a part.
-pub fn save(file: &str, args: &Explore, rows: &[Row], interrupted: bool) -> Result<(), Refusal> {
+pub fn save(file: &str, args: &Explore, rows: &[Row], interrupted: bool) -> Result<(), CallError> {
     let mut lines = String::new();
     for (rules, row) in rows.iter().enumerate() {
         for run in &row.runs {
@@ -85,9 +85,9 @@ fn run(line: &str) -> Option<(usize, Run)> {
 
 impl Saved {
     /// Reads the runs of all parts.
-    pub fn of(parts: Parts) -> Result<Saved, Refusal> {
+    pub fn of(parts: Parts) -> Result<Saved, CallError> {
         let rules: Vec<(String, String)> = serde_json::from_value(parts.common)
-            .map_err(|_| Refusal::io("the parts have no rules of `sim explore`".to_owned()))?;
+            .map_err(|_| CallError::io("the parts have no rules of `sim explore`".to_owned()))?;
         let mut runs: Vec<Vec<Run>> = rules.iter().map(|_| Vec::new()).collect();
         for (file, text) in parts.files {
             for (number, line) in text.lines().enumerate() {
@@ -103,11 +103,11 @@ impl Saved {
     }
 
     /// Returns the runs of a set of rules.
-    pub fn runs_of(&mut self, set: &RuleSet) -> Result<Vec<Run>, Refusal> {
+    pub fn runs_of(&mut self, set: &RuleSet) -> Result<Vec<Run>, CallError> {
         match self.0.get_mut(&set.label) {
             Some((known, runs)) if *known == scenario(set) => Ok(std::mem::take(runs)),
             _ => {
-                let refusal = Refusal::usage(format!("the parts have another scenario {}", set.scenario.name));
+                let refusal = CallError::usage(format!("the parts have another scenario {}", set.scenario.name));
                 Err(refusal.help("run `sim merge` with the files and variables of `sim explore`"))
             }
         }

@@ -14,7 +14,7 @@ use serde::Serialize;
 use super::{STEPS_MAX, rules, sampler};
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, Output, Talk, counted, grouped};
 use crate::progress::Progress;
 use crate::{input, interrupt, traces};
@@ -123,20 +123,22 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
 }
 
 /// Returns the preset of the command line, or else that of the release.
-fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, Refusal> {
+fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, CallError> {
     let name = call
         .settings
         .preset()
         .map_or_else(|| format!("kraft-{major}.{minor}"), str::to_owned);
     match name.starts_with("kraft-") && models::rules::preset(&name).is_some() {
         true => Ok(name),
-        false => Err(Refusal::usage(format!("`{name}` is no preset of a release with KRaft"))
-            .help("name one, such as --preset kraft-4.4")),
+        false => Err(
+            CallError::usage(format!("`{name}` is no preset of a release with KRaft"))
+                .help("name one, such as --preset kraft-4.4"),
+        ),
     }
 }
 
 impl Comparison<'_> {
-    fn all(&mut self, call: &mut Call<'_>, release: (u32, u32), seed: u64) -> Result<(), Refusal> {
+    fn all(&mut self, call: &mut Call<'_>, release: (u32, u32), seed: u64) -> Result<(), CallError> {
         let world = worlds::world(seed, &self.report.preset);
         let world = input::changed(world, RANDOM, &call.settings, rules::changes(self.args), call.out)?;
         self.controller(call, &world, seed)?;
@@ -154,7 +156,7 @@ impl Comparison<'_> {
         })
     }
 
-    fn controller(&mut self, call: &mut Call<'_>, scenario: &Scenario, seed: u64) -> Result<(), Refusal> {
+    fn controller(&mut self, call: &mut Call<'_>, scenario: &Scenario, seed: u64) -> Result<(), CallError> {
         let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
         let built = build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
         let runs = controller::Runs::of(&built.config)?;
@@ -182,7 +184,7 @@ impl Comparison<'_> {
                 decisions: &decisions,
                 violation: None,
             };
-            let trace = TraceFile::record(&run).map_err(|problem| Refusal::from(*problem))?;
+            let trace = TraceFile::record(&run).map_err(|problem| CallError::from(*problem))?;
             let folder = call.settings.out().to_owned();
             Ok((
                 difference,
@@ -197,8 +199,8 @@ impl Comparison<'_> {
         part: Part,
         seed: u64,
         compared: &Compared,
-        mut keep: impl FnMut(&mut Processes, &(usize, Difference)) -> Result<(Difference, Option<String>), Refusal>,
-    ) -> Result<(), Refusal> {
+        mut keep: impl FnMut(&mut Processes, &(usize, Difference)) -> Result<(Difference, Option<String>), CallError>,
+    ) -> Result<(), CallError> {
         let report = &mut self.report;
         *report.decisions.entry(part).or_default() += compared.decisions;
         for found in &compared.differences {

@@ -16,11 +16,11 @@ use super::rules::CLAIMED;
 use super::small::Searched;
 use super::{Call, RuleSet, is_loss};
 use crate::args::Explore;
-use crate::exit::{Exit, Refusal};
+use crate::exit::{CallError, Exit};
 use crate::output::{Format, Tone, grouped};
 use crate::overrides;
 use crate::settings::Timing;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 
 /// The result for one set of rules.
 pub struct Row {
@@ -63,7 +63,7 @@ pub struct Lost {
     /// The lost record, or the reason of another violation.
     pub what: String,
     /// The path of the saved trace.
-    pub trace: Result<String, Refusal>,
+    pub trace: Result<String, CallError>,
 }
 
 /// Prints the whole answer.

@@ -3,13 +3,13 @@
 use models::config::Pace;
 use models::rules::Truncation;
 use scenarios::builtin;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::scenario::schema::{Expectation, Faults, Scenario, Start};
-use scenarios::scenario::shell::quoted;
 
 use super::Call;
 use crate::args::{Expect, Explore};
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::expected::Expected;
 use crate::{input, overrides};
 
@@ -33,7 +33,7 @@ pub struct RuleSet {
 }
 
 /// Returns the sets of rules for a call.
-pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, Refusal> {
+pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     let own = call.settings.preset().is_none();
     if given == TOUR && own {
@@ -60,13 +60,13 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, Refusal> 
 }
 
 /// Reads a scenario that has no script.
-pub fn searchable(call: &mut Call<'_>, args: &Explore, given: &str) -> Result<Scenario, Refusal> {
+pub fn searchable(call: &mut Call<'_>, args: &Explore, given: &str) -> Result<Scenario, CallError> {
     let scenario = input::scenario(given, &call.settings, changes(args), call.out)?;
     suits_a_search(&scenario, given).map(|()| scenario)
 }
 
 /// Refuses a script without a fault budget.
-fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), Refusal> {
+fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
     if scenario.faults == Faults::default() {
         let message = "`explore` adds random faults to a script, but this scenario allows none";
         let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about("script");
@@ -104,7 +104,12 @@ fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
 /// Why a violation of a user's scenario is expected.
 pub const CLAIMED: &str = "declares it";
 
-fn stop_of_the_tour(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet, of: u32) -> Result<RuleSet, Refusal> {
+fn stop_of_the_tour(
+    call: &mut Call<'_>,
+    args: &Explore,
+    stop: builtin::RuleSet,
+    of: u32,
+) -> Result<RuleSet, CallError> {
     let scenario = input::changed(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
     overrides::applicable(&scenario, &args.property, Pace::Free)?;
     let expected = Expected::of(&scenario, args.expect);
@@ -120,7 +125,7 @@ fn stop_of_the_tour(call: &mut Call<'_>, args: &Explore, stop: builtin::RuleSet,
 }
 
 /// Applies the flags of this command to a scenario.
-pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), Refusal> + '_ {
+pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallError> + '_ {
     |scenario| {
         overrides::faults(scenario, &args.faults)?;
         overrides::properties(scenario, &args.property)
@@ -143,7 +148,7 @@ pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (Expec
 }
 
 /// Refuses fields of a scenario that a search would ignore.
-pub fn suits_a_search(scenario: &Scenario, given: &str) -> Result<(), Refusal> {
+pub fn suits_a_search(scenario: &Scenario, given: &str) -> Result<(), CallError> {
     let refuse = |message: &str, path: &str, help: &str| {
         let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about(path);
         Err(input::placed(problem.help(help.to_owned()), given))

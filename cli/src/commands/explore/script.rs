@@ -7,20 +7,20 @@ use checker::properties::applies::summary;
 use models::config::Pace;
 use scenarios::build::{Built, build, uncounted_losses};
 use scenarios::expect::Verdict;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::losses::Loss;
 use scenarios::play::explore::{FailingPlay, Plays, Trials, explore};
 use scenarios::play::random_faults::impossible_faults;
 use scenarios::player::{AfterViolation, Options, Until, play};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
 use scenarios::scenario::load::event_to_ron;
 use scenarios::scenario::schema::Scenario;
-use scenarios::scenario::shell::quoted;
 
 use super::report::{Json, JsonRow, JsonTiming};
 use super::rules::RuleSet;
 use super::{Call, share};
 use crate::args::Explore;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, Tone, counted, grouped};
 use crate::progress::Progress;
 use crate::settings::{Source, Timing};
@@ -97,18 +97,18 @@ struct SavedPlay {
     /// The number of events before shrinking.
     events_before: usize,
     /// The path of the scenario.
-    file: Result<String, Refusal>,
+    file: Result<String, CallError>,
     /// The path of the trace that explains the violation.
     trace: Option<String>,
 }
 
 impl SavedPlay {
     /// Shrinks a violation, and saves it.
-    fn of(call: &mut Call<'_>, args: &Explore, set: &RuleSet, found: FailingPlay) -> Result<Self, Refusal> {
+    fn of(call: &mut Call<'_>, args: &Explore, set: &RuleSet, found: FailingPlay) -> Result<Self, CallError> {
         let events_before = found.scenario.meanwhile.len();
         let found = match args.no_shrink {
             true => found,
-            false => found.shrunk().map_err(|problem| Refusal::from(*problem))?,
+            false => found.shrunk().map_err(|problem| CallError::from(*problem))?,
         };
         let name = format!("{}-{}", set.file, found.seed);
         let folder = call.settings.out().to_owned();
@@ -147,7 +147,7 @@ impl Others {
 }
 
 /// Saves the trace of a violation, if `sim explain` can explain it. A trace has no consumer groups and no transactions.
-fn trace_of(call: &mut Call<'_>, found: &FailingPlay, folder: &str, name: &str) -> Result<Option<String>, Refusal> {
+fn trace_of(call: &mut Call<'_>, found: &FailingPlay, folder: &str, name: &str) -> Result<Option<String>, CallError> {
     let property = properties::find(found.violation.property);
     if property.is_none_or(|property| property.clients.is_some()) {
         return Ok(None);
@@ -157,12 +157,12 @@ fn trace_of(call: &mut Call<'_>, found: &FailingPlay, folder: &str, name: &str) 
         until: Until::Quiet,
     };
     let trace = play(&found.scenario, &options, None).and_then(|played| played.trace());
-    let trace = trace.map_err(|problem| Refusal::from(*problem))?;
+    let trace = trace.map_err(|problem| CallError::from(*problem))?;
     Ok(traces::keep(&trace, folder, name, call.out).ok())
 }
 
 /// Refuses flags and faults that need a search without a clock.
-fn suits(args: &Explore, scenario: &Scenario, given: &str) -> Result<(), Refusal> {
+fn suits(args: &Explore, scenario: &Scenario, given: &str) -> Result<(), CallError> {
     let flags = [
         ("--sampler", args.sampler.is_some()),
         ("--save", args.save.is_some()),
@@ -170,14 +170,14 @@ fn suits(args: &Explore, scenario: &Scenario, given: &str) -> Result<(), Refusal
     ];
     if let Some((flag, _)) = flags.into_iter().find(|(_, is_there)| *is_there) {
         return Err(
-            Refusal::usage(format!("{flag} has no effect on a scenario with a script")).help("remove the flag"),
+            CallError::usage(format!("{flag} has no effect on a scenario with a script")).help("remove the flag"),
         );
     }
     let impossible = impossible_faults(&scenario.faults);
     if let Some(kind) = impossible.first() {
         let message = format!("a script cannot have random faults of the kind `{kind}`");
         if !args.faults.is_empty() {
-            return Err(Refusal::usage(message).help("remove it from --faults"));
+            return Err(CallError::usage(message).help("remove it from --faults"));
         }
         let problem = Diagnostic::error(Kind::Scenario, message).about(format!("faults.{kind}"));
         let help = "remove the fault, or remove the script for a search without a clock";

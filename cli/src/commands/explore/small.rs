@@ -18,7 +18,7 @@ use scenarios::scenario::schema::Scenario;
 use super::{Call, RuleSet};
 use crate::args::Explore;
 use crate::commands::mutants::effort;
-use crate::exit::{Exit, Refusal};
+use crate::exit::{CallError, Exit};
 use crate::interrupt;
 use crate::output::grouped;
 use crate::progress::Progress;
@@ -71,8 +71,8 @@ pub fn searched(
     (bug, set): (&Bug, &RuleSet),
     end: Option<Duration>,
     progress: &mut Progress,
-) -> Result<Option<Searched>, Refusal> {
-    let refused = |problem: scenarios::build::Refusal| Refusal(vec![*problem]);
+) -> Result<Option<Searched>, CallError> {
+    let refused = |problem: scenarios::build::Refusal| CallError(vec![*problem]);
     let world = Small::of(bug).map_err(refused)?.world(&set.scenario);
     let built = build(&world, Some(Pace::Free)).map_err(refused)?;
     let effort = Effort {
@@ -90,7 +90,7 @@ pub fn searched(
         Ok(report) => report,
         Err(Unfinished::Interrupted) => return Ok(None),
         Err(Unfinished::Refused(problem)) => return Err(refused(problem)),
-        Err(Unfinished::Trouble(trouble)) => return Err(Refusal::io(trouble.to_string())),
+        Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
     };
     let found = match &report.verdict {
         CompactVerdict::Violated { trace, .. } => built.violation_of(trace),

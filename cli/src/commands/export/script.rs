@@ -13,7 +13,7 @@ use scenarios::command::{Command, Input, Words};
 use sim_core::Action;
 
 use crate::commands::replay::Opened;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 /// The addresses of all brokers, as a word of the script.
 const SERVERS: &str = "\"$BOOT\"";
@@ -60,10 +60,10 @@ struct Script<'t, 'c> {
 }
 
 /// Returns the script.
-pub fn text(opened: &Opened) -> Result<String, Refusal> {
+pub fn text(opened: &Opened) -> Result<String, CallError> {
     let tale = opened.outline()?;
     if tale.config().coordination.is_some() {
-        let refusal = Refusal::usage("no Kafka tool repeats the requests of the members and producers of this trace");
+        let refusal = CallError::usage("no Kafka tool repeats the requests of the members and producers of this trace");
         return Err(refusal.help("`--to rust-test` and the diagrams work for it"));
     }
     let (mut parts, mut suspended, mut sent) = (Vec::new(), BTreeSet::new(), BTreeSet::new());

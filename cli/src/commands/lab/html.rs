@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::{said, unplayable};
 use crate::args::Lang;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 #[derive(Serialize)]
 struct Data {
@@ -16,7 +16,7 @@ struct Data {
 }
 
 /// Returns the page of a lab, and its number of steps.
-pub fn html(shelf: &OnShelf, lang: Lang) -> Result<(String, usize), Refusal> {
+pub fn html(shelf: &OnShelf, lang: Lang) -> Result<(String, usize), CallError> {
     let lab = shelf.lab();
     let data = Data {
         lang: match lang {

@@ -9,14 +9,14 @@ mod progress;
 use std::path::Path;
 
 use ::page::lesson::{self, Course};
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::lab::{ALL, Lab as Lesson, LabReport, Level, OnShelf, Plays, Unplayable, Words, begin, check, find};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
-use scenarios::scenario::shell::quoted;
 use serde::Serialize;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted};
 use crate::{crash, input, interrupt};
 use play::Answers;
@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &Lab) -> Ended {
             if *write {
                 write_tables(labs)?;
             }
-            let labs: Result<Vec<_>, Refusal> = labs.iter().map(|lab| on_shelf(lab)).collect();
+            let labs: Result<Vec<_>, CallError> = labs.iter().map(|lab| on_shelf(lab)).collect();
             check_some(call, &labs?)
         }
         LabVerb::New { folder } => new(call, folder),
@@ -151,15 +151,15 @@ fn list(call: &mut Call<'_>) -> Ended {
 }
 
 /// Returns the lab with this number or in this folder.
-pub fn on_shelf(given: &str) -> Result<&'static OnShelf, Refusal> {
+pub fn on_shelf(given: &str) -> Result<&'static OnShelf, CallError> {
     if let Some(known) = given.parse().ok().and_then(find) {
         return Ok(known);
     }
     if Path::new(given).is_dir() {
-        return OnShelf::read(given).map_err(Refusal);
+        return OnShelf::read(given).map_err(CallError);
     }
     let numbers: Vec<String> = ALL.iter().map(|lab| lab.lab().number.to_string()).collect();
-    let refusal = Refusal::from(Diagnostic::error(Kind::Usage, format!("there is no lab {given}")));
+    let refusal = CallError::from(Diagnostic::error(Kind::Usage, format!("there is no lab {given}")));
     Err(refusal.help(format!(
         "there are {}; `sim lab new` begins your own",
         numbers.join(", ")
@@ -167,14 +167,14 @@ pub fn on_shelf(given: &str) -> Result<&'static OnShelf, Refusal> {
 }
 
 /// Returns the lab with this number or in this folder, with the clusters of its plays.
-pub fn course(given: &str) -> Result<Course, Refusal> {
+pub fn course(given: &str) -> Result<Course, CallError> {
     Course::of(on_shelf(given)?).map_err(unplayable)
 }
 
 /// Begins a lab, and plays it for the first time.
 fn new(call: &mut Call<'_>, folder: &str) -> Ended {
     call.text_only("sim lab new")?;
-    begin(folder).map_err(|error| Refusal::io(format!("cannot create {folder}: {error}")))?;
+    begin(folder).map_err(|error| CallError::io(format!("cannot create {folder}: {error}")))?;
     on_shelf(folder)?.write_tables().map_err(unplayable)?;
     call.out.line(format_args!(
         "{folder} has lab.ron, scenario.ron and tables.txt. Change the first two."
@@ -188,10 +188,10 @@ fn new(call: &mut Call<'_>, folder: &str) -> Ended {
 }
 
 /// Stores the tables of these labs.
-fn write_tables(labs: &[String]) -> Result<(), Refusal> {
+fn write_tables(labs: &[String]) -> Result<(), CallError> {
     for lab in labs {
         if !Path::new(lab).is_dir() {
-            return Err(Refusal::usage(format!(
+            return Err(CallError::usage(format!(
                 "--write needs a folder, and {lab} is a lab of the program"
             )));
         }
@@ -225,7 +225,7 @@ fn play(call: &mut Call<'_>, given: &str, answers: Option<&str>, keeps: bool, nu
         Some(file) => Answers::Sheet(sheet(file)?),
         None if play::has_terminal() => Answers::Terminal,
         None => {
-            let refusal = Refusal::usage("sim lab play needs a terminal");
+            let refusal = CallError::usage("sim lab play needs a terminal");
             return Err(refusal.help(format!(
                 "--answers FILE plays it with stored answers, `sim lab show {given}` prints it with its answers"
             )));
@@ -238,7 +238,7 @@ fn play(call: &mut Call<'_>, given: &str, answers: Option<&str>, keeps: bool, nu
 }
 
 /// Reads a file with one answer in each line.
-fn sheet(file: &str) -> Result<Vec<String>, Refusal> {
+fn sheet(file: &str) -> Result<Vec<String>, CallError> {
     let text = input::text(file, Kind::Io, SHEET_BYTES_MAX)?;
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
     Ok(lines.map(str::to_owned).collect())
@@ -271,7 +271,7 @@ fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) 
     Ok(Exit::Expected)
 }
 
-fn unplayable(why: Unplayable) -> Refusal {
+fn unplayable(why: Unplayable) -> CallError {
     Diagnostic::error(Kind::Lab, why.to_string()).into()
 }
 

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::Call;
 use crate::args::Mutants;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::output::{Tone, grouped};
 use crate::{crash, interrupt};
 
@@ -55,7 +55,7 @@ fn wanted(catalogue: &Catalogue, args: &Mutants) -> Vec<&'static Need> {
 }
 
 /// Searches without and with each rule. Stops early on Ctrl-C.
-pub fn run(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> Result<Vec<Alone>, Refusal> {
+pub fn run(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> Result<Vec<Alone>, CallError> {
     let mut rows = Vec::new();
     for need in wanted(catalogue, args) {
         if interrupt::flow() != ControlFlow::Continue(()) {
@@ -67,7 +67,7 @@ pub fn run(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> Result<Vec
             _ => states,
         };
         let jobs = call.settings.jobs();
-        let trouble = |trouble: checker::engine::Trouble| Refusal::io(trouble.to_string());
+        let trouble = |trouble: checker::engine::Trouble| CallError::io(trouble.to_string());
         rows.push(Alone {
             need,
             without: need.without(jobs, most(WITHOUT_MAX)).map_err(trouble)?,

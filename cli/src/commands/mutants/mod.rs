@@ -17,7 +17,7 @@ use scenarios::bugs::{Bug, Catalogue};
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
 use crate::progress::Progress;
@@ -121,7 +121,7 @@ fn of_args(call: &Call<'_>, args: &Mutants) -> Effort {
 }
 
 /// Tries these bugs. Stops early on Ctrl-C.
-fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<Row<'c>>, Refusal> {
+fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<Row<'c>>, CallError> {
     let mut progress = Progress::new(call.settings.talk);
     let mut rows = Vec::new();
     for (at, bug) in bugs.iter().enumerate() {
@@ -142,7 +142,7 @@ fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<R
             Ok(tried) => rows.push(Row { bug, tried }),
             Err(Unfinished::Interrupted) => break,
             Err(Unfinished::Refused(problem)) => return Err((*problem).into()),
-            Err(Unfinished::Trouble(trouble)) => return Err(Refusal::io(trouble.to_string())),
+            Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
         }
         if interrupt::flow() != ControlFlow::Continue(()) {
             break;
@@ -170,7 +170,7 @@ fn answer(call: &mut Call<'_>, args: &Mutants, catalogue: &Catalogue, rows: &[Ro
 }
 
 /// Reads the catalogue in a folder, or the built-in one.
-pub fn catalogue(folder: Option<&str>) -> Result<Catalogue, Refusal> {
+pub fn catalogue(folder: Option<&str>) -> Result<Catalogue, CallError> {
     Ok(match folder {
         Some(folder) => Catalogue::read(Path::new(folder))?,
         None => Catalogue::embedded()?,
@@ -178,7 +178,7 @@ pub fn catalogue(folder: Option<&str>) -> Result<Catalogue, Refusal> {
 }
 
 /// Selects bugs by name and by layer. Without either, returns all bugs.
-pub fn wanted<'c>(catalogue: &'c Catalogue, names: &[String], word: Option<&str>) -> Result<Vec<&'c Bug>, Refusal> {
+pub fn wanted<'c>(catalogue: &'c Catalogue, names: &[String], word: Option<&str>) -> Result<Vec<&'c Bug>, CallError> {
     let known: Vec<&str> = catalogue.bugs.iter().map(|bug| bug.name.as_str()).collect();
     for name in names {
         input::known("bug", "bugs", name, &known)?;
@@ -188,24 +188,24 @@ pub fn wanted<'c>(catalogue: &'c Catalogue, names: &[String], word: Option<&str>
     let of_layer = |bug: &&Bug| layer.is_none_or(|layer| bug.card.layer == layer);
     let bugs: Vec<&Bug> = catalogue.bugs.iter().filter(named).filter(of_layer).collect();
     if bugs.is_empty() {
-        return Err(Refusal::usage("no bug of the catalogue matches").help("`sim list bugs` lists all of them"));
+        return Err(CallError::usage("no bug of the catalogue matches").help("`sim list bugs` lists all of them"));
     }
     Ok(bugs)
 }
 
 /// Returns the layer with this name.
-pub fn layer(word: &str) -> Result<Layer, Refusal> {
+pub fn layer(word: &str) -> Result<Layer, CallError> {
     let found = Layer::ALL
         .into_iter()
         .find(|layer| layer.name().eq_ignore_ascii_case(word));
     found.ok_or_else(|| {
         let names: Vec<&str> = Layer::ALL.iter().map(|layer| layer.name()).collect();
-        Refusal::usage(format!("there is no layer `{word}`")).help(format!("layers: {}", names.join(", ")))
+        CallError::usage(format!("there is no layer `{word}`")).help(format!("layers: {}", names.join(", ")))
     })
 }
 
 /// Returns the samplers to compare; `all` selects every sampler.
-fn compared(words: &[String]) -> Result<Vec<KnownSampler>, Refusal> {
+fn compared(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
     if words.iter().any(|word| word == "all") {
         return Ok(SAMPLERS.to_vec());
     }

@@ -6,7 +6,7 @@ use models::terms::faults::Fault;
 use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::{Card, Kind};
 use scenarios::bugs::trial::{Checked, Controlled, Effort, Explored};
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 use serde::Serialize;
 
 use super::alone::{self, Alone, JsonRule};

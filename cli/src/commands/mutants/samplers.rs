@@ -5,7 +5,7 @@ use scenarios::bugs::trial::{Effort, Explored, Unfinished, explored};
 use serde::Serialize;
 
 use super::{Call, KnownSampler, report};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, grouped};
 use crate::progress::Progress;
 use crate::{crash, interrupt};
@@ -30,7 +30,7 @@ pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], effort
                 Ok(explored) => cells.push(explored),
                 Err(Unfinished::Interrupted) => return Ok(Exit::Interrupted),
                 Err(Unfinished::Refused(problem)) => return Err((*problem).into()),
-                Err(Unfinished::Trouble(trouble)) => return Err(Refusal::io(trouble.to_string())),
+                Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
             }
         }
         rows.push((bug, cells));

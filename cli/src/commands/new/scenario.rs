@@ -5,16 +5,16 @@ use std::path::Path;
 use scenarios::build::names;
 use scenarios::encoding;
 use scenarios::import::{Files, Form, Imported};
-use scenarios::scenario::diagnostic::{Diagnostic, Kind, Severity};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
+use scenarios::input::quote::quoted;
 use scenarios::scenario::load::{self, to_ron};
 use scenarios::scenario::schema::Scenario;
-use scenarios::scenario::shell::quoted;
 use serde::Serialize;
 
 use super::super::Call;
 use super::{check_name, write_file};
 use crate::args::New;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
 use crate::output::{Format, counted};
 use crate::traces::has_folder;
@@ -27,7 +27,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
         ("--safeguard", !args.safeguard.is_empty()),
     ];
     if let Some((flag, _)) = given.iter().find(|(_, is_given)| *is_given) {
-        return Err(Refusal::usage(format!("{flag} belongs to a bug, not to a scenario")));
+        return Err(CallError::usage(format!("{flag} belongs to a bug, not to a scenario")));
     }
     let path = match &args.folder {
         Some(folder) => format!("{folder}/{}.ron", args.name),
@@ -35,7 +35,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
     };
     has_folder(&path)?;
     if std::path::Path::new(&path).exists() {
-        return Err(Refusal::io(format!("{path} is there already")).help("choose another name"));
+        return Err(CallError::io(format!("{path} is there already")).help("choose another name"));
     }
     let mut files = Files::default();
     if let Some(preset) = call.settings.preset() {
@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
     }
     let imported = files
         .scenario(&args.name)
-        .map_err(|why| Refusal::io(why).help("add server.properties or a table of topics"))?;
+        .map_err(|why| CallError::io(why).help("add server.properties or a table of topics"))?;
     let scenario = input::changed(imported.scenario.clone(), &path, &call.settings, |_| Ok(()), call.out)?;
     check(&scenario, &args.from)?;
     write_file(&path, &to_ron(&scenario))?;
@@ -64,7 +64,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
     Ok(Exit::Expected)
 }
 
-fn add(files: &mut Files, file: &str) -> Result<(), Refusal> {
+fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
     let text = text(file)?;
     match File::of(&text) {
         Some(File::Table) => {
@@ -77,21 +77,21 @@ fn add(files: &mut Files, file: &str) -> Result<(), Refusal> {
         }
         Some(_) | None => {
             let Some(form) = Form::of(file, &text) else {
-                let refusal = Refusal::io(format!("{file} is no file of a Kafka cluster"));
+                let refusal = CallError::io(format!("{file} is no file of a Kafka cluster"));
                 return Err(refusal.help("`sim help new` lists the files"));
             };
             let folder = Path::new(file).parent().unwrap_or(Path::new(""));
             let neighbour = |name: &str| self::text(folder.join(name).to_str()?).ok();
             files
                 .add(form, file, &text, &neighbour)
-                .map_err(|problem| Refusal::from(*problem))?;
+                .map_err(|problem| CallError::from(*problem))?;
         }
     }
     Ok(())
 }
 
 /// Reads a text. Files in Java's format can be in Latin-1.
-fn text(file: &str) -> Result<String, Refusal> {
+fn text(file: &str) -> Result<String, CallError> {
     let bytes = input::bytes(file, Kind::Layout, input::TABLE_BYTES_MAX)?;
     match encoding::decode(file, Kind::Layout, &bytes) {
         Err(_) if file.ends_with(".properties") && !bytes.contains(&0) => {
@@ -103,7 +103,7 @@ fn text(file: &str) -> Result<String, Refusal> {
 }
 
 /// Refuses a scenario that `sim run` would refuse, before it is written.
-fn check(scenario: &Scenario, from: &[String]) -> Result<(), Refusal> {
+fn check(scenario: &Scenario, from: &[String]) -> Result<(), CallError> {
     let problems = load::check(scenario, &names()).into_iter();
     let errors: Vec<Diagnostic> = problems
         .filter(|problem| problem.severity == Severity::Error)
@@ -111,7 +111,7 @@ fn check(scenario: &Scenario, from: &[String]) -> Result<(), Refusal> {
         .collect();
     match errors.is_empty() {
         true => Ok(()),
-        false => Err(Refusal(errors)),
+        false => Err(CallError(errors)),
     }
 }
 

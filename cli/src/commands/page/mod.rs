@@ -18,7 +18,7 @@ use scenarios::whole_file;
 use super::report::{can_write, refused};
 use super::{Call, lab, shell};
 use crate::args::{self, Lang};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::input;
 use crate::output::grouped;
 use crate::settings::Source;
@@ -30,7 +30,7 @@ pub fn run(call: &mut Call<'_>, args: &args::Page) -> Ended {
     let course = args.lab.as_deref().map(lab::course).transpose()?;
     let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
     let session = first_session(call, scenario, args.scenario.is_none(), args.seed)?;
-    let show = Simulator::default().play(&session).map_err(Refusal::io)?;
+    let show = Simulator::default().play(&session).map_err(CallError::io)?;
     let mut packed = GzEncoder::new(Vec::new(), Compression::default());
     let written = packed.write_all(&module::find(call.out, args.wasm.as_deref())?);
     let packed = written.and_then(|()| packed.finish()).expect("memory takes all bytes");
@@ -57,7 +57,7 @@ pub fn first_session(
     mut scenario: Scenario,
     is_default: bool,
     seed: u64,
-) -> Result<Session, Refusal> {
+) -> Result<Session, CallError> {
     if is_default {
         scenario.topics.push(orders_topic(&scenario));
         scenario = input::changed(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)?;

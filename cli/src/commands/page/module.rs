@@ -4,9 +4,9 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::input;
 use crate::output::Output;
 
@@ -24,7 +24,7 @@ const EMBEDDED: Option<&[u8]> = Some(include_bytes!(env!("PAGE_WASM")));
 const EMBEDDED: Option<&[u8]> = None;
 
 /// Returns the bytes of the module.
-pub fn find(out: &mut Output, given: Option<&str>) -> Result<Vec<u8>, Refusal> {
+pub fn find(out: &mut Output, given: Option<&str>) -> Result<Vec<u8>, CallError> {
     match (given, EMBEDDED) {
         (Some(file), _) => read(file),
         (None, Some(bytes)) => Ok(bytes.to_vec()),
@@ -32,26 +32,26 @@ pub fn find(out: &mut Output, given: Option<&str>) -> Result<Vec<u8>, Refusal> {
     }
 }
 
-fn read(file: &str) -> Result<Vec<u8>, Refusal> {
+fn read(file: &str) -> Result<Vec<u8>, CallError> {
     let bytes = input::bytes(file, Kind::Io, BYTES_MAX)?;
     let has = |name: &[u8]| bytes.windows(name.len()).any(|window| window == name);
     // The name of an export stands behind its length.
     match bytes.starts_with(b"\0asm") && has(b"\x06answer") && has(b"\x07reserve") {
         true => Ok(bytes),
-        false => Err(Refusal::io(format!("{file} is not the simulator as WebAssembly"))
+        false => Err(CallError::io(format!("{file} is not the simulator as WebAssembly"))
             .help("without --wasm, `sim page` compiles it")),
     }
 }
 
 /// Runs `cargo`, which shows its progress. Returns the path of the module.
-fn compile(out: &mut Output) -> Result<PathBuf, Refusal> {
+fn compile(out: &mut Output) -> Result<PathBuf, CallError> {
     let other_ways = "pass the module with --wasm, or open the same page with `sim serve`";
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent();
     let Some(root) = root.filter(|root| root.join("page/Cargo.toml").is_file()) else {
-        return Err(Refusal::io("the sources that `sim` was built from are gone").help(other_ways));
+        return Err(CallError::io("the sources that `sim` was built from are gone").help(other_ways));
     };
     if lacks_target(root) {
-        let refusal = Refusal::io("this Rust toolchain cannot compile to WebAssembly yet");
+        let refusal = CallError::io("this Rust toolchain cannot compile to WebAssembly yet");
         return Err(refusal.help(format!("run `rustup target add {TARGET}`, then this command again")));
     }
     let folder = env::var_os("CARGO_TARGET_DIR").and_then(|folder| std::path::absolute(folder).ok());
@@ -66,8 +66,8 @@ fn compile(out: &mut Output) -> Result<PathBuf, Refusal> {
     cargo.arg(&folder).arg("--").args(LINK).current_dir(root);
     match cargo.stdin(Stdio::null()).stdout(Stdio::null()).status() {
         Ok(status) if status.success() => Ok(module),
-        Ok(_) => Err(Refusal::io("cargo has not compiled the simulator to WebAssembly").help(other_ways)),
-        Err(why) => Err(Refusal::io(format!("cannot run cargo: {}", input::reason(&why))).help(other_ways)),
+        Ok(_) => Err(CallError::io("cargo has not compiled the simulator to WebAssembly").help(other_ways)),
+        Err(why) => Err(CallError::io(format!("cannot run cargo: {}", input::reason(&why))).help(other_ways)),
     }
 }
 

@@ -7,17 +7,17 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::read::DeflateDecoder;
 use page::{Session, Simulator};
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 
 use crate::commands::Call;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::input;
 
 /// Maximum size of a session in bytes.
 const BYTES_MAX: u64 = 4 << 20;
 
 /// Returns the session of a link or a file. Returns `None` for other inputs.
-pub fn read(given: &str) -> Result<Option<Session>, Refusal> {
+pub fn read(given: &str) -> Result<Option<Session>, CallError> {
     if given.ends_with(".json") && Path::new(given).is_file() {
         let session = serde_json::from_str::<Session>(&input::text(given, Kind::Io, input::TABLE_BYTES_MAX)?);
         return Ok(session.ok().filter(|session| !session.scenario.is_empty()));
@@ -29,7 +29,7 @@ pub fn read(given: &str) -> Result<Option<Session>, Refusal> {
         let packed = URL_SAFE_NO_PAD.decode(rest.split('&').next()?).ok()?;
         serde_json::from_reader(DeflateDecoder::new(&packed[..]).take(BYTES_MAX)).ok()
     };
-    let refusal = || Refusal::io("the link is incomplete or damaged").help("copy it again, and put it in quotes");
+    let refusal = || CallError::io("the link is incomplete or damaged").help("copy it again, and put it in quotes");
     unpack().map(Some).ok_or_else(refusal)
 }
 
@@ -37,7 +37,7 @@ pub fn read(given: &str) -> Result<Option<Session>, Refusal> {
 pub fn play(call: &mut Call<'_>, mut session: Session) -> Ended {
     call.text_only("a session of the page")?;
     session.preset = call.settings.preset_flag().map(str::to_owned).or(session.preset);
-    let show = Simulator::default().play(&session).map_err(Refusal::io)?;
+    let show = Simulator::default().play(&session).map_err(CallError::io)?;
     let time = |ms: u64| format!("{}.{} s", ms / 1_000, ms % 1_000 / 100);
     for outcome in &show.outcomes {
         call.out.verbatim(format_args!("# {}\n", time(outcome.at)));

@@ -6,7 +6,7 @@ mod restart;
 use models::World;
 use models::config::Pace;
 use scenarios::build::build;
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
 use scenarios::tools::pasted::PastedTopic;
 use scenarios::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
@@ -14,7 +14,7 @@ use scenarios::view::{Seen, View, dialect, quorum};
 
 use super::{Call, shell};
 use crate::args::{Plan, PlanVerb};
-use crate::exit::{Ended, Refusal};
+use crate::exit::{CallError, Ended};
 use crate::kind::File;
 use crate::{input, pasted};
 
@@ -39,7 +39,7 @@ pub fn run(call: &mut Call<'_>, args: &Plan) -> Ended {
 }
 
 /// Reads a table, or builds the topics of a scenario.
-fn read(call: &mut Call<'_>, given: &str) -> Result<Given, Refusal> {
+fn read(call: &mut Call<'_>, given: &str) -> Result<Given, CallError> {
     let text = input::tables(given)?;
     match text.as_deref().map(|text| (text, File::of(text))) {
         None | Some((_, Some(File::Scenario))) => {

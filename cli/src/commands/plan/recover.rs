@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use models::decisions::partition_change::Choice;
 use scenarios::import::{Files, Imported};
+use scenarios::input::spelling::listed;
 use scenarios::plan::recover::{Case, Recovery, Start, recover};
-use scenarios::scenario::names::listed;
 use scenarios::tools::view::TopicView;
 use serde::Serialize;
 
 use super::{Call, read};
 use crate::args::Recover;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
 use crate::output::{Format, counted, grouped};
 use crate::{input, pasted};
@@ -23,7 +23,7 @@ const ROWS_MAX: usize = 20;
 
 pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
     let (topics, imported) = outage(call, &args.layout)?;
-    let plan = recover(&topics, &imported.scenario).map_err(|problem| Refusal::from(*problem))?;
+    let plan = recover(&topics, &imported.scenario).map_err(|problem| CallError::from(*problem))?;
     let warnings = warnings(&plan);
     let exit = if plan.cases.is_empty() {
         Exit::Expected
@@ -39,14 +39,14 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
 }
 
 /// Returns the topics of a table or of a scenario, and the cluster in this state.
-fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, Imported), Refusal> {
+fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, Imported), CallError> {
     let text = input::tables(given)?;
     let Some(text) = text.filter(|text| File::of(text) != Some(File::Scenario)) else {
         let given = read(call, given)?;
         let mut files = Files::default();
         files.set_preset(&given.base.preset);
         files.add_views(&given.topics);
-        let mut imported = files.scenario("recover").map_err(Refusal::io)?;
+        let mut imported = files.scenario("recover").map_err(CallError::io)?;
         imported.assumed.clear();
         return Ok((given.topics, imported));
     };

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use scenarios::input::spelling::listed;
 use scenarios::plan::Layout;
 use scenarios::plan::restart::{Change, Plan, Proof, Reason, Request, Round, defects, fewest_in_sync, plan, prove};
-use scenarios::scenario::names::listed;
 use serde::Serialize;
 
 use super::{Call, Given, read};
 use crate::args::Restart;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted, grouped};
 
 /// Number of partitions that a line lists.
@@ -76,7 +76,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
         mixes_racks: args.mix_racks,
     };
     let plan = plan(&layout, &request);
-    let proof = prove(&given.base, &layout, &plan).map_err(|problem| Refusal::from(*problem))?;
+    let proof = prove(&given.base, &layout, &plan).map_err(|problem| CallError::from(*problem))?;
     let exit = match plan.is_possible() && proof.holds() {
         true => Exit::Expected,
         false => Exit::Unexpected,
@@ -98,11 +98,11 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
 }
 
 /// Refuses the id of a broker that the cluster does not have.
-fn known(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), Refusal> {
+fn known(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), CallError> {
     match ids.iter().find(|id| !layout.brokers.contains(id)) {
         None => Ok(()),
         Some(unknown) => {
-            let refusal = Refusal::usage(format!("{flag}: no partition has a replica on broker {unknown}"));
+            let refusal = CallError::usage(format!("{flag}: no partition has a replica on broker {unknown}"));
             let all: Vec<&u32> = layout.brokers.iter().collect();
             Err(refusal.help(format!("the brokers are {}", listed(&all, usize::MAX))))
         }

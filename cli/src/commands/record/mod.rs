@@ -5,14 +5,14 @@ mod recordings;
 use std::path::Path;
 
 use real::record::Recorder;
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 use scenarios::shell::terminal::Pause;
 use scenarios::shell::{Shell, commands};
 
 use super::confirm::{keep, patience, runtime};
 use super::{Call, shell};
 use crate::args::Record;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::{input, interrupt};
 
 /// Maximum size of a file with commands in bytes.
@@ -26,7 +26,7 @@ pub fn run(call: &mut Call<'_>, args: &Record) -> Ended {
         (Some(releases), files) => recordings::changes(call, releases, files),
         (None, files) if args.again => recordings::again(call, kafka, files, patience(args.wait)),
         (None, [file]) => notes(call, args, kafka, file),
-        (None, _) => Err(Refusal::usage("one recording takes one file with commands")),
+        (None, _) => Err(CallError::usage("one recording takes one file with commands")),
     };
     if interrupt::asked() {
         Ok(Exit::Interrupted)
@@ -40,11 +40,11 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
     call.text_only("a file with commands")?;
     let text = input::text(file, Kind::Io, NOTES_BYTES_MAX)?;
     if scenarios::recording::Recording::parse(&text).is_ok() {
-        return Err(Refusal::usage(format!("{file} is a recording")).help("--again repeats its commands"));
+        return Err(CallError::usage(format!("{file} is a recording")).help("--again repeats its commands"));
     }
     let entered = commands(&text, file.to_lowercase().ends_with(".md"));
     if entered.iter().all(|command| command.is_remark()) {
-        return Err(Refusal::io(format!("there is no command in {file}")));
+        return Err(CallError::io(format!("there is no command in {file}")));
     }
     let mut scenario = shell::scenario(call, None, args.brokers.as_ref())?;
     let stem = Path::new(file).file_stem().filter(|_| file != "-");

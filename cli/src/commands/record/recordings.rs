@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::commands::confirm::{keep, runtime};
 use crate::commands::{Call, conform};
-use crate::exit::{Ended, Exit, Refusal, reason};
+use crate::exit::{CallError, Ended, Exit, reason};
 use crate::interrupt;
 use crate::output::Format;
 
@@ -81,7 +81,7 @@ pub fn changes(call: &mut Call<'_>, releases: [(u32, u32); 2], given: &[String])
         .filter_map(|(name, old)| Some(compare(*old, *new.get(name)?)));
     let comparisons: Vec<Comparison> = pairs.collect();
     if comparisons.is_empty() {
-        let refusal = Refusal::io("no experiment was recorded on both releases");
+        let refusal = CallError::io("no experiment was recorded on both releases");
         return Err(refusal.help("`sim record --again --kafka VERSION` makes recordings: name their folder here"));
     }
     if call.out.format != Format::Human {
@@ -135,7 +135,7 @@ fn built_in() -> Vec<Read> {
 }
 
 /// Reads recordings by name, file or folder.
-fn read(given: &[String]) -> Result<Vec<Read>, Refusal> {
+fn read(given: &[String]) -> Result<Vec<Read>, CallError> {
     let mut files = Vec::new();
     for name in given {
         if !Path::new(name).is_dir() {
@@ -143,11 +143,11 @@ fn read(given: &[String]) -> Result<Vec<Read>, Refusal> {
             continue;
         }
         let entries =
-            std::fs::read_dir(name).map_err(|why| Refusal::io(format!("cannot read {name}: {}", reason(&why))))?;
+            std::fs::read_dir(name).map_err(|why| CallError::io(format!("cannot read {name}: {}", reason(&why))))?;
         let paths = entries.flatten().map(|entry| entry.path().display().to_string());
         let mut inside: Vec<String> = paths.filter(|path| path.ends_with(".txt")).collect();
         if inside.is_empty() {
-            return Err(Refusal::io(format!("there is no recording in {name}")));
+            return Err(CallError::io(format!("there is no recording in {name}")));
         }
         inside.sort();
         files.extend(inside);

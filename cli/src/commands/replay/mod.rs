@@ -14,7 +14,7 @@ use wire::Purpose;
 use super::Call;
 use super::history::History;
 use crate::args::{OnOff, Onward, Replay, WindowFlags};
-use crate::exit::{Ended, Refusal};
+use crate::exit::{CallError, Ended};
 use crate::output::Format;
 use crate::settings::Source;
 use crate::{place, traces};
@@ -25,7 +25,7 @@ pub use opened::{Opened, load, open, repeat};
 pub use window::open_window;
 
 /// Parses the `--only` filters.
-pub fn only(words: &[String]) -> Result<Only, Refusal> {
+pub fn only(words: &[String]) -> Result<Only, CallError> {
     Only::parse(words)
 }
 
@@ -74,7 +74,7 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
 /// Replays a window of a session. For a record, it prints the steps that name it or its batch.
 fn run_window(call: &mut Call<'_>, args: &Replay) -> Ended {
     if args.onward.is_some() {
-        return Err(Refusal::usage("--continue needs a step of a session, not a time"));
+        return Err(CallError::usage("--continue needs a step of a session, not a time"));
     }
     let flags = WindowFlags {
         from: args.from.clone(),
@@ -120,13 +120,13 @@ fn cut(trace: &mut TraceFile, to: usize) {
     trace.header.violated = trace.header.violated.take().filter(|violated| violated.step <= to);
 }
 
-fn range(trace: &TraceFile, args: &Replay) -> Result<(usize, usize), Refusal> {
+fn range(trace: &TraceFile, args: &Replay) -> Result<(usize, usize), CallError> {
     let place = |flag: &str, word: &Option<String>| word.as_ref().map(|word| place::of(trace, flag, word)).transpose();
     let at = place("--at", &args.at)?;
     let from = place("--from", &args.from)?.unwrap_or(1);
     let to = at.or(place("--to", &args.to)?).unwrap_or(trace.steps.len());
     if from > to && from > 1 {
-        return Err(Refusal::usage(format!("--from {from} is after --to {to}")));
+        return Err(CallError::usage(format!("--from {from} is after --to {to}")));
     }
     Ok((from, to))
 }

@@ -11,7 +11,7 @@ use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use scenarios::trace::TraceStep;
 use sim_core::Action;
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 /// Subjects of the steps to show. Without subjects, all steps are shown.
 pub struct Only(Vec<About>);
@@ -25,7 +25,7 @@ enum About {
 
 impl Only {
     /// Parses `broker:2`, `partition:t-0` and `message:m1`.
-    pub fn parse(words: &[String]) -> Result<Only, Refusal> {
+    pub fn parse(words: &[String]) -> Result<Only, CallError> {
         let about = |word: &String| {
             let known = word.split_once(':').and_then(|(kind, name)| match kind {
                 "broker" => name.parse().ok().map(About::Broker),
@@ -34,7 +34,7 @@ impl Only {
                 _ => None,
             });
             let expected = "broker:2, partition:t-0 or message:m1";
-            known.ok_or_else(|| Refusal::usage(format!("--only expects {expected}, got `{word}`")))
+            known.ok_or_else(|| CallError::usage(format!("--only expects {expected}, got `{word}`")))
         };
         words.iter().map(about).collect::<Result<_, _>>().map(Only)
     }

@@ -8,7 +8,7 @@ use models::settle::next_harmless;
 use models::state::slots::Value;
 use models::{Kafka, World};
 use scenarios::builtin;
-use scenarios::scenario::shell::quoted;
+use scenarios::input::quote::quoted;
 use sim_core::trace::Decision;
 use sim_core::{Offer, Scratch};
 
@@ -16,7 +16,7 @@ use super::Opened;
 use super::report::{self, Shown};
 use crate::commands::Call;
 use crate::commands::history;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::counted;
 use crate::{interrupt, traces};
 
@@ -125,11 +125,11 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Sh
 }
 
 /// Refuses a trace with a clock, because `--continue` picks every event without one.
-fn needs_no_clock(opened: &Opened) -> Result<(), Refusal> {
+fn needs_no_clock(opened: &Opened) -> Result<(), CallError> {
     match opened.trace.pace() {
         Pace::Free => Ok(()),
         Pace::Clock => {
-            let refusal = Refusal::usage("--continue needs a trace without a clock: this one comes from `sim run`");
+            let refusal = CallError::usage("--continue needs a trace without a clock: this one comes from `sim run`");
             let scenario = &opened.trace.scenario.name;
             Err(match builtin::find(scenario) {
                 Some(_) => refusal.help(format!("`sim run {scenario} --until 10min` continues its scenario")),

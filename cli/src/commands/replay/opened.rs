@@ -7,15 +7,15 @@ use models::config::Pace;
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
 use scenarios::build::Built;
+use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::quote::quoted;
 use scenarios::losses::State;
-use scenarios::scenario::diagnostic::{Diagnostic, Kind};
-use scenarios::scenario::shell::quoted;
 use scenarios::trace::{Parting, Reach, TraceFile, TraceStep};
 use sim_core::trace::Decision;
 use wire::{Excerpt, Extent};
 
 use crate::commands::Call;
-use crate::exit::{Exit, Refusal};
+use crate::exit::{CallError, Exit};
 use crate::{crash, traces};
 
 /// A trace with its cluster.
@@ -36,24 +36,24 @@ pub struct Opened {
 }
 
 /// Reads a trace and replays it as far as this build repeats it.
-pub fn open(call: &mut Call<'_>, given: &str) -> Result<Opened, Refusal> {
+pub fn open(call: &mut Call<'_>, given: &str) -> Result<Opened, CallError> {
     let trace = traces::read(given)?;
     traces::keeps_its_rules(call, &trace, given);
     repeat(trace, given)
 }
 
 /// Like [`open`], but returns an error if this build does not repeat the whole trace.
-pub fn load(call: &mut Call<'_>, given: &str) -> Result<Opened, Refusal> {
+pub fn load(call: &mut Call<'_>, given: &str) -> Result<Opened, CallError> {
     open(call, given)?.whole()
 }
 
 /// Replays a trace as far as this build repeats it.
-pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, Refusal> {
+pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
     crash::working_on(format!(
         "{} of the trace {given}, rules {}",
         trace.scenario.name, trace.header.preset
     ));
-    let built = trace.built().map_err(|problem| Refusal::from(*problem))?;
+    let built = trace.built().map_err(|problem| CallError::from(*problem))?;
     let reach = trace.reach(&built);
     let initial = built.initial().into_values();
     Ok(Opened {
@@ -68,11 +68,11 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, Refusal> {
 }
 
 /// Opens the steps of a window, which this build has just performed.
-pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &str) -> Result<Opened, Refusal> {
+pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &str) -> Result<Opened, CallError> {
     Ok(Opened {
         name: traces::stem(given).to_owned(),
         given: given.to_owned(),
-        built: trace.built().map_err(|problem| Refusal::from(*problem))?,
+        built: trace.built().map_err(|problem| CallError::from(*problem))?,
         reach: Reach {
             steps: trace.steps.len(),
             parting: None,
@@ -100,7 +100,7 @@ impl Opened {
     }
 
     /// Returns the trace, or an error if this build does not repeat all of it.
-    pub fn whole(self) -> Result<Opened, Refusal> {
+    pub fn whole(self) -> Result<Opened, CallError> {
         match self.problem() {
             None => Ok(self),
             Some(problem) => {
@@ -130,12 +130,12 @@ impl Opened {
     }
 
     /// Returns the steps that this build repeats.
-    pub fn tale(&self) -> Result<Tale<'_>, Refusal> {
+    pub fn tale(&self) -> Result<Tale<'_>, CallError> {
         Tale::of(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
     }
 
     /// Returns these steps as an [outline](Tale::outline).
-    pub fn outline(&self) -> Result<Tale<'_>, Refusal> {
+    pub fn outline(&self) -> Result<Tale<'_>, CallError> {
         Tale::outline(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
     }
 
@@ -186,6 +186,6 @@ impl Opened {
     }
 }
 
-fn refused(stuck: Stuck) -> Refusal {
+fn refused(stuck: Stuck) -> CallError {
     Diagnostic::error(Kind::Replay, stuck.to_string()).into()
 }

@@ -5,12 +5,12 @@ use checker::shrink::Shrinker;
 use models::config::Pace;
 use models::state::slots::Value;
 use scenarios::build::{Built, build, names};
+use scenarios::input::quote::quoted;
 use scenarios::scenario::schema::{Expectation, Scenario};
-use scenarios::scenario::shell::quoted;
 
 use super::Opened;
 use crate::commands::Call;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::counted;
 use crate::{input, interrupt, traces};
 
@@ -27,10 +27,10 @@ struct Search {
 /// violation.
 pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
     let Some(violated) = &opened.trace.header.violated else {
-        return Err(Refusal::usage("--renew needs a trace with a violation"));
+        return Err(CallError::usage("--renew needs a trace with a violation"));
     };
     if opened.trace.pace() == Pace::Clock {
-        return Err(Refusal::usage(
+        return Err(CallError::usage(
             "--renew needs a trace without a clock: this one comes from `sim run`",
         ));
     }
@@ -74,7 +74,7 @@ fn places(repeated: usize) -> impl Iterator<Item = usize> {
 }
 
 impl Search {
-    fn of(scenario: &Scenario, property: &str) -> Result<Self, Refusal> {
+    fn of(scenario: &Scenario, property: &str) -> Result<Self, CallError> {
         input::known("property", "properties", property, names().properties)?;
         let scenario = Scenario {
             properties: vec![property.to_owned()],
@@ -82,7 +82,7 @@ impl Search {
             expect: Expectation::Violates(property.to_owned()),
             ..scenario.clone()
         };
-        let built = build(&scenario, Some(Pace::Free)).map_err(|problem| Refusal::from(*problem))?;
+        let built = build(&scenario, Some(Pace::Free)).map_err(|problem| CallError::from(*problem))?;
         Ok(Self { scenario, built })
     }
 

@@ -1,21 +1,26 @@
 //! Opens a trace, or a window of the session of `sim serve --kafka`.
 
-use scenarios::scenario::time_span::TimeSpan;
+use scenarios::input::time_span::TimeSpan;
 use sim_core::Span;
 use wire::{Extent, Purpose, Session, Window};
 
 use super::opened::{self, Opened};
 use crate::args::WindowFlags;
 use crate::commands::Call;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::output::grouped;
 use crate::traces;
 
 /// Opens a trace, or as much of a session as the purpose allows.
-pub fn open_window(call: &mut Call<'_>, given: &str, flags: &WindowFlags, purpose: Purpose) -> Result<Opened, Refusal> {
+pub fn open_window(
+    call: &mut Call<'_>,
+    given: &str,
+    flags: &WindowFlags,
+    purpose: Purpose,
+) -> Result<Opened, CallError> {
     if !traces::is_session(given) {
         if flags.from.is_some() || flags.to.is_some() || flags.record.is_some() {
-            let refusal = Refusal::usage(format!("{given} is no session file, so it has no window"));
+            let refusal = CallError::usage(format!("{given} is no session file, so it has no window"));
             return Err(refusal.help("--from, --to and --record select a part of a file of `sim serve --session`"));
         }
         return opened::open(call, given);
@@ -52,12 +57,12 @@ pub fn is_time(word: &str) -> bool {
 }
 
 /// Returns the virtual time of a place in a session.
-pub fn time(session: &Session, flag: &str, word: &str) -> Result<Span, Refusal> {
-    let refusal = |message| Refusal::usage(message).help(format!("the session lasts {}", seconds(session.length())));
+pub fn time(session: &Session, flag: &str, word: &str) -> Result<Span, CallError> {
+    let refusal = |message| CallError::usage(message).help(format!("the session lasts {}", seconds(session.length())));
     match (word.parse::<usize>(), word.parse::<TimeSpan>()) {
         _ if word == "end" => Ok(session.length()),
         (Ok(step), _) => {
-            let found = session.time_of(step).map_err(|why| Refusal::usage(why.0))?;
+            let found = session.time_of(step).map_err(|why| CallError::usage(why.0))?;
             found.ok_or_else(|| refusal(format!("{flag} {word} is after the last step")))
         }
         (_, Ok(time)) => Ok(Span::from_us(time.micros())),

@@ -21,7 +21,7 @@ use serde::Serialize;
 
 use super::{Call, lab, replay};
 use crate::args;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, counted};
 use crate::{input, traces};
 
@@ -112,14 +112,14 @@ fn beside(given: &str) -> String {
 }
 
 /// Refuses a path that cannot be written, and a file that is not a page of this command.
-pub fn can_write(path: &str) -> Result<(), Refusal> {
+pub fn can_write(path: &str) -> Result<(), CallError> {
     traces::has_folder(path)?;
     let is_new = !Path::new(path).exists();
     if Path::new(path).is_file() {
         let mut head = Vec::new();
         let read = File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
         if read.is_ok() && !head.is_empty() && !::page::document::is_page(&String::from_utf8_lossy(&head)) {
-            let refusal = Refusal::io(format!("{path} already exists with different content"));
+            let refusal = CallError::io(format!("{path} already exists with different content"));
             return Err(refusal.help("choose another name with --out"));
         }
     }
@@ -133,8 +133,8 @@ pub fn can_write(path: &str) -> Result<(), Refusal> {
 }
 
 /// Describes a page that cannot be written.
-pub fn refused(path: &str, why: &std::io::Error) -> Refusal {
-    let refusal = Refusal::io(format!("cannot write {path}: {}", input::reason(why)));
+pub fn refused(path: &str, why: &std::io::Error) -> CallError {
+    let refusal = CallError::io(format!("cannot write {path}: {}", input::reason(why)));
     refusal.help("choose another place with --out")
 }
 

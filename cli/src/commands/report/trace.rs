@@ -11,10 +11,10 @@ use super::course::Teller;
 use super::data::{LeftOut, Lost, Paragraph, Step, Story, Text, Trace, Violation};
 use super::lanes::Lanes;
 use crate::commands::replay::Opened;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 /// Returns the data of a trace for a page.
-pub fn trace(opened: &Opened) -> Result<Trace, Refusal> {
+pub fn trace(opened: &Opened) -> Result<Trace, CallError> {
     // An explanation looks back at the values of all steps.
     let tale = match opened.trace.header.violated.is_some() || opened.followed().is_some() {
         true => opened.tale()?,
@@ -31,7 +31,7 @@ pub fn trace(opened: &Opened) -> Result<Trace, Refusal> {
 }
 
 /// Returns the steps and messages of a trace, without states and explanation.
-pub fn diagram(opened: &Opened) -> Result<Trace, Refusal> {
+pub fn diagram(opened: &Opened) -> Result<Trace, CallError> {
     let tale = opened.outline()?;
     Ok(converted(opened, (&tale, &Causality::of(&tale)), None, None))
 }

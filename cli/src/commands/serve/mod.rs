@@ -15,7 +15,7 @@ use page::{Session, Simulator};
 use super::page::{first_session, language};
 use super::{Call, shell};
 use crate::args::Serve;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::interrupt;
 use http::{Answer, Request};
 use simulated::Simulated;
@@ -48,7 +48,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
         lang: language(call),
     };
     let refused = |why: std::io::Error| {
-        let refusal = Refusal::io(format!("cannot open port {}: {why}", args.port));
+        let refusal = CallError::io(format!("cannot open port {}: {why}", args.port));
         refusal.help("choose another one with --port")
     };
     let listener = TcpListener::bind(("127.0.0.1", args.port)).map_err(refused)?;
@@ -67,7 +67,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
                 None => simulated.answer(waiting),
             },
             Err(RecvTimeoutError::Timeout) => {}
-            Err(RecvTimeoutError::Disconnected) => return Err(Refusal::io("the server has ended")),
+            Err(RecvTimeoutError::Disconnected) => return Err(CallError::io("the server has ended")),
         }
     }
     Ok(Exit::Expected)

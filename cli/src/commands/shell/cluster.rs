@@ -4,12 +4,12 @@ use scenarios::bugs::releases::plane;
 use scenarios::scenario::schema::{Control, Scenario};
 
 use crate::commands::Call;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 use crate::input;
 use crate::parse::Brokers;
 
 /// Returns the scenario with this name, or a cluster with these brokers.
-pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, Refusal> {
+pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, CallError> {
     if let Some(given) = given {
         return input::scenario(given, &call.settings, |_| Ok(()), call.out);
     }

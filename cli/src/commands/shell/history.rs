@@ -6,7 +6,7 @@ use scenarios::scenario::schema::Scenario;
 use scenarios::shell::terminal::{Pause, Saved, Terminal};
 use scenarios::shell::{Entered, Shell, Shown};
 
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 /// The number of commands that can be undone in a row.
 const UNDO_MAX: usize = 100;
@@ -42,10 +42,10 @@ impl History {
         seed: u64,
         pause: Pause,
         read_file: fn(&str) -> Option<String>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, CallError> {
         Ok(Self {
             shell: Shell::new(&scenario, read_file),
-            terminal: Terminal::open(scenario, seed, pause).map_err(|problem| Refusal::from(*problem))?,
+            terminal: Terminal::open(scenario, seed, pause).map_err(|problem| CallError::from(*problem))?,
             done: Vec::new(),
             before: VecDeque::new(),
         })

@@ -8,7 +8,7 @@ use rustyline::history::DefaultHistory;
 use scenarios::shell::{Entered, Lines};
 
 use super::completion::Words;
-use crate::exit::Refusal;
+use crate::exit::CallError;
 
 /// The source of the commands.
 pub enum Source {
@@ -44,12 +44,12 @@ impl Prompt {
     }
 
     /// Reads the next command. Ctrl-C discards the current one, or ends the records of a producer. Returns `None` after Ctrl-D.
-    fn read(&mut self, prompt: &str) -> Result<Option<Entered>, Refusal> {
+    fn read(&mut self, prompt: &str) -> Result<Option<Entered>, CallError> {
         if let Some(entered) = self.ready.pop_front() {
             return Ok(Some(entered));
         }
         let Some(editor) = &mut self.editor else {
-            return Err(Refusal::io("the terminal cannot be opened"));
+            return Err(CallError::io("the terminal cannot be opened"));
         };
         loop {
             let sign = match (self.lines.reads_records(), self.lines.is_open()) {
@@ -75,7 +75,7 @@ impl Prompt {
                 }
                 Err(ReadlineError::Interrupted) => self.lines = Lines::default(),
                 Err(ReadlineError::Eof) => return Ok(self.lines.finish()),
-                Err(why) => return Err(Refusal::io(format!("cannot read from the terminal: {why}"))),
+                Err(why) => return Err(CallError::io(format!("cannot read from the terminal: {why}"))),
             }
         }
     }
@@ -98,7 +98,7 @@ impl Source {
     }
 
     /// Returns the next command.
-    pub fn next(&mut self, prompt: &str) -> Result<Option<Entered>, Refusal> {
+    pub fn next(&mut self, prompt: &str) -> Result<Option<Entered>, CallError> {
         match self {
             Self::Terminal(terminal) => terminal.read(prompt),
             Self::Notes(commands) => Ok(commands.pop_front()),

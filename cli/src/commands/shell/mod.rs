@@ -17,7 +17,7 @@ mod session;
 use std::io::IsTerminal;
 use std::path::Path;
 
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 use scenarios::shell::commands;
 use scenarios::shell::terminal::Pause;
 
@@ -26,7 +26,7 @@ use self::lines::{Prompt, Source};
 use self::session::Session;
 use super::Call;
 use crate::args::{Run, Shell};
-use crate::exit::{Ended, Refusal};
+use crate::exit::{CallError, Ended};
 use crate::input;
 use crate::kind::{File, begins_with_a_tool};
 
@@ -70,7 +70,7 @@ fn has_ending(file: &str, end: &str) -> bool {
 pub fn then(call: &mut Call<'_>, args: &Run) -> Ended {
     call.text_only("--then")?;
     if let Some((flag, _)) = unused(args).iter().find(|(_, is_set)| *is_set) {
-        return Err(Refusal::usage(format!("{flag} and --then cannot be used together")));
+        return Err(CallError::usage(format!("{flag} and --then cannot be used together")));
     }
     let entered = commands(&args.then.join("\n"), false);
     let scenario = input::scenario(&args.scenario, &call.settings, |_| Ok(()), call.out)?;
@@ -90,8 +90,8 @@ fn unused(args: &Run) -> [(&'static str, bool); 7] {
     ]
 }
 
-/// Refuses the flags that a session of the page has no use for.
-pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), Refusal> {
+/// Refuses the flags that do not apply to a session of the page.
+pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), CallError> {
     let own = [
         ("--then", !args.then.is_empty()),
         ("--seed", args.seed != 0),
@@ -99,7 +99,7 @@ pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), Refusal> {
         ("--set", !call.settings.overrides.is_empty()),
     ];
     match unused(args).iter().chain(&own).find(|(_, is_set)| *is_set) {
-        Some((flag, _)) => Err(Refusal::usage(format!(
+        Some((flag, _)) => Err(CallError::usage(format!(
             "{flag} needs a scenario, not a session of the page"
         ))),
         None => Ok(()),
@@ -110,7 +110,7 @@ pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), Refusal> {
 pub fn play(call: &mut Call<'_>, args: &Run) -> Ended {
     call.text_only("a file with commands")?;
     if let Some((flag, _)) = unused(args).iter().find(|(_, is_set)| *is_set) {
-        return Err(Refusal::usage(format!(
+        return Err(CallError::usage(format!(
             "{flag} needs a scenario, not a file with commands"
         )));
     }
@@ -118,7 +118,7 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> Ended {
     let mut entered = commands(&text, has_ending(&args.scenario, ".md"));
     entered.extend(commands(&args.then.join("\n"), false));
     if entered.is_empty() {
-        let refusal = Refusal::io(format!("there is no command in {}", args.scenario));
+        let refusal = CallError::io(format!("there is no command in {}", args.scenario));
         return Err(refusal.help("a .md file needs a code block with commands, such as ```sh"));
     }
     let scenario = cluster::scenario(call, None, args.brokers.as_ref())?;

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
 use scenarios::shell::Entered;
 use scenarios::shell::terminal::Pause;
@@ -11,7 +11,7 @@ use scenarios::whole_file;
 
 use super::history::{History, Undo};
 use super::lines::Source;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::input::{self, reason};
 use crate::interrupt;
 use crate::output::{Output, counted};
@@ -29,7 +29,7 @@ pub struct Session {
 
 impl Session {
     /// Returns a session on the cluster of a scenario.
-    pub fn new(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, Refusal> {
+    pub fn new(scenario: Scenario, seed: u64, pause: Pause) -> Result<Self, CallError> {
         Ok(Self {
             history: History::open(scenario, seed, pause, file)?,
             pending: VecDeque::new(),
@@ -61,7 +61,7 @@ impl Session {
         Ok(exit)
     }
 
-    fn next(&mut self, source: &mut Source) -> Result<Option<Entered>, Refusal> {
+    fn next(&mut self, source: &mut Source) -> Result<Option<Entered>, CallError> {
         match self.pending.pop_front() {
             Some(line) => Ok(Some(line)),
             None => source.next(&self.history.terminal().prompt()),
@@ -118,11 +118,11 @@ impl Session {
     }
 
     /// Writes the lines of the session to a file, for `sim run`.
-    fn save(&self, file: &str) -> Result<(), Refusal> {
+    fn save(&self, file: &str) -> Result<(), CallError> {
         let lines = self.history.done().iter().flat_map(|line| &line.lines);
         let text: String = lines.flat_map(|line| [line.as_str(), "\n"]).collect();
         let written = whole_file::write(Path::new(file), text);
-        written.map_err(|why| Refusal::io(format!("cannot write {file}: {}", reason(&why))))
+        written.map_err(|why| CallError::io(format!("cannot write {file}: {}", reason(&why))))
     }
 }
 

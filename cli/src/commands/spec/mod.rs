@@ -14,7 +14,7 @@ use checker::spec::{BoundsError, Specification, Symmetry, isr_negotiation, repli
 
 use super::Call;
 use crate::args::{OnOff, Spec};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, grouped};
 use crate::progress::Progress;
 use crate::{input, interrupt};
@@ -90,12 +90,12 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     })
 }
 
-fn specification(args: &Spec) -> Result<Specification, Refusal> {
+fn specification(args: &Spec) -> Result<Specification, CallError> {
     let symmetry = match args.symmetry {
         OnOff::On => Symmetry::On,
         OnOff::Off => Symmetry::Off,
     };
-    let refuse = |error: BoundsError| Refusal::usage(error.to_string());
+    let refuse = |error: BoundsError| CallError::usage(error.to_string());
     if args.variant == NEGOTIATION {
         let foreign = [
             ("--log-size", args.log_size),
@@ -123,9 +123,9 @@ fn specification(args: &Spec) -> Result<Specification, Refusal> {
 }
 
 /// Refuses a flag that does not apply to the specification.
-fn only_own<T>(variant: &str, foreign: &[(&str, Option<T>)]) -> Result<(), Refusal> {
+fn only_own<T>(variant: &str, foreign: &[(&str, Option<T>)]) -> Result<(), CallError> {
     match foreign.iter().find(|(_, value)| value.is_some()) {
-        Some((flag, _)) => Err(Refusal::usage(format!("{variant} has no bound {flag}"))),
+        Some((flag, _)) => Err(CallError::usage(format!("{variant} has no bound {flag}"))),
         None => Ok(()),
     }
 }

@@ -6,14 +6,14 @@ use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use scenarios::scenario::names::did_you_mean;
+use scenarios::input::spelling::did_you_mean;
 use sim_core::Budget;
 
 use super::only_own;
 use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
 use crate::commands::check::report::{became, word, wrapped};
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::interrupt;
 use crate::output::{Format, Tone, counted, grouped};
 use crate::progress::Progress;
@@ -103,7 +103,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
         interrupt::flow()
     });
     drop(progress);
-    let searched = searched.map_err(|trouble| Refusal::io(trouble.to_string()))?;
+    let searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
     let exit = exit(&searched.report);
     match call.out.format {
         Format::Human => human(call, args, &bounds, &searched),
@@ -130,16 +130,16 @@ fn exit<A>(report: &CompactReport<A>) -> Exit {
     }
 }
 
-fn subject(args: &Spec) -> Result<(Subject, Bounds), Refusal> {
+fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
     let (voters, observers) = (args.voters.unwrap_or(3), args.observers.unwrap_or(0));
     if !(1..=5).contains(&voters) || voters + observers > MEMBERS_MAX {
         let text = format!(
             "`--voters {voters}` with {observers} observers is out of range: the model has room for 1 to 5 voters, and {MEMBERS_MAX} members in all"
         );
-        return Err(Refusal::usage(text));
+        return Err(CallError::usage(text));
     }
     let entries = args.entries.unwrap_or(1);
-    let entries = u8::try_from(entries).map_err(|_| Refusal::usage("--entries expects a number up to 255"))?;
+    let entries = u8::try_from(entries).map_err(|_| CallError::usage("--entries expects a number up to 255"))?;
     let faults = faults(args, entries)?;
     let (reduced, flushing) = reductions(args);
     let bounds = |off| Bounds {
@@ -183,13 +183,13 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), Refusal> {
         ..raft::Config::new(voters as u8, rules, faults.clone())
     };
     if flushing == Flushing::AtOnce && voters == 1 {
-        return Err(Refusal::usage(
+        return Err(CallError::usage(
             "`--reduce flush` needs more than one voter: alone it commits by its flush",
         ));
     }
     let subject = Subject::Raft(config);
     if reduced.voters == Voters::Alike && !subject.has_alike() {
-        let refusal = Refusal::usage("`--reduce alike`: something tells the voters of this quorum apart");
+        let refusal = CallError::usage("`--reduce alike`: something tells the voters of this quorum apart");
         return Err(refusal
             .help("it needs three voters without observers and controllers, and no fault expiry, reconfig or fail"));
     }
@@ -200,7 +200,7 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), Refusal> {
 type Off = Vec<(String, String)>;
 
 /// Returns the configuration of a ZooKeeper ensemble.
-fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, Off), Refusal> {
+fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, Off), CallError> {
     let mut rules = zab::Rules::ALL_ON;
     let off = switched(args, |name, value| rules.set(name, value), &zab::Rules::values())?;
     let client = match args.client || needs_client(args, &rules) {
@@ -235,8 +235,8 @@ fn reductions(args: &Spec) -> (Reduced, Flushing) {
 }
 
 /// Returns the error for a name that does not exist in the model.
-fn unknown(variant: &str, what: &str, name: &str, names: &[&str], several: &str) -> Refusal {
-    let refusal = Refusal::usage(format!("{variant} has no {what} `{name}`"));
+fn unknown(variant: &str, what: &str, name: &str, names: &[&str], several: &str) -> CallError {
+    let refusal = CallError::usage(format!("{variant} has no {what} `{name}`"));
     match did_you_mean(name, names.iter().copied()) {
         Some(meant) => refusal.help(format!("did you mean `{meant}`?")),
         None => refusal.help(format!("its {several} are {}", names.join(", "))),
@@ -260,7 +260,7 @@ fn switched(
     args: &Spec,
     mut set: impl FnMut(&str, &str) -> Result<(), NotASwitch>,
     values: &[(&'static str, Vec<&'static str>)],
-) -> Result<Off, Refusal> {
+) -> Result<Off, CallError> {
     let mut off = Vec::new();
     for word in &args.off {
         let (name, value) = word
@@ -269,7 +269,7 @@ fn switched(
         let name = name.replace('-', "_");
         let Some((known, words)) = values.iter().find(|(known, _)| *known == name) else {
             let names: Vec<&str> = values.iter().map(|(name, _)| *name).collect();
-            let refusal = Refusal::usage(format!("{} has no switch `{name}`", args.variant));
+            let refusal = CallError::usage(format!("{} has no switch `{name}`", args.variant));
             return Err(
                 match scenarios::scenario::names::did_you_mean(&name, names.iter().copied()) {
                     Some(meant) => refusal.help(format!("did you mean `{meant}`?")),
@@ -279,7 +279,7 @@ fn switched(
         };
         let value = value.unwrap_or(words[0]);
         if set(known, value).is_err() {
-            let refusal = Refusal::usage(format!("switch `{known}` has no value `{value}`"));
+            let refusal = CallError::usage(format!("switch `{known}` has no value `{value}`"));
             return Err(refusal.help(format!("its values are {}", words.join(", "))));
         }
         off.push((name, value.to_owned()));
@@ -287,16 +287,16 @@ fn switched(
     Ok(off)
 }
 
-fn faults(args: &Spec, entries: u8) -> Result<Faults, Refusal> {
+fn faults(args: &Spec, entries: u8) -> Result<Faults, CallError> {
     let names: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
     let mut faults = Faults::entries(entries);
     for word in &args.faults {
         let Some((kind, number)) = word.split_once('=') else {
-            return Err(Refusal::usage(format!("--faults expects KIND=N, got `{word}`")));
+            return Err(CallError::usage(format!("--faults expects KIND=N, got `{word}`")));
         };
         let kind = kind.trim().replace('_', "-");
         let Some(known) = Kind::named(&kind) else {
-            let refusal = Refusal::usage(format!("a quorum has no fault `{kind}`"));
+            let refusal = CallError::usage(format!("a quorum has no fault `{kind}`"));
             return Err(
                 match scenarios::scenario::names::did_you_mean(&kind, names.iter().copied()) {
                     Some(meant) => refusal.help(format!("did you mean `{meant}`?")),
@@ -305,7 +305,7 @@ fn faults(args: &Spec, entries: u8) -> Result<Faults, Refusal> {
             );
         };
         let number = number.trim().parse();
-        let left = number.map_err(|_| Refusal::usage(format!("a budget is a number from 0 to 255, got `{word}`")))?;
+        let left = number.map_err(|_| CallError::usage(format!("a budget is a number from 0 to 255, got `{word}`")))?;
         faults = faults.with(known, left);
     }
     Ok(faults)

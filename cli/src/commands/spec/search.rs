@@ -8,7 +8,7 @@ use checker::{Search, System, Verdict};
 
 use crate::args::Spec;
 use crate::commands::Call;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::interrupt;
 use crate::output::{Format, grouped};
 use crate::progress::Progress;
@@ -21,7 +21,7 @@ pub struct Model {
 }
 
 /// Refuses the flags of other models. `own` are the flags that this one has.
-pub fn only_flags(args: &Spec, own: &[&str]) -> Result<(), Refusal> {
+pub fn only_flags(args: &Spec, own: &[&str]) -> Result<(), CallError> {
     let given = [
         ("--replicas", args.replicas),
         ("--records", args.records),
@@ -42,25 +42,25 @@ pub fn only_flags(args: &Spec, own: &[&str]) -> Result<(), Refusal> {
 }
 
 /// Returns a bound from 1 to `max`.
-pub fn bound(flag: &str, value: Option<usize>, default: u8, max: u8) -> Result<u8, Refusal> {
+pub fn bound(flag: &str, value: Option<usize>, default: u8, max: u8) -> Result<u8, CallError> {
     match value {
         None => Ok(default),
         Some(value) => match u8::try_from(value) {
             Ok(value) if (1..=max).contains(&value) => Ok(value),
-            _ => Err(Refusal::usage(format!("{flag} expects a number from 1 to {max}"))),
+            _ => Err(CallError::usage(format!("{flag} expects a number from 1 to {max}"))),
         },
     }
 }
 
 /// Reads the number of faults of each kind that a model has.
-pub fn read_faults(args: &Spec, kinds: &mut [(&str, &mut u8)]) -> Result<(), Refusal> {
+pub fn read_faults(args: &Spec, kinds: &mut [(&str, &mut u8)]) -> Result<(), CallError> {
     for fault in &args.faults {
         let (name, count) = fault.split_once('=').unwrap_or((fault, ""));
         let known = kinds.iter_mut().find(|(kind, _)| *kind == name).zip(count.parse().ok());
         let Some(((_, number), count)) = known else {
             let names: Vec<&str> = kinds.iter().map(|(kind, _)| *kind).collect();
             let message = format!("sim spec {} does not know the fault {fault}", args.variant);
-            return Err(Refusal::usage(message).help(match names.first() {
+            return Err(CallError::usage(message).help(match names.first() {
                 Some(first) => format!("it knows {}, as in {first}=1", names.join(", ")),
                 None => "it has no faults".to_owned(),
             }));
@@ -71,12 +71,14 @@ pub fn read_faults(args: &Spec, kinds: &mut [(&str, &mut u8)]) -> Result<(), Ref
 }
 
 /// Switches off the rules that the call names.
-pub fn switch_off(args: &Spec, rules: &mut [(&str, &mut Guard)]) -> Result<(), Refusal> {
+pub fn switch_off(args: &Spec, rules: &mut [(&str, &mut Guard)]) -> Result<(), CallError> {
     for off in &args.off {
         let Some((_, guard)) = rules.iter_mut().find(|(rule, _)| rule == off) else {
             let names: Vec<&str> = rules.iter().map(|(rule, _)| *rule).collect();
             let (variant, names) = (&args.variant, names.join(", "));
-            return Err(Refusal::usage(format!("{variant} has no rule `{off}`; rules: {names}")));
+            return Err(CallError::usage(format!(
+                "{variant} has no rule `{off}`; rules: {names}"
+            )));
         };
         **guard = Guard::Off;
     }
@@ -90,7 +92,7 @@ where
     S::Action: std::fmt::Display,
 {
     if call.out.format != Format::Human {
-        let refusal = Refusal::usage(format!("sim spec {} prints text only", args.variant));
+        let refusal = CallError::usage(format!("sim spec {} prints text only", args.variant));
         return Err(refusal.help("remove --format"));
     }
     call.out.note(format_args!("searching {}", args.variant));

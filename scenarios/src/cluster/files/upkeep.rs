@@ -126,7 +126,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let replica = self.files.replicas.get_mut(&(id, partition));
         let text = match replica.and_then(|replica| replica.files.run(task, now, standing, settings)) {
             Some(Cleaned::StartsAt(start)) => {
-                // The response belongs to no operator.
+                // No operator waits for the response.
                 let answered = self.answered.take();
                 let command = Command::DeleteRecords(partition, Some(Offset(start as u32)));
                 self.perform(&Action::Command(Node::Broker(id), command));

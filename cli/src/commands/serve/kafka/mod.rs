@@ -8,7 +8,7 @@ use std::sync::mpsc::{RecvTimeoutError, Sender, SyncSender, channel, sync_channe
 use std::thread;
 
 use page::Simulator;
-use scenarios::scenario::diagnostic::Kind;
+use scenarios::input::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
 use serde::Serialize;
 use wire::{Cluster, Listener, Options};
@@ -19,7 +19,7 @@ use super::{HEADERS, PATIENCE, foreign};
 use crate::args::Serve;
 use crate::commands::Call;
 use crate::commands::page::language;
-use crate::exit::{Ended, Exit, Refusal};
+use crate::exit::{CallError, Ended, Exit};
 use crate::{input, interrupt};
 use live::Live;
 
@@ -49,11 +49,11 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
         args.port
     };
     let refused = |why: std::io::Error| {
-        Refusal::io(format!("cannot open port {wanted}: {why}")).help("choose another one with --port")
+        CallError::io(format!("cannot open port {wanted}: {why}")).help("choose another one with --port")
     };
     let listener = TcpListener::bind(("127.0.0.1", wanted)).map_err(refused)?;
     let port = listener.local_addr().map_err(refused)?.port();
-    let cluster = Arc::new(Cluster::start_with(options).map_err(|why| Refusal::io(why.0))?);
+    let cluster = Arc::new(Cluster::start_with(options).map_err(|why| CallError::io(why.0))?);
     call.out.line(format_args!("http://127.0.0.1:{port}/"));
     call.out.line(format_args!("bootstrap.servers={}", cluster.bootstrap()));
     call.out.flush();
@@ -100,16 +100,16 @@ fn options(
     listeners: &str,
     scenario: Scenario,
     printer: SyncSender<Printed>,
-) -> Result<Options, Refusal> {
+) -> Result<Options, CallError> {
     let (flags, usual) = (&args.kafka, Options::default());
-    let mut listeners = Listener::parse(listeners).map_err(|why| Refusal::usage(format!("--kafka: {why}")))?;
+    let mut listeners = Listener::parse(listeners).map_err(|why| CallError::usage(format!("--kafka: {why}")))?;
     for list in &flags.advertise {
-        Listener::advertise(&mut listeners, list).map_err(|why| Refusal::usage(format!("--advertise: {why}")))?;
+        Listener::advertise(&mut listeners, list).map_err(|why| CallError::usage(format!("--advertise: {why}")))?;
     }
     let plan = flags.plan.as_ref().map(|file| {
         let text = input::text(file, Kind::Io, PLAN_BYTES_MAX)?;
         text.parse()
-            .map_err(|why| Refusal::io(format!("{file}: {why}")).help("a line of a plan is `10s docker kill kafka1`"))
+            .map_err(|why| CallError::io(format!("{file}: {why}")).help("a line of a plan is `10s docker kill kafka1`"))
     });
     Ok(Options {
         scenario,
