@@ -23,7 +23,6 @@ pub const SECOND: u64 = 1_000;
 /// Maximum number of lines of output that a step keeps.
 const LINES_MAX: usize = 5_000;
 
-/// The result of a step.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StepResult {

@@ -70,7 +70,6 @@ impl Move {
     }
 }
 
-/// An outcome of a move.
 #[derive(Clone, Copy)]
 pub(super) struct MoveOutcome {
     /// The difference of the fingerprints.

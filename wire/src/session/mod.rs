@@ -141,7 +141,6 @@ pub struct Session {
     inputs: Vec<(Span, Input)>,
 }
 
-/// The result of a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SessionResult {
     /// The first violated property, and the reason.
