@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures one build, and writes docs/results.json and the page that shows it, docs/results.md.
 
-    python3 benches/results.py target/release/sim     measures (about 6 minutes of one core) and writes both files
+    python3 benches/results.py target/release/sim     measures (about two minutes of one core) and writes both files
     python3 benches/results.py --page                 writes the page again from the data
     python3 benches/results.py --check                fails if the page does not show the data
 """
