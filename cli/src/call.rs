@@ -3,8 +3,9 @@
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::input::text::Text;
 
-use crate::exit::CallError;
+use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, Output};
+use crate::report::{self, Report};
 use crate::settings::{Settings, Source};
 
 /// The output and the settings of a call.
@@ -14,6 +15,12 @@ pub struct Call<'o> {
 }
 
 impl Call<'_> {
+    /// Prints the answer of the command, and returns its exit code.
+    pub fn answer(&mut self, report: &impl Report, exit: Exit) -> Ended {
+        report::print(self.out, report, Some(exit));
+        Ok(exit)
+    }
+
     /// Warns about a flag that the command accepts and ignores. `help` names the way that works.
     pub fn ignores(&mut self, message: impl Into<Text>, help: impl Into<Text>) {
         self.out

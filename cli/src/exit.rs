@@ -1,5 +1,8 @@
 //! Defines the exit codes, and the errors that end a command without an answer.
 
+use std::fmt::Display;
+
+pub use scenarios::input::diagnostic::reason;
 use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
 use scenarios::input::spelling::{Listing, unknown_name};
 
@@ -90,6 +93,11 @@ impl CallError {
         Diagnostic::error(Kind::Io, message.into()).into()
     }
 
+    /// Reports a file or a folder that cannot be written.
+    pub fn unwritten(path: impl Display, why: &std::io::Error) -> CallError {
+        CallError::io(format!("cannot write {path}: {}", reason(why)))
+    }
+
     /// Adds a help line to the first problem.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> CallError {
@@ -103,6 +111,12 @@ impl CallError {
 impl From<Diagnostic> for CallError {
     fn from(problem: Diagnostic) -> Self {
         CallError(vec![problem])
+    }
+}
+
+impl From<Box<Diagnostic>> for CallError {
+    fn from(problem: Box<Diagnostic>) -> Self {
+        CallError(vec![*problem])
     }
 }
 
@@ -122,20 +136,6 @@ pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), C
         Some(unknown) => Err(Diagnostic::error(Kind::Usage, unknown.message)
             .help(unknown.help)
             .into()),
-    }
-}
-
-/// Describes an I/O error in words that are the same on every system.
-pub fn reason(why: &std::io::Error) -> &'static str {
-    match why.kind() {
-        std::io::ErrorKind::NotFound => "there is no such file",
-        std::io::ErrorKind::PermissionDenied => "permission denied",
-        std::io::ErrorKind::IsADirectory => "it is a folder",
-        std::io::ErrorKind::NotADirectory => "a part of the path is not a folder",
-        std::io::ErrorKind::AlreadyExists => "a file with this name already exists",
-        std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => "the disk is full",
-        std::io::ErrorKind::FileTooLarge => "the system allows no file of this size",
-        _ => "the system reports an error",
     }
 }
 

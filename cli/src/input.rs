@@ -148,7 +148,7 @@ fn name_of(file: &str) -> String {
 
 fn read(given: &str) -> Result<load::Loaded, CallError> {
     let path = Path::new(given);
-    if let Some(builtin) = builtin::find(given).filter(|_| !path.is_file()) {
+    if let Some(builtin) = built_in(given) {
         return Ok(load::load(&builtin.file(), builtin.text.as_bytes(), &names())?);
     }
     let looks_like_path = given.contains(['/', '\\']) || given.ends_with(".ron");
@@ -178,8 +178,7 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
 
 /// Adds the position in the file to a problem that was found after parsing.
 pub fn placed(problem: Diagnostic, given: &str) -> CallError {
-    let embedded = builtin::find(given).filter(|_| !Path::new(given).is_file());
-    let text = match embedded {
+    let text = match built_in(given) {
         Some(builtin) => Ok((builtin.file(), builtin.text.to_owned())),
         None => text(given, Kind::Scenario, load::FILE_BYTES_MAX as u64).map(|text| (given.to_owned(), text)),
     };
@@ -221,15 +220,17 @@ pub fn within(given: &str, kind: Kind, bytes: &[u8], bytes_max: u64) -> Result<(
 
 /// Reads a file with tables or a scenario. Returns `None` for the name of a built-in scenario.
 pub fn tables(given: &str) -> Result<Option<String>, CallError> {
-    let is_builtin = builtin::find(given).is_some() && !Path::new(given).is_file();
-    match is_builtin {
-        true => Ok(None),
-        false => text(given, Kind::Layout, TABLE_BYTES_MAX).map(Some),
-    }
+    let is_file = built_in(given).is_none();
+    is_file.then(|| text(given, Kind::Layout, TABLE_BYTES_MAX)).transpose()
 }
 
 /// Reads and decodes a text file; `-` is standard input.
 pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, CallError> {
     let bytes = bytes(given, kind, bytes_max)?;
     encoding::decode(given, kind, &bytes).map_err(|problem| (*problem).into())
+}
+
+/// Returns the built-in scenario with this name, unless a file has the name.
+pub fn built_in(given: &str) -> Option<&'static Builtin> {
+    builtin::find(given).filter(|_| !Path::new(given).is_file())
 }

@@ -1,7 +1,7 @@
 //! Writes the answer to stdout and messages to stderr. Applies colours, `--ascii` and the width of the terminal. In pipes and
 //! files, the same input gives the same bytes.
 
-use std::fmt::Display;
+use std::fmt::{self, Display};
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,6 +17,7 @@ pub use crate::args::{Format, When};
 use crate::called::as_called;
 use crate::exit::reason;
 use crate::wrap::{stacked, wrap};
+pub use scenarios::input::numbers::{counted, grouped};
 
 /// Whether stdout was closed at the start of the program.
 static STDOUT_CLOSED: AtomicBool = AtomicBool::new(false);
@@ -176,6 +177,16 @@ impl Output {
         self.text("\n");
     }
 
+    /// Lets `write!` stand for [`text`](Self::text), and `writeln!` for [`line`](Self::line).
+    pub fn write_fmt(&mut self, text: fmt::Arguments<'_>) {
+        let text = text.to_string();
+        if text.ends_with('\n') {
+            self.line(text)
+        } else {
+            self.text(text)
+        }
+    }
+
     /// Whether lines are wrapped to the width of a terminal.
     pub fn wraps(&self) -> bool {
         self.width.is_some()
@@ -200,6 +211,12 @@ impl Output {
             }
             self.line(line);
         }
+    }
+
+    /// Writes aligned columns below a head.
+    pub fn table(&mut self, head: &[&str], rows: impl IntoIterator<Item = Vec<String>>) {
+        let head = head.iter().map(|word| (*word).to_owned()).collect();
+        self.columns(&std::iter::once(head).chain(rows).collect::<Vec<_>>());
     }
 
     /// Writes a list whose rows end with a sentence. On a terminal that is too narrow, sentences have lines of their own.
@@ -343,24 +360,6 @@ fn ascii(text: &str) -> String {
     out
 }
 
-/// Formats `1967560` as `1,967,560`.
-pub fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (at, digit) in digits.char_indices() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
-}
-
-/// Formats `1 event` or `2 events`.
-pub fn counted(number: u64, one: &str) -> String {
-    format!("{} {one}{}", grouped(number), if number == 1 { "" } else { "s" })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -377,18 +376,6 @@ mod tests {
         assert_eq!(
             without_controls(text(), Color::Ansi),
             "\u{1b}[1;31mred\u{1b}[0m\t?]0;title??\n"
-        );
-    }
-
-    #[test]
-    fn large_numbers_are_grouped_by_thousands() {
-        assert_eq!(
-            (grouped(7), grouped(1_000), grouped(1_967_560)),
-            ("7".into(), "1,000".into(), "1,967,560".into())
-        );
-        assert_eq!(
-            (counted(1, "run"), counted(2_000, "run")),
-            ("1 run".into(), "2,000 runs".into())
         );
     }
 }

@@ -12,31 +12,19 @@ use scenarios::input::quote::quoted;
 use scenarios::scenario::load::to_ron;
 use scenarios::trace::write_whole;
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::Call;
 use crate::args::Autopsy;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::Format;
+use crate::output::Output;
+use crate::report::{self, Report, sparse};
 use crate::{input, interrupt, traces};
 
 /// Lines of each part of an answer without `--all`.
 const LINES_MAX: usize = 20;
 /// The interval at which a watch looks for new records.
 const INTERVAL: Duration = Duration::from_millis(200);
-
-#[derive(Serialize)]
-struct Json<'a, T> {
-    schema: &'static str,
-    #[serde(flatten)]
-    content: &'a T,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    saved: Option<&'a Saved>,
-    /// The incident as the text of a scenario, for the page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    scenario: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    exit: Option<u8>,
-}
 
 #[derive(Serialize)]
 struct Saved {
@@ -72,29 +60,44 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> Ended {
         Verdict::Degraded | Verdict::Offline | Verdict::Stuck => Exit::Unexpected,
         Verdict::AtRisk | Verdict::MaybeLost | Verdict::Lost => Exit::Unexpected,
     };
-    // Prints before it writes files, so that a write error does not lose the answer.
-    if call.out.format == Format::Human {
-        call.out
-            .text(answer.text(if args.all { usize::MAX } else { LINES_MAX }));
+    let saved = args.save.as_deref().map(|folder| save(&history, &answer, args, folder));
+    let saved = saved.transpose();
+    let examined = Examined {
+        args,
+        history: &history,
+        answer: &answer,
+        saved: saved.as_ref().ok().and_then(Option::as_ref),
+    };
+    // A write error does not lose the answer.
+    call.answer(&examined, saved.as_ref().err().map_or(exit, CallError::exit))?;
+    saved.map(|_| exit)
+}
+
+/// The answer, and the files of `--save`.
+struct Examined<'a> {
+    args: &'a Autopsy,
+    history: &'a History,
+    answer: &'a Answer,
+    saved: Option<&'a Saved>,
+}
+
+impl Report for Examined<'_> {
+    const SCHEMA: &'static str = "sim.autopsy/1";
+
+    fn text(&self, out: &mut Output) {
+        out.text(self.answer.text(if self.args.all { usize::MAX } else { LINES_MAX }));
+        if let Some(saved) = self.saved {
+            print_saved(out, saved);
+        }
     }
-    let saved = args
-        .save
-        .as_deref()
-        .map(|folder| save(&history, &answer, args, folder))
-        .transpose()?;
-    match (call.out.format, &saved) {
-        (Format::Human, Some(saved)) => print_saved(call, saved),
-        (Format::Human, None) => {}
-        (Format::Json | Format::Jsonl, saved) => call.out.json(&Json {
-            schema: "sim.autopsy/1",
-            content: &answer,
-            saved: saved.as_ref(),
-            scenario: (Incident::of(&history, &answer, args.partition.as_deref()).ok())
-                .map(|incident| to_ron(&incident.scenario)),
-            exit: Some(exit.code()),
-        }),
+
+    fn json(&self) -> Value {
+        let incident = Incident::of(self.history, self.answer, self.args.partition.as_deref());
+        let mut json = json!(self.answer);
+        json["saved"] = json!(self.saved);
+        json["scenario"] = json!(incident.ok().map(|incident| to_ron(&incident.scenario)));
+        sparse(&["saved", "scenario"], json)
     }
-    Ok(exit)
 }
 
 fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Result<Saved, CallError> {
@@ -102,16 +105,15 @@ fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Res
         Some(name) => CallError::io(format!("the files do not show the state of a partition `{name}`")),
         None => why.into(),
     })?;
-    let refused = |problem: Box<Diagnostic>| CallError::from(*problem);
-    let (played, differs) = incident.play().map_err(refused)?;
+    let (played, differs) = incident.play()?;
     std::fs::create_dir_all(folder)
         .map_err(|why| CallError::io(format!("cannot write {folder}: {}", input::reason(&why))))?;
     let file = |name: &str| format!("{}/{name}", folder.trim_end_matches('/'));
     let (before, scenario, trace) = (file("before.ron"), file("incident.ron"), file("incident.trace.ron"));
     // The trace comes first: a folder with another incident is refused before any of its files is replaced.
-    traces::save_as(&played.trace().map_err(refused)?, &trace)?;
-    write_whole(Path::new(&before), &to_ron(&incident.before)).map_err(refused)?;
-    write_whole(Path::new(&scenario), &to_ron(&incident.scenario)).map_err(refused)?;
+    traces::save_as(&played.trace()?, &trace)?;
+    write_whole(Path::new(&before), &to_ron(&incident.before))?;
+    write_whole(Path::new(&scenario), &to_ron(&incident.scenario))?;
     let question = match played.violation {
         Some(_) => String::new(),
         None => format!(" --why controller.{}.leader", incident.partition),
@@ -126,18 +128,14 @@ fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Res
     })
 }
 
-fn print_saved(call: &mut Call<'_>, saved: &Saved) {
+fn print_saved(out: &mut Output, saved: &Saved) {
     let fit = saved.differs.as_deref().unwrap_or("the model reaches the same end");
-    call.out.line(format_args!("\nSaved {}: {fit}.", saved.partition));
-    call.out
-        .line(format_args!("  events      sim run {}", quoted(&saved.scenario)));
-    call.out
-        .line(format_args!("  diagram     sim report {}", quoted(&saved.trace)));
+    out.line(format_args!("\nSaved {}: {fit}.", saved.partition));
+    out.line(format_args!("  events      sim run {}", quoted(&saved.scenario)));
+    out.line(format_args!("  diagram     sim report {}", quoted(&saved.trace)));
     let trace = quoted(&saved.trace);
-    call.out
-        .line(format_args!("  cause       sim explain {trace}{}", saved.question));
-    call.out
-        .line(format_args!("  what if     sim branch {trace} --at label:question"));
+    out.line(format_args!("  cause       sim explain {trace}{}", saved.question));
+    out.line(format_args!("  what if     sim branch {trace} --at label:question"));
 }
 
 /// Prints each new danger until Ctrl-C.
@@ -153,7 +151,7 @@ fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> Ended {
     }
     call.out.hint("watching the metadata log; Ctrl-C ends it");
     while !interrupt::asked() {
-        dangers.iter().for_each(|danger| print_danger(call, danger));
+        dangers.iter().for_each(|danger| report::print(call.out, danger, None));
         call.out.flush();
         if call.out.failure().is_some() {
             return Ok(Exit::Unusable);
@@ -167,18 +165,15 @@ fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> Ended {
     Ok(Exit::Interrupted)
 }
 
-fn print_danger(call: &mut Call<'_>, danger: &Danger) {
-    match call.out.format {
-        Format::Human => call
-            .out
-            .verbatim(format_args!("{}  {}\n", danger.time, danger.sentence)),
-        Format::Json | Format::Jsonl => call.out.json(&Json {
-            schema: "sim.autopsy.danger/1",
-            content: danger,
-            saved: None,
-            scenario: None,
-            exit: None,
-        }),
+impl Report for Danger {
+    const SCHEMA: &'static str = "sim.autopsy.danger/1";
+
+    fn text(&self, out: &mut Output) {
+        out.verbatim(format_args!("{}  {}\n", self.time, self.sentence));
+    }
+
+    fn json(&self) -> Value {
+        json!(self)
     }
 }
 

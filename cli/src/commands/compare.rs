@@ -4,19 +4,22 @@ use std::collections::BTreeSet;
 
 use models::config::Pace;
 use scenarios::compare::{
-    Account, Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow, played, steps_apart, under_preset,
+    Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow, played, steps_apart, under_preset,
 };
+use scenarios::input::numbers::seconds;
 use scenarios::losses::{Loss, LostRecord, State, gone, names};
 use scenarios::player::{Options, Until};
 use scenarios::scenario::schema::Scenario;
 use scenarios::trace::TraceFile;
-use serde::Serialize;
+use serde_json::{Value, json};
 use sim_core::Span;
 
 use super::{Call, describe, replay};
 use crate::args::{Compare, ControlPlane};
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, counted};
+use crate::output::Output;
+use crate::output::counted;
+use crate::report::{Report, each, sparse};
 use crate::{crash, input, overrides, traces};
 
 /// The steps to run under each set of rules.
@@ -73,11 +76,16 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
         Experiment::Script(_) if args.control.is_empty() => acts_apart(&sides, Counted::All),
         Experiment::Script(_) => acts_apart(&sides, Counted::Served),
     };
-    match call.out.format {
-        Format::Human => human(call, args, &experiment, &sides, &differ),
-        Format::Json | Format::Jsonl => json(call, args, &experiment, &sides, &differ),
-    }
-    Ok(Exit::Expected)
+    let (experiment, sides) = (&experiment, &sides);
+    call.answer(
+        &Compared {
+            args,
+            experiment,
+            sides,
+            differ,
+        },
+        Exit::Expected,
+    )
 }
 
 /// Reads the trace. This build need not repeat all of it, because each side runs only the steps that its rules allow.
@@ -158,49 +166,90 @@ fn variants(
     Ok(variants)
 }
 
-fn human(call: &mut Call<'_>, args: &Compare, experiment: &Experiment, sides: &[Side], differ: &[Difference<'_>]) {
-    let what = match experiment {
-        Experiment::Trace(trace) => {
-            let steps = counted(trace.steps.len() as u64, "step");
-            format!("{steps} of a trace of {}", trace.scenario.name)
+/// The sides of an experiment, and the places where they differ.
+struct Compared<'c> {
+    args: &'c Compare,
+    experiment: &'c Experiment,
+    sides: &'c [Side],
+    differ: Vec<Difference<'c>>,
+}
+
+impl Report for Compared<'_> {
+    const SCHEMA: &'static str = "sim.compare/1";
+
+    fn text(&self, out: &mut Output) {
+        let Compared {
+            args,
+            experiment,
+            sides,
+            differ,
+        } = self;
+        let what = match experiment {
+            Experiment::Trace(trace) => {
+                let steps = counted(trace.steps.len() as u64, "step");
+                format!("{steps} of a trace of {}", trace.scenario.name)
+            }
+            Experiment::Script(scenario) => format!("{}, seed {}", scenario.name, args.seed.unwrap_or(0)),
+        };
+        let rules = if args.control.is_empty() {
+            "sets of rules"
+        } else {
+            "control planes"
+        };
+        out.line(format_args!("{what}, under {} {rules}", sides.len()));
+        if !args.control.is_empty() {
+            let presets = sides
+                .iter()
+                .map(|side| vec![format!("  {}", side.name), format!("preset {}", side.preset)]);
+            out.columns(&presets.collect::<Vec<_>>());
         }
-        Experiment::Script(scenario) => format!("{}, seed {}", scenario.name, args.seed.unwrap_or(0)),
-    };
-    let rules = if args.control.is_empty() {
-        "sets of rules"
-    } else {
-        "control planes"
-    };
-    call.out.line(format_args!("{what}, under {} {rules}", sides.len()));
-    if !args.control.is_empty() {
-        let presets = sides
+        for difference in differ.iter().take(args.rows) {
+            place(out, sides, difference, args.rows);
+        }
+        if differ.is_empty() {
+            out.line("\nNo difference.");
+        } else if differ.len() > args.rows {
+            let more = counted((differ.len() - args.rows) as u64, "more place");
+            out.line(format_args!("\n{more} that differ: --rows shows them."));
+        }
+        if !args.control.is_empty() {
+            accounts(out, sides);
+        }
+        out.line("");
+        let rows: Vec<Vec<String>> = sides
             .iter()
-            .map(|side| vec![format!("  {}", side.name), format!("preset {}", side.preset)]);
-        call.out.columns(&presets.collect::<Vec<_>>());
+            .map(|side| vec![side.name.clone(), verdict(side)])
+            .collect();
+        out.columns(&rows);
+        lost(out, sides);
     }
-    for difference in differ.iter().take(args.rows) {
-        place(call, sides, difference, args.rows);
+
+    fn json(&self) -> Value {
+        let line = |row: &&Row| match row.time {
+            Some(time) => format!("{}  {}", seconds(time), row.text),
+            None => row.text.clone(),
+        };
+        let cell =
+            |rows: &Vec<&Row>| json!((!rows.is_empty()).then(|| rows.iter().map(line).collect::<Vec<_>>().join("\n")));
+        let difference = |place: &Difference<'_>| json!({ "step": place.step(), "cells": each(&place.cells, cell) });
+        json!({
+            "input": self.args.input,
+            "kind": match self.experiment {
+                Experiment::Trace(trace) if trace.pace() == Pace::Free => "trace",
+                Experiment::Trace(_) => "trace with a clock",
+                Experiment::Script(_) => "script",
+            },
+            "rules": each(self.sides, |side| json!(side.name)),
+            "presets": each(self.sides, |side| json!(side.preset)),
+            "first_difference": self.differ.first().map(Difference::step),
+            "differences": each(&self.differ, difference),
+            "verdicts": each(self.sides, |side| side_json(self.args, side)),
+        })
     }
-    if differ.is_empty() {
-        call.out.line("\nNo difference.");
-    } else if differ.len() > args.rows {
-        let more = counted((differ.len() - args.rows) as u64, "more place");
-        call.out.line(format_args!("\n{more} that differ: --rows shows them."));
-    }
-    if !args.control.is_empty() {
-        accounts(call, sides);
-    }
-    call.out.line("");
-    let rows: Vec<Vec<String>> = sides
-        .iter()
-        .map(|side| vec![side.name.clone(), verdict(side)])
-        .collect();
-    call.out.columns(&rows);
-    lost(call, sides);
 }
 
 /// Prints the acknowledged records that consumers cannot read at the end, once if all sides lose the same.
-fn lost(call: &mut Call<'_>, sides: &[Side]) {
+fn lost(out: &mut Output, sides: &[Side]) {
     let records = |side: &Side| -> BTreeSet<LostRecord> {
         let gone = side.losses.iter().filter(|loss| loss.state == State::Gone);
         gone.flat_map(|loss| loss.records.iter().cloned()).collect()
@@ -211,7 +260,7 @@ fn lost(call: &mut Call<'_>, sides: &[Side]) {
     if sides.iter().all(|side| side.losses.is_empty()) {
         return;
     }
-    call.out.line("");
+    out.line("");
     let common = records(first);
     let is_common = !common.is_empty() && others.iter().all(|side| records(side) == common);
     if is_common {
@@ -221,7 +270,7 @@ fn lost(call: &mut Call<'_>, sides: &[Side]) {
             count => format!("the same {count} acknowledged records"),
         };
         let names = names(&common.into_iter().collect::<Vec<_>>());
-        call.out.line(format_args!("{all} lose {which}: {names}"));
+        out.line(format_args!("{all} lose {which}: {names}"));
     }
     let mut rows = Vec::new();
     for side in sides {
@@ -232,23 +281,23 @@ fn lost(call: &mut Call<'_>, sides: &[Side]) {
             rows.push(vec![std::mem::take(&mut name).to_owned(), line]);
         }
     }
-    call.out.columns(&rows);
+    out.columns(&rows);
 }
 
 /// Prints the rows of each side at a place where they differ, at most `most` for each side.
-fn place(call: &mut Call<'_>, sides: &[Side], difference: &Difference<'_>, most: usize) {
+fn place(out: &mut Output, sides: &[Side], difference: &Difference<'_>, most: usize) {
     let timed = difference.cells.iter().flatten().any(|row| row.time.is_some());
     let heading = match difference.after {
         Some(row) => format!("after: {}", row.text),
         None if timed => "at the beginning".to_owned(),
         None => format!("step {}", difference.step()),
     };
-    call.out.line(format_args!("\n{heading}"));
+    out.line(format_args!("\n{heading}"));
     let width = sides.iter().map(|side| side.name.len()).max().unwrap_or(0);
     for (side, rows) in sides.iter().zip(&difference.cells) {
         let mut name = side.name.as_str();
         let mut line = |text: &str| {
-            call.out.line(format_args!("  {name:<width$}  {text}"));
+            out.line(format_args!("  {name:<width$}  {text}"));
             name = "";
         };
         for row in rows.iter().take(most) {
@@ -266,17 +315,15 @@ fn place(call: &mut Call<'_>, sides: &[Side], difference: &Difference<'_>, most:
 }
 
 /// Prints the steps, messages and time of each control plane, and how long partitions had no leader.
-fn accounts(call: &mut Call<'_>, sides: &[Side]) {
-    call.out.line("");
-    let head = ["control", "steps", "messages", "time"].map(str::to_owned).to_vec();
+fn accounts(out: &mut Output, sides: &[Side]) {
+    out.line("");
     let taken = sides.iter().filter_map(|side| Some((side, side.account.as_ref()?)));
     let rows = taken.clone().map(|(side, account)| {
         let (steps, messages) = (account.steps.to_string(), account.messages.to_string());
         vec![side.name.clone(), steps, messages, seconds(account.time)]
     });
-    let rows: Vec<Vec<String>> = std::iter::once(head).chain(rows).collect();
-    call.out.columns(&rows);
-    call.out.line("\nwithout a working leader");
+    out.table(&["control", "steps", "messages", "time"], rows);
+    out.line("\nwithout a working leader");
     let mut windows: Vec<Vec<String>> = Vec::new();
     for (side, account) in taken {
         for outage in &account.outages {
@@ -291,12 +338,7 @@ fn accounts(call: &mut Call<'_>, sides: &[Side]) {
             windows.push(vec![side.name.clone(), "never".to_owned()]);
         }
     }
-    call.out.columns(&windows);
-}
-
-fn seconds(time: Span) -> String {
-    let ms = time.as_us() / 1_000;
-    format!("{}.{:03}s", ms / 1_000, ms % 1_000)
+    out.columns(&windows);
 }
 
 /// Describes the result of a side.
@@ -321,117 +363,33 @@ fn verdict(side: &Side) -> String {
     text
 }
 
-#[derive(Serialize)]
-struct Json<'c> {
-    schema: &'static str,
-    input: &'c str,
-    kind: &'static str,
-    rules: Vec<&'c str>,
-    presets: Vec<&'c str>,
-    first_difference: Option<usize>,
-    differences: Vec<JsonRow>,
-    verdicts: Vec<JsonVerdict<'c>>,
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct JsonRow {
-    step: usize,
-    cells: Vec<Option<String>>,
-}
-
-#[derive(Serialize)]
-struct JsonVerdict<'c> {
-    rules: &'c str,
-    verdict: &'static str,
-    property: Option<&'static str>,
-    step: Option<usize>,
-    reason: Option<&'c str>,
-    impossible: &'c [usize],
-    /// Acknowledged records that consumers cannot read at the end.
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    losses: &'c [Loss],
-    #[serde(skip_serializing_if = "Option::is_none")]
-    account: Option<JsonAccount<'c>>,
-}
-
-/// The cost of a control plane, for `--control`.
-#[derive(Serialize)]
-struct JsonAccount<'c> {
-    steps: usize,
-    messages: usize,
-    time_us: u64,
-    outages: Vec<JsonOutage<'c>>,
-}
-
-#[derive(Serialize)]
-struct JsonOutage<'c> {
-    partition: &'c str,
-    from_us: u64,
-    to_us: Option<u64>,
-}
-
-impl<'c> JsonAccount<'c> {
-    fn of(account: &'c Account) -> Self {
-        let outage = |outage: &'c Unserved| JsonOutage {
-            partition: &outage.partition,
-            from_us: outage.from.as_us(),
-            to_us: outage.to.map(Span::as_us),
-        };
-        Self {
-            steps: account.steps,
-            messages: account.messages,
-            time_us: account.time.as_us(),
-            outages: account.outages.iter().map(outage).collect(),
-        }
-    }
-}
-
-fn json(call: &mut Call<'_>, args: &Compare, experiment: &Experiment, sides: &[Side], differ: &[Difference<'_>]) {
-    let line = |row: &&Row| match row.time {
-        Some(time) => format!("{}  {}", seconds(time), row.text),
-        None => row.text.clone(),
-    };
-    let cell = |rows: &Vec<&Row>| (!rows.is_empty()).then(|| rows.iter().map(line).collect::<Vec<_>>().join("\n"));
-    let rows = differ.iter().map(|difference| JsonRow {
-        step: difference.step(),
-        cells: difference.cells.iter().map(cell).collect(),
+fn side_json(args: &Compare, side: &Side) -> Value {
+    let violation = side.violation.as_ref();
+    let account = side
+        .account
+        .as_ref()
+        .filter(|_| !args.control.is_empty())
+        .map(|account| {
+            let outages = each(
+                &account.outages,
+                |Unserved {
+                     partition, from, to, ..
+                 }| {
+                    json!({ "partition": partition, "from_us": from.as_us(), "to_us": to.map(Span::as_us) })
+                },
+            );
+            let time = account.time.as_us();
+            json!({ "steps": account.steps, "messages": account.messages, "time_us": time, "outages": outages })
+        });
+    let json = json!({
+        "rules": side.name,
+        "verdict": if violation.is_some() { "violated" } else { "none-found" },
+        "property": violation.map(|(_, violation)| violation.property),
+        "step": violation.map(|(step, _)| step),
+        "reason": violation.map(|(_, violation)| &violation.failure.reason),
+        "impossible": side.impossible,
+        "losses": side.losses,
+        "account": account,
     });
-    let rows: Vec<JsonRow> = rows.collect();
-    let verdicts = sides.iter().map(|side| JsonVerdict {
-        rules: &side.name,
-        verdict: if side.violation.is_some() {
-            "violated"
-        } else {
-            "none-found"
-        },
-        property: side.violation.as_ref().map(|(_, violation)| violation.property),
-        step: side.violation.as_ref().map(|(step, _)| *step),
-        reason: side
-            .violation
-            .as_ref()
-            .map(|(_, violation)| violation.failure.reason.as_str()),
-        impossible: &side.impossible,
-        losses: &side.losses,
-        account: side
-            .account
-            .as_ref()
-            .filter(|_| !args.control.is_empty())
-            .map(JsonAccount::of),
-    });
-    call.out.json(&Json {
-        schema: "sim.compare/1",
-        input: &args.input,
-        kind: match experiment {
-            Experiment::Trace(trace) if trace.pace() == Pace::Free => "trace",
-            Experiment::Trace(_) => "trace with a clock",
-            Experiment::Script(_) => "script",
-        },
-        rules: sides.iter().map(|side| side.name.as_str()).collect(),
-        presets: sides.iter().map(|side| side.preset.as_str()).collect(),
-        first_difference: rows.first().map(|row| row.step),
-        differences: rows,
-        verdicts: verdicts.collect(),
-        exit: 0,
-    });
+    sparse(&["losses", "account"], json)
 }

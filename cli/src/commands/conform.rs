@@ -2,20 +2,22 @@
 
 use std::path::Path;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use scenarios::builtin;
 use scenarios::conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
 use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
 use scenarios::input::spelling::did_you_mean;
 use scenarios::recording::{Recording, RecordingError};
+use serde_json::Value;
 
 use super::Call;
 use crate::args::Conform;
 use crate::exit::{CallError, Ended, Exit};
+use crate::jobs::in_parallel;
 use crate::kind::File;
-use crate::output::Format;
+use crate::output::Output;
 use crate::progress::Progress;
+use crate::report;
 use crate::{crash, input, interrupt};
 
 /// Maximum size of a recording in bytes.
@@ -48,16 +50,35 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
         return Ok(Exit::Interrupted);
     }
     let report = Report { files: reports };
-    match call.out.format {
-        Format::Json | Format::Jsonl => call.out.text(report.json()),
-        Format::Human if args.explain => explain(call, &read, &report),
-        Format::Human => call.out.text(report.human()),
-    }
-    Ok(if report.exit_code() == 0 {
+    let exit = if report.exit_code() == 0 {
         Exit::Expected
     } else {
         Exit::Unexpected
-    })
+    };
+    let explained = args.explain.then_some(read.as_slice());
+    call.answer(&Conformed { report, explained }, exit)
+}
+
+/// The cells of all recordings.
+struct Conformed<'r> {
+    report: Report,
+    /// The recordings, if the text shows their lines.
+    explained: Option<&'r [Read<'r>]>,
+}
+
+impl report::Report for Conformed<'_> {
+    const SCHEMA: &'static str = "sim.conform/1";
+
+    fn text(&self, out: &mut Output) {
+        match self.explained {
+            Some(read) => explain(out, read, &self.report),
+            None => out.text(self.report.human()),
+        }
+    }
+
+    fn json(&self) -> Value {
+        serde_json::from_str(&self.report.json()).expect("the library writes JSON")
+    }
 }
 
 /// Reads all files. Returns an error if one of them is not a recording, so that the command runs none of them.
@@ -104,27 +125,16 @@ fn text(given: &str) -> Result<String, CallError> {
 
 /// Returns the reports in the order of the files. Several threads share the work.
 fn reports(call: &Call<'_>, read: &[Read<'_>], only: &Kinds) -> Vec<FileReport> {
-    let next = AtomicUsize::new(0);
-    let done = Mutex::new(vec![None; read.len()]);
-    let progress = Mutex::new(Progress::new(call.settings.talk));
-    std::thread::scope(|scope| {
-        for _ in 0..call.settings.jobs().min(read.len()) {
-            scope.spawn(|| {
-                loop {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    let Some(one) = read.get(at).filter(|_| !interrupt::asked()) else {
-                        return;
-                    };
-                    crash::working_on(one.file.to_owned());
-                    let report = report(one, only);
-                    done.lock().expect("no thread panics while it holds the reports")[at] = Some(report);
-                    let mut progress = progress.lock().expect("progress does not panic");
-                    progress.tick(|_| format!("{} of {} recordings", at + 1, read.len()));
-                }
-            });
-        }
+    let progress = Mutex::new((Progress::new(call.settings.talk), 0));
+    let reports = in_parallel(read, call.settings.jobs(), |one| {
+        crash::working_on(one.file.to_owned());
+        let report = report(one, only);
+        let (progress, done) = &mut *progress.lock().expect("progress does not panic");
+        *done += 1;
+        progress.tick(|_| format!("{done} of {} recordings", read.len()));
+        report
     });
-    done.into_inner().expect("as above").into_iter().flatten().collect()
+    reports.into_iter().flatten().collect()
 }
 
 /// Repeats one recording. Every cell differs if the model cannot represent the cluster.
@@ -139,32 +149,30 @@ fn report(read: &Read<'_>, only: &Kinds) -> FileReport {
 }
 
 /// Prints the first difference of each file with the surrounding lines of the recording.
-fn explain(call: &mut Call<'_>, read: &[Read<'_>], report: &Report) {
+fn explain(out: &mut Output, read: &[Read<'_>], report: &Report) {
     for (one, file) in read.iter().zip(&report.files) {
         let Some(first) = file.first_line() else {
-            call.out
-                .line(format_args!("{}   all {} cells are equal\n", file.file, file.cells));
+            out.line(format_args!("{}   all {} cells are equal\n", file.file, file.cells));
             continue;
         };
-        call.out
-            .line(format_args!("{}   first difference in line {first}", file.file));
-        call.out.line("");
+        out.line(format_args!("{}   first difference in line {first}", file.file));
+        out.line("");
         let from = first.saturating_sub(LINES_AROUND).max(1);
         for (line, number) in one.text.lines().zip(1..).skip(from - 1).take(2 * LINES_AROUND + 1) {
             let mark = if number == first { '>' } else { ' ' };
-            call.out.line(format_args!(" {mark}{number:>5}  {line}"));
+            out.line(format_args!(" {mark}{number:>5}  {line}"));
             for difference in file.differ.iter().filter(|difference| difference.line == number) {
                 let got = difference.got.as_deref().unwrap_or("(not understood)");
-                call.out.line(format_args!(
+                out.line(format_args!(
                     "        {}: expected {}, got {got}",
                     difference.what, difference.expected
                 ));
             }
             for unknown in file.not_understood.iter().filter(|unknown| unknown.line == number) {
-                call.out.line(format_args!("        not understood: {}", unknown.why));
+                out.line(format_args!("        not understood: {}", unknown.why));
             }
         }
-        call.out.line("");
+        out.line("");
     }
 }
 

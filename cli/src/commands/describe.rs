@@ -2,10 +2,9 @@
 
 use models::World;
 use models::config::Pace;
-use models::state::slots::Value;
+use models::state::slots;
 use models::terms::ids::BrokerId;
 use scenarios::build::{Built, build};
-use scenarios::builtin;
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::input::quote::quoted;
 use scenarios::input::time_span::TimeSpan;
@@ -16,7 +15,6 @@ use scenarios::tools::describe::{Filter, describe};
 use scenarios::tools::edition::Dialect;
 use scenarios::tools::pasted::{Table, differences};
 use scenarios::view::{Seen, View, dialect, quorum_text};
-use serde::Serialize;
 use sim_core::Span;
 
 use super::Call;
@@ -24,14 +22,16 @@ use super::replay;
 use crate::args::Describe;
 use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
-use crate::output::Format;
+use crate::output::Output;
+use crate::report::{Report, sparse};
 use crate::{input, pasted, place, traces};
 use checker::narrate::LogsView;
+use serde_json::{Value, json};
 
 /// A state of a cluster.
 struct State {
     built: Built,
-    values: Vec<Value>,
+    values: Vec<slots::Value>,
     given: Option<Given>,
     /// Set if this build does not repeat the whole trace.
     partial: Option<Partial>,
@@ -63,55 +63,60 @@ pub fn run(call: &mut Call<'_>, args: &Describe) -> Ended {
         (None, Some(other)) if differs && is_file(other) => Exit::Unexpected,
         (None, _) => Exit::Expected,
     };
-    if call.out.format != Format::Human {
-        call.out.json(&Json {
-            schema: "sim.describe/1",
-            input: &args.input,
-            text: &shown,
-            at: state.partial.as_ref().map(|partial| partial.shown),
+    let partial = state.partial.as_ref();
+    let ended = call.answer(
+        &Described {
+            args,
+            shown,
+            partial,
             changes,
-            exit: exit.code(),
-        });
-        end(call, &state);
-        return Ok(exit);
-    }
-    if let Some(Partial { asked, shown, .. }) = state.partial.as_ref().filter(|partial| partial.shown < partial.asked) {
-        call.out.line(format_args!(
-            "after step {shown}, the last step that this build reproduces, not {asked}"
-        ));
-    }
-    call.out.text(&shown);
-    if let (Some(changes), Some(other)) = (changes, &args.against) {
-        call.out.line(format_args!("\nagainst {other}"));
-        if changes.is_empty() {
-            call.out.line("  no difference");
-        }
-        changes
-            .iter()
-            .for_each(|change| call.out.line(format_args!("  {change}")));
-    }
-    end(call, &state);
-    Ok(exit)
+        },
+        exit,
+    );
+    call.out
+        .problems(partial.map(|partial| partial.problem.clone()).as_slice());
+    ended
 }
 
-/// Prints the first difference between the trace and this build, if there is one.
-fn end(call: &mut Call<'_>, state: &State) {
-    if let Some(partial) = &state.partial {
-        call.out.problems(std::slice::from_ref(&partial.problem));
-    }
-}
-
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
-    input: &'a str,
-    text: &'a str,
-    /// The step after which the state is shown. Set if this build does not repeat the whole trace.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    at: Option<usize>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+/// A table, with its differences from another one.
+struct Described<'a> {
+    args: &'a Describe,
+    shown: String,
+    partial: Option<&'a Partial>,
     changes: Option<Vec<String>>,
-    exit: u8,
+}
+
+impl Report for Described<'_> {
+    const SCHEMA: &'static str = "sim.describe/1";
+
+    fn text(&self, out: &mut Output) {
+        if let Some(Partial { asked, shown, .. }) = self.partial.filter(|partial| partial.shown < partial.asked) {
+            writeln!(
+                out,
+                "after step {shown}, the last step that this build reproduces, not {asked}"
+            );
+        }
+        out.text(&self.shown);
+        if let (Some(changes), Some(other)) = (&self.changes, &self.args.against) {
+            writeln!(out, "\nagainst {other}");
+            if changes.is_empty() {
+                out.line("  no difference");
+            }
+            changes.iter().for_each(|change| writeln!(out, "  {change}"));
+        }
+    }
+
+    fn json(&self) -> Value {
+        let at = self.partial.map(|partial| partial.shown);
+        let mut json = sparse(
+            &["at"],
+            json!({ "input": self.args.input, "text": self.shown, "at": at }),
+        );
+        if let Some(changes) = &self.changes {
+            json["changes"] = json!(changes);
+        }
+        json
+    }
 }
 
 fn is_file(place: &str) -> bool {
@@ -199,7 +204,7 @@ pub fn is_trace(given: &str) -> bool {
     if given == "-" || given.ends_with(".trace.ron") {
         return true;
     }
-    let embedded = builtin::find(given).is_some() && !std::path::Path::new(given).is_file();
+    let embedded = input::built_in(given).is_some();
     let has_field = |text: String| text.contains("\n    rules_revision:");
     !embedded && input::text(given, Kind::Trace, traces::BYTES_MAX).is_ok_and(has_field)
 }

@@ -4,39 +4,15 @@ use checker::cluster::Cluster;
 use checker::search::drawing::Drawing;
 use models::config::Pace;
 use scenarios::build::build;
-use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::{Call, check};
 use crate::args::{Graph, To};
 use crate::exit::{Ended, Exit};
 use crate::input;
+use crate::output::Output;
 use crate::output::{Format, counted};
-
-#[derive(Serialize)]
-struct Json<'d> {
-    schema: &'static str,
-    what: &'static str,
-    initial: usize,
-    nodes: Vec<JsonNode<'d>>,
-    edges: Vec<JsonEdge<'d>>,
-    cut: usize,
-}
-
-#[derive(Serialize)]
-struct JsonNode<'d> {
-    id: usize,
-    depth: usize,
-    violates: &'d [&'static str],
-    dead_end: bool,
-}
-
-#[derive(Serialize)]
-struct JsonEdge<'d> {
-    from: usize,
-    to: usize,
-    action: &'d str,
-    violates: &'d [&'static str],
-}
+use crate::report::{Report, each};
 
 /// Draws the states of one scenario, or of a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> Ended {
@@ -52,33 +28,28 @@ pub fn run(call: &mut Call<'_>, args: &Graph) -> Ended {
             args.max_nodes
         ));
     }
-    match (args.to, call.out.format) {
-        (To::Dot, Format::Human) => call.out.verbatim(drawing.to_dot()),
-        (To::Dot | To::Json, _) => call.out.json(&json(&drawing)),
+    if args.to == To::Json {
+        call.out.format = Format::Json;
     }
-    Ok(Exit::Expected)
+    call.answer(&drawing, Exit::Expected)
 }
 
-/// Returns a drawing for JSON output.
-pub fn json(drawing: &Drawing) -> impl Serialize + '_ {
-    let nodes = drawing.nodes.iter().enumerate().map(|(id, node)| JsonNode {
-        id,
-        depth: node.depth,
-        violates: &node.violates,
-        dead_end: node.dead_end,
-    });
-    let edges = drawing.edges.iter().map(|edge| JsonEdge {
-        from: edge.from,
-        to: edge.to,
-        action: &edge.action,
-        violates: &edge.violates,
-    });
-    Json {
-        schema: "sim.graph/1",
-        what: "states",
-        initial: drawing.initial,
-        nodes: nodes.collect(),
-        edges: edges.collect(),
-        cut: drawing.cut,
+impl Report for Drawing {
+    const SCHEMA: &'static str = "sim.graph/1";
+
+    fn text(&self, out: &mut Output) {
+        out.verbatim(self.to_dot());
+    }
+
+    fn json(&self) -> Value {
+        let nodes = each(
+            self.nodes.iter().enumerate(),
+            |(id, node)| json!({ "id": id, "depth": node.depth, "violates": node.violates, "dead_end": node.dead_end }),
+        );
+        let edges = each(
+            &self.edges,
+            |edge| json!({ "from": edge.from, "to": edge.to, "action": edge.action, "violates": edge.violates }),
+        );
+        json!({ "what": "states", "initial": self.initial, "nodes": nodes, "edges": edges, "cut": self.cut })
     }
 }

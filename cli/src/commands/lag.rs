@@ -1,9 +1,7 @@
 //! `sim lag`: decides from tables of a consumer group whether its consumers work.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
-use scenarios::builtin;
 use scenarios::groups::lag::{Commit, Status, evaluate};
 use scenarios::groups::pasted::{Row, Snapshot, read};
 use scenarios::input::diagnostic::{Diagnostic, Kind};
@@ -11,14 +9,16 @@ use scenarios::player::{Entry, Options, Until, play};
 use scenarios::tools::TopicPartition;
 use scenarios::tools::groups::GroupView;
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::Call;
 use crate::args::Lag;
 use crate::exit::{CallError, Ended, Exit};
 use crate::input;
 use crate::kind::File;
-use crate::output::Format;
+use crate::output::Output;
 use crate::pasted::unread;
+use crate::report::Report;
 
 /// Number of commits that count (Burrow: `intervals`).
 const WINDOW: usize = 10;
@@ -60,33 +60,48 @@ pub fn run(call: &mut Call<'_>, args: &Lag) -> Ended {
         true => Exit::Unexpected,
         false => Exit::Expected,
     };
-    if call.out.format != Format::Human {
-        call.out.json(&Json {
-            schema: "sim.lag/1",
-            tables: tables.len(),
-            groups: groups.iter().map(|(name, status)| (*name, status.of_group())).collect(),
-            partitions: &judged,
-            exit: exit.code(),
-        });
-        return Ok(exit);
+    let lags = Lags {
+        tables: tables.len(),
+        groups,
+        partitions: judged,
+    };
+    call.answer(&lags, exit)
+}
+
+/// The status of each group and of each partition.
+struct Lags<'t> {
+    tables: usize,
+    groups: BTreeMap<&'t str, Status>,
+    partitions: Vec<Judged>,
+}
+
+impl Report for Lags<'_> {
+    const SCHEMA: &'static str = "sim.lag/1";
+
+    fn text(&self, out: &mut Output) {
+        for (group, status) in &self.groups {
+            writeln!(out, "{group}   {}", status.of_group());
+            let rows = self.partitions.iter().filter(|row| row.group == *group).map(|row| {
+                let lag = format!("{} -> {}", number(row.lag.0), number(row.lag.1));
+                vec![
+                    format!("  {}", row.partition),
+                    row.status.to_owned(),
+                    number(row.committed),
+                    lag,
+                ]
+            });
+            out.table(&["  partition", "status", "committed", "lag"], rows);
+        }
     }
-    for (group, status) in groups {
-        call.out.line(format_args!("{group}   {}", status.of_group()));
-        let head = ["  partition", "status", "committed", "lag"]
-            .map(str::to_owned)
-            .to_vec();
-        let rows = judged.iter().filter(|row| row.group == group).map(|row| {
-            let (first, last) = (number(row.lag.0), number(row.lag.1));
-            vec![
-                format!("  {}", row.partition),
-                row.status.to_owned(),
-                number(row.committed),
-                format!("{first} -> {last}"),
-            ]
-        });
-        call.out.columns(&[head].into_iter().chain(rows).collect::<Vec<_>>());
+
+    fn json(&self) -> Value {
+        let groups: Value = self
+            .groups
+            .iter()
+            .map(|(name, status)| (*name, status.of_group()))
+            .collect();
+        json!({ "tables": self.tables, "groups": groups, "partitions": self.partitions })
     }
-    Ok(exit)
 }
 
 fn number(number: Option<i64>) -> String {
@@ -158,7 +173,7 @@ fn tables(call: &mut Call<'_>, args: &Lag) -> Result<Vec<(i64, Snapshot)>, CallE
 
 /// Reads a file with tables. Returns `None` for a scenario.
 fn text(given: &str) -> Result<Option<String>, CallError> {
-    if builtin::find(given).is_some() && !Path::new(given).is_file() {
+    if input::built_in(given).is_some() {
         return Ok(None);
     }
     let text = input::text(given, Kind::Layout, BYTES_MAX)?;
@@ -213,13 +228,4 @@ fn snapshot(groups: &[GroupView]) -> Snapshot {
         }
     }
     table
-}
-
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
-    tables: usize,
-    groups: BTreeMap<&'a str, &'static str>,
-    partitions: &'a [Judged],
-    exit: u8,
 }

@@ -11,11 +11,13 @@ use scenarios::builtin::{self, Builtin};
 use scenarios::scenario::event_list::EVENTS;
 use scenarios::scenario::settings::{Release, SETTINGS, Setting, Support};
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::{Call, mutants, spec};
 use crate::args::{Lang, List, Lists};
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::Format;
+use crate::output::Output;
+use crate::report::Report;
 use crate::{input, settings};
 
 /// One item of a list.
@@ -24,16 +26,25 @@ struct Item {
     name: String,
     /// Further columns, between the name and the description.
     #[serde(flatten)]
-    columns: serde_json::Map<String, serde_json::Value>,
+    columns: serde_json::Map<String, Value>,
     about: String,
 }
 
-/// A list in JSON output.
-#[derive(Serialize)]
-struct Listing<'i> {
-    schema: &'static str,
+/// The items of a list.
+struct Listing {
     what: &'static str,
-    items: &'i [Item],
+    items: Vec<Item>,
+    form: Form,
+}
+
+/// The form of a list as text.
+enum Form {
+    /// A row for each item.
+    Rows,
+    /// A row for each column of the only item.
+    Details,
+    /// The column `text` of the only item, unchanged.
+    File,
 }
 
 impl Item {
@@ -46,9 +57,28 @@ impl Item {
     }
 
     fn with(mut self, column: &str, value: impl Into<String>) -> Item {
-        self.columns
-            .insert(column.to_owned(), serde_json::Value::String(value.into()));
+        self.columns.insert(column.to_owned(), Value::String(value.into()));
         self
+    }
+
+    fn row(&self) -> Vec<String> {
+        let columns = self.columns.values().filter_map(Value::as_str);
+        let cells = [self.name.as_str()]
+            .into_iter()
+            .chain(columns)
+            .chain([self.about.as_str()]);
+        cells.map(str::to_owned).collect()
+    }
+
+    fn details(&self) -> Vec<Vec<String>> {
+        let mut rows = vec![vec!["name".to_owned(), self.name.clone()]];
+        rows.push(vec!["meaning".to_owned(), self.about.clone()]);
+        for (key, value) in &self.columns {
+            let mut key = key.replace('_', " ");
+            let lines = value.as_str().unwrap_or_default().lines();
+            rows.extend(lines.map(|line| vec![std::mem::take(&mut key), line.to_owned()]));
+        }
+        rows
     }
 }
 
@@ -57,7 +87,7 @@ pub fn run(call: &mut Call<'_>, args: &List) -> Ended {
     let Some(what) = args.what else { return overview(call) };
     let (word, items) = items(call, what)?;
     match &args.name {
-        None => print(call, word, &items),
+        None => print(call, word, items, Form::Rows),
         Some(name) => {
             let names: Vec<&str> = items.iter().map(|item| item.name.as_str()).collect();
             input::known(&singular(word), word, name, &names)?;
@@ -75,7 +105,7 @@ fn overview(call: &mut Call<'_>) -> Ended {
     let lists = Lists::value_variants().iter().filter_map(ValueEnum::to_possible_value);
     let about = |list: &clap::builder::PossibleValue| list.get_help().map(ToString::to_string).unwrap_or_default();
     let items: Vec<Item> = lists.map(|list| Item::new(list.get_name(), about(&list))).collect();
-    print(call, "lists", &items)
+    print(call, "lists", items, Form::Rows)
 }
 
 /// Returns `property` for `properties`.
@@ -87,28 +117,24 @@ fn singular(list: &str) -> String {
     }
 }
 
-fn print(call: &mut Call<'_>, what: &'static str, items: &[Item]) -> Ended {
-    match call.out.format {
-        Format::Human => {
-            let text = |value: &serde_json::Value| value.as_str().unwrap_or_default().to_owned();
-            let rows = items.iter().map(|item| {
-                let columns = item.columns.values().map(text);
-                [item.name.clone()]
-                    .into_iter()
-                    .chain(columns)
-                    .chain([item.about.clone()])
-                    .collect()
-            });
-            let rows: Vec<Vec<String>> = rows.collect();
-            call.out.list(&rows);
+fn print(call: &mut Call<'_>, what: &'static str, items: Vec<Item>, form: Form) -> Ended {
+    call.answer(&Listing { what, items, form }, Exit::Expected)
+}
+
+impl Report for Listing {
+    const SCHEMA: &'static str = "sim.list/1";
+
+    fn text(&self, out: &mut Output) {
+        match self.form {
+            Form::Rows => out.list(&self.items.iter().map(Item::row).collect::<Vec<_>>()),
+            Form::Details => out.columns(&self.items[0].details()),
+            Form::File => out.verbatim(self.items[0].columns["text"].as_str().unwrap_or_default()),
         }
-        Format::Json | Format::Jsonl => call.out.json(&Listing {
-            schema: "sim.list/1",
-            what,
-            items,
-        }),
     }
-    Ok(Exit::Expected)
+
+    fn json(&self) -> Value {
+        json!({ "what": self.what, "items": self.items })
+    }
 }
 
 fn items(call: &Call<'_>, what: Lists) -> Result<(&'static str, Vec<Item>), CallError> {
@@ -287,36 +313,18 @@ fn one(call: &mut Call<'_>, what: Lists, word: &'static str, item: Item) -> Ende
         Lists::Properties => property(&item.name),
         Lists::Presets => preset(&item.name),
         Lists::Scenarios => {
-            let text = builtin::find(&item.name).map(|builtin| builtin.text.to_owned());
-            if call.out.format == Format::Human {
-                call.out.verbatim(text.unwrap_or_default());
-                return Ok(Exit::Expected);
-            }
-            text.map(|text| item_with(&item, &[("text", text)]))
+            let text = builtin::find(&item.name).map_or("", |builtin| builtin.text);
+            return print(
+                call,
+                word,
+                vec![Item::new(item.name, item.about).with("text", text)],
+                Form::File,
+            );
         }
         Lists::Switches | Lists::Witnesses | Lists::Faults | Lists::Events | Lists::Samplers => None,
         Lists::Settings | Lists::Specs | Lists::Bugs | Lists::Recordings => None,
     };
-    let item = detailed.unwrap_or(item);
-    if call.out.format != Format::Human {
-        return print(call, word, &[item]);
-    }
-    let mut rows = vec![vec!["name".to_owned(), item.name]];
-    rows.push(vec!["meaning".to_owned(), item.about]);
-    for (key, value) in &item.columns {
-        let text = value.as_str().unwrap_or_default();
-        rows.extend(text.lines().enumerate().map(|(at, line)| {
-            let key = if at == 0 { key.replace('_', " ") } else { String::new() };
-            vec![key, line.to_owned()]
-        }));
-    }
-    call.out.columns(&rows);
-    Ok(Exit::Expected)
-}
-
-fn item_with(item: &Item, columns: &[(&str, String)]) -> Item {
-    let base = Item::new(&item.name, &item.about);
-    columns.iter().fold(base, |item, (key, value)| item.with(key, value))
+    print(call, word, vec![detailed.unwrap_or(item)], Form::Details)
 }
 
 fn property(name: &str) -> Option<Item> {

@@ -5,14 +5,16 @@ use scenarios::bugs::releases::{LONGER, Under, Verdict, named, plane, presets, u
 use scenarios::bugs::saved::SavedCell;
 use scenarios::bugs::trial::{Effort, Unfinished};
 use scenarios::bugs::{Bug, Catalogue};
-use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::{Call, mutants};
 use crate::args::Matrix;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, grouped};
+use crate::output::Output;
+use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
 use crate::progress::Progress;
+use crate::report::{Report, each};
 use crate::{crash, interrupt};
 
 /// One bug with its result under each preset.
@@ -55,8 +57,7 @@ pub fn run(call: &mut Call<'_>, args: &Matrix) -> Ended {
         };
         part.save(file)?;
     }
-    print(call, &releases, &rows, &effort, exit);
-    Ok(exit)
+    call.answer(&Tried { releases, rows, effort }, exit)
 }
 
 /// Prints the answer for the rows of all parts.
@@ -66,15 +67,8 @@ pub fn merge(call: &mut Call<'_>, args: &Matrix, parts: &Parts) -> Ended {
     let mut rows = parts.rows(|line| Row::restored(line, &catalogue, &releases))?;
     let wanted = mutants::wanted(&catalogue, &args.names, args.layer.as_deref())?;
     rows.sort_by_key(|row| wanted.iter().position(|bug| bug.name == row.bug.name));
-    print(call, &releases, &rows, &effort(call, args), Exit::Expected);
-    Ok(Exit::Expected)
-}
-
-fn print(call: &mut Call<'_>, releases: &[&'static str], rows: &[Row<'_>], effort: &Effort, exit: Exit) {
-    match call.out.format {
-        Format::Human => human(call, releases, rows, effort),
-        Format::Json | Format::Jsonl => json(call, releases, rows, effort, exit),
-    }
+    let effort = effort(call, args);
+    call.answer(&Tried { releases, rows, effort }, Exit::Expected)
 }
 
 fn effort(call: &Call<'_>, args: &Matrix) -> Effort {
@@ -168,40 +162,78 @@ impl Row<'_> {
     }
 }
 
-fn human(call: &mut Call<'_>, releases: &[&'static str], rows: &[Row<'_>], effort: &Effort) {
-    let mut head = vec!["entry".to_owned(), "bug".to_owned()];
-    head.extend(by_plane(
-        releases,
-        |plane| plane.to_owned(),
-        |preset| preset.split_once('-').map_or(preset, |(_, release)| release).to_owned(),
-    ));
-    head.push("history".to_owned());
-    let mut table = vec![head];
-    table.extend(rows.iter().map(|row| {
-        let mut marks = row.verdicts().map(|(_, verdict)| mark(verdict).to_owned());
-        let mut line = vec![row.bug.card.entry.to_string(), row.bug.name.clone()];
-        line.extend(by_plane(
+/// All bugs under all releases.
+struct Tried<'c> {
+    releases: Vec<&'static str>,
+    rows: Vec<Row<'c>>,
+    effort: Effort,
+}
+
+impl Report for Tried<'_> {
+    const SCHEMA: &'static str = "sim.matrix/1";
+
+    fn text(&self, out: &mut Output) {
+        let Tried { releases, rows, effort } = self;
+        let mut head = vec!["entry".to_owned(), "bug".to_owned()];
+        head.extend(by_plane(
             releases,
-            |_| String::new(),
-            |_| marks.next().unwrap_or_default(),
+            |plane| plane.to_owned(),
+            |preset| preset.split_once('-').map_or(preset, |(_, release)| release).to_owned(),
         ));
-        line.push(row.history());
-        line
-    }));
-    call.out.columns(&table);
-    call.out.line(format_args!(
-        "\nx: found in {} series of at most {} events, or by a search of at most {} states. A dot is not a proof.",
-        grouped(effort.seeds),
-        grouped(effort.events),
-        grouped(effort.check_states)
-    ));
-    call.out.line(format_args!(
-        "If history names a release, each series runs {LONGER} times longer before the bug counts as missed."
-    ));
-    call.out
-        .line("+: found with the safeguard of the bug on, too: something else violates the same property there.");
-    call.out.line("-: the bug belongs to the other control plane.");
-    differences(call, rows);
+        head.push("history".to_owned());
+        let mut table = vec![head];
+        table.extend(rows.iter().map(|row| {
+            let mut marks = row.verdicts().map(|(_, verdict)| mark(verdict).to_owned());
+            let mut line = vec![row.bug.card.entry.to_string(), row.bug.name.clone()];
+            line.extend(by_plane(
+                releases,
+                |_| String::new(),
+                |_| marks.next().unwrap_or_default(),
+            ));
+            line.push(row.history());
+            line
+        }));
+        out.columns(&table);
+        out.line(format_args!(
+            "\nx: found in {} series of at most {} events, or by a search of at most {} states. A dot is not a proof.",
+            grouped(effort.seeds),
+            grouped(effort.events),
+            grouped(effort.check_states)
+        ));
+        out.line(format_args!(
+            "If history names a release, each series runs {LONGER} times longer before the bug counts as missed."
+        ));
+        out.line("+: found with the safeguard of the bug on, too: something else violates the same property there.");
+        out.line("-: the bug belongs to the other control plane.");
+        differences(out, rows);
+    }
+
+    fn json(&self) -> Value {
+        let bugs = each(&self.rows, |Row { bug, cells }| {
+            let cells = cells.iter().filter_map(|(preset, cell)| Some((preset, cell.as_ref()?)));
+            let cells = each(cells, |(preset, cell)| {
+                json!({
+                    "preset": preset,
+                    "named": named(bug, preset).is_some(),
+                    "found": cell.is_found(),
+                    "despite_safeguard": cell.despite_safeguard,
+                    "explore": cell.explore.found,
+                    "shortest_steps": cell.check.as_ref().and_then(|check| check.shortest_steps),
+                })
+            });
+            json!({
+                "id": bug.name,
+                "entry": bug.card.entry,
+                "title": bug.card.title,
+                "property": bug.card.property,
+                "affected": bug.card.affected,
+                "cells": cells,
+            })
+        });
+        let effort = &self.effort;
+        let bounds = json!({ "seeds": effort.seeds, "events": effort.events, "states": effort.check_states });
+        json!({ "presets": self.releases, "bugs": bugs, "bounds": bounds })
+    }
 }
 
 /// Returns a cell for each release, and an extra cell before the first release of each control plane.
@@ -223,7 +255,7 @@ fn by_plane(
 }
 
 /// Lists the releases for which the model and Kafka's history disagree, by bug.
-fn differences(call: &mut Call<'_>, rows: &[Row<'_>]) {
+fn differences(out: &mut Output, rows: &[Row<'_>]) {
     for row in rows {
         for (wanted, what) in [
             (Verdict::Unnamed, "!: found, though history does not name it"),
@@ -233,7 +265,7 @@ fn differences(call: &mut Call<'_>, rows: &[Row<'_>]) {
             let differ: Vec<&str> = differ.map(|(preset, _)| preset).collect();
             if !differ.is_empty() {
                 let (bug, releases) = (&row.bug.name, differ.join(", "));
-                call.out.line(format_args!(
+                out.line(format_args!(
                     "{what}: {bug} under {releases} ({})",
                     row.bug.card.affected
                 ));
@@ -252,77 +284,4 @@ fn mark(verdict: Option<Verdict>) -> &'static str {
         Some(Verdict::Unnamed) => "!",
         Some(Verdict::Missed) => "?",
     }
-}
-
-#[derive(Serialize)]
-struct Json<'r> {
-    schema: &'static str,
-    presets: Vec<&'static str>,
-    bugs: Vec<JsonRow<'r>>,
-    bounds: JsonBounds,
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct JsonBounds {
-    seeds: u64,
-    events: u64,
-    states: u64,
-}
-
-#[derive(Serialize)]
-struct JsonRow<'r> {
-    id: &'r str,
-    entry: u32,
-    title: &'r str,
-    property: &'r str,
-    affected: &'r str,
-    cells: Vec<JsonCell>,
-}
-
-#[derive(Serialize)]
-struct JsonCell {
-    preset: &'static str,
-    named: bool,
-    found: bool,
-    despite_safeguard: bool,
-    explore: u64,
-    shortest_steps: Option<usize>,
-}
-
-fn json(call: &mut Call<'_>, releases: &[&'static str], rows: &[Row<'_>], effort: &Effort, exit: Exit) {
-    let cell = |bug: &Bug, preset: &'static str, cell: &Option<Under>| {
-        let cell = cell.as_ref()?;
-        Some(JsonCell {
-            preset,
-            named: named(bug, preset).is_some(),
-            found: cell.is_found(),
-            despite_safeguard: cell.despite_safeguard,
-            explore: cell.explore.found,
-            shortest_steps: cell.check.as_ref().and_then(|check| check.shortest_steps),
-        })
-    };
-    let bugs = rows.iter().map(|row| JsonRow {
-        id: &row.bug.name,
-        entry: row.bug.card.entry,
-        title: &row.bug.card.title,
-        property: &row.bug.card.property,
-        affected: &row.bug.card.affected,
-        cells: row
-            .cells
-            .iter()
-            .filter_map(|(preset, under)| cell(row.bug, preset, under))
-            .collect(),
-    });
-    call.out.json(&Json {
-        schema: "sim.matrix/1",
-        presets: releases.to_vec(),
-        bugs: bugs.collect(),
-        bounds: JsonBounds {
-            seeds: effort.seeds,
-            events: effort.events,
-            states: effort.check_states,
-        },
-        exit: exit.code(),
-    });
 }

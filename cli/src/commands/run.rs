@@ -3,32 +3,32 @@
 use std::path::Path;
 
 use checker::narrate::Tale;
-use checker::properties::applies::NotApplicable;
-use checker::watch::Violation;
 use models::config::Pace;
 use scenarios::expect::Verdict;
 use scenarios::input::diagnostic::{Diagnostic, Kind};
+use scenarios::input::numbers::seconds;
 use scenarios::input::quote::quoted;
 use scenarios::input::time_span::TimeSpan;
-use scenarios::losses::Loss;
 use scenarios::player::{
-    AfterFault, AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as Shown, Until, play_and,
+    AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as Shown, Until, play_and,
 };
 use scenarios::scenario::schema::{Expectation, Scenario};
 use scenarios::tools::pasted::{Table as Stored, differences, has_table};
 use scenarios::whole_file;
-use serde::Serialize;
+use serde_json::{Value, json};
 use sim_core::Span;
 
 use super::Call;
-use super::history::{self, History, JsonHistory};
+use super::history::History;
 use super::{page, shell};
 use crate::args::Run;
 use crate::exit::{CallError, Ended, Exit};
 use crate::expected::Expected;
 use crate::kind::{self, File};
+use crate::output::Output;
 use crate::output::{Format, counted};
 use crate::parse::Table;
+use crate::report::{Report, each, sparse};
 use crate::{crash, input, overrides, pasted, traces};
 
 /// Plays a scenario.
@@ -80,9 +80,21 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
     };
     let played = played.map_err(|problem| input::placed(*problem, &args.scenario))?;
     let show = Show(args.show.iter().map(|table| shown(*table)).collect());
-    let mut exit = judge(&played, until);
-    let history = tale(&played, args)?;
-    print(call, args, &played, &show, history.as_ref());
+    let differences = stored.map(|stored| differences(&stored, &played.tables(&show), &Stored::ALL));
+    let ran = Ran {
+        args,
+        settings: overrides::in_heading(&call.settings, &[], |_| false),
+        history: args.history.then(|| history(&played)).transpose()?,
+        differences: differences.unwrap_or_default(),
+        played: &played,
+        show: &show,
+    };
+    let exit = if ran.differences.is_empty() {
+        judge(&played, until)
+    } else {
+        Exit::Unexpected
+    };
+    call.answer(&ran, exit)?;
     // Prints before it writes files, so that a write error does not lose the answer.
     if let Some(file) = &args.write_expected {
         store(&played.tables(&show), file)?;
@@ -92,11 +104,6 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
         traces::save_as(&trace, file)?;
         call.out
             .hint(format_args!("  see it      sim replay {} --diff", quoted(file)));
-    }
-    if let (Some(stored), Some(file)) = (stored, &args.expect_file)
-        && !same(call, &played.tables(&show), &stored, file)
-    {
-        exit = Exit::Unexpected;
     }
     Ok(exit)
 }
@@ -176,105 +183,11 @@ pub fn cut_short(played: &Played) -> Option<String> {
     })
 }
 
-/// Returns the play as a [`Tale`], if `--history` asks for it.
-fn tale<'p>(played: &'p Played, args: &Run) -> Result<Option<Tale<'p>>, CallError> {
-    if !args.history {
-        return Ok(None);
-    }
+fn history(played: &Played) -> Result<History, CallError> {
     let initial = played.built.initial().into_values();
     let tale = Tale::outline(&played.built.config, &initial, &played.decisions);
-    let told = tale.map_err(|stuck| CallError::from(Diagnostic::error(Kind::Internal, stuck.to_string())));
-    told.map(Some)
-}
-
-/// Prints the events, the tables, the outages and the verdict. `--watch` has printed the events already.
-fn print_play(call: &mut Call<'_>, args: &Run, played: &Played, show: &Show) {
-    let verdict = played.verdict();
-    if args.watch {
-        call.out.text(played.tables(show));
-    } else {
-        let text = played.text(show);
-        let head = played.head();
-        call.out.text(&head);
-        if let Some(words) = overrides::in_heading(&call.settings, &[], |_| false).strip_prefix(", ") {
-            call.out.line(format_args!("settings  {words}"));
-        }
-        let text = text.strip_prefix(&head).unwrap_or(&text);
-        call.out.text(text.strip_suffix(&verdict).unwrap_or(text));
-    }
-    call.out.text(played.outages());
-    call.out.text(verdict);
-}
-
-fn print(call: &mut Call<'_>, args: &Run, played: &Played, show: &Show, tale: Option<&Tale<'_>>) {
-    let wanted = History::of(args.history);
-    match call.out.format {
-        Format::Human => {
-            print_play(call, args, played, show);
-            if let Some(sentence) = cut_short(played) {
-                call.out.line(sentence);
-            }
-            if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty()) {
-                call.out.line(format_args!(
-                    "expected    a violation of {property}, but this seed shows none"
-                ));
-            }
-            if let Some(tale) = tale {
-                history::print(call, tale, tale.last(), wanted);
-            }
-        }
-        Format::Json => {
-            let exit = judge(played, Until::Quiet).code();
-            call.out.json(&Json {
-                schema: "sim.run/1",
-                scenario: &played.scenario.name,
-                preset: &played.scenario.preset,
-                seed: played.seed,
-                events: played.entries.iter().map(event).collect(),
-                steps: played.decisions.len(),
-                time_us: played.time.as_us(),
-                tables: played.tables(show),
-                property: played.violation.as_ref().map(|violation| violation.property),
-                reason: played.reasons.first().map(String::as_str),
-                not_applicable: &played.built.not_applicable,
-                not_counted: played.uncounted_loss(),
-                faults: &played.faults,
-                losses: &played.losses,
-                stopped: cut_short(played),
-                violations: played.violations.iter().zip(&played.reasons).map(violation).collect(),
-                history: tale.and_then(|tale| history::json(tale, tale.last(), wanted)),
-                exit,
-            });
-        }
-        Format::Jsonl => {
-            played.entries.iter().for_each(|entry| call.out.json(&event(entry)));
-            if !args.show.is_empty() {
-                let tables = played.tables(show);
-                call.out.json(&serde_json::json!({ "tables": tables }));
-            }
-            if let Some(stopped) = cut_short(played) {
-                call.out.json(&serde_json::json!({ "stopped": stopped }));
-            }
-            if !played.losses.is_empty() {
-                call.out.json(&serde_json::json!({ "losses": played.losses }));
-            }
-            if let Some(tale) = tale {
-                history::print_line(call, tale, tale.last(), wanted);
-            }
-        }
-    }
-}
-
-/// Returns true if the tables equal the stored ones. Otherwise prints the cells that differ.
-fn same(call: &mut Call<'_>, tables: &str, stored: &str, file: &str) -> bool {
-    let differences = differences(stored, tables, &Stored::ALL);
-    if !differences.is_empty() {
-        call.out.line(format_args!("{file} differs (stored -> now)"));
-    }
-    for difference in &differences {
-        call.out.line(format_args!("  {difference}"));
-    }
-    differences.is_empty()
+    let tale = tale.map_err(|stuck| Diagnostic::error(Kind::Internal, stuck.to_string()))?;
+    Ok(History::of(&tale, tale.last()))
 }
 
 /// Refuses to write tables over a file that holds something else.
@@ -297,85 +210,102 @@ fn store(tables: &str, file: &str) -> Result<(), CallError> {
         .map_err(|why| CallError::io(format!("cannot write {file}: {}", input::reason(&why))))
 }
 
-#[derive(Serialize)]
-struct Json<'p> {
-    schema: &'static str,
-    scenario: &'p str,
-    preset: &'p str,
-    seed: u64,
-    events: Vec<EventLine<'p>>,
-    steps: usize,
-    time_us: u64,
-    tables: String,
-    property: Option<&'p str>,
-    reason: Option<&'p str>,
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    not_applicable: &'p [NotApplicable],
-    #[serde(skip_serializing_if = "Option::is_none")]
-    not_counted: Option<String>,
-    /// The faults and starts, with their effects on clients.
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    faults: &'p [AfterFault],
-    /// Acknowledged records that consumers cannot read at the end.
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    losses: &'p [Loss],
-    /// Where the play stopped, if it left out events of the script.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    stopped: Option<String>,
-    /// The first violation of each property, in order.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    violations: Vec<Violated<'p>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    history: Option<JsonHistory>,
-    exit: u8,
+/// A play with its tables.
+struct Ran<'p> {
+    args: &'p Run,
+    played: &'p Played,
+    show: &'p Show,
+    /// The changes of the command line, each behind a comma.
+    settings: String,
+    history: Option<History>,
+    /// The cells that differ from those of `--expect-file`.
+    differences: Vec<String>,
 }
 
-#[derive(Serialize)]
-struct Violated<'p> {
-    property: &'p str,
-    about: &'p str,
-    reason: &'p str,
-    step: usize,
-}
+impl Report for Ran<'_> {
+    const SCHEMA: &'static str = "sim.run/1";
 
-fn violation<'p>(((step, violation), reason): (&'p (usize, Violation), &'p String)) -> Violated<'p> {
-    Violated {
-        property: violation.property,
-        about: &violation.failure.about,
-        reason,
-        step: *step,
+    fn text(&self, out: &mut Output) {
+        let (played, verdict) = (self.played, self.played.verdict());
+        // `--watch` has printed the events already.
+        if self.args.watch {
+            out.text(played.tables(self.show));
+        } else {
+            let (head, text) = (played.head(), played.text(self.show));
+            out.text(&head);
+            if let Some(words) = self.settings.strip_prefix(", ") {
+                writeln!(out, "settings  {words}");
+            }
+            let text = text.strip_prefix(&head).unwrap_or(&text);
+            out.text(text.strip_suffix(&verdict).unwrap_or(text));
+        }
+        out.text(played.outages());
+        out.text(verdict);
+        cut_short(played).iter().for_each(|sentence| out.line(sentence));
+        if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty()) {
+            writeln!(out, "expected    a violation of {property}, but this seed shows none");
+        }
+        self.history.iter().for_each(|history| history.text(out));
+        if let (Some(file), false) = (&self.args.expect_file, self.differences.is_empty()) {
+            writeln!(out, "{file} differs (stored -> now)");
+            self.differences.iter().for_each(|cell| writeln!(out, "  {cell}"));
+        }
+    }
+
+    fn json(&self) -> Value {
+        let played = self.played;
+        let violations = each(
+            played.violations.iter().zip(&played.reasons),
+            |((step, violation), reason)| json!({ "property": violation.property, "about": violation.failure.about, "reason": reason, "step": step }),
+        );
+        let json = json!({
+            "scenario": played.scenario.name,
+            "preset": played.scenario.preset,
+            "seed": played.seed,
+            "events": each(&played.entries, event),
+            "steps": played.decisions.len(),
+            "time_us": played.time.as_us(),
+            "tables": played.tables(self.show),
+            "property": played.violation.as_ref().map(|violation| violation.property),
+            "reason": played.reasons.first(),
+            "not_applicable": played.built.not_applicable,
+            "not_counted": played.uncounted_loss(),
+            "faults": played.faults,
+            "losses": played.losses,
+            "stopped": cut_short(played),
+            "violations": violations,
+            "history": self.history.as_ref().map(History::json),
+            "differences": self.differences,
+        });
+        sparse(&OPTIONAL, json)
+    }
+
+    fn lines(&self) -> Option<Vec<Value>> {
+        let whole = self.json();
+        let tables = (!self.args.show.is_empty()).then_some("tables");
+        let keys = tables
+            .into_iter()
+            .chain(["stopped", "losses", "history", "differences"]);
+        let rest = keys.filter_map(|key| Some(json!({ key: whole.get(key)? })));
+        Some(self.played.entries.iter().map(event).chain(rest).collect())
     }
 }
 
-#[derive(Serialize)]
-struct EventLine<'p> {
-    step: usize,
-    time_us: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    text: Option<&'p str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    label: Option<&'p str>,
-}
+/// The keys that the JSON has only with a value.
+const OPTIONAL: [&str; 8] = [
+    "not_applicable",
+    "not_counted",
+    "faults",
+    "losses",
+    "stopped",
+    "violations",
+    "history",
+    "differences",
+];
 
-fn event(entry: &Entry) -> EventLine<'_> {
+fn event(entry: &Entry) -> Value {
     match entry {
-        Entry::Line { step, time, text, .. } => EventLine {
-            step: *step,
-            time_us: time.as_us(),
-            text: Some(text),
-            label: None,
-        },
-        Entry::Label { step, time, name, .. } => EventLine {
-            step: *step,
-            time_us: time.as_us(),
-            text: None,
-            label: Some(name),
-        },
+        Entry::Line { step, time, text, .. } => json!({ "step": step, "time_us": time.as_us(), "text": text }),
+        Entry::Label { step, time, name, .. } => json!({ "step": step, "time_us": time.as_us(), "label": name }),
     }
-}
-
-/// Formats a time as `4.004s`. Truncates it to milliseconds.
-fn seconds(time: Span) -> String {
-    let millis = time.as_us() / 1_000;
-    format!("{}.{:03}s", millis / 1_000, millis % 1_000)
 }

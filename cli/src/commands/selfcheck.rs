@@ -1,28 +1,32 @@
 //! `sim selfcheck`: repeats the same seeds, also in reverse order and on several threads, and compares the digests.
 
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
-
 use checker::explore::{OnViolation, Plan, RunOutcome, Runner, SamplerKind};
 use models::config::Pace;
-use scenarios::build::{Built, build};
+use scenarios::build::build;
 use scenarios::builtin;
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::player::{Options, Until, play};
 use scenarios::scenario::schema::Scenario;
 use scenarios::trace::RULES_REVISION;
 use serde::Serialize;
+use serde_json::{Value, json};
 use sim_core::digest::{Digest, content};
 
 use super::Call;
 use crate::args::Selfcheck;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, grouped};
+use crate::jobs::in_parallel;
+use crate::output::Output;
+use crate::output::grouped;
 use crate::progress::Progress;
+use crate::report::Report;
 use crate::{crash, interrupt};
 
 /// Maximum steps of a run. All kinds of events occur within them.
 const STEPS_MAX: usize = 1_000;
+
+/// Number of seeds that a thread takes at once.
+const SHARE: usize = 2;
 
 /// The result for one scenario.
 #[derive(Serialize)]
@@ -61,57 +65,58 @@ pub fn run(call: &mut Call<'_>, args: &Selfcheck) -> Ended {
         }
     }
     drop(progress);
-    print(call, args, &rows);
-    Ok(Exit::Expected)
-}
-
-fn print(call: &mut Call<'_>, args: &Selfcheck, rows: &[Checked]) {
-    let digests: Vec<String> = rows.iter().map(|row| row.digest.to_string()).collect();
-    let fingerprint = content(&digests, &mut Vec::new());
-    if call.out.format != Format::Human {
-        let json = Json {
-            schema: "sim.selfcheck/1",
-            version: env!("CARGO_PKG_VERSION"),
-            rules_revision: RULES_REVISION,
+    call.answer(
+        &Repeated {
             seeds: args.seeds,
             rows,
-            fingerprint,
-            exit: 0,
-        };
-        return call.out.json(&json);
-    }
-    let version = env!("CARGO_PKG_VERSION");
-    call.out
-        .line(format_args!("sim {version}, rules revision {RULES_REVISION}"));
-    let rows: Vec<Vec<String>> = rows
-        .iter()
-        .map(|row| {
-            let events = format!("{:>9} events", grouped(row.events));
-            vec![
-                format!("  {}", row.scenario),
-                row.kind.to_owned(),
-                format!("{} seeds", row.seeds),
-                events,
-                row.digest.to_string(),
-            ]
-        })
-        .collect();
-    call.out.columns(&rows);
-    call.out.line(
-        "Each seed ran twice with one thread, in reverse order, and with several threads. All results are equal.",
-    );
-    call.out.line(format_args!("fingerprint {fingerprint}"));
+        },
+        Exit::Expected,
+    )
 }
 
-#[derive(Serialize)]
-struct Json<'r> {
-    schema: &'static str,
-    version: &'static str,
-    rules_revision: u32,
+/// The results of all scenarios.
+struct Repeated {
     seeds: u64,
-    rows: &'r [Checked],
-    fingerprint: Digest,
-    exit: u8,
+    rows: Vec<Checked>,
+}
+
+impl Repeated {
+    fn fingerprint(&self) -> Digest {
+        let digests: Vec<String> = self.rows.iter().map(|row| row.digest.to_string()).collect();
+        content(&digests, &mut Vec::new())
+    }
+}
+
+impl Report for Repeated {
+    const SCHEMA: &'static str = "sim.selfcheck/1";
+
+    fn text(&self, out: &mut Output) {
+        writeln!(
+            out,
+            "sim {}, rules revision {RULES_REVISION}",
+            env!("CARGO_PKG_VERSION")
+        );
+        let rows = self.rows.iter().map(|row| {
+            let (name, seeds) = (format!("  {}", row.scenario), format!("{} seeds", row.seeds));
+            let events = format!("{:>9} events", grouped(row.events));
+            vec![name, row.kind.to_owned(), seeds, events, row.digest.to_string()]
+        });
+        out.columns(&rows.collect::<Vec<_>>());
+        out.line(
+            "Each seed ran twice with one thread, in reverse order, and with several threads. All results are equal.",
+        );
+        writeln!(out, "fingerprint {}", self.fingerprint());
+    }
+
+    fn json(&self) -> Value {
+        json!({
+            "version": env!("CARGO_PKG_VERSION"),
+            "rules_revision": RULES_REVISION,
+            "seeds": self.seeds,
+            "rows": self.rows,
+            "fingerprint": self.fingerprint(),
+        })
+    }
 }
 
 /// Runs the seeds of a scenario twice in order, once in reverse order, and once on several threads.
@@ -131,7 +136,9 @@ fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Resu
     let mut reversed = in_order(&plan, &backward);
     reversed.reverse();
     let again = in_order(&plan, &forward);
-    let threads = in_parallel(&plan, &built, seeds, call.settings.jobs().max(2));
+    let shares: Vec<&[u64]> = forward.chunks(SHARE).collect();
+    let threads = in_parallel(&shares, call.settings.jobs().max(2), |seeds| in_order(&plan, seeds));
+    let threads = threads.into_iter().flatten().flatten().collect();
     for (how, other) in [
         ("a second time", again),
         ("in reverse order", reversed),
@@ -146,29 +153,6 @@ fn in_order(plan: &Plan<'_>, seeds: &[u64]) -> Vec<Ran> {
     let config = plan.config.clone();
     let mut runner = Runner::new(&config, plan);
     seeds.iter().map(|seed| ran(&runner.run(*seed, 0))).collect()
-}
-
-fn in_parallel(plan: &Plan<'_>, built: &Built, seeds: u64, threads: usize) -> Vec<Ran> {
-    let next = AtomicUsize::new(0);
-    let runs = Mutex::new(vec![None; usize::try_from(seeds).unwrap_or(usize::MAX)]);
-    std::thread::scope(|scope| {
-        for _ in 0..threads {
-            scope.spawn(|| {
-                let config = built.config.clone();
-                let mut runner = Runner::new(&config, plan);
-                loop {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    if at as u64 >= seeds {
-                        return;
-                    }
-                    let run = ran(&runner.run(at as u64, 0));
-                    runs.lock().expect("no thread panics while it holds the runs")[at] = Some(run);
-                }
-            });
-        }
-    });
-    let runs = runs.into_inner().expect("as above");
-    runs.into_iter().map(|run| run.expect("every seed was run")).collect()
 }
 
 /// Returns a digest of the states, the events and the violation of a run.

@@ -7,90 +7,75 @@ use scenarios::bugs::{budget_problems, card_problems};
 use scenarios::build::{build, names};
 use scenarios::encoding;
 use scenarios::groups;
-use scenarios::input::diagnostic::{Diagnostic, JsonDiagnostic, Kind, Severity};
+use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
 use scenarios::input::quote::quoted;
 use scenarios::recording::Recording;
 use scenarios::scenario::load::{self, FILE_BYTES_MAX};
 use scenarios::trace::TraceFile;
-use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::{Call, conform, replay};
 use crate::args::Validate;
 use crate::exit::{Ended, Exit};
 use crate::kind::File;
-use crate::output::{Format, counted};
+use crate::output::Output;
+use crate::output::counted;
 use crate::pasted::unread;
+use crate::report::{Report, each};
 use crate::{input, pasted, settings, traces};
 
-/// The result for one file.
-#[derive(Serialize)]
-struct Judged<'f> {
-    file: &'f str,
-    kind: &'static str,
-    valid: bool,
-    problems: Vec<JsonDiagnostic>,
-}
-
-/// The result for all files.
-#[derive(Serialize)]
-struct Report<'f> {
-    schema: &'static str,
-    files: Vec<Judged<'f>>,
-    exit: u8,
-}
+/// The kind and the problems of each file.
+struct Validated<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
 
 /// Checks each file, and prints its kind and its problems.
 pub fn run(call: &mut Call<'_>, args: &Validate) -> Ended {
-    let judged: Vec<(&str, &'static str, Vec<Diagnostic>)> = args
-        .files
-        .iter()
-        .map(|file| {
-            let (kind, problems) = judge(file);
-            (file.as_str(), kind, problems)
-        })
-        .collect();
-    let valid = |problems: &[Diagnostic]| problems.iter().all(|problem| problem.severity == Severity::Warning);
-    let errors = judged.iter().flat_map(|(_, _, problems)| problems);
-    let errors: Vec<&Diagnostic> = errors.filter(|problem| problem.severity == Severity::Error).collect();
+    let judged = args.files.iter().map(|file| {
+        let (kind, problems) = judge(file);
+        (file.as_str(), kind, problems)
+    });
+    let validated = Validated(judged.collect());
+    let all: Vec<&Diagnostic> = validated.0.iter().flat_map(|(.., problems)| errors(problems)).collect();
     // Returns `Misfit` only if all errors are traces that no longer replay. Those traces are still readable.
-    let exit = if errors.is_empty() {
+    let exit = if all.is_empty() {
         Exit::Expected
-    } else if errors.iter().all(|problem| problem.kind == Kind::Replay) {
+    } else if all.iter().all(|problem| problem.kind == Kind::Replay) {
         Exit::Misfit
     } else {
         Exit::Unusable
     };
-    if call.out.format != Format::Human {
-        let files = judged.iter().map(|(file, kind, problems)| Judged {
-            file,
-            kind,
-            valid: valid(problems),
-            problems: problems.iter().map(Diagnostic::to_json).collect(),
-        });
-        call.out.json(&Report {
-            schema: "sim.validate/1",
-            files: files.collect(),
-            exit: exit.code(),
-        });
-        return Ok(exit);
+    call.answer(&validated, exit)
+}
+
+impl Report for Validated<'_> {
+    const SCHEMA: &'static str = "sim.validate/1";
+
+    fn text(&self, out: &mut Output) {
+        for (file, kind, problems) in &self.0 {
+            let errors = errors(problems).count();
+            let verdict = match (errors, problems.len() - errors) {
+                (0, 0) => "valid".to_owned(),
+                _ if problems.iter().all(|problem| problem.kind == Kind::Replay) => "no longer replays".to_owned(),
+                (0, warnings) => format!("valid, {}", counted(warnings, "warning")),
+                (errors, 0) => counted(errors, "error"),
+                (errors, warnings) => format!("{}, {}", counted(errors, "error"), counted(warnings, "warning")),
+            };
+            writeln!(out, "{file}   {kind}   {verdict}");
+            out.problems(problems);
+        }
     }
-    for (file, kind, problems) in &judged {
-        let errors = problems
-            .iter()
-            .filter(|problem| problem.severity == Severity::Error)
-            .count() as u64;
-        let warnings = problems.len() as u64 - errors;
-        let verdict = match (errors, warnings) {
-            (0, 0) => "valid".to_owned(),
-            _ if problems.iter().all(|problem| problem.kind == Kind::Replay) => "no longer replays".to_owned(),
-            (0, warnings) => format!("valid, {}", counted(warnings, "warning")),
-            (errors, 0) => counted(errors, "error"),
-            (errors, warnings) => format!("{}, {}", counted(errors, "error"), counted(warnings, "warning")),
-        };
-        call.out.line(format_args!("{file}   {kind}   {verdict}"));
-        call.out.problems(problems);
+
+    fn json(&self) -> Value {
+        let files = each(&self.0, |(file, kind, problems)| {
+            let valid = errors(problems).next().is_none();
+            let problems = each(problems, |problem| json!(problem.to_json()));
+            json!({ "file": file, "kind": kind, "valid": valid, "problems": problems })
+        });
+        json!({ "files": files })
     }
-    Ok(exit)
+}
+
+fn errors(problems: &[Diagnostic]) -> impl Iterator<Item = &Diagnostic> {
+    problems.iter().filter(|problem| problem.severity == Severity::Error)
 }
 
 /// Returns the kind of a file and its problems.

@@ -5,13 +5,15 @@ use scenarios::import::Files;
 use scenarios::input::diagnostic::Kind;
 use scenarios::input::spelling::listed;
 use scenarios::tools::view::TopicView;
-use scenarios::whence::{Cause, explain};
-use serde::Serialize;
+use scenarios::whence::{Cause, Explained, explain};
+use serde_json::{Value, json};
 
 use super::Call;
 use crate::args::Whence;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, counted};
+use crate::output::Output;
+use crate::output::counted;
+use crate::report::{Report, each};
 use crate::{evidence, input, pasted};
 
 /// Number of partitions that a line lists.
@@ -27,58 +29,63 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> Ended {
     files.add_topics(&before.0);
     let imported = files.scenario("whence").map_err(CallError::io)?;
     let scenario = input::changed(imported.scenario, &args.before, &call.settings, |_| Ok(()), call.out)?;
-    let explained = explain(&scenario, &before.1, &after.1, usize::from(args.max_events));
-    let explained = explained.map_err(|problem| CallError::from(*problem))?;
-    let words = |sequence: &Vec<Cause>| sequence.iter().map(Cause::words).collect::<Vec<_>>();
-    let found: Vec<Vec<String>> = explained.sequences.iter().map(words).collect();
-    let exit = match (found.is_empty(), explained.is_cut) {
+    let explained = explain(&scenario, &before.1, &after.1, usize::from(args.max_events))?;
+    let exit = match (explained.sequences.is_empty(), explained.is_cut) {
         (false, _) => Exit::Expected,
         (true, true) => Exit::Unsettled,
         (true, false) => Exit::Unexpected,
     };
-    if call.out.format != Format::Human {
-        call.out.json(&Json {
-            schema: "sim.whence/1",
-            events: &found,
-            max_events: args.max_events,
-            only_before: &explained.only_before,
-            only_after: &explained.only_after,
-            exit: exit.code(),
-        });
-        return Ok(exit);
-    }
-    for (file, partitions) in [
-        (&args.before, &explained.only_before),
-        (after_file, &explained.only_after),
-    ] {
-        if !partitions.is_empty() {
-            let names = listed(partitions, NAMES_MAX);
-            call.out.line(format_args!("only in {file}: {names}"));
-        }
-    }
-    let count = |events: usize| counted(events as u64, "event");
-    match found.first() {
-        None if explained.is_cut => call
-            .out
-            .line("no answer: the search reached its limit before it had tried all sequences"),
-        None => call.out.line(format_args!(
-            "no sequence of up to {} does this",
-            count(usize::from(args.max_events))
-        )),
-        Some(first) if first.is_empty() => call.out.line("the tables do not differ"),
-        Some(first) => {
-            call.out.line(format_args!(
-                "{} {}",
-                count(first.len()),
-                if first.len() == 1 { "does this" } else { "do this" }
-            ));
-            for (at, events) in found.iter().enumerate() {
-                let or = if at == 0 { "" } else { "or " };
-                call.out.line(format_args!("  {or}{}", events.join(", then ")));
+    call.answer(&Sequences { args, explained }, exit)
+}
+
+/// The shortest sequences of events between two tables.
+struct Sequences<'a> {
+    args: &'a Whence,
+    explained: Explained,
+}
+
+impl Report for Sequences<'_> {
+    const SCHEMA: &'static str = "sim.whence/1";
+
+    fn text(&self, out: &mut Output) {
+        let Sequences { args, explained } = self;
+        let after = args.after.as_ref().unwrap_or(&args.before);
+        for (file, partitions) in [(&args.before, &explained.only_before), (after, &explained.only_after)] {
+            if !partitions.is_empty() {
+                writeln!(out, "only in {file}: {}", listed(partitions, NAMES_MAX));
             }
         }
+        match explained.sequences.first().map(Vec::len) {
+            None if explained.is_cut => {
+                out.line("no answer: the search reached its limit before it had tried all sequences")
+            }
+            None => writeln!(
+                out,
+                "no sequence of up to {} does this",
+                counted(args.max_events, "event")
+            ),
+            Some(0) => return out.line("the tables do not differ"),
+            Some(1) => out.line("1 event does this"),
+            Some(events) => writeln!(out, "{events} events do this"),
+        }
+        for (at, events) in explained.sequences.iter().enumerate() {
+            let or = if at == 0 { "" } else { "or " };
+            writeln!(out, "  {or}{}", words(events).join(", then "));
+        }
     }
-    Ok(exit)
+
+    fn json(&self) -> Value {
+        json!({
+            "events": each(&self.explained.sequences, |events| json!(words(events))),
+            "max_events": self.args.max_events,
+            "only_before": self.explained.only_before,
+            "only_after": self.explained.only_after,
+        })
+    }
+}
+
+fn words(events: &[Cause]) -> Vec<String> {
+    events.iter().map(Cause::words).collect()
 }
 
 /// Reads the first table. Files of a cluster alone have both states.
@@ -101,16 +108,4 @@ fn table(file: &str) -> Result<(String, Vec<TopicView>), CallError> {
 fn parsed(file: &str, text: String) -> Result<(String, Vec<TopicView>), CallError> {
     let read = pasted::topics(file, &text)?;
     Ok((text, read.topics.into_iter().map(|topic| topic.view).collect()))
-}
-
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
-    /// The event lists, all of the same length.
-    events: &'a [Vec<String>],
-    max_events: u16,
-    /// Partitions that only one of the tables has.
-    only_before: &'a [String],
-    only_after: &'a [String],
-    exit: u8,
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::faults::FaultKind;
 use super::single::{Failure, Harm, SingleFailures, Unit};
+use crate::input::numbers::grouped;
 
 /// The number of brokers or racks that a sentence lists.
 const UNITS_MAX: usize = 5;
@@ -301,17 +302,4 @@ fn with_small_letter(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|first| first.to_ascii_lowercase());
     first.into_iter().chain(letters).collect()
-}
-
-/// Returns a number with commas, such as `1,000`.
-fn grouped(number: usize) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }

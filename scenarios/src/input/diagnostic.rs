@@ -247,3 +247,17 @@ pub struct JsonDiagnostic {
     /// Further information.
     pub notes: Vec<String>,
 }
+
+/// Describes an I/O error in words that are the same on every system.
+pub fn reason(why: &std::io::Error) -> &'static str {
+    match why.kind() {
+        std::io::ErrorKind::NotFound => "there is no such file",
+        std::io::ErrorKind::PermissionDenied => "permission denied",
+        std::io::ErrorKind::IsADirectory => "it is a folder",
+        std::io::ErrorKind::NotADirectory => "a part of the path is not a folder",
+        std::io::ErrorKind::AlreadyExists => "a file with this name already exists",
+        std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => "the disk is full",
+        std::io::ErrorKind::FileTooLarge => "the system allows no file of this size",
+        _ => "the system reports an error",
+    }
+}

@@ -13,6 +13,7 @@
 pub mod diagnostic;
 pub(crate) mod given;
 pub mod messages;
+pub mod numbers;
 pub(crate) mod outline;
 pub mod path;
 pub(crate) mod properties;

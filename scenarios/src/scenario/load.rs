@@ -5,7 +5,7 @@ use std::io::Read;
 use std::path::Path as FilePath;
 
 use crate::encoding;
-use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place, Severity};
+use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place, Severity, reason};
 use crate::input::messages as say;
 use crate::input::outline::Outline;
 use crate::input::path::Path;
@@ -49,17 +49,6 @@ pub fn load_file(path: &FilePath, names: &Names<'_>) -> Result<Loaded, Vec<Diagn
                 Diagnostic::error(Kind::Io, message).help(&say::HELP_WHERE_SCENARIOS),
             ])
         }
-    }
-}
-
-/// Describes an I/O error in words that are the same on every system.
-fn reason(why: &std::io::Error) -> &'static str {
-    match why.kind() {
-        std::io::ErrorKind::NotFound => "there is no such file",
-        std::io::ErrorKind::PermissionDenied => "permission denied",
-        std::io::ErrorKind::IsADirectory => "it is a folder",
-        std::io::ErrorKind::NotADirectory => "a part of the path is no folder",
-        _ => "the system reports an error",
     }
 }
 

@@ -3,89 +3,56 @@
 
 mod json;
 mod print;
+mod results;
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
-use models::World;
 use models::config::Pace;
 use scenarios::audit::{
-    Answer, Change, Condition, Effects, Group, Large, Limits, Question, Release, SingleFailures, answers, groups,
-    large, single_failures, warnings,
+    Answer, Change, Condition, Effects, Group, Large, Limits, Question, Release, answers, groups, large,
+    single_failures, warnings,
 };
 use scenarios::build::build;
 use scenarios::input::diagnostic::Kind;
 use scenarios::scenario::schema::Scenario;
-use scenarios::tools::view::TopicView;
 use scenarios::view::{Seen, View, dialect};
 
 use super::{Call, shell};
 use crate::args::Audit;
 use crate::exit::{CallError, Ended, Exit};
+use crate::jobs::in_parallel;
 use crate::kind::File;
-use crate::output::Format;
+use crate::output::Output;
+use crate::report::Report;
 use crate::{input, interrupt, pasted, traces};
-
-/// A cluster to audit.
-struct Layout {
-    topics: Vec<TopicView>,
-    /// True for a table, which may not show all settings.
-    is_pasted: bool,
-    /// The preset, the control plane and the settings.
-    base: Scenario,
-    /// The racks of brokers, as far as they are known.
-    racks: BTreeMap<u32, String>,
-}
-
-/// A group of partitions with its answers.
-struct Answered {
-    group: Group,
-    /// The answers in the order of [`Question::WITH_STOPS`], with the files of their traces.
-    answers: Vec<(Answer, Option<String>)>,
-    /// The changes of `--fixes`, the best first.
-    changes: Vec<Changed>,
-}
-
-/// The answers after a change.
-struct Changed {
-    change: Change,
-    answers: Vec<Answer>,
-    effects: Effects,
-}
-
-/// All results.
-struct Audited {
-    layout: Layout,
-    release: Release,
-    single: SingleFailures,
-    warnings: Vec<String>,
-    answered: Vec<Answered>,
-}
+use results::{Answered, Audited, Changed, Layout};
+use serde_json::Value;
 
 pub fn run(call: &mut Call<'_>, args: &Audit) -> Ended {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
     let layout = layout(call, args)?;
-    let refused = |problem: Box<_>| CallError::from(*problem);
-    let single = single_failures(&layout.base, &layout.topics, args.min_isr(), &layout.racks).map_err(refused)?;
-    let release = Release::of(&layout.base).map_err(refused)?;
+    let single = single_failures(&layout.base, &layout.topics, args.min_isr(), &layout.racks)?;
+    let release = Release::of(&layout.base)?;
     let groups = groups(&layout.topics, args.min_isr());
     let answered = answered(call, args, &layout, groups, single.brokers.len())?;
     let audited = Audited {
+        args,
+        folder: call.settings.out().to_owned(),
         warnings: warnings(&layout.topics, args.min_isr()),
         layout,
         release,
         single,
         answered,
     };
-    match call.out.format {
-        Format::Human => print::print(call, args, &audited),
-        Format::Json | Format::Jsonl => call.out.json(&json::json(&audited)),
-    }
-    match interrupt::asked() {
-        true => Ok(Exit::Interrupted),
-        false => Ok(Exit::Expected),
-    }
+    call.answer(
+        &audited,
+        if interrupt::asked() {
+            Exit::Interrupted
+        } else {
+            Exit::Expected
+        },
+    )
 }
 
 /// Reads a table, or builds the topics of a scenario.
@@ -110,8 +77,7 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
             let built = build(&base, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
-            let mut world = World::new(&built.config);
-            world.set_values(built.initial().into_values());
+            let world = built.initial();
             let topics = View::new(&built, &world, Seen::ByController).topics(dialect(&built));
             Ok(Layout {
                 topics,
@@ -217,32 +183,6 @@ fn answered(
     Ok(answered)
 }
 
-/// Calls `work` for each job, and returns the results in the order of the jobs. Returns `None` for jobs after Ctrl-C.
-fn in_parallel<J: Sync, R: Send>(jobs: &[J], threads: usize, work: impl Fn(&J) -> R + Sync) -> Vec<Option<R>> {
-    let next = AtomicUsize::new(0);
-    let worker = || {
-        let mut done = Vec::new();
-        while !interrupt::asked() {
-            let at = next.fetch_add(1, Ordering::Relaxed);
-            let Some(job) = jobs.get(at) else { break };
-            done.push((at, work(job)));
-        }
-        done
-    };
-    let mut results: Vec<Option<R>> = jobs.iter().map(|_| None).collect();
-    std::thread::scope(|scope| {
-        let workers: Vec<_> = (0..threads.clamp(1, jobs.len().max(1)))
-            .map(|_| scope.spawn(worker))
-            .collect();
-        for worker in workers {
-            for (at, result) in worker.join().expect("a worker has no assertion that can fail") {
-                results[at] = Some(result);
-            }
-        }
-    });
-    results
-}
-
 /// Saves the traces of the answers.
 fn saved(call: &Call<'_>, group: &Group, answers: Vec<Answer>) -> Result<Vec<(Answer, Option<String>)>, CallError> {
     let folder = call.settings.out().to_owned();
@@ -255,4 +195,16 @@ fn saved(call: &Call<'_>, group: &Group, answers: Vec<Answer>) -> Result<Vec<(An
         saved.push((answer, file));
     }
     Ok(saved)
+}
+
+impl Report for Audited<'_> {
+    const SCHEMA: &'static str = "sim.audit/1";
+
+    fn text(&self, out: &mut Output) {
+        print::print(out, self);
+    }
+
+    fn json(&self) -> Value {
+        json::json(self)
+    }
 }

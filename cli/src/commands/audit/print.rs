@@ -7,7 +7,7 @@ use scenarios::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{Answered, Audited, Changed, Layout};
 use crate::args::Audit;
-use crate::commands::Call;
+use crate::output::Output;
 use crate::output::counted;
 
 /// Number of partitions that a heading lists.
@@ -24,8 +24,9 @@ const ROWS: [Question; 5] = [
     Question::LossOfDisks,
 ];
 
-pub(super) fn print(call: &mut Call<'_>, args: &Audit, audited: &Audited) {
+pub(super) fn print(out: &mut Output, audited: &Audited<'_>) {
     let Audited {
+        args,
         layout,
         single,
         warnings,
@@ -33,71 +34,68 @@ pub(super) fn print(call: &mut Call<'_>, args: &Audit, audited: &Audited) {
         ..
     } = audited;
     for sentence in single.sentences() {
-        call.out.line(sentence);
+        out.line(sentence);
     }
     let (topics, partitions) = (layout.topics.len() as u64, single.names.len() as u64);
-    call.out.line(format_args!(
+    out.line(format_args!(
         "\nlayout    {}, {}",
         counted(topics, "topic"),
         counted(partitions, "partition")
     ));
     if single.brokers.len() > SIZE_MAX.0 || single.names.len() > SIZE_MAX.1 {
-        call.out
-            .line("reduced   of the partitions in the same condition, one is simulated on a cluster of its own");
+        out.line("reduced   of the partitions in the same condition, one is simulated on a cluster of its own");
     }
-    call.out.line(format_args!(
+    out.line(format_args!(
         "assumed   release {}; the controllers survive; replicas outside the ISR have crashed",
         layout.base.preset
     ));
     let silent = topics_without_min_isr(layout, args);
     if !silent.is_empty() {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "assumed   min.insync.replicas=1 for {}: the table shows no value; `--min-isr` sets it",
             listed(&silent, NAMES_MAX),
         ));
     }
     for warning in warnings {
-        call.out.line(format_args!("warning   {warning}"));
+        out.line(format_args!("warning   {warning}"));
     }
     for answered in answered {
-        print_group(call, audited, answered);
+        print_group(out, audited, answered);
     }
-    print_bounds(call, args, answered);
-    suggest(call, answered);
+    print_bounds(out, args, answered);
+    suggest(out, answered, &audited.folder);
     if single.already.contains_key(&Harm::Leader) {
         let layout = quoted(&args.layout);
-        call.out
-            .line(format_args!("\n  get leaders back  sim plan recover {layout}"));
+        out.line(format_args!("\n  get leaders back  sim plan recover {layout}"));
     }
 }
 
 /// Prints the faults that were tried, and those that were not.
-fn print_bounds(call: &mut Call<'_>, args: &Audit, answered: &[Answered]) {
+fn print_bounds(out: &mut Output, args: &Audit, answered: &[Answered]) {
     let in_sync = || answered.iter().map(|one| one.group.condition.in_sync);
     let added = usize::from(args.fixes);
-    call.out.line(format_args!(
+    out.line(format_args!(
         "\nTried: up to {} from the state above, each at the leader or at a follower. The cluster settles after each,\n\
          and in the end all brokers return. During planned stops, only the other faults are counted.",
         counted(u64::from(args.max_faults), "fault"),
     ));
     if in_sync().any(|count| count == 0) {
-        call.out
-            .line("Without a leader, the faults hit the brokers with all records while they are down.");
+        out.line("Without a leader, the faults hit the brokers with all records while they are down.");
     }
     let longest = in_sync().max().unwrap_or(0) + added;
     let orders = match longest > ALL_ORDERS_MAX {
         true => format!(", most orders of more than {ALL_ORDERS_MAX} faults and stops"),
         false => String::new(),
     };
-    call.out.line(format_args!(
+    out.line(format_args!(
         "Not tried: faults before the cluster has settled, faults of the network{orders}."
     ));
-    call.out
+    out
         .line("Hard: the machine forgets records, because it loses power or its disk. A power loss takes all unflushed records.");
 }
 
 /// Suggests a page for the first loss, or else for the first trace.
-fn suggest(call: &mut Call<'_>, answered: &[Answered]) {
+fn suggest(out: &mut Output, answered: &[Answered], folder: &str) {
     let of = |wanted: Question| {
         let answers = answered
             .iter()
@@ -114,9 +112,9 @@ fn suggest(call: &mut Call<'_>, answered: &[Answered]) {
     ];
     if let Some(file) = files.into_iter().find_map(of) {
         let file = quoted(file);
-        call.out.line(format_args!("\n  see it      sim report {file}"));
-        call.out.line(format_args!("  its steps   sim replay {file} --diff"));
-        call.out.line(format_args!("  all traces  {}", call.settings.out()));
+        out.line(format_args!("\n  see it      sim report {file}"));
+        out.line(format_args!("  its steps   sim replay {file} --diff"));
+        out.line(format_args!("  all traces  {folder}"));
     }
 }
 
@@ -129,14 +127,14 @@ fn topics_without_min_isr<'l>(layout: &'l Layout, args: &Audit) -> Vec<&'l str> 
 }
 
 /// Prints the answers for the partitions in the same condition.
-fn print_group(call: &mut Call<'_>, audited: &Audited, answered: &Answered) {
+fn print_group(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
     let Answered {
         group,
         answers,
         changes,
     } = answered;
     let condition = &group.condition;
-    call.out.line(format_args!(
+    out.line(format_args!(
         "\n{}   {}, {}, min.insync.replicas={}{}",
         listed(&group.partitions, NAMES_MAX),
         counted(condition.replicas.len() as u64, "replica"),
@@ -171,9 +169,9 @@ fn print_group(call: &mut Call<'_>, audited: &Audited, answered: &Answered) {
         };
         rows.push(vec![format!("  {}", row.effect()), answer.figure(), hard, text]);
     }
-    call.out.columns(&rows);
+    out.columns(&rows);
     if !changes.is_empty() {
-        print_changes(call, audited, answered);
+        print_changes(out, audited, answered);
     }
 }
 
@@ -190,7 +188,7 @@ fn in_sync(condition: &Condition) -> String {
 }
 
 /// Prints the changes, the best first: their numbers, then what each gives and costs.
-fn print_changes(call: &mut Call<'_>, audited: &Audited, answered: &Answered) {
+fn print_changes(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
     let head = ["  change", "writes", "leader", "loss (hard)", "loss during stops"];
     let as_it_is: Vec<&Answer> = answered.answers.iter().map(|(answer, _)| answer).collect();
     let mut rows = vec![head.map(str::to_owned).to_vec(), figures("as it is", &as_it_is)];
@@ -198,25 +196,25 @@ fn print_changes(call: &mut Call<'_>, audited: &Audited, answered: &Answered) {
         let answers: Vec<&Answer> = changed.answers.iter().collect();
         figures(&changed.change.name(), &answers)
     }));
-    call.out.line("");
-    call.out.columns(&rows);
+    out.line("");
+    out.columns(&rows);
     for changed in &answered.changes {
-        print_effects(call, audited, changed);
+        print_effects(out, audited, changed);
     }
 }
 
-fn print_effects(call: &mut Call<'_>, audited: &Audited, changed: &Changed) {
+fn print_effects(out: &mut Output, audited: &Audited<'_>, changed: &Changed) {
     let effects = &changed.effects;
-    call.out.line(format_args!("\n  {}", changed.change.name()));
+    out.line(format_args!("\n  {}", changed.change.name()));
     if effects.gives.is_empty() && effects.costs.is_empty() {
-        call.out.line("    makes no difference here");
+        out.line("    makes no difference here");
     }
     let gives = effects.gives.iter().map(|text| ("gives ", text.as_str()));
     let costs = effects.costs.iter().map(|text| ("costs ", text.as_str()));
     let defects = changed.change.defects(audited.release);
     let defects = defects.into_iter().map(|text| ("beware", text));
     for (word, text) in gives.chain(costs).chain(defects) {
-        call.out.line(format_args!("    {word}  {text}"));
+        out.line(format_args!("    {word}  {text}"));
     }
 }
 

@@ -14,6 +14,7 @@ use scenarios::build::Built;
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use sim_core::trace::Decision;
 
+pub use super::whole::Ends;
 use crate::args::{Check, Order};
 use crate::commands::Call;
 use crate::commands::check::reductions::{EAGER, Reductions};
@@ -51,21 +52,6 @@ impl Answer {
     pub fn has_steps_at_once(&self) -> bool {
         self.reductions.contains(&EAGER) && !matches!(self.ends, Ends::Circle(_))
     }
-}
-
-/// How liveness properties were judged. They can fail in a quiescent state, or in a fair cycle.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ends {
-    /// The scenario has no liveness properties, or this search does not support them.
-    NotJudged,
-    /// Only in quiescent states, because there is a violation or the search is incomplete.
-    AtRest,
-    /// Only in quiescent states, because the graph of all states and steps does not fit into memory.
-    TooLarge,
-    /// In quiescent states and in cycles. All properties hold.
-    Everywhere,
-    /// A cycle violates a property. Its length is the number of steps at the end of the trace.
-    Circle(usize),
 }
 
 /// Searches the scenario within the bounds of the call.

@@ -9,7 +9,6 @@ mod workers;
 use checker::at_once;
 use checker::engine::{CompactReport, CompactVerdict};
 use checker::explore::Found;
-use checker::watch::Violation;
 use models::config::Pace;
 use models::settle::settled;
 use scenarios::bugs::Catalogue;
@@ -28,27 +27,7 @@ use crate::exit::{CallError, Ended, Exit};
 use crate::expected::Expected;
 use crate::output::grouped;
 use crate::{crash, input, interrupt, overrides, traces};
-
-/// A search with the data for its report.
-struct Searched<'b> {
-    scenario: Scenario,
-    built: &'b Built,
-    answer: Answer,
-    /// The claimed verdict.
-    expected: Expected,
-    /// Witnesses that the scenario demands and the search did not reach.
-    missing: Vec<String>,
-    /// The first violation with its saved trace.
-    found: Option<Counterexample>,
-    exit: Exit,
-}
-
-/// A violation with its trace.
-struct Counterexample {
-    violation: Violation,
-    decisions: Vec<Decision<models::Kafka>>,
-    path: Result<String, CallError>,
-}
+use report::{Counterexample, Searched};
 
 /// Searches one scenario, or a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
@@ -93,6 +72,8 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
     };
     let exit = traces::exit_with(found.as_ref().map(|found| &found.path), exit);
     let searched = Searched {
+        args,
+        settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults.")),
         scenario,
         built: &built,
         answer,
@@ -101,7 +82,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
         found,
         exit,
     };
-    report::print(call, args, &searched);
+    call.answer(&searched, exit)?;
     if let Some(Err(refusal)) = searched.found.map(|found| found.path) {
         call.out.problems(&refusal.0);
     }

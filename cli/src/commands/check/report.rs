@@ -2,7 +2,7 @@
 
 use checker::engine::{CompactVerdict, Counted, Stopped};
 use checker::narrate::{Layout, Tale, page};
-use checker::properties::applies::{NotApplicable, summary};
+use checker::properties::applies::summary;
 use checker::search::Traces;
 use checker::witness;
 use models::config::ClientKind;
@@ -13,40 +13,87 @@ use scenarios::input::wrap;
 use serde::Serialize;
 use sim_core::Budget;
 
-use super::engine::Ends;
+use super::engine::Answer;
 use super::reductions::FIRST;
-use super::{Counterexample, Searched};
+use super::whole::Ends;
 use crate::args::Check;
-use crate::commands::Call;
+use crate::exit::CallError;
 use crate::exit::Exit;
-use crate::output::{Format, Tone, counted, grouped};
-use crate::overrides;
+use crate::expected::Expected;
+use crate::output::Output;
+use crate::output::{Tone, counted, grouped};
+use crate::report::{Report, each, sparse};
+use checker::watch::Violation;
+use scenarios::build::Built;
 use scenarios::input::quote::quoted;
+use scenarios::scenario::schema::Scenario;
+use serde_json::{Value, json};
+use sim_core::trace::Decision;
 
 /// Maximum steps of a counterexample that fit on the first screen.
 const STEPS_SHOWN: usize = 12;
 
-/// Prints the whole answer.
-pub(super) fn print(call: &mut Call<'_>, args: &Check, searched: &Searched<'_>) {
-    if call.out.format != Format::Human {
-        return json(call, searched);
+impl Report for Searched<'_> {
+    const SCHEMA: &'static str = "sim.check/1";
+
+    fn text(&self, out: &mut Output) {
+        writeln!(out, "bounds     {}{}", Bounds::of(self).text(), self.settings);
+        explored(out, self);
+        verdict(out, self);
+        reached(out, self);
+        judgement(out, self.args, self);
+        if self.args.coverage {
+            coverage(out, self);
+        }
+        if let Some(found) = &self.found {
+            counterexample(out, self, found);
+        }
     }
-    let bounds = Bounds::of(searched);
-    let changed = overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults."));
-    call.out.line(format_args!("bounds     {}{changed}", bounds.text()));
-    explored(call, searched);
-    verdict(call, searched);
-    reached(call, searched);
-    judgement(call, args, searched);
-    if args.coverage {
-        coverage(call, searched);
-    }
-    if let Some(found) = &searched.found {
-        counterexample(call, searched, found);
+
+    fn json(&self) -> Value {
+        let (report, found) = (&self.answer.report, self.found.as_ref());
+        let witness =
+            |(name, depth): &(&str, Option<usize>)| json!({ "name": name, "reached": depth.is_some(), "depth": depth });
+        let json = json!({
+            "verdict": match report.verdict {
+                _ if self.built.checks_nothing() => "not-applicable",
+                CompactVerdict::Holds => "holds",
+                CompactVerdict::Violated { .. } => "violated",
+                CompactVerdict::Inconclusive(_) => "inconclusive",
+            },
+            "hollow": matches!(report.verdict, CompactVerdict::Holds) && !self.missing.is_empty(),
+            "distinct_states": report.states,
+            "transitions": report.transitions,
+            "depth": report.depth(),
+            "properties": each(&report.properties, |property| property_json(property, &report.verdict)),
+            "not_applicable": self.built.not_applicable,
+            "not_counted": uncounted_losses(&self.scenario).filter(|_| found.is_none()),
+            "witnesses": each(&report.witnesses, witness),
+            "bounds": Bounds::of(self),
+            // Both numbers are whole and small, so the quotient is the same on every machine.
+            "expected_omissions": report.expected_omissions_ppt() as f64 / 1e12,
+            "property": found.map(|found| found.violation.property),
+            "steps": found.map(|found| found.decisions.len()),
+            "circle": match self.answer.ends {
+                Ends::Circle(steps) => Some(steps),
+                Ends::NotJudged | Ends::AtRest | Ends::TooLarge | Ends::Everywhere => None,
+            },
+            "trace": found.and_then(|found| found.path.as_deref().ok()),
+        });
+        sparse(&["not_applicable", "not_counted"], json)
     }
 }
 
-fn explored(call: &mut Call<'_>, searched: &Searched<'_>) {
+pub fn property_json<A>(property: &Counted, verdict: &CompactVerdict<A>) -> Value {
+    json!({
+        "name": property.name,
+        "verdict": word(property, verdict),
+        "violating_states": property.violating_states,
+        "violating_steps": property.violating_steps,
+    })
+}
+
+fn explored(out: &mut Output, searched: &Searched<'_>) {
     let report = &searched.answer.report;
     let frontier = match report.verdict {
         CompactVerdict::Holds => "frontier empty".to_owned(),
@@ -58,7 +105,7 @@ fn explored(call: &mut Call<'_>, searched: &Searched<'_>) {
         counted(report.states, "state"),
         counted(report.transitions, "transition"),
     );
-    call.out.line(format_args!(
+    out.line(format_args!(
         "explored   {states}, {transitions}, depth {}, {frontier}",
         report.depth()
     ));
@@ -70,16 +117,15 @@ fn explored(call: &mut Call<'_>, searched: &Searched<'_>) {
         some => some.join(", "),
     };
     if let Some(note) = &searched.answer.reductions_note {
-        wrapped(call, "           ", &format!("reductions {reductions} ({note})"));
-        call.out
-            .line(format_args!("           most values of one slot: {widest}"));
+        wrapped(out, "           ", &format!("reductions {reductions} ({note})"));
+        out.line(format_args!("           most values of one slot: {widest}"));
     } else {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "           reductions {reductions}   most values of one slot: {widest}"
         ));
     }
     if !report.exact {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "           64-bit fingerprints: {} states missed by collisions on average (--exact compares whole states)",
             omissions(report.expected_omissions_ppt())
         ));
@@ -98,7 +144,7 @@ fn omissions(ppt: u64) -> String {
     }
 }
 
-fn verdict(call: &mut Call<'_>, searched: &Searched<'_>) {
+fn verdict(out: &mut Output, searched: &Searched<'_>) {
     let report = &searched.answer.report;
     let (tone, text) = match &report.verdict {
         _ if searched.built.checks_nothing() => (Tone::Open, "NOT APPLICABLE: no property was checked".to_owned()),
@@ -135,11 +181,10 @@ fn verdict(call: &mut Call<'_>, searched: &Searched<'_>) {
             (Tone::Open, format!("INCONCLUSIVE: {text}"))
         }
     };
-    let text = call.out.paint(tone, &text);
-    call.out.line(format_args!("verdict    {text}"));
+    let text = out.paint(tone, &text);
+    out.line(format_args!("verdict    {text}"));
     if matches!(report.verdict, CompactVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
-        call.out
-            .line("           for one order of the steps that no property observes (--reduce eager covers all)");
+        out.line("           for one order of the steps that no property observes (--reduce eager covers all)");
     }
     let width = report
         .properties
@@ -150,35 +195,35 @@ fn verdict(call: &mut Call<'_>, searched: &Searched<'_>) {
         .max(21)
         + 3;
     for property in &report.properties {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "             {:width$}{}",
             property.name,
             became(property, &report.verdict)
         ));
     }
-    ends(call, searched);
+    ends(out, searched);
     if !searched.built.not_applicable.is_empty() {
-        wrapped(call, "           ", &summary(&searched.built.not_applicable));
+        wrapped(out, "           ", &summary(&searched.built.not_applicable));
     }
     if let (None, Some(sentence)) = (&searched.found, uncounted_losses(&searched.scenario)) {
-        call.out.line(format_args!("           {sentence}"));
+        out.line(format_args!("           {sentence}"));
     }
 }
 
 /// Prints where liveness properties were judged.
-fn ends(call: &mut Call<'_>, searched: &Searched<'_>) {
+fn ends(out: &mut Output, searched: &Searched<'_>) {
     let ends = &searched.built.liveness;
     let names: Vec<&str> = ends.iter().map(|property| property.name).collect();
     let names = names.join(", ");
     match searched.answer.ends {
         _ if ends.is_empty() => {}
-        Ends::NotJudged => call.out.line(format_args!(
+        Ends::NotJudged => out.line(format_args!(
             "           not checked: {names} (liveness properties need --search bfs)"
         )),
-        Ends::TooLarge => call.out.line(format_args!(
+        Ends::TooLarge => out.line(format_args!(
             "           checked in quiescent states, not in cycles (too many states for --max-mem): {names}"
         )),
-        Ends::Everywhere => call.out.line(format_args!(
+        Ends::Everywhere => out.line(format_args!(
             "           checked in quiescent states and in fair cycles: {names}"
         )),
         Ends::AtRest | Ends::Circle(_) => {}
@@ -186,20 +231,17 @@ fn ends(call: &mut Call<'_>, searched: &Searched<'_>) {
 }
 
 /// Explains how the verdict relates to the claim, if that is not obvious.
-fn judgement(call: &mut Call<'_>, args: &Check, searched: &Searched<'_>) {
+fn judgement(out: &mut Output, args: &Check, searched: &Searched<'_>) {
     if searched.exit == Exit::Unexpected {
         let claim = searched.expected.claim();
-        call.out
-            .line(format_args!("           NOT expected: the expected result is {claim}"));
+        out.line(format_args!("           NOT expected: the expected result is {claim}"));
     }
     let rules = models::rules::preset(&searched.scenario.preset).map(|preset| preset.features.truncation);
     let holds = matches!(searched.answer.report.verdict, CompactVerdict::Holds);
     if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
-        call.out
-            .line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
+        out.line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
         let preset = &searched.scenario.preset;
-        call.out
-            .line(format_args!("  see a loss  sim explore tour --preset {preset}"));
+        out.line(format_args!("  see a loss  sim explore tour --preset {preset}"));
     }
 }
 
@@ -227,7 +269,7 @@ pub fn word<A>(property: &Counted, verdict: &CompactVerdict<A>) -> &'static str 
     }
 }
 
-fn reached(call: &mut Call<'_>, searched: &Searched<'_>) {
+fn reached(out: &mut Output, searched: &Searched<'_>) {
     let never: Vec<&str> = searched.answer.report.unreached().collect();
     let all = witness::ALL.len();
     let names = witness::ALL
@@ -241,9 +283,9 @@ fn reached(call: &mut Call<'_>, searched: &Searched<'_>) {
         format!(": {}", names.join(", "))
     };
     let text = format!("{} of {all} witnesses{list}", all - never.len());
-    wrapped(call, "reached    ", &text);
+    wrapped(out, "reached    ", &text);
     if !searched.missing.is_empty() {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "           required, but not reached: {}",
             searched.missing.join(", ")
         ));
@@ -251,16 +293,16 @@ fn reached(call: &mut Call<'_>, searched: &Searched<'_>) {
 }
 
 /// Prints text in lines of at most 100 columns, indented under its heading. A terminal has its own width.
-pub fn wrapped(call: &mut Call<'_>, heading: &str, text: &str) {
-    if call.out.wraps() {
-        return call.out.line(format_args!("{heading}{text}"));
+pub fn wrapped(out: &mut Output, heading: &str, text: &str) {
+    if out.wraps() {
+        return out.line(format_args!("{heading}{text}"));
     }
     let indent = format!("\n{:1$}", "", heading.len());
     let lines = wrap::lines(text, 100 - heading.len());
-    call.out.line(format_args!("{heading}{}", lines.join(&indent)));
+    out.line(format_args!("{heading}{}", lines.join(&indent)));
 }
 
-fn coverage(call: &mut Call<'_>, searched: &Searched<'_>) {
+fn coverage(out: &mut Output, searched: &Searched<'_>) {
     for (at, (kind, count)) in searched.answer.report.kinds.iter().enumerate() {
         let heading = if at == 0 { "taken" } else { "" };
         let count = if *count == 0 {
@@ -268,17 +310,17 @@ fn coverage(call: &mut Call<'_>, searched: &Searched<'_>) {
         } else {
             grouped(*count)
         };
-        call.out.line(format_args!("{heading:<11}{kind:<24}{count}"));
+        out.line(format_args!("{heading:<11}{kind:<24}{count}"));
     }
     let reads = searched.built.config.reads.bits();
     for (at, (name, source, _)) in Features::TABLE.iter().enumerate() {
         let heading = if at == 0 { "switches" } else { "" };
         let read = if reads & (1 << at) == 0 { "never read" } else { "read" };
-        call.out.line(format_args!("{heading:<11}{name:<24}{read:<12}{source}"));
+        out.line(format_args!("{heading:<11}{name:<24}{read:<12}{source}"));
     }
     for (at, (slot, count)) in searched.answer.values.iter().enumerate() {
         let heading = if at == 0 { "values" } else { "" };
-        call.out.line(format_args!(
+        out.line(format_args!(
             "{heading:<11}{:<40}{}",
             slot.to_string(),
             grouped(*count as u64)
@@ -286,22 +328,21 @@ fn coverage(call: &mut Call<'_>, searched: &Searched<'_>) {
     }
 }
 
-fn counterexample(call: &mut Call<'_>, searched: &Searched<'_>, found: &Counterexample) {
+fn counterexample(out: &mut Output, searched: &Searched<'_>, found: &Counterexample) {
     let config = &searched.built.config;
     let initial = settled(config).into_values();
     let tale = Tale::of(config, &initial, &found.decisions).expect("a search replays its own trace");
-    call.out.line("");
+    out.line("");
     let from = (tale.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
     if from > 1 {
-        call.out
-            .line(format_args!("    ({} before)", counted(from as u64 - 1, "step")));
+        out.line(format_args!("    ({} before)", counted(from as u64 - 1, "step")));
     }
-    call.out.text(page(&tale, from, tale.last(), Layout::default()));
-    call.out.line(format_args!("      {}", found.violation.failure.reason));
+    out.text(page(&tale, from, tale.last(), Layout::default()));
+    out.line(format_args!("      {}", found.violation.failure.reason));
     let Ok(path) = &found.path else { return };
     let trace = quoted(path);
-    call.out.line(format_args!("\n  see it      sim replay {trace} --diff"));
-    call.out.line(format_args!("  why         sim explain {trace}"));
+    out.line(format_args!("\n  see it      sim replay {trace} --diff"));
+    out.line(format_args!("  why         sim explain {trace}"));
 }
 
 /// The bounds of the search.
@@ -356,84 +397,26 @@ impl<'s> Bounds<'s> {
     }
 }
 
-#[derive(Serialize)]
-struct Json<'s> {
-    schema: &'static str,
-    verdict: &'static str,
-    hollow: bool,
-    distinct_states: u64,
-    transitions: u64,
-    depth: usize,
-    properties: Vec<JsonProperty>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    not_applicable: Vec<NotApplicable>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    not_counted: Option<String>,
-    witnesses: Vec<JsonWitness>,
-    bounds: Bounds<'s>,
-    expected_omissions: f64,
-    property: Option<&'s str>,
-    steps: Option<usize>,
-    circle: Option<usize>,
-    trace: Option<&'s str>,
-    exit: u8,
+/// A search with the data for its report.
+pub(super) struct Searched<'b> {
+    pub(super) args: &'b Check,
+    /// The changes of the command line, each behind a comma.
+    pub(super) settings: String,
+    pub(super) scenario: Scenario,
+    pub(super) built: &'b Built,
+    pub(super) answer: Answer,
+    /// The claimed verdict.
+    pub(super) expected: Expected,
+    /// Witnesses that the scenario demands and the search did not reach.
+    pub(super) missing: Vec<String>,
+    /// The first violation with its saved trace.
+    pub(super) found: Option<Counterexample>,
+    pub(super) exit: Exit,
 }
 
-#[derive(Serialize)]
-struct JsonProperty {
-    name: &'static str,
-    verdict: &'static str,
-    violating_states: u64,
-    violating_steps: u64,
-}
-
-#[derive(Serialize)]
-struct JsonWitness {
-    name: &'static str,
-    reached: bool,
-    depth: Option<usize>,
-}
-
-fn json(call: &mut Call<'_>, searched: &Searched<'_>) {
-    let report = &searched.answer.report;
-    let found = searched.found.as_ref();
-    let properties = report.properties.iter().map(|property| JsonProperty {
-        name: property.name,
-        verdict: word(property, &report.verdict),
-        violating_states: property.violating_states,
-        violating_steps: property.violating_steps,
-    });
-    let witnesses = report.witnesses.iter().map(|(name, depth)| JsonWitness {
-        name,
-        reached: depth.is_some(),
-        depth: *depth,
-    });
-    call.out.json(&Json {
-        schema: "sim.check/1",
-        verdict: match report.verdict {
-            _ if searched.built.checks_nothing() => "not-applicable",
-            CompactVerdict::Holds => "holds",
-            CompactVerdict::Violated { .. } => "violated",
-            CompactVerdict::Inconclusive(_) => "inconclusive",
-        },
-        hollow: matches!(report.verdict, CompactVerdict::Holds) && !searched.missing.is_empty(),
-        distinct_states: report.states,
-        transitions: report.transitions,
-        depth: report.depth(),
-        properties: properties.collect(),
-        not_applicable: searched.built.not_applicable.clone(),
-        not_counted: uncounted_losses(&searched.scenario).filter(|_| found.is_none()),
-        witnesses: witnesses.collect(),
-        bounds: Bounds::of(searched),
-        // Both numbers are whole and small, so the quotient is the same on every machine.
-        expected_omissions: report.expected_omissions_ppt() as f64 / 1e12,
-        property: found.map(|found| found.violation.property),
-        steps: found.map(|found| found.decisions.len()),
-        circle: match searched.answer.ends {
-            Ends::Circle(steps) => Some(steps),
-            Ends::NotJudged | Ends::AtRest | Ends::TooLarge | Ends::Everywhere => None,
-        },
-        trace: found.and_then(|found| found.path.as_deref().ok()),
-        exit: searched.exit.code(),
-    });
+/// A violation with its trace.
+pub(super) struct Counterexample {
+    pub(super) violation: Violation,
+    pub(super) decisions: Vec<Decision<models::Kafka>>,
+    pub(super) path: Result<String, CallError>,
 }

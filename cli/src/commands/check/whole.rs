@@ -11,13 +11,12 @@ use scenarios::build::Built;
 use scenarios::trace::write_whole;
 use sim_core::trace::Decision;
 
-use super::engine::Ends;
 use crate::commands::Call;
-use crate::commands::graph::json;
 use crate::exit::CallError;
 use crate::interrupt;
 use crate::output::grouped;
 use crate::progress::Progress;
+use crate::report::object;
 
 /// Maximum states of a saved graph.
 const STATES_WRITTEN: usize = 1_000_000;
@@ -34,8 +33,7 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
     let text = if to_dot {
         drawing.to_dot()
     } else {
-        let text = serde_json::to_string(&json(&drawing)).expect("numbers and texts only");
-        text + "\n"
+        object(&drawing, None).to_string() + "\n"
     };
     if std::fs::read_to_string(path).is_ok_and(|there| there != text) {
         let refusal = CallError::io(format!("{path} already exists with different content"));
@@ -117,4 +115,19 @@ fn drawing(graph: &Graph<'_, '_, Kafka>) -> Drawing {
 fn named(decision: Decision<Kafka>) -> String {
     let Decision { action, choices } = decision;
     Decided { action, choices }.to_string()
+}
+
+/// How liveness properties were judged. They can fail in a quiescent state, or in a fair cycle.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Ends {
+    /// The scenario has no liveness properties, or this search does not support them.
+    NotJudged,
+    /// Only in quiescent states, because there is a violation or the search is incomplete.
+    AtRest,
+    /// Only in quiescent states, because the graph of all states and steps does not fit into memory.
+    TooLarge,
+    /// In quiescent states and in cycles. All properties hold.
+    Everywhere,
+    /// A cycle violates a property. Its length is the number of steps at the end of the trace.
+    Circle(usize),
 }

@@ -110,7 +110,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
             format!(
                 "{} seeds, {} decisions",
                 grouped(report.runs),
-                grouped(report.decisions.values().sum())
+                grouped(report.decisions.values().sum::<u64>())
             )
         });
         let is_late = args.budget.is_some_and(|budget| progress.elapsed() >= budget);
@@ -257,7 +257,7 @@ fn print(call: &mut Call<'_>, mut report: Report, shows_known: bool) -> Exit {
             own()
                 .filter(|found| found.cause.is_some() == is_known)
                 .map(|found| found.count)
-                .sum()
+                .sum::<u64>()
         };
         rows.push(vec![
             part.name().to_owned(),

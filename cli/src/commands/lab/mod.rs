@@ -12,14 +12,16 @@ use ::page::lesson::{self, Course};
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::input::quote::quoted;
 use scenarios::lab::{ALL, Lab as Lesson, LabReport, Level, OnShelf, Plays, Unplayable, Words, begin, check, find};
-use serde::Serialize;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, counted};
+use crate::output::Output;
+use crate::output::counted;
+use crate::report::{Report, each};
 use crate::{crash, input, interrupt};
 use play::Answers;
+use serde_json::{Value, json};
 
 /// Maximum size of a file with answers in bytes.
 const SHEET_BYTES_MAX: u64 = 1 << 16;
@@ -28,7 +30,10 @@ pub use html::html;
 
 pub fn run(call: &mut Call<'_>, args: &Lab) -> Ended {
     match &args.verb {
-        LabVerb::List => list(call),
+        LabVerb::List => {
+            let (labs, lang) = (ALL.iter().map(OnShelf::lab).collect(), call.settings.lang());
+            call.answer(&Listing { labs, lang }, Exit::Expected)
+        }
         LabVerb::Show { lab } => show(call, lab),
         LabVerb::Play {
             lab,
@@ -94,60 +99,43 @@ fn level(level: Level, lang: Lang) -> String {
     said(&lesson::level(level), lang).to_owned()
 }
 
-#[derive(Serialize)]
-struct Item<'l> {
-    number: u16,
-    title: &'l str,
-    level: String,
-    minutes: u16,
+/// The built-in labs in a language.
+struct Listing {
+    labs: Vec<Lesson>,
+    lang: Lang,
 }
 
-#[derive(Serialize)]
-struct Listing<'l> {
-    schema: &'static str,
-    labs: Vec<Item<'l>>,
-}
+impl Report for Listing {
+    const SCHEMA: &'static str = "sim.lab.list/1";
 
-fn list(call: &mut Call<'_>) -> Ended {
-    let lang = call.settings.lang();
-    let labs: Vec<_> = ALL.iter().map(OnShelf::lab).collect();
-    if call.out.format != Format::Human {
-        let items = labs.iter().map(|lab| Item {
-            number: lab.number,
-            title: said(&lab.title, lang),
-            level: level(lab.level, Lang::En),
-            minutes: lab.minutes,
-        });
-        call.out.json(&Listing {
-            schema: "sim.lab.list/1",
-            labs: items.collect(),
-        });
-        return Ok(Exit::Expected);
-    }
-    let mut head = match lang {
-        Lang::Ko => vec!["번호", "제목", "수준", "분"],
-        Lang::En | Lang::Auto => vec!["lab", "title", "level", "minutes"],
-    };
-    let progress = progress::all();
-    if !progress.is_empty() {
-        head.push(if lang == Lang::Ko { "진도" } else { "progress" });
-    }
-    let mut rows = vec![head.into_iter().map(str::to_owned).collect()];
-    rows.extend(labs.iter().map(|lab| {
-        let mut row = vec![
-            lab.number.to_string(),
-            said(&lab.title, lang).to_owned(),
-            level(lab.level, lang),
-            lab.minutes.to_string(),
-        ];
-        if !progress.is_empty() {
+    fn text(&self, out: &mut Output) {
+        let head = match self.lang {
+            Lang::Ko => ["번호", "제목", "수준", "분", "진도"],
+            Lang::En | Lang::Auto => ["lab", "title", "level", "minutes", "progress"],
+        };
+        let progress = progress::all();
+        let columns = head.len() - usize::from(progress.is_empty());
+        let rows = self.labs.iter().map(|lab| {
             let done = progress.get(&lab.number);
-            row.push(done.map_or_else(|| "-".to_owned(), |(done, of)| format!("{done}/{of}")));
-        }
-        row
-    }));
-    call.out.columns(&rows);
-    Ok(Exit::Expected)
+            let row = [
+                lab.number.to_string(),
+                said(&lab.title, self.lang).to_owned(),
+                level(lab.level, self.lang),
+                lab.minutes.to_string(),
+                done.map_or_else(|| "-".to_owned(), |(done, of)| format!("{done}/{of}")),
+            ];
+            row[..columns].to_vec()
+        });
+        out.table(&head[..columns], rows);
+    }
+
+    fn json(&self) -> Value {
+        let labs = each(&self.labs, |lab| {
+            let (title, level) = (said(&lab.title, self.lang), level(lab.level, Lang::En));
+            json!({ "number": lab.number, "title": title, "level": level, "minutes": lab.minutes })
+        });
+        json!({ "labs": labs })
+    }
 }
 
 /// Returns the lab with this number or in this folder.
@@ -203,16 +191,28 @@ fn write_tables(labs: &[String]) -> Result<(), CallError> {
 fn show(call: &mut Call<'_>, given: &str) -> Ended {
     let shelf = on_shelf(given)?;
     crash::working_on(format!("lab {given}"));
-    match call.out.format {
-        Format::Human => {
-            let plays = Plays::of_shelf(shelf).map_err(unplayable)?;
-            let lab = shown(shelf, Numbers::Shuffled);
-            let page = page::page(&lab, &plays, call.settings.lang()).map_err(unplayable)?;
-            call.out.text(page);
-        }
-        Format::Json | Format::Jsonl => call.out.json(&lesson::Lesson::of(shelf).map_err(unplayable)?),
+    let plays = Plays::of_shelf(shelf).map_err(unplayable)?;
+    let page = page::page(&shown(shelf, Numbers::Shuffled), &plays, call.settings.lang()).map_err(unplayable)?;
+    let lesson = lesson::Lesson::of(shelf).map_err(unplayable)?;
+    call.answer(&Solved { page, lesson }, Exit::Expected)
+}
+
+/// A lab with its answers.
+struct Solved {
+    page: String,
+    lesson: lesson::Lesson,
+}
+
+impl Report for Solved {
+    const SCHEMA: &'static str = "sim.lab/1";
+
+    fn text(&self, out: &mut Output) {
+        out.text(&self.page);
     }
-    Ok(Exit::Expected)
+
+    fn json(&self) -> Value {
+        json!(self.lesson)
+    }
 }
 
 /// Plays a lab in the terminal, or with the answers of a file.
@@ -275,13 +275,38 @@ fn unplayable(why: Unplayable) -> CallError {
     Diagnostic::error(Kind::Lab, why.to_string()).into()
 }
 
-#[derive(Serialize)]
-struct Checked {
-    schema: &'static str,
-    labs: Vec<LabReport>,
-    cells: usize,
-    equal: usize,
-    exit: u8,
+/// The cells of each lab.
+struct Checked(Vec<LabReport>);
+
+impl Checked {
+    /// Returns the numbers of all cells and of the equal ones.
+    fn totals(&self) -> (usize, usize) {
+        (self.0.iter().map(|lab| lab.cells).sum(), self.0.iter().map(equal).sum())
+    }
+}
+
+impl Report for Checked {
+    const SCHEMA: &'static str = "sim.lab.check/1";
+
+    fn text(&self, out: &mut Output) {
+        for lab in &self.0 {
+            writeln!(
+                out,
+                "lab {:>2}   cells {:>4}   equal {:>4}",
+                lab.number,
+                lab.cells,
+                equal(lab)
+            );
+            lab.differ.iter().for_each(|cell| writeln!(out, "  {cell}"));
+        }
+        let (cells, equal) = self.totals();
+        writeln!(out, "{}   cells {cells}   equal {equal}", counted(self.0.len(), "lab"));
+    }
+
+    fn json(&self) -> Value {
+        let (cells, equal) = self.totals();
+        json!({ "labs": self.0, "cells": cells, "equal": equal })
+    }
 }
 
 /// Plays these labs and compares every cell.
@@ -294,37 +319,12 @@ fn check_some(call: &mut Call<'_>, labs: &[&'static OnShelf]) -> Ended {
         crash::working_on(shelf.folder.to_owned());
         reports.push(check(shelf).map_err(unplayable)?);
     }
-    let cells = reports.iter().map(|report| report.cells).sum();
-    let equal = cells - reports.iter().map(equal_missing).sum::<usize>();
     let same = reports.iter().all(|report| report.differ.is_empty());
     let exit = if same { Exit::Expected } else { Exit::Unexpected };
-    match call.out.format {
-        Format::Json | Format::Jsonl => call.out.json(&Checked {
-            schema: "sim.lab.check/1",
-            labs: reports,
-            cells,
-            equal,
-            exit: exit.code(),
-        }),
-        Format::Human => {
-            for report in &reports {
-                let count = report.cells - equal_missing(report);
-                call.out.line(format_args!(
-                    "lab {:>2}   cells {:>4}   equal {count:>4}",
-                    report.number, report.cells
-                ));
-                for cell in &report.differ {
-                    call.out.line(format_args!("  {cell}"));
-                }
-            }
-            let labs = counted(reports.len() as u64, "lab");
-            call.out.line(format_args!("{labs}   cells {cells}   equal {equal}"));
-        }
-    }
-    Ok(exit)
+    call.answer(&Checked(reports), exit)
 }
 
-/// Counts the expected cells that are missing or different. Ignores unexpected extra cells.
-fn equal_missing(report: &LabReport) -> usize {
-    report.differ.iter().filter(|cell| cell.expected.is_some()).count()
+/// Counts the expected cells that are equal. Ignores unexpected extra cells.
+fn equal(lab: &LabReport) -> usize {
+    lab.cells - lab.differ.iter().filter(|cell| cell.expected.is_some()).count()
 }

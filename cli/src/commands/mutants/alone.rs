@@ -7,11 +7,12 @@ use checker::quorum::needs::{self, Answer, Need};
 use scenarios::bugs::Catalogue;
 use scenarios::bugs::card::Layer;
 use scenarios::scenario::names::switch_value;
-use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::Call;
 use crate::args::Mutants;
 use crate::exit::CallError;
+use crate::output::Output;
 use crate::output::{Tone, grouped};
 use crate::{crash, interrupt};
 
@@ -31,6 +32,20 @@ impl Alone {
     /// Returns true if the expected property is violated without the rule, and no property with it.
     pub fn is_as_due(&self) -> bool {
         self.without.found == Some(self.need.property) && self.with.found.is_none()
+    }
+
+    pub fn json(&self) -> Value {
+        let Alone { need, without, with } = self;
+        json!({
+            "entry": need.entry,
+            "switch": need.switch,
+            "value": need.off,
+            "property": need.property,
+            "found": without.found == Some(need.property),
+            "shortest_steps": without.shortest_steps,
+            "distinct_states": without.distinct_states,
+            "clean": with.found.is_none(),
+        })
     }
 }
 
@@ -78,12 +93,11 @@ pub fn run(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> Result<Vec
 }
 
 /// Prints the table of these rules.
-pub fn print(call: &mut Call<'_>, rows: &[Alone]) {
+pub fn print(out: &mut Output, rows: &[Alone]) {
     if rows.is_empty() {
         return;
     }
-    call.out
-        .line("\nOn the metadata quorum alone (`sim spec raft`), for bugs that a cluster does not show:");
+    out.line("\nOn the metadata quorum alone (`sim spec raft`), for bugs that a cluster does not show:");
     let head = [
         "entry",
         "rule off",
@@ -92,8 +106,7 @@ pub fn print(call: &mut Call<'_>, rows: &[Alone]) {
         "states",
         "with the rule",
     ];
-    let mut table: Vec<Vec<String>> = vec![head.iter().map(|&word| word.to_owned()).collect()];
-    table.extend(rows.iter().map(|row| {
+    let cells = rows.iter().map(|row| {
         let Alone { need, without, with } = row;
         let entry = Some(need.entry).filter(|entry| *entry > 0);
         vec![
@@ -106,16 +119,16 @@ pub fn print(call: &mut Call<'_>, rows: &[Alone]) {
             grouped(without.distinct_states),
             control(with),
         ]
-    }));
-    call.out.columns(&table);
-    caught(call, rows.iter().filter(|row| row.is_as_due()).count(), rows.len());
+    });
+    out.table(&head, cells);
+    caught(out, rows.iter().filter(|row| row.is_as_due()).count(), rows.len());
 }
 
 /// Prints how many bugs were found without their rule only.
-pub fn caught(call: &mut Call<'_>, due: usize, of: usize) {
+pub fn caught(out: &mut Output, due: usize, of: usize) {
     let tone = if due == of { Tone::Good } else { Tone::Bad };
-    let text = call.out.paint(tone, &format!("caught {due} of {of}"));
-    call.out.line(text);
+    let text = out.paint(tone, &format!("caught {due} of {of}"));
+    out.line(text);
 }
 
 fn control(with: &Answer) -> String {
@@ -125,32 +138,4 @@ fn control(with: &Answer) -> String {
         (None, true) => format!("clean (all {states} states)"),
         (None, false) => format!("clean ({states} states)"),
     }
-}
-
-/// A rule in JSON output.
-#[derive(Serialize)]
-pub struct JsonRule {
-    entry: u8,
-    switch: &'static str,
-    value: &'static str,
-    property: &'static str,
-    found: bool,
-    shortest_steps: Option<usize>,
-    distinct_states: u64,
-    clean: bool,
-}
-
-/// Returns the rules for JSON output.
-pub fn json(rows: &[Alone]) -> Vec<JsonRule> {
-    let rule = |row: &Alone| JsonRule {
-        entry: row.need.entry,
-        switch: row.need.switch,
-        value: row.need.off,
-        property: row.need.property,
-        found: row.without.found == Some(row.need.property),
-        shortest_steps: row.without.shortest_steps,
-        distinct_states: row.without.distinct_states,
-        clean: row.with.found.is_none(),
-    };
-    rows.iter().map(rule).collect()
 }

@@ -3,6 +3,7 @@
 mod alone;
 mod first;
 mod report;
+mod row;
 mod samplers;
 mod small;
 
@@ -10,9 +11,8 @@ use std::ops::ControlFlow;
 use std::path::Path;
 
 use checker::explore::{SAMPLERS, SamplerKind};
-use scenarios::bugs::card::{Kind, Layer};
-use scenarios::bugs::saved::SavedTrial;
-use scenarios::bugs::trial::{Effort, Reduction, Tried, Unfinished, trial};
+use scenarios::bugs::card::Layer;
+use scenarios::bugs::trial::{Effort, Reduction, Unfinished, trial};
 use scenarios::bugs::{Bug, Catalogue};
 
 use super::Call;
@@ -22,45 +22,12 @@ use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
 use crate::progress::Progress;
 use crate::{crash, input, interrupt};
+use report::Trials;
+use row::Row;
+use samplers::KnownSampler;
 
 /// The default sampler. It finds the deep bugs of the catalogue with the fewest events.
 const SAMPLER: SamplerKind = SamplerKind::Pct;
-
-/// One bug with its result.
-struct Row<'c> {
-    bug: &'c Bug,
-    tried: Tried,
-}
-
-impl<'c> Row<'c> {
-    /// Returns the result as a line of a file.
-    fn saved(&self) -> String {
-        let line = (&self.bug.name, SavedTrial::from(&self.tried));
-        serde_json::to_string(&line).expect("names and numbers are always JSON") + "\n"
-    }
-
-    /// Parses what [`saved`](Self::saved) returned.
-    fn restored(line: &str, catalogue: &'c Catalogue) -> Option<Self> {
-        let (name, saved): (String, SavedTrial) = serde_json::from_str(line).ok()?;
-        let bug = catalogue.bugs.iter().find(|bug| bug.name == name)?;
-        let tried = saved.restored(bug)?;
-        Some(Row { bug, tried })
-    }
-}
-
-impl Row<'_> {
-    /// Returns false for a risk that Kafka accepts. The search may miss such a risk.
-    fn counts(&self) -> bool {
-        !matches!(self.bug.card.kind, Kind::Accepted(_))
-    }
-
-    fn is_survivor(&self) -> bool {
-        self.counts() && !self.tried.is_caught()
-    }
-}
-
-/// A sampler with its name and description.
-type KnownSampler = (&'static str, SamplerKind, &'static str);
 
 /// Tries the named bugs.
 pub fn run(call: &mut Call<'_>, args: &Mutants) -> Ended {
@@ -86,8 +53,8 @@ pub fn run(call: &mut Call<'_>, args: &Mutants) -> Ended {
         lines: rows.iter().map(Row::saved).collect(),
     };
     part.save(file)?;
-    report::print(call, args.folder.as_deref(), &rows, (&[], &[]), &effort, Exit::Expected);
-    Ok(if is_whole { Exit::Expected } else { Exit::Interrupted })
+    let exit = if is_whole { Exit::Expected } else { Exit::Interrupted };
+    call.answer(&trials(call, args, &rows), exit)
 }
 
 /// Prints the answer for the rows of all parts.
@@ -164,9 +131,26 @@ fn answer(call: &mut Call<'_>, args: &Mutants, catalogue: &Catalogue, rows: &[Ro
         (true, true) => Exit::Unexpected,
         (true, false) => Exit::Expected,
     };
-    let effort = of_args(call, args);
-    report::print(call, args.folder.as_deref(), rows, (&alone, &small), &effort, exit);
-    Ok(exit)
+    call.answer(
+        &Trials {
+            alone,
+            small,
+            ..trials(call, args, rows)
+        },
+        exit,
+    )
+}
+
+/// Returns the report of these bugs, without further rules.
+fn trials<'r>(call: &Call<'_>, args: &'r Mutants, rows: &'r [Row<'r>]) -> Trials<'r> {
+    Trials {
+        folder: args.folder.as_deref(),
+        rows,
+        alone: Vec::new(),
+        small: Vec::new(),
+        effort: of_args(call, args),
+        timing: call.settings.timing,
+    }
 }
 
 /// Reads the catalogue in a folder, or the built-in one.

@@ -1,73 +1,90 @@
 //! Prints the answer of `sim mutants`: a row for each bug, accepted risks apart, bugs that were missed, and the next
 //! commands.
 
-use checker::properties::applies::{NotApplicable, summary};
+use checker::properties::applies::summary;
 use models::terms::faults::Fault;
 use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::{Card, Kind};
 use scenarios::bugs::trial::{Checked, Controlled, Effort, Explored};
 use scenarios::input::quote::quoted;
-use serde::Serialize;
+use serde_json::{Value, json};
 
-use super::alone::{self, Alone, JsonRule};
-use super::first::{self, JsonFirst};
+use super::Row;
+use super::alone::{self, Alone};
+use super::first;
 use super::small::{self, Small};
-use super::{Call, Row};
-use crate::exit::Exit;
-use crate::output::{Format, Tone, grouped};
+use crate::output::Output;
+use crate::output::{Tone, grouped};
+use crate::report::{Report, each, sparse};
 use crate::settings::Timing;
 
-/// Prints the whole answer.
-pub fn print(
-    call: &mut Call<'_>,
-    folder: Option<&str>,
-    rows: &[Row<'_>],
-    (alone, small): (&[Alone], &[Small]),
-    effort: &Effort,
-    exit: Exit,
-) {
-    if call.out.format != Format::Human {
-        return json(call, rows, (alone, small), exit);
-    }
-    let (counted, accepted): (Vec<&Row<'_>>, Vec<&Row<'_>>) = rows.iter().partition(|row| row.counts());
-    table(call, &counted);
-    if !accepted.is_empty() {
-        call.out
-            .line("\nRisks that Kafka accepts; they do not count as failures:");
-        table(call, &accepted);
-        for row in &accepted {
-            if let Kind::Accepted(why) = &row.bug.card.kind {
-                call.out.line(format_args!("  {}: {why}", row.bug.name));
+/// The results of bugs, and of the rules without a bug in the catalogue.
+pub struct Trials<'r> {
+    pub folder: Option<&'r str>,
+    pub rows: &'r [Row<'r>],
+    pub alone: Vec<Alone>,
+    pub small: Vec<Small>,
+    pub effort: Effort,
+    pub timing: Timing,
+}
+
+impl Report for Trials<'_> {
+    const SCHEMA: &'static str = "sim.mutants/1";
+
+    fn text(&self, out: &mut Output) {
+        let (folder, rows, effort) = (self.folder, self.rows, &self.effort);
+        let (counted, accepted): (Vec<&Row<'_>>, Vec<&Row<'_>>) = rows.iter().partition(|row| row.counts());
+        table(out, &counted, self.timing);
+        if !accepted.is_empty() {
+            out.line("\nRisks that Kafka accepts; they do not count as failures:");
+            table(out, &accepted, self.timing);
+            for row in &accepted {
+                if let Kind::Accepted(why) = &row.bug.card.kind {
+                    out.line(format_args!("  {}: {why}", row.bug.name));
+                }
             }
         }
-    }
-    call.out.line("");
-    call.out.line(format_args!(
+        out.line("");
+        out.line(format_args!(
         "Sampled: runs of at most {} steps; a series stops after {} events, unless the card of the bug has another limit.",
         grouped(effort.steps as u64),
         grouped(effort.events)
     ));
-    call.out.line(format_args!(
+        out.line(format_args!(
         "Searched: every interleaving of a part of the faults, up to {} states. Control: {} events with all faults.",
         grouped(effort.check_states),
         grouped(effort.control_events)
     ));
-    conclusion(call, &counted);
-    quicker(call, &counted);
-    first::print(call, rows);
-    alone::print(call, alone);
-    small::print(call, small);
-    for row in rows {
-        let control = row.tried.control.as_ref();
-        if let Some(control) = control.filter(|control| !control.not_applicable.is_empty()) {
-            let (name, summary) = (&row.bug.name, summary(&control.not_applicable));
-            call.out.line(format_args!("{name}: {summary}."));
+        conclusion(out, &counted);
+        quicker(out, &counted);
+        first::print(out, rows);
+        alone::print(out, &self.alone);
+        small::print(out, &self.small);
+        for row in rows {
+            let control = row.tried.control.as_ref();
+            if let Some(control) = control.filter(|control| !control.not_applicable.is_empty()) {
+                let (name, summary) = (&row.bug.name, summary(&control.not_applicable));
+                out.line(format_args!("{name}: {summary}."));
+            }
+            if let Some(control) = row.tried.control.as_ref().filter(|control| !control.is_clean()) {
+                unclean(out, folder, row, control);
+            }
         }
-        if let Some(control) = row.tried.control.as_ref().filter(|control| !control.is_clean()) {
-            unclean(call, folder, row, control);
-        }
+        next(out, folder, rows);
     }
-    next(call, folder, rows);
+
+    fn json(&self) -> Value {
+        let (counted, accepted): (Vec<&Row<'_>>, Vec<&Row<'_>>) = self.rows.iter().partition(|row| row.counts());
+        let json = json!({
+            "mutants": each(&counted, |row| row_json(row, self.timing)),
+            "accepted": each(&accepted, |row| row_json(row, self.timing)),
+            "quorum": each(&self.alone, Alone::json),
+            "models": self.small,
+            "caught": counted.iter().filter(|row| row.tried.is_caught()).count(),
+            "total": counted.len(),
+        });
+        sparse(&["quorum", "models"], json)
+    }
 }
 
 /// Returns the scenario of a bug as an argument for other commands: a built-in name, or else a path.
@@ -78,8 +95,8 @@ fn scenario(folder: Option<&str>, name: &str) -> String {
     }
 }
 
-fn table(call: &mut Call<'_>, rows: &[&Row<'_>]) {
-    let timed = call.settings.timing == Timing::Shown;
+fn table(out: &mut Output, rows: &[&Row<'_>], timing: Timing) {
+    let timed = timing == Timing::Shown;
     let head = ["entry", "bug", "property", "explore: series", "median events"];
     let time = timed.then_some("median time");
     let rest = ["check: steps", "states", "control", "beyond the budget", "affected"];
@@ -104,7 +121,7 @@ fn table(call: &mut Call<'_>, rows: &[&Row<'_>]) {
         ]);
         cells
     }));
-    call.out.columns(&table);
+    out.columns(&table);
 }
 
 /// Returns the median number of events, or the limit if the median exceeds it.
@@ -165,7 +182,7 @@ fn control(control: &Controlled) -> String {
     format!("{verdict} ({faults}, {depth})")
 }
 
-fn conclusion(call: &mut Call<'_>, counted: &[&Row<'_>]) {
+fn conclusion(out: &mut Output, counted: &[&Row<'_>]) {
     let survivors: Vec<&&Row<'_>> = counted.iter().filter(|row| row.is_survivor()).collect();
     let caught = format!("caught {} of {}", counted.len() - survivors.len(), counted.len());
     let tone = if survivors.is_empty() { Tone::Good } else { Tone::Bad };
@@ -173,13 +190,11 @@ fn conclusion(call: &mut Call<'_>, counted: &[&Row<'_>]) {
         .iter()
         .map(|row| format!("{} {}", row.bug.card.entry, row.bug.name))
         .collect();
-    let painted = call.out.paint(tone, &caught);
+    let painted = out.paint(tone, &caught);
     match names.len() {
-        0 => call.out.line(painted),
-        1 => call
-            .out
-            .line(format_args!("{painted}; survivor: {} (found by neither)", names[0])),
-        _ => call.out.line(format_args!(
+        0 => out.line(painted),
+        1 => out.line(format_args!("{painted}; survivor: {} (found by neither)", names[0])),
+        _ => out.line(format_args!(
             "{painted}; survivors: {} (found by neither)",
             names.join(", ")
         )),
@@ -196,17 +211,17 @@ fn is_search_quicker(row: &Row<'_>) -> bool {
 }
 
 /// Prints which engine was quicker. Unlike their times, states and events are the same on every machine.
-fn quicker(call: &mut Call<'_>, counted: &[&Row<'_>]) {
+fn quicker(out: &mut Output, counted: &[&Row<'_>]) {
     let quicker = counted.iter().filter(|row| is_search_quicker(row));
     let caught = counted.iter().filter(|row| row.tried.is_caught()).count();
-    call.out.line(format_args!(
+    out.line(format_args!(
         "The search was quicker for {} of {caught}: it has seen fewer states than sampling needed events.",
         quicker.count()
     ));
 }
 
 /// Prints the violation of a control run, and the command that reproduces it.
-fn unclean(call: &mut Call<'_>, folder: Option<&str>, row: &Row<'_>, control: &Controlled) {
+fn unclean(out: &mut Output, folder: Option<&str>, row: &Row<'_>, control: &Controlled) {
     let name = &row.bug.name;
     let scenario = scenario(folder, name);
     let safe: Vec<String> = row
@@ -219,10 +234,10 @@ fn unclean(call: &mut Call<'_>, folder: Option<&str>, row: &Row<'_>, control: &C
     let safe = safe.concat();
     let sampler = row.tried.explore.sampler;
     if let Some((property, seed)) = control.violated {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "{name} with its safeguard on violates {property} (seed {seed})."
         ));
-        call.out.line(format_args!(
+        out.line(format_args!(
             "  see it      sim explore {scenario}{safe} --sampler {sampler} --seed {seed} --runs 1 --expect violates"
         ));
     } else {
@@ -238,28 +253,28 @@ fn unclean(call: &mut Call<'_>, folder: Option<&str>, row: &Row<'_>, control: &C
             false => faults.join(","),
         };
         let steps = control.search.shortest_steps.unwrap_or(0);
-        call.out.line(format_args!(
+        out.line(format_args!(
             "{name} with its safeguard on violates a property in {steps} steps."
         ));
-        call.out.line(format_args!(
+        out.line(format_args!(
             "  see it      sim check {scenario}{safe} --faults {faults} --expect violates"
         ));
     }
 }
 
 /// Suggests the next commands, for a bug that was found and for one that was missed.
-fn next(call: &mut Call<'_>, folder: Option<&str>, rows: &[Row<'_>]) {
+fn next(out: &mut Output, folder: Option<&str>, rows: &[Row<'_>]) {
     let found = rows.iter().find_map(|row| Some((row, row.tried.explore.first_seed?)));
-    call.out.line("");
+    out.line("");
     if let Some((row, seed)) = found {
         let name = scenario(folder, &row.bug.name);
         let (property, sampler) = (&row.bug.card.property, row.tried.explore.sampler);
-        call.out.line(format_args!(
+        out.line(format_args!(
             "  see it      sim explore {name} --property {property} --sampler {sampler} --seed {seed} --runs 1 --expect violates"
         ));
     }
     for row in rows.iter().filter(|row| row.is_survivor()) {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "  its story   {}/{}/story.md",
             folder.unwrap_or(FOLDER),
             row.bug.name
@@ -267,160 +282,64 @@ fn next(call: &mut Call<'_>, folder: Option<&str>, rows: &[Row<'_>]) {
     }
 }
 
-#[derive(Serialize)]
-struct Json<'r> {
-    schema: &'static str,
-    mutants: Vec<JsonRow<'r>>,
-    accepted: Vec<JsonRow<'r>>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    quorum: Vec<JsonRule>,
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    models: &'r [Small],
-    caught: usize,
-    total: usize,
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct JsonRow<'r> {
-    id: &'r str,
-    entry: u32,
-    title: &'r str,
-    property: &'r str,
-    explore: JsonExplore,
-    check: JsonCheck,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    first: Option<JsonFirst>,
-    control: Option<JsonControl>,
-    layer: &'static str,
-    kind: &'static str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    why: Option<&'r str>,
-    tickets: &'r [String],
-    affected: &'r str,
-    beyond: serde_json::Map<String, serde_json::Value>,
-}
-
-#[derive(Serialize)]
-struct JsonExplore {
-    found: u64,
-    seeds: u64,
-    median_events: Option<u64>,
-    events_max: u64,
-    sampler: &'static str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    median_ms: Option<u64>,
-}
-
-#[derive(Serialize)]
-struct JsonCheck {
-    found: bool,
-    /// Whether it needed fewer states than sampling needed events.
-    quicker: bool,
-    shortest_steps: Option<usize>,
-    distinct_states: u64,
-    exhausted: bool,
-    complete_to: Option<usize>,
-    faults: serde_json::Map<String, serde_json::Value>,
-}
-
-#[derive(Serialize)]
-struct JsonControl {
-    clean: bool,
-    bounds: JsonBounds,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    violated: Option<&'static str>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    not_applicable: Vec<NotApplicable>,
-}
-
-#[derive(Serialize)]
-struct JsonBounds {
-    events: u64,
-    faults: serde_json::Map<String, serde_json::Value>,
-    distinct_states: u64,
-    exhausted: bool,
-    complete_to: Option<usize>,
-}
-
-fn json(call: &mut Call<'_>, rows: &[Row<'_>], (alone, small): (&[Alone], &[Small]), exit: Exit) {
-    let (counted, accepted): (Vec<&Row<'_>>, Vec<&Row<'_>>) = rows.iter().partition(|row| row.counts());
-    let caught = counted.iter().filter(|row| row.tried.is_caught()).count();
-    let timing = call.settings.timing;
-    call.out.json(&Json {
-        schema: "sim.mutants/1",
-        caught,
-        total: counted.len(),
-        mutants: counted.into_iter().map(|row| json_row(row, timing)).collect(),
-        accepted: accepted.into_iter().map(|row| json_row(row, timing)).collect(),
-        quorum: alone::json(alone),
-        models: small,
-        exit: exit.code(),
-    });
-}
-
-fn json_row<'r>(row: &'r Row<'_>, timing: Timing) -> JsonRow<'r> {
+fn row_json(row: &Row<'_>, timing: Timing) -> Value {
     let (card, tried) = (&row.bug.card, &row.tried);
     let (explore, check) = (&tried.explore, &tried.check);
     let time = explore.median_time().filter(|_| timing == Timing::Shown);
-    JsonRow {
-        id: &row.bug.name,
-        entry: card.entry,
-        title: &card.title,
-        property: &card.property,
-        explore: JsonExplore {
-            found: explore.found,
-            seeds: explore.seeds,
-            median_events: explore.median_events,
-            events_max: explore.events,
-            sampler: explore.sampler,
-            median_ms: time.map(|time| time.as_millis() as u64),
+    let explore = json!({
+        "found": explore.found,
+        "seeds": explore.seeds,
+        "median_events": explore.median_events,
+        "events_max": explore.events,
+        "sampler": explore.sampler,
+        "median_ms": time.map(|time| time.as_millis() as u64),
+    });
+    let json = json!({
+        "id": row.bug.name,
+        "entry": card.entry,
+        "title": card.title,
+        "property": card.property,
+        "explore": sparse(&["median_ms"], explore),
+        "check": {
+            "found": check.found,
+            "quicker": is_search_quicker(row),
+            "shortest_steps": check.shortest_steps,
+            "distinct_states": check.distinct_states,
+            "exhausted": check.exhausted,
+            "complete_to": check.complete_to,
+            "faults": numbers(&check.faults),
         },
-        check: JsonCheck {
-            found: check.found,
-            quicker: is_search_quicker(row),
-            shortest_steps: check.shortest_steps,
-            distinct_states: check.distinct_states,
-            exhausted: check.exhausted,
-            complete_to: check.complete_to,
-            faults: numbers(&check.faults),
-        },
-        first: JsonFirst::of(tried),
-        control: tried.control.as_ref().map(json_control),
-        layer: card.layer.name(),
-        kind: card.kind.name(),
-        why: match &card.kind {
+        "first": first::json(tried),
+        "control": tried.control.as_ref().map(control_json),
+        "layer": card.layer.name(),
+        "kind": card.kind.name(),
+        "why": match &card.kind {
             Kind::Accepted(why) => Some(why),
             Kind::Entry | Kind::Mutation => None,
         },
-        tickets: &card.tickets,
-        affected: &card.affected,
-        beyond: card
-            .beyond
-            .iter()
-            .map(|(kind, number)| (kind.clone(), (*number).into()))
-            .collect(),
-    }
+        "tickets": card.tickets,
+        "affected": card.affected,
+        "beyond": card.beyond,
+    });
+    sparse(&["first", "why"], json)
 }
 
-fn json_control(control: &Controlled) -> JsonControl {
-    JsonControl {
-        clean: control.is_clean(),
-        bounds: JsonBounds {
-            events: control.events,
-            faults: numbers(&control.search.faults),
-            distinct_states: control.search.distinct_states,
-            exhausted: control.search.exhausted,
-            complete_to: control.search.complete_to,
+fn control_json(control: &Controlled) -> Value {
+    let json = json!({
+        "clean": control.is_clean(),
+        "bounds": {
+            "events": control.events,
+            "faults": numbers(&control.search.faults),
+            "distinct_states": control.search.distinct_states,
+            "exhausted": control.search.exhausted,
+            "complete_to": control.search.complete_to,
         },
-        violated: control.violated.map(|(property, _)| property),
-        not_applicable: control.not_applicable.clone(),
-    }
+        "violated": control.violated.map(|(property, _)| property),
+        "not_applicable": control.not_applicable,
+    });
+    sparse(&["violated", "not_applicable"], json)
 }
 
-fn numbers(faults: &[(Fault, u8)]) -> serde_json::Map<String, serde_json::Value> {
-    faults
-        .iter()
-        .map(|(fault, number)| (fault.name().to_owned(), (*number).into()))
-        .collect()
+fn numbers(faults: &[(Fault, u8)]) -> Value {
+    faults.iter().map(|(fault, number)| (fault.name(), *number)).collect()
 }

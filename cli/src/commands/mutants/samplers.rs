@@ -1,13 +1,16 @@
 //! `sim mutants --samplers`: counts the events that each sampler needs for each bug. Runs no search and no control run.
 
+use checker::explore::SamplerKind;
 use scenarios::bugs::Bug;
 use scenarios::bugs::trial::{Effort, Explored, Unfinished, explored};
-use serde::Serialize;
+use serde_json::{Value, json};
 
-use super::{Call, KnownSampler, report};
+use super::{Call, report};
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, grouped};
+use crate::output::Output;
+use crate::output::grouped;
 use crate::progress::Progress;
+use crate::report::{Report, each};
 use crate::{crash, interrupt};
 
 /// Tries each bug with each sampler.
@@ -36,73 +39,56 @@ pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], effort
         rows.push((bug, cells));
     }
     drop(progress);
-    match call.out.format {
-        Format::Human => human(call, &rows, samplers, effort),
-        Format::Json | Format::Jsonl => json(call, &rows),
+    call.answer(&Compared { rows, samplers, effort }, Exit::Expected)
+}
+
+/// The results of each sampler for each bug.
+struct Compared<'r> {
+    rows: Vec<(&'r Bug, Vec<Explored>)>,
+    samplers: &'r [KnownSampler],
+    effort: &'r Effort,
+}
+
+impl Report for Compared<'_> {
+    const SCHEMA: &'static str = "sim.samplers/1";
+
+    fn text(&self, out: &mut Output) {
+        let Compared { rows, samplers, effort } = self;
+        let mut table = vec![vec!["entry".to_owned(), "bug".to_owned()]];
+        table[0].extend(samplers.iter().map(|(name, ..)| (*name).to_owned()));
+        table.extend(rows.iter().map(|(bug, cells)| {
+            let cells = cells
+                .iter()
+                .map(|cell| format!("{}/{} {}", cell.found, cell.seeds, report::events(cell)));
+            [bug.card.entry.to_string(), bug.name.clone()]
+                .into_iter()
+                .chain(cells)
+                .collect()
+        }));
+        out.columns(&table);
+        out.line(format_args!(
+            "\nSeries that found it, and the median of their events; a series stops after {} events, and still counts.",
+            grouped(effort.events)
+        ));
     }
-    Ok(Exit::Expected)
-}
 
-fn human(call: &mut Call<'_>, rows: &[(&Bug, Vec<Explored>)], samplers: &[KnownSampler], effort: &Effort) {
-    let mut table = vec![vec!["entry".to_owned(), "bug".to_owned()]];
-    table[0].extend(samplers.iter().map(|(name, ..)| (*name).to_owned()));
-    table.extend(rows.iter().map(|(bug, cells)| {
-        let cells = cells
-            .iter()
-            .map(|cell| format!("{}/{} {}", cell.found, cell.seeds, report::events(cell)));
-        [bug.card.entry.to_string(), bug.name.clone()]
-            .into_iter()
-            .chain(cells)
-            .collect()
-    }));
-    call.out.columns(&table);
-    call.out.line(format_args!(
-        "\nSeries that found it, and the median of their events; a series stops after {} events, and still counts.",
-        grouped(effort.events)
-    ));
-}
-
-#[derive(Serialize)]
-struct Json<'r> {
-    schema: &'static str,
-    bugs: Vec<JsonBug<'r>>,
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct JsonBug<'r> {
-    id: &'r str,
-    entry: u32,
-    samplers: Vec<JsonSampler>,
-}
-
-#[derive(Serialize)]
-struct JsonSampler {
-    sampler: &'static str,
-    found: u64,
-    seeds: u64,
-    median_events: Option<u64>,
-    events_max: u64,
-}
-
-fn json(call: &mut Call<'_>, rows: &[(&Bug, Vec<Explored>)]) {
-    let bugs = rows.iter().map(|(bug, cells)| JsonBug {
-        id: &bug.name,
-        entry: bug.card.entry,
-        samplers: cells
-            .iter()
-            .map(|cell| JsonSampler {
-                sampler: cell.sampler,
-                found: cell.found,
-                seeds: cell.seeds,
-                median_events: cell.median_events,
-                events_max: cell.events,
+    fn json(&self) -> Value {
+        let cell = |cell: &Explored| {
+            json!({
+                "sampler": cell.sampler,
+                "found": cell.found,
+                "seeds": cell.seeds,
+                "median_events": cell.median_events,
+                "events_max": cell.events,
             })
-            .collect(),
-    });
-    call.out.json(&Json {
-        schema: "sim.samplers/1",
-        bugs: bugs.collect(),
-        exit: 0,
-    });
+        };
+        let bugs = each(
+            &self.rows,
+            |(bug, cells)| json!({ "id": bug.name, "entry": bug.card.entry, "samplers": each(cells, cell) }),
+        );
+        json!({ "bugs": bugs })
+    }
 }
+
+/// A sampler with its name and description.
+pub(super) type KnownSampler = (&'static str, SamplerKind, &'static str);

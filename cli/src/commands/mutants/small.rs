@@ -14,9 +14,9 @@ use checker::spec::transactions::{ATOMIC, ENDS, Transactions};
 use checker::{Search, System};
 use serde::Serialize;
 
-use super::Call;
 use super::alone::caught;
 use crate::args::Mutants;
+use crate::output::Output;
 use crate::output::grouped;
 
 /// A safeguard with its two search results.
@@ -224,12 +224,11 @@ fn disks() -> [Small; 5] {
 }
 
 /// Prints the table of these safeguards.
-pub fn print(call: &mut Call<'_>, rows: &[Small]) {
+pub fn print(out: &mut Output, rows: &[Small]) {
     if rows.is_empty() {
         return;
     }
-    call.out
-        .line("\nOn small models (`sim spec`), for bugs of producers, groups, and the files of logs:");
+    out.line("\nOn small models (`sim spec`), for bugs of producers, groups, and the files of logs:");
     let head = [
         "entry",
         "bug",
@@ -239,8 +238,7 @@ pub fn print(call: &mut Call<'_>, rows: &[Small]) {
         "states",
         "with the rule",
     ];
-    let mut table: Vec<Vec<String>> = vec![head.iter().map(|&word| word.to_owned()).collect()];
-    table.extend(rows.iter().map(|row| {
+    let cells = rows.iter().map(|row| {
         vec![
             row.entry.to_string(),
             row.ticket.to_owned(),
@@ -250,9 +248,9 @@ pub fn print(call: &mut Call<'_>, rows: &[Small]) {
             grouped(row.distinct_states as u64),
             if row.clean { "clean" } else { "NOT CLEAN" }.to_owned(),
         ]
-    }));
-    call.out.columns(&table);
-    caught(call, rows.iter().filter(|row| row.is_as_due()).count(), rows.len());
+    });
+    out.table(&head, cells);
+    caught(out, rows.iter().filter(|row| row.is_as_due()).count(), rows.len());
 }
 
 #[cfg(test)]

@@ -9,14 +9,16 @@ use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
 use scenarios::input::quote::quoted;
 use scenarios::scenario::load::{self, to_ron};
 use scenarios::scenario::schema::Scenario;
-use serde::Serialize;
+use serde_json::{Value, json};
 
-use super::super::Call;
-use super::{check_name, write_file};
+use super::files::{check_name, write_file};
 use crate::args::New;
+use crate::commands::Call;
 use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
-use crate::output::{Format, counted};
+use crate::output::Output;
+use crate::output::counted;
+use crate::report::{Report, sparse};
 use crate::traces::has_folder;
 use crate::{input, pasted};
 
@@ -50,18 +52,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
     let scenario = input::changed(imported.scenario.clone(), &path, &call.settings, |_| Ok(()), call.out)?;
     check(&scenario, &args.from)?;
     write_file(&path, &to_ron(&scenario))?;
-    match call.out.format {
-        Format::Human => print(call, &imported, &path),
-        Format::Json | Format::Jsonl => call.out.json(&Json {
-            schema: "sim.new.scenario/1",
-            file: &path,
-            release: imported.release.as_deref(),
-            assumed: &imported.assumed,
-            without_effect: &imported.without_effect,
-            exit: 0,
-        }),
-    }
-    Ok(Exit::Expected)
+    call.answer(&NewScenario { path, imported }, Exit::Expected)
 }
 
 fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
@@ -115,34 +106,42 @@ fn check(scenario: &Scenario, from: &[String]) -> Result<(), CallError> {
     }
 }
 
-fn print(call: &mut Call<'_>, imported: &Imported, path: &str) {
-    let scenario = &imported.scenario;
-    let (brokers, topics) = (scenario.brokers.len() as u64, scenario.topics.len() as u64);
-    call.out.line(format_args!(
-        "{path}   {}, {}",
-        counted(brokers, "broker"),
-        counted(topics, "topic")
-    ));
-    if let Some(release) = &imported.release {
-        call.out.line(format_args!("  release    {release}"));
-    }
-    for sentence in &imported.assumed {
-        call.out.line(format_args!("  assumed    {sentence}"));
-    }
-    if !imported.without_effect.is_empty() {
-        call.out
-            .line(format_args!("  no effect  {}", imported.without_effect.join(", ")));
-    }
-    call.out.line(format_args!("\n  see it      sim run {}", quoted(path)));
+/// The file of a new scenario, and what it leaves open.
+struct NewScenario {
+    path: String,
+    imported: Imported,
 }
 
-#[derive(Serialize)]
-struct Json<'n> {
-    schema: &'static str,
-    file: &'n str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    release: Option<&'n str>,
-    assumed: &'n [String],
-    without_effect: &'n [String],
-    exit: u8,
+impl Report for NewScenario {
+    const SCHEMA: &'static str = "sim.new.scenario/1";
+
+    fn text(&self, out: &mut Output) {
+        let NewScenario { path, imported } = self;
+        let brokers = counted(imported.scenario.brokers.len(), "broker");
+        writeln!(
+            out,
+            "{path}   {brokers}, {}",
+            counted(imported.scenario.topics.len(), "topic")
+        );
+        if let Some(release) = &imported.release {
+            writeln!(out, "  release    {release}");
+        }
+        for sentence in &imported.assumed {
+            writeln!(out, "  assumed    {sentence}");
+        }
+        if !imported.without_effect.is_empty() {
+            writeln!(out, "  no effect  {}", imported.without_effect.join(", "));
+        }
+        writeln!(out, "\n  see it      sim run {}", quoted(path));
+    }
+
+    fn json(&self) -> Value {
+        let json = json!({
+            "file": self.path,
+            "release": self.imported.release,
+            "assumed": self.imported.assumed,
+            "without_effect": self.imported.without_effect,
+        });
+        sparse(&["release"], json)
+    }
 }

@@ -1,85 +1,16 @@
 //! `sim plan`: orders in which an operator stops and starts brokers.
 
+mod given;
 mod recover;
 mod restart;
 
-use models::World;
-use models::config::Pace;
-use scenarios::build::build;
-use scenarios::input::diagnostic::Kind;
-use scenarios::scenario::schema::Scenario;
-use scenarios::tools::pasted::PastedTopic;
-use scenarios::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
-use scenarios::view::{Seen, View, dialect, quorum};
-
-use super::{Call, shell};
+use super::Call;
 use crate::args::{Plan, PlanVerb};
-use crate::exit::{CallError, Ended};
-use crate::kind::File;
-use crate::{input, pasted};
-
-/// The cluster of a plan.
-struct Given {
-    topics: Vec<TopicView>,
-    /// The preset, the control plane and the settings.
-    base: Scenario,
-    /// True for a table, which shows neither controllers nor racks.
-    is_table: bool,
-    /// The broker with the active controller, if there is one.
-    controller: Option<u32>,
-    /// The topics of a table without a line that has their settings. Each partition needs all of its replicas but one.
-    without_min_isr: Vec<String>,
-}
+use crate::exit::Ended;
 
 pub fn run(call: &mut Call<'_>, args: &Plan) -> Ended {
     match &args.verb {
         PlanVerb::Restart(args) => restart::run(call, args),
         PlanVerb::Recover(args) => recover::run(call, args),
     }
-}
-
-/// Reads a table, or builds the topics of a scenario.
-fn read(call: &mut Call<'_>, given: &str) -> Result<Given, CallError> {
-    let text = input::tables(given)?;
-    match text.as_deref().map(|text| (text, File::of(text))) {
-        None | Some((_, Some(File::Scenario))) => {
-            let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
-            let built = build(&base, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
-            let mut world = World::new(&built.config);
-            world.set_values(built.initial().into_values());
-            let view = View::new(&built, &world, Seen::ByController);
-            let leader = quorum(&world, "", |_| String::new()).map(|quorum| quorum.leader.0.unsigned_abs());
-            Ok(Given {
-                topics: view.topics(dialect(&built)),
-                controller: leader.or(view.cluster().controller().map(|id| id.0)),
-                base,
-                is_table: false,
-                without_min_isr: Vec::new(),
-            })
-        }
-        Some((text, Some(File::Table) | None)) => {
-            let read = pasted::topics(given, text)?;
-            let without_settings = read.topics.iter().filter(|topic| topic.head.is_none());
-            Ok(Given {
-                without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),
-                topics: read.topics.into_iter().map(cautious).collect(),
-                base: shell::scenario(call, None, None)?,
-                is_table: true,
-                controller: None,
-            })
-        }
-        Some((_, Some(other))) => Err(other.refusal(given, Kind::Layout, "a table or a scenario")),
-    }
-}
-
-/// Returns the topic of a table. Without a line with its settings, it needs all replicas but one.
-fn cautious(topic: PastedTopic) -> TopicView {
-    let mut view = topic.view;
-    if topic.head.is_none() {
-        let replicas = view.partitions.iter().map(|one| one.replicas.len()).min().unwrap_or(1);
-        let min_isr = replicas.saturating_sub(1).max(1);
-        view.configs
-            .push(ConfigEntry::new(MIN_INSYNC_REPLICAS, min_isr.to_string()));
-    }
-    view
 }

@@ -7,13 +7,16 @@ use scenarios::import::{Files, Imported};
 use scenarios::input::spelling::listed;
 use scenarios::plan::recover::{Case, Recovery, Start, recover};
 use scenarios::tools::view::TopicView;
-use serde::Serialize;
+use serde_json::{Value, json};
 
-use super::{Call, read};
+use super::given::read;
 use crate::args::Recover;
+use crate::commands::Call;
 use crate::exit::{CallError, Ended, Exit};
 use crate::kind::File;
-use crate::output::{Format, counted, grouped};
+use crate::output::Output;
+use crate::output::{counted, grouped};
+use crate::report::{Report, each};
 use crate::{input, pasted};
 
 /// Number of partitions that a line lists.
@@ -30,12 +33,47 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
     } else {
         Exit::Unexpected
     };
-    match call.out.format {
-        Format::Human if plan.cases.is_empty() => print_led(call, &plan),
-        Format::Human => print(call, &plan, &imported.assumed, &warnings),
-        Format::Json | Format::Jsonl => call.out.json(&json(&plan, &imported, &warnings, exit)),
+    call.answer(
+        &Planned {
+            plan,
+            imported,
+            warnings,
+        },
+        exit,
+    )
+}
+
+/// A plan with its assumptions and warnings.
+struct Planned {
+    plan: Recovery,
+    imported: Imported,
+    warnings: Vec<String>,
+}
+
+impl Report for Planned {
+    const SCHEMA: &'static str = "sim.plan.recover/1";
+
+    fn text(&self, out: &mut Output) {
+        match self.plan.cases.is_empty() {
+            true => print_led(out, &self.plan),
+            false => print(out, &self.plan, &self.imported.assumed, &self.warnings),
+        }
     }
-    Ok(exit)
+
+    fn json(&self) -> Value {
+        let plan = &self.plan;
+        json!({
+            "preset": self.imported.scenario.preset,
+            "partitions": plan.partitions,
+            "without_leader": plan.cases.iter().map(|case| case.partitions.len()).sum::<usize>(),
+            "order": each(&plan.order, |(broker, partitions)| json!({ "broker": broker, "partitions": partitions })),
+            "later": plan.later,
+            "below_min_isr": plan.below_min_isr,
+            "cases": each(&plan.cases, case_json),
+            "assumed": self.imported.assumed,
+            "warnings": self.warnings,
+        })
+    }
 }
 
 /// Returns the topics of a table or of a scenario, and the cluster in this state.
@@ -77,28 +115,27 @@ fn warnings(plan: &Recovery) -> Vec<String> {
 }
 
 /// Prints the answer for a table in which all partitions have a leader.
-fn print_led(call: &mut Call<'_>, plan: &Recovery) {
-    call.out.line("all partitions have a leader");
-    print_refusing(call, plan);
+fn print_led(out: &mut Output, plan: &Recovery) {
+    out.line("all partitions have a leader");
+    print_refusing(out, plan);
     if !plan.later.is_empty() {
         let down = listed(&plan.later, usize::MAX);
-        call.out
-            .line(format_args!("Start the brokers that are down, in any order: {down}."));
+        out.line(format_args!("Start the brokers that are down, in any order: {down}."));
     }
 }
 
-fn print_refusing(call: &mut Call<'_>, plan: &Recovery) {
+fn print_refusing(out: &mut Output, plan: &Recovery) {
     if !plan.below_min_isr.is_empty() {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "Writes with acks=all fail until more replicas are in sync: {}.",
             listed(&plan.below_min_isr, NAMES_MAX)
         ));
     }
 }
 
-fn print(call: &mut Call<'_>, plan: &Recovery, assumed: &[String], warnings: &[String]) {
+fn print(out: &mut Output, plan: &Recovery, assumed: &[String], warnings: &[String]) {
     let without: usize = plan.cases.iter().map(|case| case.partitions.len()).sum();
-    call.out.line(format_args!(
+    out.line(format_args!(
         "{} of {} without a leader\n",
         grouped(without as u64),
         counted(plan.partitions as u64, "partition")
@@ -107,14 +144,13 @@ fn print(call: &mut Call<'_>, plan: &Recovery, assumed: &[String], warnings: &[S
         let next = if at == 0 { "First start" } else { "Then start" };
         let get = if *partitions == 1 { "gets" } else { "get" };
         let partitions = counted(*partitions as u64, "partition");
-        call.out
-            .line(format_args!("{next} broker {broker}: {partitions} {get} a leader."));
+        out.line(format_args!("{next} broker {broker}: {partitions} {get} a leader."));
     }
     if !plan.later.is_empty() {
         let later = listed(&plan.later, usize::MAX);
-        call.out.line(format_args!("Start the others afterwards: {later}."));
+        out.line(format_args!("Start the others afterwards: {later}."));
     }
-    print_refusing(call, plan);
+    print_refusing(out, plan);
     let mut rows = vec![
         ["  partitions", "no leader, because", "start", "lost records"]
             .map(str::to_owned)
@@ -139,24 +175,23 @@ fn print(call: &mut Call<'_>, plan: &Recovery, assumed: &[String], warnings: &[S
             loss,
         ]);
     }
-    call.out.line("");
-    call.out.list(&rows);
+    out.line("");
+    out.list(&rows);
     if more > 0 {
         let more = counted(more as u64, "more group");
-        call.out.line(format_args!("  {more}: `--format json` lists all"));
+        out.line(format_args!("  {more}: `--format json` lists all"));
     }
-    print_unclean(call, plan);
-    call.out.line("");
+    print_unclean(out, plan);
+    out.line("");
     if plan.cases.iter().all(|case| case.is_confirmed) {
-        call.out
-            .line("simulated  each start, and each unclean election, gives the leaders that this plan expects");
+        out.line("simulated  each start, and each unclean election, gives the leaders that this plan expects");
     }
     assumed
         .iter()
-        .for_each(|text| call.out.line(format_args!("assumed    {text}")));
+        .for_each(|text| out.line(format_args!("assumed    {text}")));
     warnings
         .iter()
-        .for_each(|text| call.out.line(format_args!("warning    {text}")));
+        .for_each(|text| out.line(format_args!("warning    {text}")));
 }
 
 /// Returns the reason why a partition has no leader.
@@ -198,7 +233,7 @@ fn loss(case: &Case) -> String {
 }
 
 /// Prints what to do if the brokers cannot start.
-fn print_unclean(call: &mut Call<'_>, plan: &Recovery) {
+fn print_unclean(out: &mut Output, plan: &Recovery) {
     let Some(case) = plan.cases.iter().find(|case| case.unclean.is_some()) else {
         return;
     };
@@ -217,49 +252,8 @@ fn print_unclean(call: &mut Call<'_>, plan: &Recovery) {
         "Stop the brokers whose replicas shall not lead, and elect:".to_owned(),
         format!("  kafka-leader-election.sh --bootstrap-server HOST:PORT --election-type unclean --topic {topic} --partition {number}"),
     ] {
-        call.out.line(text);
+        out.line(text);
     }
-}
-
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
-    preset: &'a str,
-    partitions: usize,
-    without_leader: usize,
-    /// The brokers to start one after the other.
-    order: Vec<JsonStart>,
-    later: &'a [u32],
-    /// Partitions with a leader that refuse writes with `acks=all`.
-    below_min_isr: &'a [String],
-    cases: Vec<JsonCase<'a>>,
-    assumed: &'a [String],
-    warnings: &'a [String],
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct JsonStart {
-    broker: u32,
-    partitions: usize,
-}
-
-#[derive(Serialize)]
-struct JsonCase<'a> {
-    partitions: &'a [String],
-    reason: String,
-    starts: Vec<JsonElection>,
-    /// The leader after an unclean election now.
-    unclean_leader: Option<u32>,
-    confirmed: bool,
-}
-
-#[derive(Serialize)]
-struct JsonElection {
-    broker: u32,
-    /// `clean`, `last-known` or `unclean`, or null if the partition stays without a leader.
-    after_clean_shutdown: Option<&'static str>,
-    after_crash: Option<&'static str>,
 }
 
 fn word(choice: Choice) -> &'static str {
@@ -270,34 +264,16 @@ fn word(choice: Choice) -> &'static str {
     }
 }
 
-fn json<'a>(plan: &'a Recovery, imported: &'a Imported, warnings: &'a [String], exit: Exit) -> Json<'a> {
-    let start = |(broker, partitions): &(u32, usize)| JsonStart {
-        broker: *broker,
-        partitions: *partitions,
-    };
-    let election = |start: &Start| JsonElection {
-        broker: start.broker,
-        after_clean_shutdown: start.after_clean.map(word),
-        after_crash: start.after_crash.map(word),
-    };
-    let case = |case: &'a Case| JsonCase {
-        partitions: &case.partitions,
-        reason: reason(case),
-        starts: case.starts.iter().map(election).collect(),
-        unclean_leader: case.unclean,
-        confirmed: case.is_confirmed,
-    };
-    Json {
-        schema: "sim.plan.recover/1",
-        preset: &imported.scenario.preset,
-        partitions: plan.partitions,
-        without_leader: plan.cases.iter().map(|case| case.partitions.len()).sum(),
-        order: plan.order.iter().map(start).collect(),
-        later: &plan.later,
-        below_min_isr: &plan.below_min_isr,
-        cases: plan.cases.iter().map(case).collect(),
-        assumed: &imported.assumed,
-        warnings,
-        exit: exit.code(),
-    }
+fn case_json(case: &Case) -> Value {
+    let starts = each(&case.starts, |start| {
+        let (clean, crash) = (start.after_clean.map(word), start.after_crash.map(word));
+        json!({ "broker": start.broker, "after_clean_shutdown": clean, "after_crash": crash })
+    });
+    json!({
+        "partitions": case.partitions,
+        "reason": reason(case),
+        "starts": starts,
+        "unclean_leader": case.unclean,
+        "confirmed": case.is_confirmed,
+    })
 }

@@ -1,16 +1,19 @@
 //! `sim plan restart`: rounds of brokers that may restart together.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use scenarios::input::spelling::listed;
 use scenarios::plan::Layout;
-use scenarios::plan::restart::{Change, Plan, Proof, Reason, Request, Round, defects, fewest_in_sync, plan, prove};
-use serde::Serialize;
+use scenarios::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
+use serde_json::{Value, json};
 
-use super::{Call, Given, read};
+use super::given::{Given, read};
 use crate::args::Restart;
+use crate::commands::Call;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, counted, grouped};
+use crate::output::Output;
+use crate::output::{counted, grouped};
+use crate::report::{Report, each};
 
 /// Number of partitions that a line lists.
 const NAMES_MAX: usize = 3;
@@ -49,7 +52,7 @@ struct Planned {
     layout: Layout,
     plan: Plan,
     proof: Proof,
-    commands: Commands,
+    preset: String,
     assumed: Vec<String>,
     warnings: Vec<String>,
     /// Sentences about rounds that leave little in reserve.
@@ -82,7 +85,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
         false => Exit::Unexpected,
     };
     let planned = Planned {
-        commands: Commands::of(&given.base.preset),
+        preset: given.base.preset.clone(),
         assumed: assumed(args, &given, &layout),
         warnings: warnings(&given, &layout, &plan),
         risks: risks(&layout, &plan),
@@ -90,11 +93,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
         plan,
         proof,
     };
-    match call.out.format {
-        Format::Human => print(call, &planned),
-        Format::Json | Format::Jsonl => call.out.json(&json(&given, &planned, exit)),
-    }
-    Ok(exit)
+    call.answer(&planned, exit)
 }
 
 /// Refuses the id of a broker that the cluster does not have.
@@ -180,10 +179,10 @@ fn warnings(given: &Given, layout: &Layout, plan: &Plan) -> Vec<String> {
     warnings
 }
 
-fn print(call: &mut Call<'_>, planned: &Planned) {
+fn print(out: &mut Output, planned: &Planned) {
     let Planned { layout, plan, .. } = planned;
     if !plan.is_possible() {
-        print_obstacles(call, planned);
+        print_obstacles(out, planned);
     }
     let brokers: usize = plan
         .rounds
@@ -195,16 +194,16 @@ fn print(call: &mut Call<'_>, planned: &Planned) {
         _ if plan.has_fewest_rounds() => "; no order has fewer",
         _ => "; there may be an order with fewer",
     };
-    call.out.line(format_args!(
+    out.line(format_args!(
         "{} in {}{fewest}",
         counted(brokers as u64, "broker"),
         counted(plan.rounds.len() as u64, "round")
     ));
     for risk in &planned.risks {
-        call.out.line(risk);
+        out.line(risk);
     }
-    print_conditions(call, layout, plan);
-    call.out.line("");
+    print_conditions(out, layout, plan);
+    out.line("");
     let mut rows = vec![["  round", "brokers", "waits because"].map(str::to_owned).to_vec()];
     for (number, round) in (1..).zip(&plan.rounds) {
         let start = (!round.start.is_empty()).then(|| format!("start {}", listed(&round.start, usize::MAX)));
@@ -216,7 +215,8 @@ fn print(call: &mut Call<'_>, planned: &Planned) {
             reason(layout, &round.reason),
         ]);
     }
-    call.out.list(&rows);
+    out.list(&rows);
+    let commands = Commands::of(&planned.preset);
     let until = match plan.left_out.is_empty() {
         true => "this prints nothing".to_owned(),
         false => format!(
@@ -224,40 +224,39 @@ fn print(call: &mut Call<'_>, planned: &Planned) {
             listed(&plan.left_out, usize::MAX)
         ),
     };
-    call.out.line(format_args!("\nAfter each round, wait until {until}:"));
-    call.out.line(format_args!("  {}", planned.commands.wait));
-    call.out.line("Then move the leaders back to the preferred replicas:");
-    call.out.line(format_args!("  {}", planned.commands.elect));
-    call.out.line("");
-    call.out.line(format_args!(
+    out.line(format_args!("\nAfter each round, wait until {until}:"));
+    out.line(format_args!("  {}", commands.wait));
+    out.line("Then move the leaders back to the preferred replicas:");
+    out.line(format_args!("  {}", commands.elect));
+    out.line("");
+    out.line(format_args!(
         "simulated  {}",
         proof(&planned.proof, layout.partitions.len())
     ));
     for text in &planned.assumed {
-        call.out.line(format_args!("assumed    {text}"));
+        out.line(format_args!("assumed    {text}"));
     }
     for text in &planned.warnings {
-        call.out.line(format_args!("warning    {text}"));
+        out.line(format_args!("warning    {text}"));
     }
 }
 
 /// Prints the conditions for the first round.
-fn print_conditions(call: &mut Call<'_>, layout: &Layout, plan: &Plan) {
+fn print_conditions(out: &mut Output, layout: &Layout, plan: &Plan) {
     let starts_several = plan.rounds.first().is_some_and(|round| round.start.len() > 1);
     if starts_several && layout.partitions.iter().any(|one| one.leader.is_none()) {
-        call.out
-            .line("Some partitions have no leader: `sim plan recover` says which broker to start first.");
+        out.line("Some partitions have no leader: `sim plan recover` says which broker to start first.");
     }
     let moving = layout.partitions.iter().filter(|one| one.is_moving);
     let moving: Vec<&String> = moving.map(|one| &one.name).collect();
     if !moving.is_empty() {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "Before any restart, let the reassignment of {} complete. The rounds are for the new replicas.",
             listed(&moving, NAMES_MAX)
         ));
     }
     if !plan.lagging.is_empty() {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "Before round 1, wait until the replicas on {} are in sync.",
             listed(&plan.lagging, usize::MAX)
         ));
@@ -313,14 +312,14 @@ fn proof(proof: &Proof, partitions: usize) -> String {
 }
 
 /// Prints the partitions that allow no order, with the changes to make first.
-fn print_obstacles(call: &mut Call<'_>, planned: &Planned) {
+fn print_obstacles(out: &mut Output, planned: &Planned) {
     let Planned { layout, plan, .. } = planned;
     if !plan.missing_voters.is_empty() {
-        call.out.line(format_args!(
+        out.line(format_args!(
             "No order keeps a majority of the controllers. First start {}.",
             listed(&plan.missing_voters, usize::MAX)
         ));
-        call.out.line("");
+        out.line("");
     }
     if plan.blocked.is_empty() {
         return;
@@ -339,20 +338,19 @@ fn print_obstacles(call: &mut Call<'_>, planned: &Planned) {
             .or_default()
             .push(&partition.name);
     }
-    call.out.line(format_args!(
+    out.line(format_args!(
         "No order keeps all partitions writable: {} of {} would refuse writes.",
         grouped(plan.blocked.len() as u64),
         grouped(layout.partitions.len() as u64)
     ));
-    call.out.line("");
+    out.line("");
     let mut rows = vec![["  partitions", "because", "change first"].map(str::to_owned).to_vec()];
     for ((because, change), names) in groups {
         rows.push(vec![format!("  {}", listed(&names, NAMES_MAX)), because, change]);
     }
-    call.out.list(&rows);
-    call.out
-        .line("\nIn this order, only these partitions refuse writes, each while one of its replicas restarts:");
-    call.out.line("");
+    out.list(&rows);
+    out.line("\nIn this order, only these partitions refuse writes, each while one of its replicas restarts:");
+    out.line("");
 }
 
 fn change(change: &Change) -> String {
@@ -374,96 +372,50 @@ fn change(change: &Change) -> String {
     }
 }
 
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
-    preset: &'a str,
-    possible: bool,
-    rounds: Vec<JsonRound<'a>>,
-    /// No order has fewer rounds than this.
-    rounds_min: usize,
-    /// Running brokers with replicas that have to catch up before the first round.
-    lagging: &'a [u32],
-    /// Brokers with replicas that are out of sync and stay so.
-    left_out: &'a [u32],
-    blocked: Vec<JsonBlocked<'a>>,
-    missing_controllers: &'a [u32],
-    proof: JsonProof<'a>,
-    assumed: &'a [String],
-    warnings: Vec<&'a String>,
-    exit: u8,
-}
+impl Report for Planned {
+    const SCHEMA: &'static str = "sim.plan.restart/1";
 
-#[derive(Serialize)]
-struct JsonRound<'a> {
-    start: &'a [u32],
-    restart: &'a [u32],
-    /// Why it waits for the round before it. Empty for the first round.
-    reason: String,
-}
+    fn text(&self, out: &mut Output) {
+        print(out, self);
+    }
 
-#[derive(Serialize)]
-struct JsonBlocked<'a> {
-    partition: &'a str,
-    /// The brokers that cannot restart.
-    brokers: &'a [u32],
-    change: String,
-    /// Brokers that can take another replica.
-    add_on: &'a [u32],
-}
-
-#[derive(Serialize)]
-struct JsonProof<'a> {
-    /// Number of simulated partitions.
-    partitions: usize,
-    /// Whether they stand for all partitions that behave alike.
-    sample: bool,
-    acknowledged: u64,
-    refused: u64,
-    below_minimum: &'a BTreeSet<String>,
-    not_recovered: &'a BTreeSet<String>,
-    leaderless_us_max: u64,
-}
-
-fn json<'a>(given: &'a Given, planned: &'a Planned, exit: Exit) -> Json<'a> {
-    let Planned {
-        layout, plan, proof, ..
-    } = planned;
-    let round = |one: &'a Round| JsonRound {
-        start: &one.start,
-        restart: &one.restart,
-        reason: reason(layout, &one.reason),
-    };
-    let blocked = plan.blocked.iter().map(|advice| JsonBlocked {
-        partition: &layout.partitions[advice.partition].name,
-        brokers: &advice.brokers,
-        change: change(&advice.change),
-        add_on: match &advice.change {
-            Change::AddReplicas { on, .. } => on,
-            Change::BringBack(_) => &[],
-        },
-    });
-    Json {
-        schema: "sim.plan.restart/1",
-        preset: &given.base.preset,
-        possible: plan.is_possible(),
-        rounds: plan.rounds.iter().map(round).collect(),
-        rounds_min: plan.rounds_min,
-        lagging: &plan.lagging,
-        left_out: &plan.left_out,
-        blocked: blocked.collect(),
-        missing_controllers: &plan.missing_voters,
-        proof: JsonProof {
-            partitions: proof.partitions,
-            sample: proof.is_sample,
-            acknowledged: proof.acknowledged,
-            refused: proof.refused,
-            below_minimum: &proof.below,
-            not_recovered: &proof.stuck,
-            leaderless_us_max: proof.leaderless_max.as_us(),
-        },
-        assumed: &planned.assumed,
-        warnings: planned.risks.iter().chain(&planned.warnings).collect(),
-        exit: exit.code(),
+    fn json(&self) -> Value {
+        let (layout, plan, proof) = (&self.layout, &self.plan, &self.proof);
+        let rounds = each(
+            &plan.rounds,
+            |one| json!({ "start": one.start, "restart": one.restart, "reason": reason(layout, &one.reason) }),
+        );
+        let blocked = each(&plan.blocked, |advice| {
+            json!({
+                "partition": layout.partitions[advice.partition].name,
+                "brokers": advice.brokers,
+                "change": change(&advice.change),
+                "add_on": match &advice.change {
+                    Change::AddReplicas { on, .. } => on.as_slice(),
+                    Change::BringBack(_) => &[],
+                },
+            })
+        });
+        json!({
+            "preset": self.preset,
+            "possible": plan.is_possible(),
+            "rounds": rounds,
+            "rounds_min": plan.rounds_min,
+            "lagging": plan.lagging,
+            "left_out": plan.left_out,
+            "blocked": blocked,
+            "missing_controllers": plan.missing_voters,
+            "proof": {
+                "partitions": proof.partitions,
+                "sample": proof.is_sample,
+                "acknowledged": proof.acknowledged,
+                "refused": proof.refused,
+                "below_minimum": proof.below,
+                "not_recovered": proof.stuck,
+                "leaderless_us_max": proof.leaderless_max.as_us(),
+            },
+            "assumed": self.assumed,
+            "warnings": Vec::from_iter(self.risks.iter().chain(&self.warnings)),
+        })
     }
 }

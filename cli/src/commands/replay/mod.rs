@@ -12,7 +12,6 @@ use scenarios::trace::TraceFile;
 use wire::Purpose;
 
 use super::Call;
-use super::history::History;
 use crate::args::{OnOff, Onward, Replay, WindowFlags};
 use crate::exit::{CallError, Ended};
 use crate::output::Format;
@@ -109,7 +108,7 @@ fn shown<'s>(args: &Replay, (from, to): (usize, usize), only: &'s Only) -> repor
         to,
         only,
         layout,
-        history: History::of(args.history),
+        history: args.history,
     }
 }
 

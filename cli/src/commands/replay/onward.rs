@@ -15,7 +15,6 @@ use sim_core::{Offer, Scratch};
 use super::Opened;
 use super::report::{self, Shown};
 use crate::commands::Call;
-use crate::commands::history;
 use crate::exit::{CallError, Ended, Exit};
 use crate::output::counted;
 use crate::{interrupt, traces};
@@ -46,7 +45,7 @@ pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
     if let Some(violation) = broken {
         report::violation(call, &violation.failure.reason, violation.property);
     }
-    history::print(call, &longer, shown.to, shown.history);
+    shown.history(&longer).iter().for_each(|history| history.text(call.out));
     Ok(Exit::Expected)
 }
 

@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::Opened;
 use super::only::Only;
 use crate::commands::Call;
-use crate::commands::history::{self, History, JsonHistory};
+use crate::commands::history::History;
 
 use crate::output::{Format, Tone, counted};
 
@@ -24,7 +24,13 @@ pub struct Shown<'s> {
     pub only: &'s Only,
     pub layout: Layout,
     /// Whether the history of the clients is shown.
-    pub history: History,
+    pub history: bool,
+}
+
+impl Shown<'_> {
+    pub fn history(&self, tale: &Tale<'_>) -> Option<History> {
+        self.history.then(|| History::of(tale, self.to))
+    }
 }
 
 /// Prints the shown part of the trace.
@@ -47,9 +53,9 @@ pub fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
             let rest = shown.from.max(broken + 1)..=shown.to;
             steps(call, tale, shown, rest.clone());
             recorded(call, opened, shown, rest);
-            history::print(call, tale, shown.to, shown.history);
+            shown.history(tale).iter().for_each(|history| history.text(call.out));
             let known = opened.reach.steps;
-            if shown.history == History::Shown && known < shown.to {
+            if shown.history && known < shown.to {
                 call.out.line(format_args!(
                     "The history ends at step {known}: this build does not reproduce later steps."
                 ));
@@ -60,7 +66,9 @@ pub fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
             for step in all(opened, tale, shown) {
                 call.out.json(&step);
             }
-            history::print_line(call, tale, shown.to, shown.history);
+            if let Some(history) = shown.history(tale) {
+                call.out.json(&serde_json::json!({ "history": history.json() }));
+            }
         }
     }
 }
@@ -129,7 +137,7 @@ struct Whole<'f> {
     steps: Vec<JsonStep>,
     violated: Option<&'f Violated>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    history: Option<JsonHistory>,
+    history: Option<serde_json::Value>,
     /// The first difference between the trace and this build. Later steps have only their recorded data.
     #[serde(skip_serializing_if = "Option::is_none")]
     differs: Option<Differs>,
@@ -164,7 +172,7 @@ fn whole<'f>(opened: &'f Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Whole<'f
         preset: &header.preset,
         steps: all(opened, tale, shown),
         violated: header.violated.as_ref().filter(|violated| violated.step <= shown.to),
-        history: history::json(tale, shown.to, shown.history),
+        history: shown.history(tale).map(|history| history.json()),
         differs: opened.reach.parting.as_ref().map(|parting| {
             let (step, recorded, now) = parting.difference();
             Differs { step, recorded, now }

@@ -17,24 +17,39 @@ use std::io::Read;
 use std::path::Path;
 
 use scenarios::whole_file;
-use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::{Call, lab, replay};
 use crate::args;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, counted};
+use crate::output::Output;
+use crate::output::counted;
+use crate::report::Report;
 use crate::{input, traces};
 
 /// Number of bytes to read from an existing file. A page of this command has its name there.
 const HEAD_BYTES: u64 = 1024;
 
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
+/// The path and the size of a page.
+struct Written<'a> {
     file: &'a str,
     traces: usize,
     steps: usize,
-    exit: u8,
+}
+
+impl Report for Written<'_> {
+    const SCHEMA: &'static str = "sim.report/1";
+
+    fn text(&self, out: &mut Output) {
+        let traces = (self.traces > 0).then(|| counted(self.traces, "trace") + ", ");
+        let steps = counted(self.steps, "step");
+        writeln!(out, "{}   {}{steps}", self.file, traces.unwrap_or_default());
+        out.hint("open the file in a browser");
+    }
+
+    fn json(&self) -> Value {
+        json!({ "file": self.file, "traces": self.traces, "steps": self.steps })
+    }
 }
 
 /// Writes the page.
@@ -70,24 +85,9 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
 }
 
 /// Writes a page, and prints its path and its size.
-fn write(call: &mut Call<'_>, path: &str, text: String, (traces, steps): (usize, usize), exit: Exit) -> Ended {
-    whole_file::write(Path::new(path), text).map_err(|why| refused(path, &why))?;
-    match call.out.format {
-        Format::Human => {
-            let number = (traces > 0).then(|| counted(traces as u64, "trace"));
-            let counts: Vec<String> = number.into_iter().chain([counted(steps as u64, "step")]).collect();
-            call.out.line(format_args!("{path}   {}", counts.join(", ")));
-            call.out.hint("open the file in a browser");
-        }
-        Format::Json | Format::Jsonl => call.out.json(&Json {
-            schema: "sim.report/1",
-            file: path,
-            traces,
-            steps,
-            exit: exit.code(),
-        }),
-    }
-    Ok(exit)
+fn write(call: &mut Call<'_>, file: &str, text: String, (traces, steps): (usize, usize), exit: Exit) -> Ended {
+    whole_file::write(Path::new(file), text).map_err(|why| refused(file, &why))?;
+    call.answer(&Written { file, traces, steps }, exit)
 }
 
 /// Adds its folder to the name of a trace if another one has the same name.

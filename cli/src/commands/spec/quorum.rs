@@ -397,7 +397,7 @@ fn human(call: &mut Call<'_>, args: &Spec, bounds: &Bounds, searched: &Searched)
     let names: Vec<String> = names.map(|name| format!("\"{}\"", name.replace('-', " "))).collect();
     let (some, all) = (names.len(), report.witnesses.len());
     wrapped(
-        call,
+        call.out,
         "reached    ",
         &format!("{some} of {all} witnesses: {}", names.join(", ")),
     );

@@ -1,0 +1,48 @@
+//! The results of `sim audit`.
+
+use std::collections::BTreeMap;
+
+use scenarios::audit::{Answer, Change, Effects, Group, Release, SingleFailures};
+use scenarios::scenario::schema::Scenario;
+use scenarios::tools::view::TopicView;
+
+use crate::args::Audit;
+
+/// A cluster to audit.
+pub(super) struct Layout {
+    pub(super) topics: Vec<TopicView>,
+    /// True for a table, which may not show all settings.
+    pub(super) is_pasted: bool,
+    /// The preset, the control plane and the settings.
+    pub(super) base: Scenario,
+    /// The racks of brokers, as far as they are known.
+    pub(super) racks: BTreeMap<u32, String>,
+}
+
+/// A group of partitions with its answers.
+pub(super) struct Answered {
+    pub(super) group: Group,
+    /// The answers in the order of [`Question::WITH_STOPS`], with the files of their traces.
+    pub(super) answers: Vec<(Answer, Option<String>)>,
+    /// The changes of `--fixes`, the best first.
+    pub(super) changes: Vec<Changed>,
+}
+
+/// The answers after a change.
+pub(super) struct Changed {
+    pub(super) change: Change,
+    pub(super) answers: Vec<Answer>,
+    pub(super) effects: Effects,
+}
+
+/// All results.
+pub(super) struct Audited<'a> {
+    pub(super) args: &'a Audit,
+    /// The folder of the traces.
+    pub(super) folder: String,
+    pub(super) layout: Layout,
+    pub(super) release: Release,
+    pub(super) single: SingleFailures,
+    pub(super) warnings: Vec<String>,
+    pub(super) answered: Vec<Answered>,
+}

@@ -1,0 +1,106 @@
+//! `sim new bug`: creates the folder of a bug from a trace that shows it.
+
+use std::path::Path;
+
+use scenarios::bugs::draft::{Draft, Given, draft_with};
+use scenarios::bugs::{BUDGETS, BUDGETS_FILE};
+use scenarios::input::quote::quoted;
+use scenarios::scenario::config_value::ConfigValue;
+use serde_json::{Value, json};
+
+use super::files::{check_name, refused, write_file};
+use crate::args::New;
+use crate::commands::{Call, mutants, replay};
+use crate::exit::{CallError, Ended, Exit};
+use crate::output::Output;
+use crate::output::counted;
+use crate::report::Report;
+use crate::traces;
+
+/// The folder of the catalogue in a copy of this project.
+const CATALOGUE: &str = "scenarios/bugs";
+const FILES: [&str; 4] = ["bug.ron", "scenario.ron", "story.md", "regression.trace.ron"];
+
+pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
+    call.settings
+        .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
+    check_name(args)?;
+    let [from] = args.from.as_slice() else {
+        return Err(CallError::usage("a bug has one trace: remove the other --from"));
+    };
+    let catalogue = args.folder.as_deref().unwrap_or(CATALOGUE);
+    let folder = format!("{catalogue}/{}", args.name);
+    if Path::new(&folder).exists() {
+        return Err(CallError::io(format!("{folder} is there already")).help("choose another name"));
+    }
+    let given = given(args)?;
+    let opened = replay::load(call, from)?;
+    // A folder without its own budgets gets the built-in ones.
+    let budgets = format!("{catalogue}/{BUDGETS_FILE}");
+    let has_budgets = Path::new(&budgets).exists();
+    let known = mutants::catalogue(has_budgets.then_some(catalogue))?;
+    let tries = call.settings.number("max-tries");
+    let made = draft_with(&args.name, &opened.trace, &known.budgets, &given, tries)?;
+    write(&folder, &made)?;
+    if !has_budgets {
+        write_file(&budgets, BUDGETS)?;
+    }
+    let budgets = (!has_budgets).then_some(budgets);
+    call.answer(&NewBug { folder, budgets, made }, Exit::Expected)
+}
+
+/// The files of a new bug.
+struct NewBug {
+    folder: String,
+    /// The file with the budgets, if the catalogue is new.
+    budgets: Option<String>,
+    made: Draft,
+}
+
+impl Report for NewBug {
+    const SCHEMA: &'static str = "sim.new/1";
+
+    fn text(&self, out: &mut Output) {
+        let NewBug { folder, budgets, made } = self;
+        budgets.iter().for_each(|file| out.line(file));
+        FILES.iter().for_each(|file| writeln!(out, "{folder}/{file}"));
+        if !made.guesses.is_empty() {
+            out.line("\nThe trace does not decide:");
+        }
+        made.guesses.iter().for_each(|guess| writeln!(out, "  {guess}"));
+        let steps = counted(made.regression.steps.len(), "step");
+        writeln!(
+            out,
+            "\n{steps} show it. Fill in the card and the story: docs/adding-a-bug.md."
+        );
+        let trace = quoted(&format!("{folder}/regression.trace.ron"));
+        writeln!(out, "  see it      sim replay {trace} --diff");
+    }
+
+    fn json(&self) -> Value {
+        let steps = self.made.regression.steps.len();
+        json!({ "folder": self.folder, "files": FILES, "steps": steps, "guesses": self.made.guesses })
+    }
+}
+
+/// Reads `--layer` and `--safeguard`.
+fn given(args: &New) -> Result<Given, CallError> {
+    let safeguard = args.safeguard.iter().map(|word| {
+        let (key, value) = word.split_once('=').ok_or_else(|| {
+            CallError::usage(format!("a safeguard is KEY=VALUE, got `{word}`")).help("such as isr_eligible=on")
+        })?;
+        Ok((key.to_owned(), ConfigValue::of_text(value)))
+    });
+    Ok(Given {
+        layer: args.layer.as_deref().map(mutants::layer).transpose()?,
+        safeguard: safeguard.collect::<Result<_, CallError>>()?,
+    })
+}
+
+fn write(folder: &str, made: &Draft) -> Result<(), CallError> {
+    std::fs::create_dir_all(folder).map_err(|why| refused(folder, &why))?;
+    for (file, text) in FILES.into_iter().zip([&made.card, &made.scenario, &made.story]) {
+        write_file(&format!("{folder}/{file}"), text)?;
+    }
+    traces::save_as(&made.regression, &format!("{folder}/regression.trace.ron"))
+}

@@ -1,0 +1,28 @@
+//! Names and writes the files of `sim new`.
+
+use std::path::Path;
+
+use scenarios::whole_file;
+
+use crate::args::New;
+use crate::exit::CallError;
+use crate::input;
+
+/// Refuses a name that has other letters than the files of this project.
+pub(super) fn check_name(args: &New) -> Result<(), CallError> {
+    let plain = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-';
+    if args.name.is_empty() || !args.name.chars().all(plain) {
+        let refusal = CallError::usage(format!("`{}` is no name for a folder", args.name));
+        return Err(refusal.help("use small letters, digits and `-`, such as kafka-7128"));
+    }
+    Ok(())
+}
+
+pub(super) fn write_file(path: &str, text: &str) -> Result<(), CallError> {
+    whole_file::write(Path::new(path), text).map_err(|why| refused(path, &why))
+}
+
+pub(super) fn refused(what: &str, why: &std::io::Error) -> CallError {
+    let refusal = CallError::io(format!("cannot write {what}: {}", input::reason(why)));
+    refusal.help("choose another place with --folder")
+}

@@ -1,0 +1,72 @@
+//! Reads the cluster of a plan from a table or a scenario.
+
+use models::config::Pace;
+use scenarios::build::build;
+use scenarios::input::diagnostic::Kind;
+use scenarios::scenario::schema::Scenario;
+use scenarios::tools::pasted::PastedTopic;
+use scenarios::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
+use scenarios::view::{Seen, View, dialect, quorum};
+
+use crate::commands::{Call, shell};
+use crate::exit::CallError;
+use crate::kind::File;
+use crate::{input, pasted};
+
+/// The cluster of a plan.
+pub(super) struct Given {
+    pub(super) topics: Vec<TopicView>,
+    /// The preset, the control plane and the settings.
+    pub(super) base: Scenario,
+    /// True for a table, which shows neither controllers nor racks.
+    pub(super) is_table: bool,
+    /// The broker with the active controller, if there is one.
+    pub(super) controller: Option<u32>,
+    /// The topics of a table without a line that has their settings. Each partition needs all of its replicas but one.
+    pub(super) without_min_isr: Vec<String>,
+}
+
+/// Reads a table, or builds the topics of a scenario.
+pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<Given, CallError> {
+    let text = input::tables(given)?;
+    match text.as_deref().map(|text| (text, File::of(text))) {
+        None | Some((_, Some(File::Scenario))) => {
+            let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
+            let built = build(&base, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+            let world = built.initial();
+            let view = View::new(&built, &world, Seen::ByController);
+            let leader = quorum(&world, "", |_| String::new()).map(|quorum| quorum.leader.0.unsigned_abs());
+            Ok(Given {
+                topics: view.topics(dialect(&built)),
+                controller: leader.or(view.cluster().controller().map(|id| id.0)),
+                base,
+                is_table: false,
+                without_min_isr: Vec::new(),
+            })
+        }
+        Some((text, Some(File::Table) | None)) => {
+            let read = pasted::topics(given, text)?;
+            let without_settings = read.topics.iter().filter(|topic| topic.head.is_none());
+            Ok(Given {
+                without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),
+                topics: read.topics.into_iter().map(cautious).collect(),
+                base: shell::scenario(call, None, None)?,
+                is_table: true,
+                controller: None,
+            })
+        }
+        Some((_, Some(other))) => Err(other.refusal(given, Kind::Layout, "a table or a scenario")),
+    }
+}
+
+/// Returns the topic of a table. Without a line with its settings, it needs all replicas but one.
+pub(super) fn cautious(topic: PastedTopic) -> TopicView {
+    let mut view = topic.view;
+    if topic.head.is_none() {
+        let replicas = view.partitions.iter().map(|one| one.replicas.len()).min().unwrap_or(1);
+        let min_isr = replicas.saturating_sub(1).max(1);
+        view.configs
+            .push(ConfigEntry::new(MIN_INSYNC_REPLICAS, min_isr.to_string()));
+    }
+    view
+}

@@ -1,0 +1,59 @@
+//! The answer of a command: one type that has its text and its JSON.
+
+use serde_json::{Map, Value};
+
+use crate::exit::Exit;
+use crate::output::{Format, Output};
+
+/// The answer of a command.
+pub trait Report {
+    /// The value of `schema` in the JSON. `docs/json.md` describes each one.
+    const SCHEMA: &'static str;
+
+    fn text(&self, out: &mut Output);
+
+    /// Returns an object with the keys between `schema` and `exit`.
+    fn json(&self) -> Value;
+
+    /// Returns the objects of `--format jsonl`, if the answer has one for each event.
+    fn lines(&self) -> Option<Vec<Value>> {
+        None
+    }
+}
+
+/// Prints a report in the format of the output. A report of a command that goes on has no exit code.
+pub fn print(out: &mut Output, report: &impl Report, exit: Option<Exit>) {
+    match out.format {
+        Format::Human => report.text(out),
+        Format::Json => out.json(&object(report, exit)),
+        Format::Jsonl => {
+            let lines = report.lines().unwrap_or_else(|| vec![object(report, exit)]);
+            lines.iter().for_each(|line| out.json(line));
+        }
+    }
+}
+
+/// Returns the whole JSON of a report.
+pub fn object<R: Report>(report: &R, exit: Option<Exit>) -> Value {
+    let Value::Object(keys) = report.json() else {
+        unreachable!("the JSON of {} is an object", R::SCHEMA);
+    };
+    let mut object = Map::from_iter([("schema".to_owned(), R::SCHEMA.into())]);
+    object.extend(keys);
+    object.extend(exit.map(|exit| ("exit".to_owned(), exit.code().into())));
+    object.into()
+}
+
+/// Removes those of the `optional` keys that are null or an empty list.
+pub fn sparse(optional: &[&str], mut object: Value) -> Value {
+    let is_empty = |value: &Value| value.is_null() || value.as_array().is_some_and(Vec::is_empty);
+    if let Value::Object(keys) = &mut object {
+        keys.retain(|key, value| !(optional.contains(&key.as_str()) && is_empty(value)));
+    }
+    object
+}
+
+/// Returns a list with a value for each item.
+pub fn each<T>(items: impl IntoIterator<Item = T>, value: impl FnMut(T) -> Value) -> Value {
+    items.into_iter().map(value).collect()
+}
