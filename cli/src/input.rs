@@ -227,7 +227,7 @@ pub fn tables(given: &str) -> Result<Option<String>, CallError> {
 /// Reads and decodes a text file; `-` is standard input.
 pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, CallError> {
     let bytes = bytes(given, kind, bytes_max)?;
-    encoding::decode(given, kind, &bytes).map_err(|problem| (*problem).into())
+    encoding::decode(given, kind, &bytes).map_err(CallError::from)
 }
 
 /// Returns the built-in scenario with this name, unless a file has the name.

@@ -99,7 +99,7 @@ impl Part {
         };
         let head = serde_json::to_string(&head).expect("the head can be written as JSON");
         whole_file::write(Path::new(file), format!("{head}\n{}{END}", self.lines)).map_err(|why| {
-            let refusal = CallError::io(format!("cannot write {file}: {}", input::reason(&why)));
+            let refusal = CallError::unwritten(file, &why);
             refusal.help("choose another place with --save")
         })
     }

@@ -399,8 +399,8 @@ fn read_file(path: &Path, shown: &str) -> Result<File, CallError> {
         return Err(refuse("the settings file is larger than 64 KiB".to_owned()).into());
     }
     let bytes = fs::read(path).map_err(|why| refuse(format!("cannot read the settings: {}", reason(&why))))?;
-    let text = encoding::decode(shown, Kind::Io, &bytes).map_err(|problem| *problem)?;
-    let text = encoding::ron(shown, Kind::Io, &text).map_err(|problem| *problem)?;
+    let text = encoding::decode(shown, Kind::Io, &bytes)?;
+    let text = encoding::ron(shown, Kind::Io, &text)?;
     ron_options().from_str(&text).map_err(|error| {
         let names: Vec<String> = SETTINGS.iter().map(|setting| setting.name.replace('-', "_")).collect();
         let start = error.span.start;

@@ -47,7 +47,7 @@ pub fn read(given: &str) -> Result<TraceFile, CallError> {
     }
     // `TraceFile::parse` has its own error for scenarios.
     kind::expect(given, &text, &[File::Trace, File::Scenario], Kind::Trace, "a trace")?;
-    TraceFile::parse(given, &text).map_err(|problem| (*problem).into())
+    TraceFile::parse(given, &text).map_err(CallError::from)
 }
 
 /// Returns true if a file begins like a session.
@@ -173,7 +173,7 @@ pub fn record(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile
         decisions: &found.decisions,
         violation: Some(&found.violation),
     };
-    TraceFile::record(&run).map_err(|problem| CallError::from(*problem))
+    TraceFile::record(&run).map_err(CallError::from)
 }
 
 /// Writes a trace to a folder and returns its path. Creates a missing folder. If the name belongs to another trace, appends
@@ -237,7 +237,7 @@ fn keep_text(
             Err(_) if Path::new(&path).exists() => {}
             Err(_) => {
                 let written = whole_file::write(Path::new(&path), text);
-                let refused = |why| CallError::io(format!("cannot write {path}: {}", input::reason(&why)));
+                let refused = |why| CallError::unwritten(&path, &why);
                 return written.map_err(refused).map(|()| path);
             }
         }
@@ -271,7 +271,7 @@ fn taken(path: &str) -> CallError {
 
 fn save(trace: &TraceFile, path: &str) -> Result<(), CallError> {
     has_folder(path)?;
-    trace.save(Path::new(path)).map_err(|problem| (*problem).into())
+    trace.save(Path::new(path)).map_err(CallError::from)
 }
 
 /// Refuses a path whose folder does not exist.

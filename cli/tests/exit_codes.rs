@@ -48,6 +48,13 @@ fn an_outcome_that_is_not_expected_is_1() {
     check(&folder, "check sound.ron --expect violates", 1);
     folder.write("stored.txt", "Topic: t  Partition: 0  Leader: 9  Replicas: 9  Isr: 9\n");
     check(&folder, "run sound.ron --show describe --expect-file stored.txt", 1);
+    let ran = check(
+        &folder,
+        "run sound.ron --show describe --expect-file stored.txt --format json",
+        1,
+    );
+    let json: serde_json::Value = serde_json::from_str(&ran.stdout).expect("the answer is one object");
+    assert!(json["exit"] == 1 && json["differences"][0].is_string(), "{json}");
     let few = "--seeds 1 --events 100 --check-max-states 10 --control-events 100";
     let ran = check(&folder, &format!("mutants kafka-7128 {few}"), 1);
     assert!(

@@ -2,42 +2,24 @@
 //!
 //! The search plays events on a few partitions that differ, and then checks each answer on all others.
 
+mod cause;
 mod sample;
 mod search;
 
 use crate::cluster::build::Refusal;
-use crate::input::spelling::listed;
-use crate::scenario::event::{Event, StopKind};
-use crate::scenario::schema::{NodeId, Scenario};
+use crate::scenario::event::Event;
+use crate::scenario::schema::Scenario;
 use crate::tools::view::TopicView;
+pub use cause::Cause;
 use sample::Tables;
 use search::Search;
 
-/// Maximum number of answers.
-const ANSWERS_MAX: usize = 5;
 /// Number of partitions with which a search begins.
 const FIRST_SAMPLE: usize = 4;
 /// Maximum number of events that lead to the state of the first table, after the brokers have stopped that are down there.
 const FIRST_MAX: usize = 3;
 /// Maximum number of searches. Each one adds a partition that the last answers do not explain.
 const SEARCHES_MAX: usize = 6;
-/// Number of names that a sentence lists.
-const NAMES_MAX: usize = 8;
-
-/// Something that happens between two tables. The cluster settles after it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cause {
-    /// Brokers stop at the same time.
-    Stop(Vec<NodeId>, StopKind),
-    /// Brokers start at the same time.
-    Start(Vec<NodeId>),
-    /// An operator elects the preferred leaders of these topics.
-    ElectPreferred(Vec<String>),
-    /// An operator elects leaders of these topics uncleanly.
-    ElectUnclean(Vec<String>),
-    /// An operator moves the partitions of these topics to the replicas of the second table.
-    Reassign(Vec<String>),
-}
 
 /// The answer to the question how a table became another one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,26 +32,6 @@ pub struct Explained {
     pub only_after: Vec<String>,
     /// True if the search reached its limit before it had tried all sequences.
     pub is_cut: bool,
-}
-
-impl Cause {
-    /// Returns the words for the event.
-    pub fn words(&self) -> String {
-        let brokers = |ids: &[NodeId]| match ids {
-            [one] => format!("broker {one}"),
-            _ => format!("brokers {} at once", listed(ids, usize::MAX)),
-        };
-        let topics = |names: &[String]| listed(names, NAMES_MAX);
-        match self {
-            Cause::Stop(ids, StopKind::Clean) => format!("stop {}", brokers(ids)),
-            Cause::Stop(ids, StopKind::Kill) => format!("kill {}", brokers(ids)),
-            Cause::Stop(ids, StopKind::PowerLoss) => format!("power loss at {}", brokers(ids)),
-            Cause::Start(ids) => format!("start {}", brokers(ids)),
-            Cause::ElectPreferred(names) => format!("elect the preferred leaders of {}", topics(names)),
-            Cause::ElectUnclean(names) => format!("elect leaders of {} uncleanly", topics(names)),
-            Cause::Reassign(names) => format!("move {} to the replicas of the second table", topics(names)),
-        }
-    }
 }
 
 /// Returns the shortest sequences of events that lead from the table `before` to the table `after`, at most five of the same

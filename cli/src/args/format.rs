@@ -1,5 +1,7 @@
 //! The values of the flags for the form of the output.
 
+use clap::ValueEnum;
+
 /// Output formats.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Format {
@@ -21,4 +23,13 @@ pub enum When {
     Always,
     /// Never.
     Never,
+}
+
+/// A switch of the command line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
+pub enum OnOff {
+    /// Yes.
+    On,
+    /// No.
+    Off,
 }

@@ -19,6 +19,7 @@ use clap::{ArgAction, Args, CommandFactory, Parser, Subcommand, ValueEnum};
 pub use self::real::{Confirm, Record};
 pub use autopsy::Autopsy;
 pub use bugs::{Matrix, Mutants, New, Thing};
+pub use format::OnOff;
 pub use format::{Format, When};
 pub use kafka::Ctl;
 pub use layout::{Audit, Lag, Whence};
@@ -98,15 +99,6 @@ pub enum Lang {
     Ko,
     /// Korean if `LC_ALL`, `LC_MESSAGES` or `LANG` selects it, else English.
     Auto,
-}
-
-/// A switch of the command line.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum OnOff {
-    /// Yes.
-    On,
-    /// No.
-    Off,
 }
 
 /// The commands.

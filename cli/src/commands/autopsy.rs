@@ -19,7 +19,7 @@ use crate::args::Autopsy;
 use crate::exit::{CallError, Ended, Exit};
 use crate::output::Output;
 use crate::report::{self, Report, sparse};
-use crate::{input, interrupt, traces};
+use crate::{interrupt, traces};
 
 /// Lines of each part of an answer without `--all`.
 const LINES_MAX: usize = 20;
@@ -106,8 +106,7 @@ fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Res
         None => why.into(),
     })?;
     let (played, differs) = incident.play()?;
-    std::fs::create_dir_all(folder)
-        .map_err(|why| CallError::io(format!("cannot write {folder}: {}", input::reason(&why))))?;
+    std::fs::create_dir_all(folder).map_err(|why| CallError::unwritten(folder, &why))?;
     let file = |name: &str| format!("{}/{name}", folder.trim_end_matches('/'));
     let (before, scenario, trace) = (file("before.ron"), file("incident.ron"), file("incident.trace.ron"));
     // The trace comes first: a folder with another incident is refused before any of its files is replaced.
@@ -130,12 +129,12 @@ fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Res
 
 fn print_saved(out: &mut Output, saved: &Saved) {
     let fit = saved.differs.as_deref().unwrap_or("the model reaches the same end");
-    out.line(format_args!("\nSaved {}: {fit}.", saved.partition));
-    out.line(format_args!("  events      sim run {}", quoted(&saved.scenario)));
-    out.line(format_args!("  diagram     sim report {}", quoted(&saved.trace)));
+    writeln!(out, "\nSaved {}: {fit}.", saved.partition);
+    writeln!(out, "  events      sim run {}", quoted(&saved.scenario));
+    writeln!(out, "  diagram     sim report {}", quoted(&saved.trace));
     let trace = quoted(&saved.trace);
-    out.line(format_args!("  cause       sim explain {trace}{}", saved.question));
-    out.line(format_args!("  what if     sim branch {trace} --at label:question"));
+    writeln!(out, "  cause       sim explain {trace}{}", saved.question);
+    writeln!(out, "  what if     sim branch {trace} --at label:question");
 }
 
 /// Prints each new danger until Ctrl-C.

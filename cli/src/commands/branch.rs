@@ -45,17 +45,14 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
         .collect();
     let wanted = args.action.join(" ");
     if wanted.is_empty() {
-        call.out.line(format_args!(
-            "possible after step {at}, next in the trace marked with *\n"
-        ));
+        writeln!(call.out, "possible after step {at}, next in the trace marked with *\n");
         let next = tale.decisions().get(at).map(|decision| &decision.action);
         for (number, (action, text)) in actions.iter().zip(&texts).enumerate() {
             let mark = if next == Some(action) { "*" } else { " " };
-            call.out.line(format_args!("{mark}{:>3}  {text}", number + 1));
+            writeln!(call.out, "{mark}{:>3}  {text}", number + 1);
         }
         let trace = quoted(&args.trace);
-        call.out
-            .line(format_args!("\n  choose one  sim branch {trace} --at {at} 1"));
+        writeln!(call.out, "\n  choose one  sim branch {trace} --at {at} 1");
         return Ok(Exit::Expected);
     }
     let chosen = chosen(&wanted, &actions, &texts)?;
@@ -161,28 +158,30 @@ fn save(call: &mut Call<'_>, opened: &Opened, at: usize, branched: Branched) -> 
         seed: opened.trace.header.seed,
         decisions: &branched.decisions,
         violation: branched.violation.as_ref(),
-    })
-    .map_err(|problem| CallError::from(*problem))?;
+    })?;
     trace.header.parent = Some(format!("{} at step {at}", opened.name));
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, &format!("{}-branch-{at}", opened.name), call.out)?;
     let later = opened.trace.steps.len() - at;
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "{path}   {}, {} of the {later} later steps kept",
-        counted(trace.steps.len() as u64, "step"),
+        counted(trace.steps.len(), "step"),
         branched.kept,
-    ));
+    );
     match &branched.violation {
-        Some(violation) => call.out.line(format_args!(
+        Some(violation) => writeln!(
+            call.out,
             "  VIOLATED {}: {}",
             violation.property, violation.failure.reason
-        )),
+        ),
         None => call.out.line("  nothing is violated"),
     }
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "\n  see it      sim replay {} --diff --from {}",
         quoted(&path),
         at + 1
-    ));
+    );
     Ok(Exit::Expected)
 }

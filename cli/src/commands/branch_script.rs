@@ -25,8 +25,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened, label: &str, wanted: &str) -> E
         return Err(CallError::usage(format!("the script has no label `{label}`")));
     };
     if wanted.is_empty() {
-        call.out
-            .line(format_args!("possible at {label}, also several with commas: {ACTIONS}"));
+        writeln!(call.out, "possible at {label}, also several with commas: {ACTIONS}");
         return Ok(Exit::Expected);
     }
     let (mut script, mut later) = (original.script[..=at].to_vec(), original.script[at + 1..].to_vec());
@@ -63,17 +62,16 @@ pub fn run(call: &mut Call<'_>, opened: &Opened, label: &str, wanted: &str) -> E
         seed: opened.trace.header.seed,
         until: Until::Quiet,
     };
-    let played = |scenario| play(scenario, &options, None).map_err(|problem| CallError::from(*problem));
+    let played = |scenario| play(scenario, &options, None).map_err(CallError::from);
     let (before, after) = (played(original)?, played(&changed)?);
-    let mut trace = after.trace().map_err(|problem| CallError::from(*problem))?;
+    let mut trace = after.trace()?;
     trace.header.parent = Some(format!("{} at label {label}", opened.name));
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, &format!("{}-branch", opened.name), call.out)?;
     call.out.line(&path);
-    call.out.line(format_args!("  as it was   {}", outcome(&before)));
-    call.out.line(format_args!("  the branch  {}", outcome(&after)));
-    call.out
-        .line(format_args!("\n  see it      sim replay {} --diff", quoted(&path)));
+    writeln!(call.out, "  as it was   {}", outcome(&before));
+    writeln!(call.out, "  the branch  {}", outcome(&after));
+    writeln!(call.out, "\n  see it      sim replay {} --diff", quoted(&path));
     Ok(Exit::Expected)
 }
 
@@ -161,7 +159,7 @@ fn outcome(played: &Played) -> String {
         .count();
     let mut parts = vec![match leaderless {
         0 => "each partition has a leader".to_owned(),
-        count => format!("{} without a leader", counted(count as u64, "partition")),
+        count => format!("{} without a leader", counted(count, "partition")),
     }];
     let gone = played
         .losses

@@ -14,15 +14,13 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
     let session = traces::session(given)?;
     let at = time(&session, "--at", &args.at)?;
     if wanted.is_empty() {
-        call.out
-            .line(format_args!("commands of the session from {} on\n", seconds(at)));
+        writeln!(call.out, "commands of the session from {} on\n", seconds(at));
         for (time, command) in session.commands().filter(|(time, _)| *time >= at) {
-            call.out.line(format_args!("{:>12}  {command}", seconds(time)));
+            writeln!(call.out, "{:>12}  {command}", seconds(time));
         }
         let start = format!("sim branch {} --at {}", quoted(given), seconds(at));
-        call.out
-            .line(format_args!("\n  add one     {start} docker kill kafka2"));
-        call.out.line(format_args!("  drop one    {start} nothing"));
+        writeln!(call.out, "\n  add one     {start} docker kill kafka2");
+        writeln!(call.out, "  drop one    {start} nothing");
         return Ok(Exit::Expected);
     }
     let changed = match args.action.as_slice() {
@@ -36,17 +34,18 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
     let changed = changed.map_err(|why| CallError::usage(why.0))?;
     for (name, run) in [("as recorded", &session), ("the branch", &changed)] {
         let outcome = run.outcome().map_err(|why| traces::of_session(given, &why))?;
-        call.out.line(format_args!("{name:<11}  {outcome}"));
+        writeln!(call.out, "{name:<11}  {outcome}");
     }
     let name = format!("{}-branch", traces::stem(given).trim_end_matches(".session"));
     let folder = call.settings.out().to_owned();
     let path = traces::keep_session(&changed, &folder, &name, call.out)?;
     call.out
         .line("clients send the same requests in both, whatever the responses");
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "\n  see it      sim replay {} --from {}",
         quoted(&path),
         seconds(at)
-    ));
+    );
     Ok(Exit::Expected)
 }

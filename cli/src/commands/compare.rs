@@ -69,7 +69,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
                 played(&name, &scenario, &Options { seed, until })
             }
         };
-        sides.push(side.map_err(|problem| CallError::from(*problem))?);
+        sides.push(side?);
     }
     let differ = match &experiment {
         Experiment::Trace(_) => steps_apart(&sides),
@@ -186,7 +186,7 @@ impl Report for Compared<'_> {
         } = self;
         let what = match experiment {
             Experiment::Trace(trace) => {
-                let steps = counted(trace.steps.len() as u64, "step");
+                let steps = counted(trace.steps.len(), "step");
                 format!("{steps} of a trace of {}", trace.scenario.name)
             }
             Experiment::Script(scenario) => format!("{}, seed {}", scenario.name, args.seed.unwrap_or(0)),
@@ -196,7 +196,7 @@ impl Report for Compared<'_> {
         } else {
             "control planes"
         };
-        out.line(format_args!("{what}, under {} {rules}", sides.len()));
+        writeln!(out, "{what}, under {} {rules}", sides.len());
         if !args.control.is_empty() {
             let presets = sides
                 .iter()
@@ -209,8 +209,8 @@ impl Report for Compared<'_> {
         if differ.is_empty() {
             out.line("\nNo difference.");
         } else if differ.len() > args.rows {
-            let more = counted((differ.len() - args.rows) as u64, "more place");
-            out.line(format_args!("\n{more} that differ: --rows shows them."));
+            let more = counted(differ.len() - args.rows, "more place");
+            writeln!(out, "\n{more} that differ: --rows shows them.");
         }
         if !args.control.is_empty() {
             accounts(out, sides);
@@ -270,7 +270,7 @@ fn lost(out: &mut Output, sides: &[Side]) {
             count => format!("the same {count} acknowledged records"),
         };
         let names = names(&common.into_iter().collect::<Vec<_>>());
-        out.line(format_args!("{all} lose {which}: {names}"));
+        writeln!(out, "{all} lose {which}: {names}");
     }
     let mut rows = Vec::new();
     for side in sides {
@@ -292,12 +292,12 @@ fn place(out: &mut Output, sides: &[Side], difference: &Difference<'_>, most: us
         None if timed => "at the beginning".to_owned(),
         None => format!("step {}", difference.step()),
     };
-    out.line(format_args!("\n{heading}"));
+    writeln!(out, "\n{heading}");
     let width = sides.iter().map(|side| side.name.len()).max().unwrap_or(0);
     for (side, rows) in sides.iter().zip(&difference.cells) {
         let mut name = side.name.as_str();
         let mut line = |text: &str| {
-            out.line(format_args!("  {name:<width$}  {text}"));
+            writeln!(out, "  {name:<width$}  {text}");
             name = "";
         };
         for row in rows.iter().take(most) {
@@ -309,7 +309,7 @@ fn place(out: &mut Output, sides: &[Side], difference: &Difference<'_>, most: us
         if rows.is_empty() {
             line("nothing more");
         } else if rows.len() > most {
-            line(&format!("and {}", counted((rows.len() - most) as u64, "more row")));
+            line(&format!("and {}", counted(rows.len() - most, "more row")));
         }
     }
 }

@@ -152,24 +152,25 @@ fn report(read: &Read<'_>, only: &Kinds) -> FileReport {
 fn explain(out: &mut Output, read: &[Read<'_>], report: &Report) {
     for (one, file) in read.iter().zip(&report.files) {
         let Some(first) = file.first_line() else {
-            out.line(format_args!("{}   all {} cells are equal\n", file.file, file.cells));
+            writeln!(out, "{}   all {} cells are equal\n", file.file, file.cells);
             continue;
         };
-        out.line(format_args!("{}   first difference in line {first}", file.file));
+        writeln!(out, "{}   first difference in line {first}", file.file);
         out.line("");
         let from = first.saturating_sub(LINES_AROUND).max(1);
         for (line, number) in one.text.lines().zip(1..).skip(from - 1).take(2 * LINES_AROUND + 1) {
             let mark = if number == first { '>' } else { ' ' };
-            out.line(format_args!(" {mark}{number:>5}  {line}"));
+            writeln!(out, " {mark}{number:>5}  {line}");
             for difference in file.differ.iter().filter(|difference| difference.line == number) {
                 let got = difference.got.as_deref().unwrap_or("(not understood)");
-                out.line(format_args!(
+                writeln!(
+                    out,
                     "        {}: expected {}, got {got}",
                     difference.what, difference.expected
-                ));
+                );
             }
             for unknown in file.not_understood.iter().filter(|unknown| unknown.line == number) {
-                out.line(format_args!("        not understood: {}", unknown.why));
+                writeln!(out, "        not understood: {}", unknown.why);
             }
         }
         out.line("");

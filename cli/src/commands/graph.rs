@@ -23,7 +23,7 @@ pub fn run(call: &mut Call<'_>, args: &Graph) -> Ended {
     if drawing.cut > 0 {
         call.out.hint(format_args!(
             "{} next to these {} left out: --max-nodes {}",
-            counted(drawing.cut as u64, "state"),
+            counted(drawing.cut, "state"),
             if drawing.cut == 1 { "was" } else { "were" },
             args.max_nodes
         ));

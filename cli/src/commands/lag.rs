@@ -200,7 +200,7 @@ fn of_scenario(call: &mut Call<'_>, name: &str) -> Result<Vec<(i64, Snapshot)>, 
         seed: 0,
         until: Until::Quiet,
     };
-    let played = play(&scenario, &options, None).map_err(|problem| CallError::from(*problem))?;
+    let played = play(&scenario, &options, None)?;
     let seconds = |time: sim_core::Span| (time.as_us() / 1_000_000) as i64;
     let labelled = played.entries.iter().filter_map(|entry| match entry {
         Entry::Label { time, groups, .. } => Some((seconds(*time), snapshot(groups))),

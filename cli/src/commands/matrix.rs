@@ -38,7 +38,7 @@ pub fn run(call: &mut Call<'_>, args: &Matrix) -> Ended {
         match row(bug, &releases, &effort, &mut progress) {
             Ok(row) => rows.push(row),
             Err(Unfinished::Interrupted) => break,
-            Err(Unfinished::Refused(problem)) => return Err((*problem).into()),
+            Err(Unfinished::Refused(problem)) => return Err(problem.into()),
             Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
         }
     }
@@ -194,15 +194,17 @@ impl Report for Tried<'_> {
             line
         }));
         out.columns(&table);
-        out.line(format_args!(
+        writeln!(
+            out,
             "\nx: found in {} series of at most {} events, or by a search of at most {} states. A dot is not a proof.",
             grouped(effort.seeds),
             grouped(effort.events),
             grouped(effort.check_states)
-        ));
-        out.line(format_args!(
+        );
+        writeln!(
+            out,
             "If history names a release, each series runs {LONGER} times longer before the bug counts as missed."
-        ));
+        );
         out.line("+: found with the safeguard of the bug on, too: something else violates the same property there.");
         out.line("-: the bug belongs to the other control plane.");
         differences(out, rows);
@@ -265,10 +267,7 @@ fn differences(out: &mut Output, rows: &[Row<'_>]) {
             let differ: Vec<&str> = differ.map(|(preset, _)| preset).collect();
             if !differ.is_empty() {
                 let (bug, releases) = (&row.bug.name, differ.join(", "));
-                out.line(format_args!(
-                    "{what}: {bug} under {releases} ({})",
-                    row.bug.card.affected
-                ));
+                writeln!(out, "{what}: {bug} under {releases} ({})", row.bug.card.affected);
             }
         }
     }

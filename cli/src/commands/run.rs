@@ -67,12 +67,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
         (true, Format::Human) => {
             let out = &mut *call.out;
             let mut print = |step: &scenarios::player::Watched| {
-                out.line(format_args!(
-                    "{:>5}  {:>8}  {}",
-                    step.step,
-                    seconds(step.time),
-                    step.what
-                ));
+                writeln!(out, "{:>5}  {:>8}  {}", step.step, seconds(step.time), step.what);
             };
             play_and(after_violation, &scenario, &options, Some(&mut print))
         }
@@ -100,7 +95,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
         store(&played.tables(&show), file)?;
     }
     if let Some(file) = &args.save {
-        let trace = played.trace().map_err(|problem| CallError::from(*problem))?;
+        let trace = played.trace()?;
         traces::save_as(&trace, file)?;
         call.out
             .hint(format_args!("  see it      sim replay {} --diff", quoted(file)));
@@ -175,11 +170,11 @@ pub fn cut_short(played: &Played) -> Option<String> {
     if is_whole {
         return None;
     }
-    let steps = counted(played.decisions.len() as u64, "step");
+    let steps = counted(played.decisions.len(), "step");
     let sentence = format!("stopped after {steps} at {}", seconds(played.time));
     Some(match played.not_played {
         0 => sentence,
-        left => format!("{sentence}, {} of the script not played", counted(left as u64, "event")),
+        left => format!("{sentence}, {} of the script not played", counted(left, "event")),
     })
 }
 
@@ -206,8 +201,7 @@ fn can_store(file: &str) -> Result<(), CallError> {
 
 /// Stores the tables for `--expect-file`.
 fn store(tables: &str, file: &str) -> Result<(), CallError> {
-    whole_file::write(Path::new(file), tables)
-        .map_err(|why| CallError::io(format!("cannot write {file}: {}", input::reason(&why))))
+    whole_file::write(Path::new(file), tables).map_err(|why| CallError::unwritten(file, &why))
 }
 
 /// A play with its tables.

@@ -121,7 +121,7 @@ impl Report for Repeated {
 
 /// Runs the seeds of a scenario twice in order, once in reverse order, and once on several threads.
 fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
-    let built = build(scenario, Some(Pace::Free)).map_err(|problem| CallError::from(*problem))?;
+    let built = build(scenario, Some(Pace::Free))?;
     let plan = Plan {
         sampler: SamplerKind::Swarm,
         runs: seeds,
@@ -182,7 +182,7 @@ fn timed(scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
             seed,
             until: Until::Quiet,
         };
-        let played = play(scenario, &options, None).map_err(|problem| CallError::from(*problem))?;
+        let played = play(scenario, &options, None)?;
         let decisions: Vec<String> = played
             .decisions
             .iter()

@@ -1,7 +1,7 @@
 //! Reads the layout of a scenario that exceeds the limits of a simulation.
 
 use crate::cluster::build::{Refusal, layout};
-use crate::scenario::schema::{Scenario, Topic};
+use crate::scenario::schema::Scenario;
 use crate::scenario::syntax::ron_options;
 use crate::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 use crate::tools::view::TopicView;
@@ -16,7 +16,7 @@ pub struct Large {
 
 /// Returns true if a scenario has more brokers or partitions than a simulation.
 pub fn is_large(scenario: &Scenario) -> bool {
-    let partitions: u64 = scenario.topics.iter().map(Topic::partition_count).sum();
+    let partitions: u64 = scenario.topics.iter().map(|topic| scenario.partitions_of(topic)).sum();
     scenario.brokers.len() as u64 > BROKERS_MAX || partitions > PARTITIONS_MAX
 }
 

@@ -5,11 +5,9 @@ use std::fmt;
 use super::Words;
 use super::process::{ProcessChange, signal};
 use super::steps::{ConsumerChange, Isolation, Transacting};
+pub use super::tools::values::Properties;
 use super::tools::values::setting;
 use crate::ids::TopicPartition;
-
-/// Kafka's properties of a client, each with its name and its value.
-pub type Properties = Vec<(String, String)>;
 
 /// An action of a producer or a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]

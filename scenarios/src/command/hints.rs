@@ -82,7 +82,7 @@ pub(super) fn script_of(class: &str) -> Result<&'static str, String> {
 }
 
 /// Describes an unknown program.
-pub(super) fn unknown(name: &str) -> String {
+pub(super) fn unknown(name: &str, tools: &[&'static str]) -> String {
     let problem = format!("{name} is not modelled");
     if let Some((_, instead)) = INSTEAD
         .iter()
@@ -95,7 +95,7 @@ pub(super) fn unknown(name: &str) -> String {
             "{problem}: `kafka-console-producer` writes records here, and `sim serve --kafka` opens a cluster for real programs"
         );
     }
-    match nearest(name) {
+    match nearest(name, tools) {
         Some(meant) => format!("{problem}: did you mean `{meant}`?"),
         None => format!("{problem}: leave it out, or see `.help` for the commands that work"),
     }
@@ -103,8 +103,8 @@ pub(super) fn unknown(name: &str) -> String {
 
 /// Returns the program with the most similar name, or with the same last word: `kafka-console-groups` is
 /// `kafka-consumer-groups`.
-fn nearest(name: &str) -> Option<&'static str> {
-    let programs = || super::tools::names().chain(PROGRAMS);
+fn nearest(name: &str, tools: &[&'static str]) -> Option<&'static str> {
+    let programs = || tools.iter().copied().chain(PROGRAMS);
     let similar = did_you_mean(name, programs());
     let similar = similar.and_then(|found| programs().find(|program| *program == found));
     similar.or_else(|| {
@@ -115,7 +115,9 @@ fn nearest(name: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use super::unknown;
+    fn unknown(name: &str) -> String {
+        super::unknown(name, &Vec::from_iter(crate::command::tools::names()))
+    }
 
     #[test]
     fn the_nearest_program_is_suggested() {

@@ -14,6 +14,7 @@
 //! [`Cluster::execute`](crate::cluster::Cluster::execute) executes a command.
 
 pub mod client;
+mod context;
 pub mod files;
 mod hints;
 pub mod inspect;
@@ -29,7 +30,6 @@ use std::str::FromStr;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use sim_core::Span;
 
-use crate::ids::NodeId;
 use client::ClientCommand;
 use files::Ls;
 use inspect::Inspect;
@@ -38,9 +38,11 @@ use tools::ToolCall;
 
 pub use crate::ids;
 pub use crate::tools::produced::ProduceResult;
+pub use context::{Context, ReadFile};
 pub use names::Nodes;
 pub(crate) use words::program_name;
 pub use words::{Input, Words};
+use words::{time, usage};
 
 /// A command for a cluster.
 ///
@@ -74,34 +76,6 @@ pub enum Command {
     Inspect(Inspect),
     /// `sleep`
     Wait(Span),
-}
-
-/// Returns the content of a file, or the reason why there is none.
-pub type ReadFile<'c> = &'c dyn Fn(&str) -> Result<String, String>;
-
-/// The surroundings of a line.
-#[derive(Clone, Copy)]
-pub struct Context<'c> {
-    /// The nodes that names and addresses can mean.
-    pub nodes: &'c Nodes,
-    /// The broker in whose container the command runs.
-    pub container: Option<NodeId>,
-    /// The comment behind the command. It may name a broker.
-    pub comment: &'c str,
-    /// Reads a file that is not among the inputs of the command.
-    pub read_file: ReadFile<'c>,
-}
-
-impl<'c> Context<'c> {
-    /// Returns the surroundings of a line without a shell.
-    pub fn of(nodes: &'c Nodes) -> Self {
-        Self {
-            nodes,
-            container: None,
-            comment: "",
-            read_file: &|name| Err(format!("there is no file {name}")),
-        }
-    }
 }
 
 impl Command {
@@ -204,30 +178,12 @@ pub fn is_for_cluster(program: &str) -> bool {
             .is_some()
 }
 
-/// Returns the sentence with the example of a program, if it is among these examples.
-fn usage(examples: &[(&str, &str)], program: &str) -> Option<String> {
-    let is_named = |(example, _): &&(&str, &str)| example.split(' ').next() == Some(program);
-    let (example, effect) = examples.iter().find(is_named)?;
-    Some(format!("write {program} as in `{example}`: {effect}"))
-}
-
 /// `sleep 5`, `sleep 0.5`, `sleep 1h 30m`
 fn sleep(words: &Words) -> Result<Span, String> {
     let times: Option<Vec<Span>> = words.args.iter().map(|word| time(word)).collect();
     let sum = times.and_then(|times| times.into_iter().reduce(|sum, next| sum + next));
     let (program, got) = (&words.program, words.args.join(" "));
     sum.ok_or_else(|| format!("{program} needs a time such as 10s, not `{got}`"))
-}
-
-/// Parses a time with the units of `sleep` or of scenario files. The default unit is seconds.
-fn time(word: &str) -> Option<Span> {
-    let text = match word.chars().last()? {
-        'm' => format!("{word}in"),
-        digit if digit.is_ascii_digit() => format!("{word}s"),
-        _ => word.to_owned(),
-    };
-    let time: crate::input::time_span::TimeSpan = text.parse().ok()?;
-    Some(Span::from_us(time.micros()))
 }
 
 #[cfg(test)]

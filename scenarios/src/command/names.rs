@@ -1,8 +1,9 @@
 //! Finds the node that a container, a folder, a comment or an address means.
 
 use std::collections::BTreeMap;
+use std::fmt;
+use std::str::FromStr;
 
-use super::process::Process;
 use crate::ids::NodeId;
 
 /// The nodes of a cluster. The default accepts every id.
@@ -205,6 +206,35 @@ fn addressed(address: &str, brokers: &[NodeId], local: Option<NodeId>) -> Option
     let port: usize = port.parse().ok()?;
     let place = [29092, 9092].iter().find_map(|first| port.checked_sub(*first));
     local.or_else(|| brokers.get(place?).copied())
+}
+
+/// A process of the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Process {
+    /// A broker, a controller, or a combined node.
+    Node(NodeId),
+    /// The n-th ZooKeeper server, written `zk2`. Number 0 is any server: the leader, or the first one that is down.
+    ZooKeeper(u32),
+}
+
+impl fmt::Display for Process {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Node(id) => id.fmt(f),
+            Self::ZooKeeper(n) => write!(f, "zk{n}"),
+        }
+    }
+}
+
+impl FromStr for Process {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        match text.strip_prefix("zk") {
+            Some(n) => n.parse().map(Self::ZooKeeper).map_err(|_| ()),
+            None => text.parse().map(Self::Node).map_err(|_| ()),
+        }
+    }
 }
 
 #[cfg(test)]

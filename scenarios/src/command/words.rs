@@ -3,6 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
+use sim_core::Span;
+
 use crate::input::quote::quoted;
 
 /// A program with its arguments and its input.
@@ -178,4 +180,22 @@ impl fmt::Display for Words {
             Input::Line(line) => write!(f, "\n{line}"),
         })
     }
+}
+
+/// Returns the sentence with the example of a program, if it is among these examples.
+pub(super) fn usage(examples: &[(&str, &str)], program: &str) -> Option<String> {
+    let is_named = |(example, _): &&(&str, &str)| example.split(' ').next() == Some(program);
+    let (example, effect) = examples.iter().find(is_named)?;
+    Some(format!("write {program} as in `{example}`: {effect}"))
+}
+
+/// Parses a time with the units of `sleep` or of scenario files. The default unit is seconds.
+pub(super) fn time(word: &str) -> Option<Span> {
+    let text = match word.chars().last()? {
+        'm' => format!("{word}in"),
+        digit if digit.is_ascii_digit() => format!("{word}s"),
+        _ => word.to_owned(),
+    };
+    let time: crate::input::time_span::TimeSpan = text.parse().ok()?;
+    Some(Span::from_us(time.micros()))
 }

@@ -6,6 +6,8 @@ use std::rc::Rc;
 use super::commands::{add_configs, declared};
 use super::container::Container;
 use super::nodes::Numbering;
+use super::resource::kind;
+use super::resource::{name, number, texts};
 use super::strimzi::Pool;
 use super::yaml::Yaml;
 use super::{Found, variables};
@@ -81,27 +83,6 @@ fn items(document: &Rc<Yaml>, depth: usize, resources: &mut Vec<Rc<Yaml>>) {
         Some(list) => list.list().iter().for_each(|item| items(item, depth - 1, resources)),
         None => resources.push(Rc::clone(document)),
     }
-}
-
-fn kind(resource: &Yaml) -> String {
-    resource.text(&["kind"]).map(|kind| kind.text).unwrap_or_default()
-}
-
-pub(super) fn name(resource: &Yaml) -> String {
-    let name = resource.text(&["metadata", "name"]);
-    name.map_or_else(|| kind(resource).to_lowercase(), |name| name.text)
-}
-
-/// Returns the texts of a map.
-pub(super) fn texts(map: &Yaml) -> Vec<(String, Given)> {
-    map.entries()
-        .filter_map(|(name, value)| Some((name.text, value.given()?)))
-        .collect()
-}
-
-pub(super) fn number(given: &Given) -> Result<u32, Box<Diagnostic>> {
-    let expected = || given.refuse(format!("`{}`: expected a whole number", given.text));
-    given.text.trim().parse().map_err(|_| expected())
 }
 
 /// Adds the containers of a pod. Returns true if one of them is a node.

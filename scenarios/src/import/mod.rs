@@ -16,6 +16,7 @@ mod nodes;
 mod plan;
 mod read;
 mod release;
+mod resource;
 mod state;
 mod strimzi;
 mod topics;
@@ -42,7 +43,8 @@ use crate::tools::edition::Dialect;
 use crate::tools::view::TopicView;
 use crate::tools::{ControlPlane, pasted};
 use nodes::Node;
-use read::{Found, node_count, sections};
+use nodes::node_count;
+use read::{Found, sections};
 
 pub use read::{Form, Neighbours};
 pub(crate) use state::{down, replicas};
@@ -210,7 +212,7 @@ impl Files {
             (None, true) => return BTreeSet::new(),
         };
         assumed.push(format!("{count} brokers, because no file names one"));
-        (1..=count.min(read::REPLICAS_MAX)).collect()
+        (1..=count.min(nodes::REPLICAS_MAX)).collect()
     }
 
     fn control(&self, nodes: &[(Option<u32>, Node)], brokers: &BTreeSet<u32>, assumed: &mut Vec<String>) -> Control {

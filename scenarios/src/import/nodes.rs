@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::NAMES_MAX;
 use super::release::{self, Release};
+use super::yaml::Yaml;
 use crate::conform::INTER_BROKER_PROTOCOL;
 use crate::input::diagnostic::Diagnostic;
 use crate::input::given::Given;
@@ -373,4 +374,17 @@ pub(super) fn voters(text: &str) -> Vec<u32> {
         .filter(is_voter)
         .filter_map(|line| line.split_whitespace().next()?.parse().ok())
         .collect()
+}
+
+/// Maximum nodes of all files, and replicas of one service.
+pub(super) const REPLICAS_MAX: u32 = 200;
+
+/// Returns the number of replicas of a service, if a cluster can have so many nodes.
+pub(super) fn node_count(yaml: &Yaml, count: u32) -> Result<u32, Box<Diagnostic>> {
+    match count {
+        0..=REPLICAS_MAX => Ok(count),
+        _ => Err(yaml.refuse(format!(
+            "{count} replicas are more than the {REPLICAS_MAX} that can be read"
+        ))),
+    }
 }

@@ -7,17 +7,15 @@ use std::rc::Rc;
 use super::clients::{self, Settings};
 use super::container::Container;
 use super::nodes::Node;
+use super::nodes::REPLICAS_MAX;
 use super::strimzi::Strimzi;
-use super::yaml::{self, Yaml};
+use super::yaml::{self};
 use super::{compose, configs, environment, inspect, kubernetes, plan};
 use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::input::given::{Document, Given};
 use crate::input::properties;
 use crate::scenario::schema::Topic;
 use crate::scenario::settings::node_setting;
-
-/// Maximum nodes of all files, and replicas of one service.
-pub(super) const REPLICAS_MAX: u32 = 200;
 
 /// Returns the text of a file that another one names, relative to it.
 pub type Neighbours<'n> = &'n dyn Fn(&str) -> Option<String>;
@@ -296,14 +294,4 @@ pub(super) fn sections(settings: Vec<(String, Given)>, property: impl Fn(&str) -
         sections.last_mut().expect("there is always one").push((name, given));
     }
     sections
-}
-
-/// Returns the number of replicas of a service, if a cluster can have so many nodes.
-pub(super) fn node_count(yaml: &Yaml, count: u32) -> Result<u32, Box<Diagnostic>> {
-    match count {
-        0..=REPLICAS_MAX => Ok(count),
-        _ => Err(yaml.refuse(format!(
-            "{count} replicas are more than the {REPLICAS_MAX} that can be read"
-        ))),
-    }
 }

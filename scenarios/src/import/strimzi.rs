@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::kubernetes::{name, number, texts};
-use super::nodes::{Node, Numbering};
+use super::nodes::{Node, Numbering, REPLICAS_MAX};
 use super::release::{Release, of_version};
+use super::resource::{name, number, texts};
 use super::yaml::Yaml;
 use crate::input::diagnostic::Diagnostic;
 use crate::input::given::Given;
@@ -86,8 +86,8 @@ fn ranges(text: &str) -> Vec<u32> {
             continue;
         };
         match from <= to {
-            true => ids.extend((from..=to).take(super::read::REPLICAS_MAX as usize)),
-            false => ids.extend((to..=from).rev().take(super::read::REPLICAS_MAX as usize)),
+            true => ids.extend((from..=to).take(REPLICAS_MAX as usize)),
+            false => ids.extend((to..=from).rev().take(REPLICAS_MAX as usize)),
         }
     }
     ids

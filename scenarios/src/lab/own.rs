@@ -6,12 +6,12 @@ use std::path::Path;
 
 use super::schema::Lab;
 use super::shelf::OnShelf;
+use super::views::own_scenario;
 use super::views::{Plays, Unplayable};
-use crate::bugs::{FileText, parse, scenario};
+use crate::bugs::{FileText, parse};
 use crate::builtin;
 use crate::encoding;
 use crate::input::diagnostic::{Diagnostic, Kind};
-use crate::scenario::schema::Scenario;
 use crate::whole_file;
 
 /// The files of a new lab.
@@ -60,11 +60,6 @@ impl OnShelf {
         let path = Path::new(self.folder).join(TABLES_FILE);
         whole_file::write(&path, text).map_err(|error| Unplayable(format!("{}: {error}", path.display())))
     }
-}
-
-/// Returns the scenario in a file of the folder.
-pub(super) fn own_scenario(folder: &str, name: &str) -> Result<Scenario, Vec<Diagnostic>> {
-    scenario(&FileText::on_disk(&Path::new(folder).join(name).with_extension("ron")))
 }
 
 /// Writes a template into a new folder.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::fmt::Write;
+use std::path::Path;
 
 use models::World;
 use models::state::ledger::Ledger;
@@ -10,12 +11,14 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Listed};
 
 use super::cells::Style;
-use super::own::own_scenario;
 use super::schema::{Lab, Playing, See};
 use super::shelf::OnShelf;
+use crate::bugs;
+use crate::bugs::FileText;
 use crate::builtin;
 use crate::expect::{Meeting, Verdict, meets};
 use crate::groups::lag::{Commit, evaluate};
+use crate::input::diagnostic::Diagnostic;
 use crate::player::{AfterViolation, Entry, Options, Played, Table, Until, play_and, table};
 use crate::scenario::schema::Scenario;
 use crate::tools::configs::Given;
@@ -322,4 +325,9 @@ fn entry_time(entry: &Entry) -> u64 {
     match entry {
         Entry::Line { time, .. } | Entry::Label { time, .. } => time.as_us(),
     }
+}
+
+/// Returns the scenario in a file of the folder.
+pub(super) fn own_scenario(folder: &str, name: &str) -> Result<Scenario, Vec<Diagnostic>> {
+    bugs::scenario(&FileText::on_disk(&Path::new(folder).join(name).with_extension("ron")))
 }

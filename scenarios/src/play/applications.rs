@@ -91,7 +91,7 @@ fn transactions(scenario: &Scenario, client: &Client) -> Vec<Event> {
         return Vec::new();
     };
     let known = scenario.topics.iter().find(|known| known.name == *topic);
-    let count = known.map_or(1, |known| known.partition_count().max(1));
+    let count = known.map_or(1, |known| scenario.partitions_of(known).max(1));
     let write = |number: u64| Transacting::Write {
         topic: topic.clone(),
         partition: partition.unwrap_or(((number % count) as u32).into()),

@@ -4,6 +4,7 @@ mod batch;
 mod blocks;
 mod client;
 mod command;
+mod content;
 mod disk;
 mod error;
 mod head;
@@ -29,20 +30,11 @@ pub use sim_core::Span as Micros;
 #[doc(hidden)]
 pub use crate::command::ProduceResult as Answer;
 pub use crate::command::process::Process;
-use crate::command::process::ProcessCommand;
 pub use crate::command::{Input, ProduceResult};
 pub use crate::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};
 pub use crate::scenario::event::Isolation;
+pub use content::{Block, Content, Recording};
 pub use models::message::Acks;
-
-/// A recording of one experiment: the cluster, and all actions and observations in order of time.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Recording {
-    /// Name, version, mode, nodes, settings.
-    pub head: Head,
-    /// All blocks after the head, including remarks. The last block that is not a remark is `== end`.
-    pub blocks: Vec<Block>,
-}
 
 impl Recording {
     /// Parses a recording.
@@ -62,54 +54,4 @@ impl Recording {
             .find(|block| block.line <= line)
             .map(|block| block.at)
     }
-}
-
-/// A block of a recording: its position, its time, and its content.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Block {
-    /// Number of its first line, from 1.
-    pub line: usize,
-    /// Its start time. A remark has the time of the block before it.
-    pub at: Span,
-    pub content: Content,
-}
-
-/// The content of a block, by its sign.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Content {
-    /// `==`: a change of processes, disks or links.
-    Process(ProcessCommand),
-    /// `== relabel`: changes the cluster id in the `meta.properties` file of a stopped node.
-    Relabel {
-        node: NodeId,
-        /// The previous cluster id.
-        from: String,
-        /// The new cluster id.
-        to: String,
-    },
-    /// `== end`: ends all processes. This is the last block.
-    End,
-    /// `$`: a command of Kafka's tools.
-    Command(ToolRun),
-    /// `>`: an action of a client, with its result.
-    Client(ClientRun),
-    /// `~`: an observation from outside.
-    Observed(Observed),
-    /// `@`: data from a disk or from ZooKeeper.
-    Disk(Disk),
-    /// `|`: a line of a node's log.
-    LogLine {
-        node: NodeId,
-        /// The line, starting with its log level.
-        text: String,
-    },
-    /// `#`: a remark between blocks.
-    Remark(String),
-    /// A block that cannot be parsed.
-    Unparsed {
-        /// The block without its time.
-        text: String,
-        /// Describes the part that cannot be parsed.
-        why: String,
-    },
 }

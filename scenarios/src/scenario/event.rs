@@ -5,18 +5,18 @@ mod clients;
 mod commands;
 mod of_trace;
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 
 use crate::command::steps::is_first;
 use crate::groups::coordinator::Protocol;
 use crate::input::time_span::TimeSpan;
 use crate::scenario::config_value::ConfigValue;
+use crate::scenario::defaults::is_default;
 use crate::scenario::schema::{Acks, NodeId, PartitionIndex, Reset, Topic};
 
 pub use crate::command::steps::{ConsumerChange, Isolation, Transacting};
 pub use admin::AdminCommand;
+pub use admin::{ElectionKind, Moves};
 
 /// One event of a script. Events happen in the order of the file. `at` delays an event until that virtual time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -439,6 +439,30 @@ impl Event {
         self.time().copied().flatten()
     }
 
+    /// Returns the same command for the fault budget, if the budget can have this event.
+    pub(crate) fn admin_command(&self) -> Option<AdminCommand> {
+        macro_rules! same {
+            ($($kind:ident { $($field:ident),* })*) => {
+                match self {
+                    $(Event::$kind { $($field,)* .. } => Some(AdminCommand::$kind { $($field: $field.to_owned()),* }),)*
+                    _ => None,
+                }
+            };
+        }
+        same! {
+            Elect { topic, partition, kind }
+            AlterConfig { topic, key, value }
+            CreateTopic { topic }
+            Reassign { topic, to }
+            CancelReassignment { topic, partition }
+            AddPartitions { topic, partitions, assignment }
+            DeleteTopic { topic }
+            DeleteRecords { topic, partition, below }
+            AddController { controller }
+            RemoveController { controller }
+        }
+    }
+
     /// Sets the earliest virtual time. `Wait` and `Label` have none.
     pub fn set_at(&mut self, time: TimeSpan) {
         if let Some(at) = self.time_mut() {
@@ -523,22 +547,6 @@ pub enum Disk {
     Wiped,
     /// A disk that was formatted for another cluster. A later start with `Kept` finds the original data again.
     OtherCluster,
-}
-
-/// Types of leader elections.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ElectionKind {
-    /// Elects the first replica of the assignment, if it is in sync.
-    Preferred,
-    /// Elects a replica outside the ISR if no other replica can lead.
-    Unclean,
-}
-
-/// The target replicas of a topic, by partition.
-pub type Moves = BTreeMap<PartitionIndex, Vec<NodeId>>;
-
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 fn one() -> u32 {

@@ -3,8 +3,8 @@
 use models::terms::faults::Fault;
 use serde::{Deserialize, Serialize};
 
+use super::defaults::is_default;
 use super::event::AdminCommand;
-use super::schema::is_default;
 
 /// Faults of consumers in groups: name and description. Only a script can have them.
 pub const CONSUMER_FAULTS: [(&str, &str); 2] = [

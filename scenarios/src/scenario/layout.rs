@@ -1,5 +1,7 @@
 //! Formats the text of a scenario. Puts each value on one line if it fits.
 
+use ron::extensions::Extensions;
+
 use crate::input::outline::{Bracket, Item, Node, Outline, Shape};
 
 /// Maximum columns of a line.
@@ -93,4 +95,9 @@ fn signs(bracket: Bracket) -> (char, char) {
         Bracket::Square => ('[', ']'),
         Bracket::Curly => ('{', '}'),
     }
+}
+
+/// Options to read and write scenarios, also inside a trace. Optional values need no `Some`.
+pub fn ron_options() -> ron::Options {
+    ron::Options::default().with_default_extension(Extensions::IMPLICIT_SOME)
 }

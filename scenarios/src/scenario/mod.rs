@@ -36,6 +36,7 @@ pub(crate) mod changes;
 pub mod config_value;
 mod constructors;
 pub(crate) mod control_characters;
+mod defaults;
 pub mod event;
 pub mod event_list;
 pub(crate) mod explain;
@@ -45,11 +46,13 @@ mod layout;
 pub mod load;
 pub mod names;
 pub(crate) mod nodes;
+pub(crate) mod resolved;
 pub mod room;
 pub mod schema;
 pub mod settings;
 pub mod start_state;
 pub(crate) mod syntax;
+mod topic;
 pub mod validate;
 
 /// The paths of these modules in earlier releases. They are in [`input`](crate::input).

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::schema::{NodeId, PartitionIndex, is_default};
+use crate::scenario::defaults::is_default;
+use crate::scenario::schema::{NodeId, PartitionIndex};
 
 /// The state of a cluster at step 1, where it differs from a settled one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

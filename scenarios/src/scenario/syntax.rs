@@ -4,8 +4,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use ron::extensions::Extensions;
-
+pub use super::layout::ron_options;
 use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle};
 use crate::input::messages as say;
 use crate::input::outline::{Bracket, DEPTH_MAX, Flaw, Item, Node, Outline, Shape, key_of, repeated_keys};
@@ -18,11 +17,6 @@ use crate::scenario::schema::Scenario;
 
 /// Maximum number of reported problems in one file.
 pub const PROBLEMS_MAX: usize = 50;
-
-/// Options to read and write scenarios, also inside a trace. Optional values need no `Some`.
-pub fn ron_options() -> ron::Options {
-    ron::Options::default().with_default_extension(Extensions::IMPLICIT_SOME)
-}
 
 /// The result of parsing a text.
 #[derive(Debug)]

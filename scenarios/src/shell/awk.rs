@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex_lite::Regex;
 
-use super::filters::{Call, Filtered, Read, input, regex};
+use super::text_tool::{Call, Filtered, Read, input, regex};
 
 const REFUSAL: &str = "awk is modelled for `{print $1, $2}` and `{sum += $3} END {print sum}`, also after `/word/`, `NR>1` or `$2==\"word\"`";
 

@@ -5,7 +5,7 @@ use brush_parser::pattern::pattern_to_regex_str;
 use brush_parser::test_command;
 use regex_lite::Regex;
 
-use super::expand::Unset;
+use super::script::Unset;
 use super::script::{Flow, Script, refused};
 
 impl Script<'_> {

@@ -10,6 +10,7 @@ use brush_parser::word::{
 use regex_lite::Regex;
 
 use super::arithmetic::evaluate;
+use super::script::Unset;
 use super::script::{Flow, Script, refused};
 
 /// Maximum number of words that braces such as `{1..600}` expand to.
@@ -17,15 +18,6 @@ const WORDS_MAX: usize = 100_000;
 
 /// Letters that a backslash escapes. Before other letters it belongs to a path of Windows.
 const ESCAPED: &str = " \t\n\"'\\$|&;<>()#`!*?[]{}~=%,";
-
-/// The text that a variable without a value leaves.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Unset {
-    /// Its name, so that a message can show it.
-    Name,
-    /// An empty text, as in a shell.
-    Nothing,
-}
 
 /// The words that the pieces of one word expand to.
 #[derive(Default)]

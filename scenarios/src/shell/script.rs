@@ -9,7 +9,6 @@ use brush_parser::ast::{
 };
 use brush_parser::{ParseError, Parser, ParserOptions};
 
-use super::expand::Unset;
 use super::stdin::Stdin;
 use super::{Container, Machine, Shell};
 use crate::ids::NodeId;
@@ -596,6 +595,15 @@ fn wrong(text: &str, why: &ParseError) -> String {
         ParseError::ParsingAtEndOfInput => format!("`{first}` is not complete"),
         ParseError::Tokenizing { .. } => format!("a quote in `{first}` is not closed"),
     }
+}
+
+/// The text that a variable without a value leaves.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Unset {
+    /// Its name, so that a message can show it.
+    Name,
+    /// An empty text, as in a shell.
+    Nothing,
 }
 
 #[cfg(test)]

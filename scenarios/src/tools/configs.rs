@@ -1,66 +1,20 @@
 //! The output of `kafka-configs` for topics and brokers.
 
 mod all;
+mod described;
 mod given;
 mod names;
 mod topics;
 
-use std::fmt;
-
 use crate::ids::BrokerId;
-use crate::tools::edition::{Dialect, Edition, Release};
+use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
-use crate::tools::view::MIN_INSYNC_REPLICAS;
 
-pub(crate) use given::MESSAGE_FORMAT;
+pub use described::broker_default;
+pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 pub use given::{Given, Move, Settings};
+pub(crate) use names::MESSAGE_FORMAT;
 pub use names::{is_dynamic, is_topic_setting, type_number};
-
-/// The entity whose settings a command describes or changes.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Entity {
-    /// `--entity-type topics --entity-name`
-    Topic(String),
-    /// `--entity-type brokers --entity-name`
-    Broker(BrokerId),
-    /// `--entity-type brokers --entity-default`
-    BrokerDefault,
-}
-
-/// The source of a value. Displayed as Kafka prints it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ConfigSource {
-    /// Set on the topic.
-    DynamicTopicConfig,
-    /// Set dynamically on one broker.
-    DynamicBrokerConfig,
-    /// Set dynamically on all brokers.
-    DynamicDefaultBrokerConfig,
-    /// Set in the configuration file of the broker.
-    StaticBrokerConfig,
-    /// Kafka's default.
-    DefaultConfig,
-}
-
-/// A value of a setting at one source. It is effective if no earlier synonym is set.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Synonym {
-    /// The source of the value.
-    pub source: ConfigSource,
-    /// The name of the setting at this source.
-    pub name: String,
-    pub value: String,
-}
-
-/// One setting as `--describe` lists it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct DescribedConfig {
-    /// Name of the setting.
-    pub name: String,
-    pub value: String,
-    /// All its values, the effective one first.
-    pub synonyms: Vec<Synonym>,
-}
 
 /// Selects the settings that `--describe` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -69,92 +23,6 @@ pub enum Listing {
     Dynamic,
     /// `--all`
     All,
-}
-
-#[deprecated(note = "renamed to `ConfigRefusal`")]
-#[allow(missing_docs)]
-pub type Refusal = ConfigRefusal;
-
-/// Reasons to refuse a change.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ConfigRefusal {
-    /// `--add-config` names a setting that topics do not have.
-    UnknownTopicConfig {
-        name: String,
-        /// The arguments of the command, joined by spaces.
-        arguments: String,
-    },
-    /// `--delete-config` names settings that are not set. The tool of 4.3 accepts this.
-    NotSet {
-        /// The names, as given.
-        names: Vec<String>,
-    },
-    /// The cluster refuses the change: the setting is not dynamic, or the value is not a number.
-    Rejected {
-        /// The class of the exception, without its package.
-        class: &'static str,
-        /// The message of the exception.
-        message: String,
-        /// The arguments of the command, joined by spaces.
-        arguments: String,
-    },
-}
-
-impl fmt::Display for ConfigSource {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            ConfigSource::DynamicTopicConfig => "DYNAMIC_TOPIC_CONFIG",
-            ConfigSource::DynamicBrokerConfig => "DYNAMIC_BROKER_CONFIG",
-            ConfigSource::DynamicDefaultBrokerConfig => "DYNAMIC_DEFAULT_BROKER_CONFIG",
-            ConfigSource::StaticBrokerConfig => "STATIC_BROKER_CONFIG",
-            ConfigSource::DefaultConfig => "DEFAULT_CONFIG",
-        })
-    }
-}
-
-impl DescribedConfig {
-    /// Returns a setting of a topic, with its value and Kafka's default. Assumes that the brokers have no settings of their
-    /// own.
-    pub fn of_topic(name: &str, value: &str) -> DescribedConfig {
-        let set = Synonym {
-            source: ConfigSource::DynamicTopicConfig,
-            name: name.to_owned(),
-            value: value.to_owned(),
-        };
-        let default = broker_default(name).map(|(name, value)| Synonym {
-            source: ConfigSource::DefaultConfig,
-            name: name.to_owned(),
-            value: value.to_owned(),
-        });
-        DescribedConfig {
-            name: name.to_owned(),
-            value: value.to_owned(),
-            synonyms: [set].into_iter().chain(default).collect(),
-        }
-    }
-
-    /// Returns the same for a cluster of this edition. With eligible leader replicas, the cluster has a dynamic
-    /// `min.insync.replicas` of 1.
-    pub fn of_topic_in(edition: Edition, name: &str, value: &str) -> DescribedConfig {
-        let mut config = DescribedConfig::of_topic(name, value);
-        if edition.dialect() == Dialect::Kraft4_3 && name == MIN_INSYNC_REPLICAS {
-            let cluster = Synonym {
-                source: ConfigSource::DynamicDefaultBrokerConfig,
-                name: name.to_owned(),
-                value: "1".to_owned(),
-            };
-            config.synonyms.insert(1, cluster);
-        }
-        config
-    }
-}
-
-/// Returns the broker setting for a topic setting, with its default. Returns `None` if Kafka has the default in another unit
-/// and does not list it.
-/// Recorded: `log.index.interval.bytes`, `log.retention.bytes`, `log.segment.bytes`.
-pub fn broker_default(topic_config: &str) -> Option<(&'static str, &'static str)> {
-    let name = names::on_brokers(topic_config)?;
-    Some((name, names::default(name)?))
 }
 
 /// Returns the output of `--alter`.
@@ -248,6 +116,10 @@ pub fn unknown_broker(edition: Edition, id: BrokerId, arguments: &str) -> ToolOu
     ];
     ToolOutput::failure(vec![format!("Dynamic configs for broker {id} are:")], lines)
 }
+
+#[deprecated(note = "renamed to `ConfigRefusal`")]
+#[allow(missing_docs)]
+pub type Refusal = ConfigRefusal;
 
 #[cfg(test)]
 mod tests {

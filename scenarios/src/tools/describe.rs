@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+pub use super::view::config_order;
 use crate::ids::{BrokerId, TopicId};
 use crate::tools::edition::Dialect;
-use crate::tools::java_hash::{InitialTable, bucket, hash_map_order, string_hash};
+use crate::tools::java_hash::{InitialTable, hash_map_order, string_hash};
 use crate::tools::output::{ToolOutput, comma_list};
 use crate::tools::view::{ConfigEntry, PartitionView, TopicView};
 
@@ -138,39 +139,4 @@ fn configs_column(configs: &[ConfigEntry]) -> String {
         .map(|config| format!("{}={}", config.name, config.value))
         .collect::<Vec<_>>()
         .join(",")
-}
-
-/// Number of buckets in the hash map for the 25 to 48 settings of a topic.
-const CONFIG_BUCKETS: usize = 64;
-
-/// Settings that share a bucket, in the order in which brokers send them.
-///
-/// Recorded for `segment.bytes` and `retention.ms`.
-const SHARED_BUCKETS: [&str; 10] = [
-    "min.insync.replicas",
-    "message.downconversion.enable",
-    "segment.bytes",
-    "retention.ms",
-    "file.delete.delay.ms",
-    "max.compaction.lag.ms",
-    "index.interval.bytes",
-    "min.cleanable.dirty.ratio",
-    "retention.bytes",
-    "delete.retention.ms",
-];
-
-/// Sorts the settings of a topic as in the column `Configs:`.
-pub fn config_order(configs: Vec<ConfigEntry>) -> Vec<ConfigEntry> {
-    let mut ordered = configs;
-    ordered.sort_by(|a, b| {
-        let place = |config: &ConfigEntry| {
-            let sent = SHARED_BUCKETS.iter().position(|name| *name == config.name);
-            (
-                bucket(string_hash(&config.name), CONFIG_BUCKETS),
-                sent.unwrap_or(SHARED_BUCKETS.len()),
-            )
-        };
-        place(a).cmp(&place(b)).then_with(|| a.name.cmp(&b.name))
-    });
-    ordered
 }

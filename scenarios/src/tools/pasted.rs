@@ -8,7 +8,9 @@ mod compare;
 mod grid;
 mod line;
 mod report;
+mod row;
 mod rows;
+mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,8 +21,11 @@ use around::damage;
 pub(crate) use around::is_prompt;
 use columns::Cell;
 pub use compare::{Table, differences, has_table};
-use line::{ElrColumns, Line, PartitionLine, Problem, TopicLine, read_line};
-use rows::{Piece, Row, pieces};
+use line::{ElrColumns, Line, PartitionLine, TopicLine, read_line};
+use row::{Piece, Row};
+use rows::pieces;
+use unread::Problem;
+pub use unread::{Fault, UnreadLine};
 
 /// The parsed content of a paste.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,32 +60,6 @@ pub struct TopicHead {
     pub partition_count: usize,
     /// The column `ReplicationFactor`.
     pub replication_factor: usize,
-}
-
-/// The reason why a line is reported.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
-    /// The line may be a row, and cannot be parsed.
-    Unreadable,
-    /// The line was parsed. Other rows of its topic are missing.
-    Incomplete,
-}
-
-/// A line that cannot be parsed, or that belongs to an incomplete table.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct UnreadLine {
-    /// The reason.
-    pub fault: Fault,
-    /// Line number in the paste, from 1.
-    pub line: usize,
-    /// First wrong column, in characters from 1.
-    pub column: usize,
-    /// Number of wrong characters, at least 1.
-    pub width: usize,
-    /// The whole line.
-    pub text: String,
-    /// Describes the expected input, such as `expected a number`.
-    pub message: String,
 }
 
 /// Parses a paste.

@@ -6,6 +6,7 @@ use crate::tools::edition::{ControlPlane, Edition, Release};
 use crate::tools::output::ToolOutput;
 use timeout::timed_out;
 pub use timeout::{AdminCall, Timeout, Waited, connection_warning};
+use timeout::{EXECUTION, logged};
 
 /// Reasons why a command had no effect.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -139,7 +140,6 @@ pub fn failed(edition: Edition, failure: &Failure) -> ToolOutput {
 const COLLISION_WARNING: &str = "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore \
                                  ('_') could collide. To avoid issues it is best to use either, but not both.";
 
-const EXECUTION: &str = "java.util.concurrent.ExecutionException";
 /// The component that found the error: the tool before its request, or the cluster.
 #[derive(Clone, Copy)]
 enum FoundBy {
@@ -159,19 +159,6 @@ fn refused(edition: Edition, refusal: &TopicRefusal) -> ToolOutput {
         }
         (_, FoundBy::Tool | FoundBy::Cluster) => logged(edition, &message, &format!("{class}: {message}"), Vec::new()),
     }
-}
-
-/// Returns the output of a failure: a message on stdout, and the exception with its causes in the log on stderr.
-fn logged(edition: Edition, message: &str, exception: &str, causes: Vec<String>) -> ToolOutput {
-    let logger = if edition.release() < Release::V3_7 {
-        "kafka.admin.TopicCommand$"
-    } else {
-        "org.apache.kafka.tools.TopicCommand"
-    };
-    let mut stderr = vec![format!("ERROR {exception}")];
-    stderr.extend(causes);
-    stderr.push(format!(" ({logger})"));
-    ToolOutput::failure(vec![format!("Error while executing topic command : {message}")], stderr)
 }
 
 fn exception(edition: Edition, refusal: &TopicRefusal) -> (FoundBy, String, String) {

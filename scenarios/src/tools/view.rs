@@ -1,8 +1,8 @@
 //! The input of `kafka-topics --describe`: topics as the metadata of one broker shows them.
 
 use crate::ids::{BrokerId, PartitionIndex, TopicId};
-use crate::tools::describe::config_order;
 use crate::tools::edition::Dialect;
+use crate::tools::java_hash::{bucket, string_hash};
 
 /// The setting that two of the filters compare with the ISR.
 pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
@@ -103,4 +103,39 @@ impl PartitionView {
         };
         self.replicas.iter().any(moves)
     }
+}
+
+/// Number of buckets in the hash map for the 25 to 48 settings of a topic.
+pub(super) const CONFIG_BUCKETS: usize = 64;
+
+/// Settings that share a bucket, in the order in which brokers send them.
+///
+/// Recorded for `segment.bytes` and `retention.ms`.
+pub(super) const SHARED_BUCKETS: [&str; 10] = [
+    "min.insync.replicas",
+    "message.downconversion.enable",
+    "segment.bytes",
+    "retention.ms",
+    "file.delete.delay.ms",
+    "max.compaction.lag.ms",
+    "index.interval.bytes",
+    "min.cleanable.dirty.ratio",
+    "retention.bytes",
+    "delete.retention.ms",
+];
+
+/// Sorts the settings of a topic as in the column `Configs:`.
+pub fn config_order(configs: Vec<ConfigEntry>) -> Vec<ConfigEntry> {
+    let mut ordered = configs;
+    ordered.sort_by(|a, b| {
+        let place = |config: &ConfigEntry| {
+            let sent = SHARED_BUCKETS.iter().position(|name| *name == config.name);
+            (
+                bucket(string_hash(&config.name), CONFIG_BUCKETS),
+                sent.unwrap_or(SHARED_BUCKETS.len()),
+            )
+        };
+        place(a).cmp(&place(b)).then_with(|| a.name.cmp(&b.name))
+    });
+    ordered
 }

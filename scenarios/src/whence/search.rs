@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use super::Cause;
 use super::sample::{Cells, Reached, Row, Sample, Tables};
-use super::{ANSWERS_MAX, Cause};
 use crate::cluster::build::Refusal;
 use crate::scenario::event::StopKind;
 use crate::scenario::schema::NodeId;
@@ -176,3 +176,6 @@ fn killed(sequence: &[Cause]) -> Vec<Cause> {
     };
     sequence.iter().map(plain).collect()
 }
+
+/// Maximum number of answers.
+pub(super) const ANSWERS_MAX: usize = 5;

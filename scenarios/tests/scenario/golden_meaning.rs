@@ -114,6 +114,26 @@ fn section_9_min_insync_replicas_equals_the_replication_factor() {
 }
 
 #[test]
+fn a_topic_without_a_size_has_the_defaults_of_the_brokers() {
+    let cluster = r#"topics: [(name: "t")],
+        settings: {"num.partitions": 3, "default.replication.factor": 2, "min.insync.replicas": 1},"#;
+    let problems = |event: &str| said(&pair_with(&format!("{cluster} script: [{event}],")));
+    assert_eq!(problems(r#"Produce(topic: "t", partition: 2, value: "x")"#), "");
+    let beyond = problems(r#"Produce(topic: "t", partition: 3, value: "x")"#);
+    assert!(beyond.contains("which has 3 partitions"), "{beyond}");
+    let smaller = problems(r#"AddPartitions(topic: "t", partitions: 2)"#);
+    assert!(
+        smaller.starts_with("warning[scenario]: topic `t` has 3 partitions"),
+        "{smaller}"
+    );
+    let topics: String = (0..20).map(|at| format!(r#"(name: "t{at}"),"#)).collect();
+    let many = said(&pair_with(&format!(
+        r#"topics: [{topics}], settings: {{"num.partitions": 4000}},"#
+    )));
+    assert!(many.contains("80000 partitions with `num.partitions`"), "{many}");
+}
+
+#[test]
 fn min_insync_replicas_may_come_from_the_cluster() {
     check_pair(
         "topics: [(name: \"orders\", replication: 2)], settings: {\"min.insync.replicas\": 3},",

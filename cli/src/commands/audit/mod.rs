@@ -159,7 +159,7 @@ fn answered(
         let mut own = Vec::new();
         while let Some((found, (_, change, _))) = found.next_if(|(_, (of, ..))| *of == at) {
             let Some(found) = found else { return Ok(answered) };
-            own.push((*change, found.map_err(|problem| CallError::from(*problem))?));
+            own.push((*change, found?));
         }
         let mut own = own.into_iter();
         let (_, as_it_is) = own.next().expect("each group has a job");

@@ -37,27 +37,30 @@ pub(super) fn print(out: &mut Output, audited: &Audited<'_>) {
         out.line(sentence);
     }
     let (topics, partitions) = (layout.topics.len() as u64, single.names.len() as u64);
-    out.line(format_args!(
+    writeln!(
+        out,
         "\nlayout    {}, {}",
         counted(topics, "topic"),
         counted(partitions, "partition")
-    ));
+    );
     if single.brokers.len() > SIZE_MAX.0 || single.names.len() > SIZE_MAX.1 {
         out.line("reduced   of the partitions in the same condition, one is simulated on a cluster of its own");
     }
-    out.line(format_args!(
+    writeln!(
+        out,
         "assumed   release {}; the controllers survive; replicas outside the ISR have crashed",
         layout.base.preset
-    ));
+    );
     let silent = topics_without_min_isr(layout, args);
     if !silent.is_empty() {
-        out.line(format_args!(
+        writeln!(
+            out,
             "assumed   min.insync.replicas=1 for {}: the table shows no value; `--min-isr` sets it",
             listed(&silent, NAMES_MAX),
-        ));
+        );
     }
     for warning in warnings {
-        out.line(format_args!("warning   {warning}"));
+        writeln!(out, "warning   {warning}");
     }
     for answered in answered {
         print_group(out, audited, answered);
@@ -66,7 +69,7 @@ pub(super) fn print(out: &mut Output, audited: &Audited<'_>) {
     suggest(out, answered, &audited.folder);
     if single.already.contains_key(&Harm::Leader) {
         let layout = quoted(&args.layout);
-        out.line(format_args!("\n  get leaders back  sim plan recover {layout}"));
+        writeln!(out, "\n  get leaders back  sim plan recover {layout}");
     }
 }
 
@@ -74,11 +77,12 @@ pub(super) fn print(out: &mut Output, audited: &Audited<'_>) {
 fn print_bounds(out: &mut Output, args: &Audit, answered: &[Answered]) {
     let in_sync = || answered.iter().map(|one| one.group.condition.in_sync);
     let added = usize::from(args.fixes);
-    out.line(format_args!(
+    writeln!(
+        out,
         "\nTried: up to {} from the state above, each at the leader or at a follower. The cluster settles after each,\n\
          and in the end all brokers return. During planned stops, only the other faults are counted.",
         counted(u64::from(args.max_faults), "fault"),
-    ));
+    );
     if in_sync().any(|count| count == 0) {
         out.line("Without a leader, the faults hit the brokers with all records while they are down.");
     }
@@ -87,9 +91,10 @@ fn print_bounds(out: &mut Output, args: &Audit, answered: &[Answered]) {
         true => format!(", most orders of more than {ALL_ORDERS_MAX} faults and stops"),
         false => String::new(),
     };
-    out.line(format_args!(
+    writeln!(
+        out,
         "Not tried: faults before the cluster has settled, faults of the network{orders}."
-    ));
+    );
     out
         .line("Hard: the machine forgets records, because it loses power or its disk. A power loss takes all unflushed records.");
 }
@@ -112,9 +117,9 @@ fn suggest(out: &mut Output, answered: &[Answered], folder: &str) {
     ];
     if let Some(file) = files.into_iter().find_map(of) {
         let file = quoted(file);
-        out.line(format_args!("\n  see it      sim report {file}"));
-        out.line(format_args!("  its steps   sim replay {file} --diff"));
-        out.line(format_args!("  all traces  {folder}"));
+        writeln!(out, "\n  see it      sim report {file}");
+        writeln!(out, "  its steps   sim replay {file} --diff");
+        writeln!(out, "  all traces  {folder}");
     }
 }
 
@@ -134,10 +139,11 @@ fn print_group(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
         changes,
     } = answered;
     let condition = &group.condition;
-    out.line(format_args!(
+    writeln!(
+        out,
         "\n{}   {}, {}, min.insync.replicas={}{}",
         listed(&group.partitions, NAMES_MAX),
-        counted(condition.replicas.len() as u64, "replica"),
+        counted(condition.replicas.len(), "replica"),
         in_sync(condition),
         condition.min_isr,
         if condition.is_unclean {
@@ -145,7 +151,7 @@ fn print_group(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
         } else {
             ""
         },
-    ));
+    );
     let mut rows = vec![
         ["  effect", "faults", "hard", "the fewest faults, in this order"]
             .map(str::to_owned)
@@ -205,7 +211,7 @@ fn print_changes(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
 
 fn print_effects(out: &mut Output, audited: &Audited<'_>, changed: &Changed) {
     let effects = &changed.effects;
-    out.line(format_args!("\n  {}", changed.change.name()));
+    writeln!(out, "\n  {}", changed.change.name());
     if effects.gives.is_empty() && effects.costs.is_empty() {
         out.line("    makes no difference here");
     }
@@ -214,7 +220,7 @@ fn print_effects(out: &mut Output, audited: &Audited<'_>, changed: &Changed) {
     let defects = changed.change.defects(audited.release);
     let defects = defects.into_iter().map(|text| ("beware", text));
     for (word, text) in gives.chain(costs).chain(defects) {
-        out.line(format_args!("    {word}  {text}"));
+        writeln!(out, "    {word}  {text}");
     }
 }
 

@@ -92,9 +92,10 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
 /// Ends a process that has taken part in a search. Process 0 prints the result.
 fn helped(call: &mut Call<'_>, own: usize, answer: &Answer) -> Exit {
     let states = grouped(answer.report.states);
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "Process {own} has finished: {states} states together. Process 0 prints the result."
-    ));
+    );
     match answer.report.verdict {
         CompactVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
         _ => Exit::Expected,
@@ -162,7 +163,7 @@ fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
         CallError::usage(problem)
             .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
     })?;
-    let small = Small::of(bug).map_err(|problem| CallError(vec![*problem]))?;
+    let small = Small::of(bug)?;
     Ok(small.world(scenario))
 }
 

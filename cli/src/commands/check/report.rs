@@ -105,12 +105,13 @@ fn explored(out: &mut Output, searched: &Searched<'_>) {
         counted(report.states, "state"),
         counted(report.transitions, "transition"),
     );
-    out.line(format_args!(
+    writeln!(
+        out,
         "explored   {states}, {transitions}, depth {}, {frontier}",
         report.depth()
-    ));
+    );
     let widest = searched.answer.values.first();
-    let widest = widest.map(|(slot, count)| format!("{} ({slot})", grouped(*count as u64)));
+    let widest = widest.map(|(slot, count)| format!("{} ({slot})", grouped(*count)));
     let widest = widest.unwrap_or_else(|| "none".to_owned());
     let reductions = match &searched.answer.reductions[..] {
         [] => "none".to_owned(),
@@ -118,17 +119,19 @@ fn explored(out: &mut Output, searched: &Searched<'_>) {
     };
     if let Some(note) = &searched.answer.reductions_note {
         wrapped(out, "           ", &format!("reductions {reductions} ({note})"));
-        out.line(format_args!("           most values of one slot: {widest}"));
+        writeln!(out, "           most values of one slot: {widest}");
     } else {
-        out.line(format_args!(
+        writeln!(
+            out,
             "           reductions {reductions}   most values of one slot: {widest}"
-        ));
+        );
     }
     if !report.exact {
-        out.line(format_args!(
+        writeln!(
+            out,
             "           64-bit fingerprints: {} states missed by collisions on average (--exact compares whole states)",
             omissions(report.expected_omissions_ppt())
-        ));
+        );
     }
 }
 
@@ -164,7 +167,7 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
             };
             let shortened = searched.found.as_ref().filter(|_| searched.answer.has_steps_at_once());
             let steps = shortened.map_or(trace.len(), |found| found.decisions.len());
-            let steps = counted(steps as u64, "step");
+            let steps = counted(steps, "step");
             (Tone::Bad, format!("VIOLATED: {property}, in {steps}{shortest}"))
         }
         CompactVerdict::Inconclusive(stopped) => {
@@ -182,7 +185,7 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
         }
     };
     let text = out.paint(tone, &text);
-    out.line(format_args!("verdict    {text}"));
+    writeln!(out, "verdict    {text}");
     if matches!(report.verdict, CompactVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
         out.line("           for one order of the steps that no property observes (--reduce eager covers all)");
     }
@@ -195,18 +198,19 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
         .max(21)
         + 3;
     for property in &report.properties {
-        out.line(format_args!(
+        writeln!(
+            out,
             "             {:width$}{}",
             property.name,
             became(property, &report.verdict)
-        ));
+        );
     }
     ends(out, searched);
     if !searched.built.not_applicable.is_empty() {
         wrapped(out, "           ", &summary(&searched.built.not_applicable));
     }
     if let (None, Some(sentence)) = (&searched.found, uncounted_losses(&searched.scenario)) {
-        out.line(format_args!("           {sentence}"));
+        writeln!(out, "           {sentence}");
     }
 }
 
@@ -217,15 +221,18 @@ fn ends(out: &mut Output, searched: &Searched<'_>) {
     let names = names.join(", ");
     match searched.answer.ends {
         _ if ends.is_empty() => {}
-        Ends::NotJudged => out.line(format_args!(
+        Ends::NotJudged => writeln!(
+            out,
             "           not checked: {names} (liveness properties need --search bfs)"
-        )),
-        Ends::TooLarge => out.line(format_args!(
+        ),
+        Ends::TooLarge => writeln!(
+            out,
             "           checked in quiescent states, not in cycles (too many states for --max-mem): {names}"
-        )),
-        Ends::Everywhere => out.line(format_args!(
+        ),
+        Ends::Everywhere => writeln!(
+            out,
             "           checked in quiescent states and in fair cycles: {names}"
-        )),
+        ),
         Ends::AtRest | Ends::Circle(_) => {}
     }
 }
@@ -234,14 +241,14 @@ fn ends(out: &mut Output, searched: &Searched<'_>) {
 fn judgement(out: &mut Output, args: &Check, searched: &Searched<'_>) {
     if searched.exit == Exit::Unexpected {
         let claim = searched.expected.claim();
-        out.line(format_args!("           NOT expected: the expected result is {claim}"));
+        writeln!(out, "           NOT expected: the expected result is {claim}");
     }
     let rules = models::rules::preset(&searched.scenario.preset).map(|preset| preset.features.truncation);
     let holds = matches!(searched.answer.report.verdict, CompactVerdict::Holds);
     if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
         out.line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
         let preset = &searched.scenario.preset;
-        out.line(format_args!("  see a loss  sim explore tour --preset {preset}"));
+        writeln!(out, "  see a loss  sim explore tour --preset {preset}");
     }
 }
 
@@ -285,21 +292,22 @@ fn reached(out: &mut Output, searched: &Searched<'_>) {
     let text = format!("{} of {all} witnesses{list}", all - never.len());
     wrapped(out, "reached    ", &text);
     if !searched.missing.is_empty() {
-        out.line(format_args!(
+        writeln!(
+            out,
             "           required, but not reached: {}",
             searched.missing.join(", ")
-        ));
+        );
     }
 }
 
 /// Prints text in lines of at most 100 columns, indented under its heading. A terminal has its own width.
 pub fn wrapped(out: &mut Output, heading: &str, text: &str) {
     if out.wraps() {
-        return out.line(format_args!("{heading}{text}"));
+        return writeln!(out, "{heading}{text}");
     }
     let indent = format!("\n{:1$}", "", heading.len());
     let lines = wrap::lines(text, 100 - heading.len());
-    out.line(format_args!("{heading}{}", lines.join(&indent)));
+    writeln!(out, "{heading}{}", lines.join(&indent));
 }
 
 fn coverage(out: &mut Output, searched: &Searched<'_>) {
@@ -310,21 +318,17 @@ fn coverage(out: &mut Output, searched: &Searched<'_>) {
         } else {
             grouped(*count)
         };
-        out.line(format_args!("{heading:<11}{kind:<24}{count}"));
+        writeln!(out, "{heading:<11}{kind:<24}{count}");
     }
     let reads = searched.built.config.reads.bits();
     for (at, (name, source, _)) in Features::TABLE.iter().enumerate() {
         let heading = if at == 0 { "switches" } else { "" };
         let read = if reads & (1 << at) == 0 { "never read" } else { "read" };
-        out.line(format_args!("{heading:<11}{name:<24}{read:<12}{source}"));
+        writeln!(out, "{heading:<11}{name:<24}{read:<12}{source}");
     }
     for (at, (slot, count)) in searched.answer.values.iter().enumerate() {
         let heading = if at == 0 { "values" } else { "" };
-        out.line(format_args!(
-            "{heading:<11}{:<40}{}",
-            slot.to_string(),
-            grouped(*count as u64)
-        ));
+        writeln!(out, "{heading:<11}{:<40}{}", slot.to_string(), grouped(*count));
     }
 }
 
@@ -335,14 +339,14 @@ fn counterexample(out: &mut Output, searched: &Searched<'_>, found: &Counterexam
     out.line("");
     let from = (tale.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
     if from > 1 {
-        out.line(format_args!("    ({} before)", counted(from as u64 - 1, "step")));
+        writeln!(out, "    ({} before)", counted(from as u64 - 1, "step"));
     }
     out.text(page(&tale, from, tale.last(), Layout::default()));
-    out.line(format_args!("      {}", found.violation.failure.reason));
+    writeln!(out, "      {}", found.violation.failure.reason);
     let Ok(path) = &found.path else { return };
     let trace = quoted(path);
-    out.line(format_args!("\n  see it      sim replay {trace} --diff"));
-    out.line(format_args!("  why         sim explain {trace}"));
+    writeln!(out, "\n  see it      sim replay {trace} --diff");
+    writeln!(out, "  why         sim explain {trace}");
 }
 
 /// The bounds of the search.

@@ -24,7 +24,7 @@ const STATES_WRITTEN: usize = 1_000_000;
 /// Writes all states and steps to a file.
 pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Result<(), CallError> {
     let graph = explored(call, space, STATES_WRITTEN).map_err(|TooLarge| {
-        let most = grouped(STATES_WRITTEN as u64);
+        let most = grouped(STATES_WRITTEN);
         let refusal = CallError::usage(format!("--save-graph writes at most {most} states, and there are more"));
         refusal.help("give fewer faults or records; `sim graph --max-nodes 100` draws the states nearest to the start")
     })?;
@@ -39,8 +39,8 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
         let refusal = CallError::io(format!("{path} already exists with different content"));
         return Err(refusal.help("choose another name"));
     }
-    write_whole(Path::new(path), &text).map_err(|problem| CallError::from(*problem))?;
-    let (states, steps) = (grouped(graph.states() as u64), grouped(graph.steps() as u64));
+    write_whole(Path::new(path), &text)?;
+    let (states, steps) = (grouped(graph.states()), grouped(graph.steps()));
     call.out
         .note(format_args!("{states} states and {steps} steps are in {path}"));
     Ok(())
@@ -82,7 +82,7 @@ fn explored<'s, 'c>(
 ) -> Result<Graph<'s, 'c, Kafka>, TooLarge> {
     let mut progress = Progress::new(call.settings.talk);
     cluster::graph(space, most, &mut |states| {
-        progress.tick(|_| format!("{} states kept with their steps", grouped(states as u64)));
+        progress.tick(|_| format!("{} states kept with their steps", grouped(states)));
         interrupt::flow().is_continue()
     })
 }

@@ -5,13 +5,14 @@ mod html;
 mod page;
 mod play;
 mod progress;
+mod words;
 
 use std::path::Path;
 
 use ::page::lesson::{self, Course};
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::input::quote::quoted;
-use scenarios::lab::{ALL, Lab as Lesson, LabReport, Level, OnShelf, Plays, Unplayable, Words, begin, check, find};
+use scenarios::lab::{ALL, Lab as Lesson, LabReport, OnShelf, Plays, begin, check, find};
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
@@ -27,6 +28,7 @@ use serde_json::{Value, json};
 const SHEET_BYTES_MAX: u64 = 1 << 16;
 
 pub use html::html;
+use words::{level, said, unplayable};
 
 pub fn run(call: &mut Call<'_>, args: &Lab) -> Ended {
     match &args.verb {
@@ -84,19 +86,6 @@ fn shown(shelf: &OnShelf, numbers: Numbers) -> Lesson {
 
 fn is_built_in(shelf: &OnShelf) -> bool {
     ALL.contains(shelf)
-}
-
-/// Returns the text in the language of the call.
-fn said(words: &Words, lang: Lang) -> &str {
-    match lang {
-        Lang::Ko => &words.ko,
-        Lang::En | Lang::Auto => &words.en,
-    }
-}
-
-/// Returns the name of a level.
-fn level(level: Level, lang: Lang) -> String {
-    said(&lesson::level(level), lang).to_owned()
 }
 
 /// The built-in labs in a language.
@@ -164,14 +153,13 @@ fn new(call: &mut Call<'_>, folder: &str) -> Ended {
     call.text_only("sim lab new")?;
     begin(folder).map_err(|error| CallError::io(format!("cannot create {folder}: {error}")))?;
     on_shelf(folder)?.write_tables().map_err(unplayable)?;
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "{folder} has lab.ron, scenario.ron and tables.txt. Change the first two."
-    ));
+    );
     call.out.line("");
-    call.out
-        .line(format_args!("  play it     sim lab play {}", quoted(folder)));
-    call.out
-        .line(format_args!("  check it    sim lab check {} --write", quoted(folder)));
+    writeln!(call.out, "  play it     sim lab play {}", quoted(folder));
+    writeln!(call.out, "  check it    sim lab check {} --write", quoted(folder));
     Ok(Exit::Expected)
 }
 
@@ -269,10 +257,6 @@ fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) 
     }
     call.out.columns(&rows);
     Ok(Exit::Expected)
-}
-
-fn unplayable(why: Unplayable) -> CallError {
-    Diagnostic::error(Kind::Lab, why.to_string()).into()
 }
 
 /// The cells of each lab.

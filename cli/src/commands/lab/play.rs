@@ -71,7 +71,7 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
     let (mut right, mut missing, mut asked) = (0, 0, 0);
     while at < count {
         let step = &lab.steps[at];
-        call.out.line(format_args!("\n{}", (labels.step)(at + 1, count)));
+        writeln!(call.out, "\n{}", (labels.step)(at + 1, count));
         call.out.text(put_task(at + 1, step, plays, lang)?);
         for question in &step.predict {
             call.out.text(self::question(question, lang));
@@ -96,7 +96,7 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
         }
     }
     if asked > 0 {
-        call.out.line(format_args!("\n{}", (labels.score)(right, asked)));
+        writeln!(call.out, "\n{}", (labels.score)(right, asked));
         if !is_live && missing > 0 {
             call.out.line((labels.missing)(missing));
         }

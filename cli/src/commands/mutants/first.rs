@@ -19,20 +19,21 @@ pub fn print(out: &mut Output, rows: &[Row<'_>]) {
         states += row.tried.check.distinct_states;
         reduced += first.distinct_states;
     }
-    out.line(format_args!(
+    writeln!(
+        out,
         "With --reduce first, the search found {both} of the same {} in {} instead of {} states.",
         pairs().filter(|(row, _)| row.tried.check.found).count(),
         grouped(reduced),
         grouped(states)
-    ));
+    );
     for (row, first) in pairs() {
         let name = &row.bug.name;
         if row.tried.is_missed_by_first() {
             let missed = out.paint(Tone::Bad, "MISSED");
-            out.line(format_args!("  {missed} {name}: the rule omits the violation"));
+            writeln!(out, "  {missed} {name}: the rule omits the violation");
         } else if first.found && !row.tried.check.found {
             let states = grouped(first.distinct_states);
-            out.line(format_args!("  also found {name}, in {states} states"));
+            writeln!(out, "  also found {name}, in {states} states");
         }
     }
 }

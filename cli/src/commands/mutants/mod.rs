@@ -108,7 +108,7 @@ fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<R
         match trial(bug, effort, &mut told) {
             Ok(tried) => rows.push(Row { bug, tried }),
             Err(Unfinished::Interrupted) => break,
-            Err(Unfinished::Refused(problem)) => return Err((*problem).into()),
+            Err(Unfinished::Refused(problem)) => return Err(problem.into()),
             Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
         }
         if interrupt::flow() != ControlFlow::Continue(()) {

@@ -40,21 +40,23 @@ impl Report for Trials<'_> {
             table(out, &accepted, self.timing);
             for row in &accepted {
                 if let Kind::Accepted(why) = &row.bug.card.kind {
-                    out.line(format_args!("  {}: {why}", row.bug.name));
+                    writeln!(out, "  {}: {why}", row.bug.name);
                 }
             }
         }
         out.line("");
-        out.line(format_args!(
-        "Sampled: runs of at most {} steps; a series stops after {} events, unless the card of the bug has another limit.",
-        grouped(effort.steps as u64),
-        grouped(effort.events)
-    ));
-        out.line(format_args!(
-        "Searched: every interleaving of a part of the faults, up to {} states. Control: {} events with all faults.",
-        grouped(effort.check_states),
-        grouped(effort.control_events)
-    ));
+        writeln!(
+            out,
+            "Sampled: runs of at most {} steps; a series stops after {} events, unless the card of the bug has another limit.",
+            grouped(effort.steps),
+            grouped(effort.events)
+        );
+        writeln!(
+            out,
+            "Searched: every interleaving of a part of the faults, up to {} states. Control: {} events with all faults.",
+            grouped(effort.check_states),
+            grouped(effort.control_events)
+        );
         conclusion(out, &counted);
         quicker(out, &counted);
         first::print(out, rows);
@@ -64,7 +66,7 @@ impl Report for Trials<'_> {
             let control = row.tried.control.as_ref();
             if let Some(control) = control.filter(|control| !control.not_applicable.is_empty()) {
                 let (name, summary) = (&row.bug.name, summary(&control.not_applicable));
-                out.line(format_args!("{name}: {summary}."));
+                writeln!(out, "{name}: {summary}.");
             }
             if let Some(control) = row.tried.control.as_ref().filter(|control| !control.is_clean()) {
                 unclean(out, folder, row, control);
@@ -193,11 +195,8 @@ fn conclusion(out: &mut Output, counted: &[&Row<'_>]) {
     let painted = out.paint(tone, &caught);
     match names.len() {
         0 => out.line(painted),
-        1 => out.line(format_args!("{painted}; survivor: {} (found by neither)", names[0])),
-        _ => out.line(format_args!(
-            "{painted}; survivors: {} (found by neither)",
-            names.join(", ")
-        )),
+        1 => writeln!(out, "{painted}; survivor: {} (found by neither)", names[0]),
+        _ => writeln!(out, "{painted}; survivors: {} (found by neither)", names.join(", ")),
     }
 }
 
@@ -214,10 +213,11 @@ fn is_search_quicker(row: &Row<'_>) -> bool {
 fn quicker(out: &mut Output, counted: &[&Row<'_>]) {
     let quicker = counted.iter().filter(|row| is_search_quicker(row));
     let caught = counted.iter().filter(|row| row.tried.is_caught()).count();
-    out.line(format_args!(
+    writeln!(
+        out,
         "The search was quicker for {} of {caught}: it has seen fewer states than sampling needed events.",
         quicker.count()
-    ));
+    );
 }
 
 /// Prints the violation of a control run, and the command that reproduces it.
@@ -234,12 +234,11 @@ fn unclean(out: &mut Output, folder: Option<&str>, row: &Row<'_>, control: &Cont
     let safe = safe.concat();
     let sampler = row.tried.explore.sampler;
     if let Some((property, seed)) = control.violated {
-        out.line(format_args!(
-            "{name} with its safeguard on violates {property} (seed {seed})."
-        ));
-        out.line(format_args!(
+        writeln!(out, "{name} with its safeguard on violates {property} (seed {seed}).");
+        writeln!(
+            out,
             "  see it      sim explore {scenario}{safe} --sampler {sampler} --seed {seed} --runs 1 --expect violates"
-        ));
+        );
     } else {
         let faults: Vec<String> = control
             .search
@@ -253,12 +252,14 @@ fn unclean(out: &mut Output, folder: Option<&str>, row: &Row<'_>, control: &Cont
             false => faults.join(","),
         };
         let steps = control.search.shortest_steps.unwrap_or(0);
-        out.line(format_args!(
+        writeln!(
+            out,
             "{name} with its safeguard on violates a property in {steps} steps."
-        ));
-        out.line(format_args!(
+        );
+        writeln!(
+            out,
             "  see it      sim check {scenario}{safe} --faults {faults} --expect violates"
-        ));
+        );
     }
 }
 
@@ -269,16 +270,18 @@ fn next(out: &mut Output, folder: Option<&str>, rows: &[Row<'_>]) {
     if let Some((row, seed)) = found {
         let name = scenario(folder, &row.bug.name);
         let (property, sampler) = (&row.bug.card.property, row.tried.explore.sampler);
-        out.line(format_args!(
+        writeln!(
+            out,
             "  see it      sim explore {name} --property {property} --sampler {sampler} --seed {seed} --runs 1 --expect violates"
-        ));
+        );
     }
     for row in rows.iter().filter(|row| row.is_survivor()) {
-        out.line(format_args!(
+        writeln!(
+            out,
             "  its story   {}/{}/story.md",
             folder.unwrap_or(FOLDER),
             row.bug.name
-        ));
+        );
     }
 }
 

@@ -32,7 +32,7 @@ pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], effort
             match explored(bug, *kind, &effort, &mut told) {
                 Ok(explored) => cells.push(explored),
                 Err(Unfinished::Interrupted) => return Ok(Exit::Interrupted),
-                Err(Unfinished::Refused(problem)) => return Err((*problem).into()),
+                Err(Unfinished::Refused(problem)) => return Err(problem.into()),
                 Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
             }
         }
@@ -66,10 +66,11 @@ impl Report for Compared<'_> {
                 .collect()
         }));
         out.columns(&table);
-        out.line(format_args!(
+        writeln!(
+            out,
             "\nSeries that found it, and the median of their events; a series stops after {} events, and still counts.",
             grouped(effort.events)
-        ));
+        );
     }
 
     fn json(&self) -> Value {

@@ -6,7 +6,6 @@ use scenarios::whole_file;
 
 use crate::args::New;
 use crate::exit::CallError;
-use crate::input;
 
 /// Refuses a name that has other letters than the files of this project.
 pub(super) fn check_name(args: &New) -> Result<(), CallError> {
@@ -23,6 +22,6 @@ pub(super) fn write_file(path: &str, text: &str) -> Result<(), CallError> {
 }
 
 pub(super) fn refused(what: &str, why: &std::io::Error) -> CallError {
-    let refusal = CallError::io(format!("cannot write {what}: {}", input::reason(why)));
+    let refusal = CallError::unwritten(what, why);
     refusal.help("choose another place with --folder")
 }

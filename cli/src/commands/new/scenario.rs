@@ -73,9 +73,7 @@ fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
             };
             let folder = Path::new(file).parent().unwrap_or(Path::new(""));
             let neighbour = |name: &str| self::text(folder.join(name).to_str()?).ok();
-            files
-                .add(form, file, &text, &neighbour)
-                .map_err(|problem| CallError::from(*problem))?;
+            files.add(form, file, &text, &neighbour)?;
         }
     }
     Ok(())
@@ -87,9 +85,9 @@ fn text(file: &str) -> Result<String, CallError> {
     match encoding::decode(file, Kind::Layout, &bytes) {
         Err(_) if file.ends_with(".properties") && !bytes.contains(&0) => {
             let text: String = bytes.iter().map(|byte| char::from(*byte)).collect();
-            Ok(encoding::decode(file, Kind::Layout, text.as_bytes()).map_err(|problem| *problem)?)
+            Ok(encoding::decode(file, Kind::Layout, text.as_bytes())?)
         }
-        decoded => Ok(decoded.map_err(|problem| *problem)?),
+        decoded => Ok(decoded?),
     }
 }
 

@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &args::Page) -> Ended {
     let html = page.html();
     let kilobytes = grouped(html.len() as u64 / 1_000);
     whole_file::write(Path::new(&args.out), html).map_err(|why| refused(&args.out, &why))?;
-    call.out.line(format_args!("{}   {kilobytes} kB", args.out));
+    writeln!(call.out, "{}   {kilobytes} kB", args.out);
     call.out.hint("open the file in a browser, or put it on any web server");
     Ok(Exit::Expected)
 }

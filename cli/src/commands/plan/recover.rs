@@ -26,7 +26,7 @@ const ROWS_MAX: usize = 20;
 
 pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
     let (topics, imported) = outage(call, &args.layout)?;
-    let plan = recover(&topics, &imported.scenario).map_err(|problem| CallError::from(*problem))?;
+    let plan = recover(&topics, &imported.scenario)?;
     let warnings = warnings(&plan);
     let exit = if plan.cases.is_empty() {
         Exit::Expected
@@ -120,35 +120,37 @@ fn print_led(out: &mut Output, plan: &Recovery) {
     print_refusing(out, plan);
     if !plan.later.is_empty() {
         let down = listed(&plan.later, usize::MAX);
-        out.line(format_args!("Start the brokers that are down, in any order: {down}."));
+        writeln!(out, "Start the brokers that are down, in any order: {down}.");
     }
 }
 
 fn print_refusing(out: &mut Output, plan: &Recovery) {
     if !plan.below_min_isr.is_empty() {
-        out.line(format_args!(
+        writeln!(
+            out,
             "Writes with acks=all fail until more replicas are in sync: {}.",
             listed(&plan.below_min_isr, NAMES_MAX)
-        ));
+        );
     }
 }
 
 fn print(out: &mut Output, plan: &Recovery, assumed: &[String], warnings: &[String]) {
     let without: usize = plan.cases.iter().map(|case| case.partitions.len()).sum();
-    out.line(format_args!(
+    writeln!(
+        out,
         "{} of {} without a leader\n",
-        grouped(without as u64),
-        counted(plan.partitions as u64, "partition")
-    ));
+        grouped(without),
+        counted(plan.partitions, "partition")
+    );
     for (at, (broker, partitions)) in plan.order.iter().enumerate() {
         let next = if at == 0 { "First start" } else { "Then start" };
         let get = if *partitions == 1 { "gets" } else { "get" };
-        let partitions = counted(*partitions as u64, "partition");
-        out.line(format_args!("{next} broker {broker}: {partitions} {get} a leader."));
+        let partitions = counted(*partitions, "partition");
+        writeln!(out, "{next} broker {broker}: {partitions} {get} a leader.");
     }
     if !plan.later.is_empty() {
         let later = listed(&plan.later, usize::MAX);
-        out.line(format_args!("Start the others afterwards: {later}."));
+        writeln!(out, "Start the others afterwards: {later}.");
     }
     print_refusing(out, plan);
     let mut rows = vec![
@@ -178,20 +180,16 @@ fn print(out: &mut Output, plan: &Recovery, assumed: &[String], warnings: &[Stri
     out.line("");
     out.list(&rows);
     if more > 0 {
-        let more = counted(more as u64, "more group");
-        out.line(format_args!("  {more}: `--format json` lists all"));
+        let more = counted(more, "more group");
+        writeln!(out, "  {more}: `--format json` lists all");
     }
     print_unclean(out, plan);
     out.line("");
     if plan.cases.iter().all(|case| case.is_confirmed) {
         out.line("simulated  each start, and each unclean election, gives the leaders that this plan expects");
     }
-    assumed
-        .iter()
-        .for_each(|text| out.line(format_args!("assumed    {text}")));
-    warnings
-        .iter()
-        .for_each(|text| out.line(format_args!("warning    {text}")));
+    assumed.iter().for_each(|text| writeln!(out, "assumed    {text}"));
+    warnings.iter().for_each(|text| writeln!(out, "warning    {text}"));
 }
 
 /// Returns the reason why a partition has no leader.

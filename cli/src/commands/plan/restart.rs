@@ -79,7 +79,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
         mixes_racks: args.mix_racks,
     };
     let plan = plan(&layout, &request);
-    let proof = prove(&given.base, &layout, &plan).map_err(|problem| CallError::from(*problem))?;
+    let proof = prove(&given.base, &layout, &plan)?;
     let exit = match plan.is_possible() && proof.holds() {
         true => Exit::Expected,
         false => Exit::Unexpected,
@@ -194,11 +194,12 @@ fn print(out: &mut Output, planned: &Planned) {
         _ if plan.has_fewest_rounds() => "; no order has fewer",
         _ => "; there may be an order with fewer",
     };
-    out.line(format_args!(
+    writeln!(
+        out,
         "{} in {}{fewest}",
-        counted(brokers as u64, "broker"),
-        counted(plan.rounds.len() as u64, "round")
-    ));
+        counted(brokers, "broker"),
+        counted(plan.rounds.len(), "round")
+    );
     for risk in &planned.risks {
         out.line(risk);
     }
@@ -224,20 +225,17 @@ fn print(out: &mut Output, planned: &Planned) {
             listed(&plan.left_out, usize::MAX)
         ),
     };
-    out.line(format_args!("\nAfter each round, wait until {until}:"));
-    out.line(format_args!("  {}", commands.wait));
+    writeln!(out, "\nAfter each round, wait until {until}:");
+    writeln!(out, "  {}", commands.wait);
     out.line("Then move the leaders back to the preferred replicas:");
-    out.line(format_args!("  {}", commands.elect));
+    writeln!(out, "  {}", commands.elect);
     out.line("");
-    out.line(format_args!(
-        "simulated  {}",
-        proof(&planned.proof, layout.partitions.len())
-    ));
+    writeln!(out, "simulated  {}", proof(&planned.proof, layout.partitions.len()));
     for text in &planned.assumed {
-        out.line(format_args!("assumed    {text}"));
+        writeln!(out, "assumed    {text}");
     }
     for text in &planned.warnings {
-        out.line(format_args!("warning    {text}"));
+        writeln!(out, "warning    {text}");
     }
 }
 
@@ -250,16 +248,18 @@ fn print_conditions(out: &mut Output, layout: &Layout, plan: &Plan) {
     let moving = layout.partitions.iter().filter(|one| one.is_moving);
     let moving: Vec<&String> = moving.map(|one| &one.name).collect();
     if !moving.is_empty() {
-        out.line(format_args!(
+        writeln!(
+            out,
             "Before any restart, let the reassignment of {} complete. The rounds are for the new replicas.",
             listed(&moving, NAMES_MAX)
-        ));
+        );
     }
     if !plan.lagging.is_empty() {
-        out.line(format_args!(
+        writeln!(
+            out,
             "Before round 1, wait until the replicas on {} are in sync.",
             listed(&plan.lagging, usize::MAX)
-        ));
+        );
     }
 }
 
@@ -299,8 +299,8 @@ fn proof(proof: &Proof, partitions: usize) -> String {
     let scope = match proof.is_sample && proof.partitions < partitions {
         true => format!(
             "; {} for all {}, which behave alike",
-            counted(proof.partitions as u64, "partition"),
-            grouped(partitions as u64)
+            counted(proof.partitions, "partition"),
+            grouped(partitions)
         ),
         false => String::new(),
     };
@@ -315,10 +315,11 @@ fn proof(proof: &Proof, partitions: usize) -> String {
 fn print_obstacles(out: &mut Output, planned: &Planned) {
     let Planned { layout, plan, .. } = planned;
     if !plan.missing_voters.is_empty() {
-        out.line(format_args!(
+        writeln!(
+            out,
             "No order keeps a majority of the controllers. First start {}.",
             listed(&plan.missing_voters, usize::MAX)
-        ));
+        );
         out.line("");
     }
     if plan.blocked.is_empty() {
@@ -338,11 +339,12 @@ fn print_obstacles(out: &mut Output, planned: &Planned) {
             .or_default()
             .push(&partition.name);
     }
-    out.line(format_args!(
+    writeln!(
+        out,
         "No order keeps all partitions writable: {} of {} would refuse writes.",
-        grouped(plan.blocked.len() as u64),
-        grouped(layout.partitions.len() as u64)
-    ));
+        grouped(plan.blocked.len()),
+        grouped(layout.partitions.len())
+    );
     out.line("");
     let mut rows = vec![["  partitions", "because", "change first"].map(str::to_owned).to_vec()];
     for ((because, change), names) in groups {
@@ -363,11 +365,7 @@ fn change(change: &Change) -> String {
                 false => "",
             };
             let or = min_isr.map(|min_isr| format!(", or set min.insync.replicas={min_isr}"));
-            format!(
-                "add {}{where_to}{}",
-                counted(*count as u64, "replica"),
-                or.unwrap_or_default()
-            )
+            format!("add {}{where_to}{}", counted(*count, "replica"), or.unwrap_or_default())
         }
     }
 }

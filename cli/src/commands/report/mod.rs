@@ -25,7 +25,7 @@ use crate::exit::{CallError, Ended, Exit};
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::Report;
-use crate::{input, traces};
+use crate::traces;
 
 /// Number of bytes to read from an existing file. A page of this command has its name there.
 const HEAD_BYTES: u64 = 1024;
@@ -134,7 +134,7 @@ pub fn can_write(path: &str) -> Result<(), CallError> {
 
 /// Describes a page that cannot be written.
 pub fn refused(path: &str, why: &std::io::Error) -> CallError {
-    let refusal = CallError::io(format!("cannot write {path}: {}", input::reason(why)));
+    let refusal = CallError::unwritten(path, why);
     refusal.help("choose another place with --out")
 }
 

@@ -6,6 +6,8 @@ use std::sync::mpsc::{Receiver, Sender, SyncSender, channel, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use super::plain;
+
 /// Maximum size of the line and the headers of a request in bytes.
 const HEAD_BYTES_MAX: usize = 64 << 10;
 /// Maximum size of the body of a request in bytes.
@@ -235,4 +237,31 @@ fn head(bytes: &[u8]) -> Result<Option<(Request, usize, usize)>, Trouble> {
         None => 0,
     };
     Ok(Some((request, start, length)))
+}
+
+/// The headers of each answer. The page loads nothing, and asks only this server.
+pub(super) const HEADERS: &str = "\
+Content-Security-Policy: default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'; \
+form-action 'self'; base-uri 'none';     frame-ancestors 'none'\r
+X-Content-Type-Options: nosniff\r
+Cache-Control: no-store\r
+";
+
+pub(super) fn refused(status: u16, why: &str) -> Answer {
+    Answer {
+        status,
+        body: plain::message(why),
+    }
+}
+
+/// Refuses a request that a page of another site sends.
+pub(super) fn foreign(request: &Request, port: u16) -> Option<Answer> {
+    let own = [format!("127.0.0.1:{port}"), format!("localhost:{port}")];
+    let is_own = |host: &str| own.iter().any(|known| known == host);
+    if !request.header("Host").is_some_and(is_own) {
+        return Some(refused(403, "This page can only be opened at its own address."));
+    }
+    let origin = request.header("Origin");
+    let is_foreign = origin.is_some_and(|origin| !origin.strip_prefix("http://").is_some_and(is_own));
+    is_foreign.then(|| refused(403, "Another site has sent this request."))
 }

@@ -1,5 +1,7 @@
 //! Answers the requests of a page whose cluster is simulated here. The page holds its session, so the server keeps none.
 
+use std::time::Duration;
+
 use page::document::Page;
 use page::{Session, Simulator, Step};
 
@@ -60,3 +62,6 @@ pub fn answer_api(simulator: &mut Simulator, waiting: Waiting) {
     let body = simulator.answer(&waiting.request.body);
     waiting.answer_as(JSON, Answer { status: 200, body });
 }
+
+/// The interval at which the server looks for Ctrl-C.
+pub(super) const PATIENCE: Duration = Duration::from_millis(100);

@@ -45,7 +45,7 @@ impl History {
     ) -> Result<Self, CallError> {
         Ok(Self {
             shell: Shell::new(&scenario, read_file),
-            terminal: Terminal::open(scenario, seed, pause).map_err(|problem| CallError::from(*problem))?,
+            terminal: Terminal::open(scenario, seed, pause)?,
             done: Vec::new(),
             before: VecDeque::new(),
         })

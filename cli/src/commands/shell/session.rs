@@ -12,7 +12,7 @@ use scenarios::whole_file;
 use super::history::{History, Undo};
 use super::lines::Source;
 use crate::exit::{CallError, Ended, Exit};
-use crate::input::{self, reason};
+use crate::input::{self};
 use crate::interrupt;
 use crate::output::{Output, counted};
 
@@ -122,7 +122,7 @@ impl Session {
         let lines = self.history.done().iter().flat_map(|line| &line.lines);
         let text: String = lines.flat_map(|line| [line.as_str(), "\n"]).collect();
         let written = whole_file::write(Path::new(file), text);
-        written.map_err(|why| CallError::io(format!("cannot write {file}: {}", reason(&why))))
+        written.map_err(|why| CallError::unwritten(file, &why))
     }
 }
 
@@ -134,7 +134,7 @@ fn hint_outputs<'e>(out: &mut Output, lines: impl Iterator<Item = &'e Entered>) 
     };
     out.hint(format_args!(
         "skipped {} of output, such as `{}`",
-        counted(outputs.len() as u64, "line"),
+        counted(outputs.len(), "line"),
         first.trim().chars().take(40).collect::<String>()
     ));
 }

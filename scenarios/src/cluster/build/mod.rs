@@ -7,6 +7,7 @@ mod in_force;
 mod names;
 mod prelude;
 mod quorum;
+mod refusal;
 mod room;
 mod script;
 mod start_state;
@@ -22,7 +23,7 @@ use checker::explore::{Found, Plan};
 use checker::properties::Liveness;
 use checker::properties::applies::NotApplicable;
 use checker::watch::{Violation, Watch};
-use models::config::{Balance, BrokerConfig, Config, Flush, Pace};
+use models::config::{BrokerConfig, Config, Pace};
 use models::rules::Reads;
 use models::settle::settled;
 use models::state::slots::{Slot, Value};
@@ -33,7 +34,6 @@ use sim_core::trace::{Decision, perform};
 use sim_core::{Budget, Registered, Scratch, StepProperty};
 
 use crate::cluster::names::{topic as topic_index, with_names};
-use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::scenario::event::{AdminCommand, Moves};
 use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
 
@@ -44,15 +44,14 @@ pub(crate) use coordination::is_hosted;
 pub(crate) use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
 pub use names::{client_properties, liveness, names, not_applicable, properties, step_properties};
+pub use refusal::Refusal;
+use refusal::{byte, refuse};
 pub use stillness::Stillness;
 pub(crate) use times::{NEVER, SETTLE_MAX};
 pub use topics::altered;
 pub(crate) use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
 };
-
-/// Why a scenario that was read cannot be simulated: it is larger than the model, or asks for what is not modelled.
-pub type Refusal = Box<Diagnostic>;
 
 /// A scenario as a cluster.
 #[derive(Clone)]
@@ -388,45 +387,6 @@ fn control(scenario: &Scenario) -> Result<models::config::Control, Refusal> {
             let ensemble = byte("control", "an ensemble of", u64::from(*ensemble))?;
             Ok(models::config::Control::ZooKeeper { ensemble })
         }
-    }
-}
-
-/// A refusal about a value of the scenario.
-fn refuse(path: impl Into<String>, sentence: impl Into<String>) -> Refusal {
-    Box::new(Diagnostic::error(Kind::Scenario, sentence.into()).about(path.into()))
-}
-
-/// A number that the model holds in one byte.
-fn byte(path: &str, what: &str, number: u64) -> Result<u8, Refusal> {
-    match u8::try_from(number) {
-        Ok(byte) if byte < u8::MAX => Ok(byte),
-        _ => Err(refuse(
-            path,
-            format!("{what} {number} is more than can be simulated: at most 254"),
-        )),
-    }
-}
-
-/// Whether logs are flushed after every append, and whether leaders return by themselves, as settings say it.
-fn flag(value: &str) -> bool {
-    value == "true"
-}
-
-/// Converts `flush.messages`.
-fn flush(value: Option<&str>) -> Flush {
-    if value == Some("1") {
-        Flush::EveryAppend
-    } else {
-        Flush::Never
-    }
-}
-
-/// `auto.leader.rebalance.enable`.
-fn balance_of(value: &str) -> Balance {
-    if flag(value) {
-        Balance::Automatic
-    } else {
-        Balance::Manual
     }
 }
 

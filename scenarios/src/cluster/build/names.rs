@@ -16,7 +16,7 @@ use sim_core::{Registered, StepProperty};
 use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
 use crate::build::topics::uses_transactions;
-use crate::scenario::event::{AdminCommand, Event, Moves, StopKind, Transacting};
+use crate::scenario::event::{AdminCommand, Event, StopKind, Transacting};
 use crate::scenario::names::{Names, SwitchName};
 use crate::scenario::nodes::has_quorum;
 use crate::scenario::schema::{Acks, Client, Control, Scenario, Wants};
@@ -221,21 +221,13 @@ fn reads_records(client: &Client) -> bool {
 
 /// Whether a partition has more than one replica, at first or later.
 fn has_followers(scenario: &Scenario) -> bool {
-    let several = |to: &Moves| to.values().any(|replicas| replicas.len() > 1);
-    let in_script = |event: &Event| match event {
-        Event::CreateTopic { topic, .. } => topic.replication_factor() > 1,
-        Event::Reassign { to, .. } => several(to),
+    let adds_replicas = |command| match command {
+        AdminCommand::Reassign { to, .. } => to.values().any(|replicas| replicas.len() > 1),
         _ => false,
     };
-    let in_budget = |command: &AdminCommand| match command {
-        AdminCommand::CreateTopic { topic } => topic.replication_factor() > 1,
-        AdminCommand::Reassign { to, .. } => several(to),
-        _ => false,
-    };
-    let default = scenario.settings.get("default.replication.factor");
-    let by_default = default.is_some_and(|factor| factor.to_string() != "1");
-    by_default
-        || scenario.topics.iter().any(|topic| topic.replication_factor() > 1)
-        || scenario.script.iter().any(in_script)
-        || scenario.faults.admin.iter().any(in_budget)
+    scenario
+        .number("default.replication.factor")
+        .is_some_and(|factor: u64| factor != 1)
+        || scenario.all_topics().any(|topic| scenario.replication_of(topic) > 1)
+        || scenario.admin_commands().any(adds_replicas)
 }

@@ -59,7 +59,7 @@ impl Built {
     /// Returns true if creating the topic with this index has the same result as creating `topic`, except for settings that can
     /// change. The controller may place the replicas as it did before.
     pub(crate) fn fits(&self, scenario: &Scenario, index: TopicIndex, topic: &Topic) -> bool {
-        if topic.partition_count() > PARTITIONS_MAX {
+        if scenario.partitions_of(topic) > PARTITIONS_MAX {
             return false;
         }
         let Ok(wanted) = topics::alone(&self.only(scenario, topic), topic) else {

@@ -3,6 +3,7 @@
 use super::{MIN_ISR, Refusal, UNCLEAN, is_followed, refuse};
 use crate::scenario::event::{AdminCommand, Event};
 use crate::scenario::schema::Scenario;
+use crate::tools::configs::is_dynamic;
 
 /// Refuses events that would change nothing in the model though they do in a real cluster.
 pub(super) fn check(scenario: &Scenario) -> Result<(), Refusal> {
@@ -14,6 +15,14 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Refusal> {
                 return Err(refuse(format!("{path}.delay"), sentence));
             }
             Event::AlterConfig { key, .. } if !is_followed(key) => return Err(fixed(key, &format!("{path}.key"))),
+            Event::AlterBrokerConfig {
+                key,
+                value: Some(value),
+                ..
+            } if is_dynamic(key) && !is_followed(key) => {
+                let sentence = format!("the broker setting `{key}: {value}` is not modelled while brokers run");
+                return Err(refuse(format!("{path}.key"), sentence));
+            }
             _ => {}
         }
     }

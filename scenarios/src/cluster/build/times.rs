@@ -3,10 +3,10 @@
 use models::config::{Balance, Pace, Times};
 use sim_core::{Latency, Ratio, Span};
 
-use super::{Refusal, balance_of, refuse};
+use super::{Refusal, refuse};
 use crate::input::path::Path;
 use crate::scenario::schema::{Client, Control, Scenario};
-use crate::scenario::settings::{Release, client_setting, node_setting};
+use crate::scenario::settings::{Release, client_setting};
 
 /// A message takes this long where the script is played, in microseconds.
 const LATENCY_US: u32 = 500;
@@ -130,23 +130,14 @@ fn one_in_fifty() -> Ratio {
 
 /// `auto.leader.rebalance.enable`.
 pub(super) fn balance(scenario: &Scenario) -> Balance {
-    balance_of(&text(scenario, "auto.leader.rebalance.enable").unwrap_or_default())
-}
-
-/// A setting of the nodes as text: the scenario's, or the default of its release.
-fn text(scenario: &Scenario, name: &str) -> Option<String> {
-    let setting = node_setting(name)?;
-    let given = scenario.settings.iter().find(|(key, _)| setting.is_called(key));
-    match given {
-        Some((_, value)) => Some(value.to_string()),
-        None => setting
-            .default_in(Release::of_preset(&scenario.preset))
-            .map(str::to_owned),
+    match scenario.in_force("auto.leader.rebalance.enable").as_deref() {
+        Some("true") => Balance::Automatic,
+        _ => Balance::Manual,
     }
 }
 
 fn millis(scenario: &Scenario, name: &str) -> Option<u64> {
-    text(scenario, name)?.parse().ok()
+    scenario.in_force(name)?.parse().ok()
 }
 
 fn seconds(scenario: &Scenario, name: &str, default: Span) -> Span {

@@ -8,15 +8,15 @@ use models::config::{
 use models::message::{Command, Election};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 
-use super::{Refusal, flag, flush, refuse};
+use super::{Refusal, refuse};
 use crate::cluster::names::topic as topic_index;
 use crate::cluster::operator::GROUP_OFFSETS;
 use crate::cluster::{STATE_PARTITIONS, TRANSACTION_STATE};
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::event::{AdminCommand, ElectionKind, Event, Moves, Transacting};
+use crate::scenario::event::{AdminCommand, ElectionKind, Event, Transacting};
 use crate::scenario::schema::{Client, NodeId, PartitionIndex, Scenario, Topic};
-use crate::scenario::settings::{Scope, Support, node_setting, topic_setting};
-use crate::tools::configs::{Given, is_dynamic};
+use crate::scenario::settings::{Scope, Support, node_setting};
+use crate::tools::configs::Given;
 use crate::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 pub(crate) const MIN_ISR: &str = "min.insync.replicas";
@@ -64,7 +64,7 @@ pub(super) fn place(scenario: &Scenario) -> Result<Placed, Refusal> {
             &mut placed,
         )?;
     }
-    for topic in created(scenario) {
+    for topic in scenario.created_topics() {
         if placed.topics.iter().all(|known| known.name != topic.name) {
             add(scenario, topic, "script", Existence::Later, &mut placed)?;
         }
@@ -76,27 +76,26 @@ pub(super) fn place(scenario: &Scenario) -> Result<Placed, Refusal> {
             add(scenario, topic, "script", Existence::Later, &mut placed)?;
         }
     }
-    if orders(scenario).any(Order::changes_format) {
-        let sentence = format!("`{FORMAT}` of a topic cannot be changed while the cluster runs");
-        return Err(refuse("script", sentence));
-    }
-    if let Some((key, value)) = orders(scenario).find_map(Order::unfollowed) {
-        let sentence = format!("the broker setting `{key}: {value}` is not modelled while brokers run");
-        return Err(refuse("script", sentence));
-    }
     let brokers = sorted_brokers(scenario);
     place_later(scenario, &brokers, &mut placed);
-    for growth in orders(scenario).filter_map(Order::growth) {
-        grow(&brokers, growth, &mut placed)?;
+    for command in scenario.admin_commands() {
+        if let AdminCommand::AddPartitions {
+            topic,
+            partitions,
+            assignment,
+        } = command
+        {
+            grow(&brokers, &topic, partitions, assignment.as_deref(), &mut placed)?;
+        }
     }
-    for (topic, to) in orders(scenario).filter_map(Order::moves) {
-        for (number, target) in to {
-            let brokers = ids(target);
-            for partition in placed.partitions.iter_mut() {
-                let name = &placed.topics[usize::from(partition.topic.0)].name;
-                if name == topic && partition.number == number.0 {
-                    partition.may_move_to(&brokers);
-                }
+    for command in scenario.admin_commands() {
+        let AdminCommand::Reassign { topic, to } = command else {
+            continue;
+        };
+        for partition in &mut placed.partitions {
+            let is_meant = placed.topics[usize::from(partition.topic.0)].name == topic;
+            if let Some(target) = to.get(&PartitionIndex(partition.number)).filter(|_| is_meant) {
+                partition.may_move_to(&ids(target));
             }
         }
     }
@@ -160,14 +159,6 @@ pub(super) fn uses_transactions(scenario: &Scenario) -> bool {
     scenario.script.iter().any(is_transactional)
 }
 
-/// Returns the value of a broker setting with a number.
-fn number(scenario: &Scenario, name: &str, default: u32) -> u32 {
-    let value = scenario.settings.get(name);
-    value
-        .and_then(|value| value.to_string().parse().ok())
-        .unwrap_or(default)
-}
-
 /// Returns the topic of the coordinators of transactions, or else of groups, in a cluster with so many brokers.
 pub(crate) fn internal_topic(scenario: &Scenario, name: &str, brokers: usize) -> Topic {
     match name {
@@ -178,11 +169,11 @@ pub(crate) fn internal_topic(scenario: &Scenario, name: &str, brokers: usize) ->
 
 /// Returns `__consumer_offsets` as the first consumer of a group creates it.
 fn offsets_topic(scenario: &Scenario, brokers: usize) -> Topic {
-    let replicas = number(scenario, "offsets.topic.replication.factor", 3);
+    let replicas = scenario.number("offsets.topic.replication.factor").unwrap_or(3);
     Topic {
         name: GROUP_OFFSETS.to_owned(),
         assignment: None,
-        partitions: Some(number(scenario, "offsets.topic.num.partitions", 50)),
+        partitions: Some(scenario.number("offsets.topic.num.partitions").unwrap_or(50)),
         replication: Some(replicas.min(brokers as u32)),
         config: BTreeMap::new(),
     }
@@ -191,84 +182,22 @@ fn offsets_topic(scenario: &Scenario, brokers: usize) -> Topic {
 /// Returns `__transaction_state` as the first transactional producer creates it. In a cluster that is too small for the defaults, it
 /// has fewer replicas.
 fn state_topic(scenario: &Scenario, brokers: usize) -> Topic {
-    let replicas = number(scenario, "transaction.state.log.replication.factor", 3);
+    let replicas = scenario.number("transaction.state.log.replication.factor").unwrap_or(3);
     let replicas = replicas.min(brokers as u32);
-    let min_isr = number(scenario, "transaction.state.log.min.isr", 2).min(replicas);
+    let min_isr = scenario
+        .number("transaction.state.log.min.isr")
+        .unwrap_or(2)
+        .min(replicas);
     Topic {
         name: TRANSACTION_STATE.to_owned(),
         assignment: None,
-        partitions: Some(number(
-            scenario,
-            "transaction.state.log.num.partitions",
-            STATE_PARTITIONS,
-        )),
+        partitions: Some(
+            scenario
+                .number("transaction.state.log.num.partitions")
+                .unwrap_or(STATE_PARTITIONS),
+        ),
         replication: Some(replicas),
         config: BTreeMap::from([(MIN_ISR.to_owned(), ConfigValue::of_text(&min_isr.to_string()))]),
-    }
-}
-
-/// Something that an operator orders, by the script or out of the budget.
-enum Order<'s> {
-    Script(&'s Event),
-    Budget(&'s AdminCommand),
-}
-
-/// A topic that gets more partitions: its name, how many it has then, and where the new ones lie.
-type Growth<'s> = (&'s str, u32, Option<&'s [Vec<NodeId>]>);
-
-fn orders(scenario: &Scenario) -> impl Iterator<Item = Order<'_>> {
-    let script = scenario.script.iter().map(Order::Script);
-    script.chain(scenario.faults.admin.iter().map(Order::Budget))
-}
-
-impl<'s> Order<'s> {
-    fn changes_format(self) -> bool {
-        match self {
-            Order::Script(Event::AlterConfig { key, .. }) | Order::Budget(AdminCommand::AlterConfig { key, .. }) => {
-                key == FORMAT
-            }
-            Order::Script(_) | Order::Budget(_) => false,
-        }
-    }
-
-    /// A setting of brokers that may be changed while they run, and would change nothing here.
-    fn unfollowed(self) -> Option<(&'s str, String)> {
-        let Order::Script(Event::AlterBrokerConfig {
-            key,
-            value: Some(value),
-            ..
-        }) = self
-        else {
-            return None;
-        };
-        let value = value.to_string();
-        (is_dynamic(key) && !is_followed(key)).then_some((key, value))
-    }
-
-    fn growth(self) -> Option<Growth<'s>> {
-        match self {
-            Order::Script(Event::AddPartitions {
-                topic,
-                partitions,
-                assignment,
-                ..
-            })
-            | Order::Budget(AdminCommand::AddPartitions {
-                topic,
-                partitions,
-                assignment,
-            }) => Some((topic, *partitions, assignment.as_deref())),
-            Order::Script(_) | Order::Budget(_) => None,
-        }
-    }
-
-    fn moves(self) -> Option<(&'s str, &'s Moves)> {
-        match self {
-            Order::Script(Event::Reassign { topic, to, .. }) | Order::Budget(AdminCommand::Reassign { topic, to }) => {
-                Some((topic, to))
-            }
-            Order::Script(_) | Order::Budget(_) => None,
-        }
     }
 }
 
@@ -284,7 +213,7 @@ fn sorted_brokers(scenario: &Scenario) -> Brokers {
 
 /// Topics that an order creates without an assignment: the controller places them when it does.
 fn place_later(scenario: &Scenario, brokers: &[BrokerId], placed: &mut Placed) {
-    for topic in created(scenario).filter(|topic| topic.assignment.is_none()) {
+    for topic in scenario.created_topics().filter(|topic| topic.assignment.is_none()) {
         let first = scenario.topics.iter().find(|known| known.name == topic.name);
         let at = placed.topics.iter().position(|known| known.name == topic.name);
         if first.is_some_and(|first| first.assignment.is_some()) {
@@ -298,7 +227,13 @@ fn place_later(scenario: &Scenario, brokers: &[BrokerId], placed: &mut Placed) {
 }
 
 /// Partitions that a topic gets later: placed as given, or by the controller when it creates them.
-fn grow(brokers: &[BrokerId], (topic, count, rows): Growth<'_>, placed: &mut Placed) -> Result<(), Refusal> {
+fn grow(
+    brokers: &[BrokerId],
+    topic: &str,
+    count: u32,
+    rows: Option<&[Vec<NodeId>]>,
+    placed: &mut Placed,
+) -> Result<(), Refusal> {
     let at = placed.topics.iter().position(|known| known.name == topic);
     let Some(index) = at.map(|at| TopicIndex(at as u16)) else {
         return Ok(());
@@ -339,24 +274,6 @@ enum Existence {
     Later,
 }
 
-fn created(scenario: &Scenario) -> impl Iterator<Item = &Topic> {
-    let by_events = scenario.script.iter().filter_map(|event| match event {
-        Event::CreateTopic { topic, .. } => Some(topic),
-        _ => None,
-    });
-    let by_commands = scenario.faults.admin.iter().filter_map(|command| match command {
-        AdminCommand::CreateTopic { topic } => Some(topic),
-        AdminCommand::Elect { .. } | AdminCommand::AlterConfig { .. } | AdminCommand::Reassign { .. } => None,
-        AdminCommand::CancelReassignment { .. }
-        | AdminCommand::AddPartitions { .. }
-        | AdminCommand::DeleteTopic { .. }
-        | AdminCommand::DeleteRecords { .. }
-        | AdminCommand::AddController { .. }
-        | AdminCommand::RemoveController { .. } => None,
-    });
-    by_events.chain(by_commands)
-}
-
 fn add(scenario: &Scenario, topic: &Topic, path: &str, when: Existence, placed: &mut Placed) -> Result<(), Refusal> {
     let index = TopicIndex(placed.topics.len() as u16);
     let first = scenario.first_partition.get(&topic.name).copied().unwrap_or(0);
@@ -373,7 +290,9 @@ fn add(scenario: &Scenario, topic: &Topic, path: &str, when: Existence, placed: 
         name: topic.name.clone(),
         settings: settings(scenario, topic),
         exists: when == Existence::FromTheBeginning,
-        format: value(scenario, topic, FORMAT).map_or_else(MessageFormat::default, format),
+        format: scenario
+            .topic_setting(topic, FORMAT)
+            .map_or_else(MessageFormat::default, format),
     });
     placed.settings.push(named(scenario, topic));
     Ok(())
@@ -386,17 +305,8 @@ fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec
         return Ok(rows.iter().map(|row| ids(row)).collect());
     }
     let brokers = sorted_brokers(scenario);
-    let setting = |name: &str| {
-        scenario
-            .settings
-            .get(name)
-            .and_then(|value| value.to_string().parse().ok())
-    };
-    let partitions = topic.partitions.or_else(|| setting("num.partitions")).unwrap_or(1);
-    let replication = topic
-        .replication
-        .or_else(|| setting("default.replication.factor"))
-        .unwrap_or(1);
+    let partitions = u32::try_from(scenario.partitions_of(topic)).unwrap_or(u32::MAX);
+    let replication = scenario.replication_of(topic);
     if replication as usize > brokers.len() && when == Existence::Later {
         // The controller refuses it; only the number of replicas counts.
         let row: Brokers = brokers.iter().copied().cycle().take(replication as usize).collect();
@@ -414,18 +324,6 @@ fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec
 /// Differs from Kafka: it begins with the first broker, and further rounds go along ascending ids, too.
 fn striped(brokers: &[BrokerId], partitions: u32, replication: usize) -> Vec<Brokers> {
     models::decisions::placement::striped(brokers, partitions as usize, replication, &mut |_, _| 0)
-}
-
-fn value<'s>(scenario: &'s Scenario, topic: &'s Topic, name: &str) -> Option<&'s ConfigValue> {
-    let setting = topic_setting(name).expect("the names of this file are Kafka's");
-    let of_nodes = || {
-        scenario
-            .settings
-            .iter()
-            .find(|(key, _)| setting.is_called(key))
-            .map(|(_, value)| value)
-    };
-    topic.config.get(name).or_else(of_nodes)
 }
 
 /// Every setting of a topic that the scenario names, for the topic or for all of them.
@@ -446,7 +344,7 @@ pub(super) fn settings(scenario: &Scenario, topic: &Topic) -> TopicSettings {
         unclean: UncleanElection::Refused,
     };
     for name in [MIN_ISR, UNCLEAN] {
-        if let Some(value) = value(scenario, topic, name) {
+        if let Some(value) = scenario.topic_setting(topic, name) {
             settings = altered(settings, name, value);
         }
     }
@@ -523,9 +421,9 @@ fn format(version: &ConfigValue) -> MessageFormat {
 
 /// `flush.messages`, which all topics share here: each append, or never.
 fn flushes(scenario: &Scenario) -> Result<Flush, Refusal> {
-    let topics = scenario.topics.iter().chain(created(scenario));
+    let topics = scenario.all_topics();
     let mut asked = topics.map(|topic| {
-        let value = value(scenario, topic, FLUSH).map(ConfigValue::to_string);
+        let value = scenario.topic_setting(topic, FLUSH).map(ConfigValue::to_string);
         flush(value.as_deref())
     });
     let first = asked.next().unwrap_or(Flush::Never);
@@ -549,5 +447,19 @@ pub(crate) fn election(kind: ElectionKind) -> Election {
     match kind {
         ElectionKind::Preferred => Election::Preferred,
         ElectionKind::Unclean => Election::Unclean,
+    }
+}
+
+/// Whether logs are flushed after every append, and whether leaders return by themselves, as settings say it.
+pub(super) fn flag(value: &str) -> bool {
+    value == "true"
+}
+
+/// Converts `flush.messages`.
+pub(super) fn flush(value: Option<&str>) -> Flush {
+    if value == Some("1") {
+        Flush::EveryAppend
+    } else {
+        Flush::Never
     }
 }

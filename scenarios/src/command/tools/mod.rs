@@ -5,6 +5,7 @@
 
 pub mod admin;
 pub mod clients;
+mod flags;
 pub mod groups;
 pub mod nodes;
 pub mod values;
@@ -13,11 +14,12 @@ use std::error::Error as _;
 use std::sync::LazyLock;
 
 use clap::error::{ContextKind, ErrorKind};
-use clap::{Arg, ArgAction, ArgMatches, FromArgMatches, Subcommand};
+use clap::{Arg, ArgMatches, FromArgMatches, Subcommand};
 
 use super::files::SegmentPath;
 use super::{Context, Input, Words, hints};
 use crate::ids::NodeId;
+use flags::{FILE, flag, no_effect, refused};
 
 /// One of Kafka's tools with its flags.
 #[derive(Clone, Debug, PartialEq, Eq, Subcommand)]
@@ -120,35 +122,8 @@ impl TryFrom<Words> for ToolCall {
     }
 }
 
-/// The heading of the flags that change nothing in a simulation.
-const NO_EFFECT: &str = "Without effect in a simulation";
-/// The heading of the flags that are not modelled.
-const REFUSED: &str = "Not modelled";
-/// The value name of a flag whose value is the content of a file.
-const FILE: &str = "FILE";
 const BOOTSTRAP: &str = "bootstrap-server";
 const ZOOKEEPER: &str = "zookeeper";
-
-/// Returns the flag with this name. It has a value if the name ends with `=`.
-fn flag(name: &'static str) -> Arg {
-    let long = name.trim_end_matches('=');
-    let arg = Arg::new(long).long(long).global(true);
-    match name.ends_with('=') {
-        true => arg.action(ArgAction::Append).value_name("VALUE"),
-        false => arg.action(ArgAction::SetTrue),
-    }
-}
-
-/// Returns flags that change nothing in a simulation. Spaces separate their names.
-fn no_effect(names: &'static str) -> impl Iterator<Item = Arg> {
-    names.split_whitespace().map(|name| flag(name).help_heading(NO_EFFECT))
-}
-
-/// Returns flags that are not modelled, with the way that works instead.
-fn refused(names: &'static str, instead: &'static str) -> impl Iterator<Item = Arg> {
-    let flags = names.split_whitespace().map(flag);
-    flags.map(move |arg| arg.help_heading(REFUSED).help(instead))
-}
 
 /// The grammar of all tools.
 static TOOLS: LazyLock<clap::Command> = LazyLock::new(|| {
@@ -202,7 +177,9 @@ pub(super) fn parse(mut words: Words, context: &Context<'_>) -> Result<ToolCall,
         words.program = hints::script_of(&words.args.remove(0))?.to_owned();
     }
     let name = words.program.clone();
-    let grammar = TOOLS.find_subcommand(&name).ok_or_else(|| hints::unknown(&name))?;
+    let grammar = TOOLS
+        .find_subcommand(&name)
+        .ok_or_else(|| hints::unknown(&name, &Vec::from_iter(names())))?;
     let args = with_contents(&mut words, grammar, context)?;
     let only = clap::Command::new("tools").multicall(true).subcommand(grammar.clone());
     let mut call = ToolCall {

@@ -5,7 +5,6 @@ use regex_lite::Regex;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use crate::command::client::Properties;
 use crate::ids::{NodeId, TopicPartition, list};
 use crate::tools::reassign::Row;
 
@@ -231,3 +230,6 @@ pub(super) fn offsets(text: &str) -> Result<List<(TopicPartition, Option<u32>)>,
     };
     entries(text)?.iter().map(one).collect()
 }
+
+/// Kafka's properties of a client, each with its name and its value.
+pub type Properties = Vec<(String, String)>;

@@ -1,8 +1,10 @@
 //! The operator commands that a search may place at any moment.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
-use super::{ElectionKind, Moves, is_first};
+use crate::command::steps::is_first;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
@@ -80,3 +82,15 @@ pub enum AdminCommand {
     /// See [`Event::RemoveController`](super::Event::RemoveController).
     RemoveController { controller: NodeId },
 }
+
+/// Types of leader elections.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum ElectionKind {
+    /// Elects the first replica of the assignment, if it is in sync.
+    Preferred,
+    /// Elects a replica outside the ISR if no other replica can lead.
+    Unclean,
+}
+
+/// The target replicas of a topic, by partition.
+pub type Moves = BTreeMap<PartitionIndex, Vec<NodeId>>;

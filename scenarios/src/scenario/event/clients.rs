@@ -3,6 +3,7 @@
 use super::{Event, Isolation, Transacting};
 use crate::command::client::ClientCommand;
 use crate::groups::Protocol;
+use crate::scenario::schema::Client;
 use crate::scenario::schema::Reset;
 
 impl Event {
@@ -90,5 +91,32 @@ fn predicate(does: &Transacting) -> String {
         }
         Transacting::Commit => "commits its transaction".to_owned(),
         Transacting::Abort => "aborts its transaction".to_owned(),
+    }
+}
+
+impl Client {
+    /// Returns an event for each member of a group that starts it. Other clients have no members.
+    pub fn members(&self) -> Vec<Event> {
+        let Client::Group {
+            id,
+            topic,
+            members,
+            reset,
+        } = self
+        else {
+            return Vec::new();
+        };
+        let member = |number| Event::Consume {
+            consumer: format!("{id}-{number}"),
+            group: id.clone(),
+            topics: vec![topic.clone()],
+            assignor: None,
+            protocol: Default::default(),
+            reset: *reset,
+            isolation: Default::default(),
+            session: None,
+            at: None,
+        };
+        (1..=*members).map(member).collect()
     }
 }

@@ -2,11 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::is_default;
 use crate::groups;
 use crate::ids::PartitionIndex;
 use crate::input::time_span::TimeSpan;
-use crate::scenario::event::Event;
+use crate::scenario::defaults::is_default;
 
 /// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
 pub const IN_FLIGHT_MAX: u32 = 5;
@@ -140,31 +139,6 @@ impl Client {
             Client::Producer { id, .. } | Client::Consumer { id, .. } | Client::Group { id, .. } => id,
             Client::Member { id, .. } | Client::Idempotent { id, .. } | Client::Transactional { id, .. } => id,
         }
-    }
-
-    /// Returns an event for each member of a group that starts it. Other clients have no members.
-    pub fn members(&self) -> Vec<Event> {
-        let Client::Group {
-            id,
-            topic,
-            members,
-            reset,
-        } = self
-        else {
-            return Vec::new();
-        };
-        let member = |number| Event::Consume {
-            consumer: format!("{id}-{number}"),
-            group: id.clone(),
-            topics: vec![topic.clone()],
-            assignor: None,
-            protocol: Default::default(),
-            reset: *reset,
-            isolation: Default::default(),
-            session: None,
-            at: None,
-        };
-        (1..=*members).map(member).collect()
     }
 
     /// Returns the topic that the client writes or reads.

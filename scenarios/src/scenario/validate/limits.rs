@@ -1,11 +1,9 @@
 //! Maximum sizes of a scenario. Larger scenarios are refused before all other checks.
 
-use std::collections::BTreeMap;
-
 use super::{Finding, error};
 use crate::input::messages as say;
 use crate::input::path::Path;
-use crate::scenario::event::{AdminCommand, Event};
+use crate::scenario::event::Event;
 use crate::scenario::schema::{Client, Control, Scenario, Topic};
 
 /// Maximum brokers of a cluster.
@@ -37,50 +35,46 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Finding> {
         Control::KraftCombined { nodes } => nodes.len() as u64,
         Control::ZooKeeper { ensemble, .. } => u64::from(*ensemble),
     };
-    let count = |len: usize| len as u64;
-    let topics = || scenario.topics.iter().chain(created_topics(scenario));
-    let config = topics().map(|topic| count(topic.config.len())).max().unwrap_or(0);
-    let limits = [
-        ("brokers", "brokers", count(scenario.brokers.len()), BROKERS_MAX),
+    let topics = || scenario.all_topics();
+    let sizes = scenario.sizes();
+    let partitions = |first: &dyn Fn(&Topic) -> u64| {
+        let size = |topic: &Topic| first(topic).max(sizes[topic.name.as_str()].grown).max(1);
+        topics().map(size).fold(0, u64::saturating_add)
+    };
+    let named = partitions(&Topic::partition_count);
+    let all = if named > PARTITIONS_MAX {
+        0
+    } else {
+        partitions(&|topic| scenario.partitions_of(topic).min(PARTITIONS_MAX))
+    };
+    let config = topics().map(|topic| topic.config.len() as u64).max().unwrap_or(0);
+    let totals = [
         ("controllers", "control", controllers, CONTROLLERS_MAX),
-        ("partitions in all", "topics", partitions(scenario), PARTITIONS_MAX),
+        ("partitions in all", "topics", named, PARTITIONS_MAX),
+        ("partitions with `num.partitions`", "topics", all, u16::MAX.into()),
         ("replicas in all", "topics", topics().map(assigned).sum(), REPLICAS_MAX),
         ("settings of one topic", "topics", config, ELEMENTS_MAX),
         ("records in all", "clients", records(scenario), RECORDS_MAX),
         ("clients", "clients", clients(scenario), CLIENTS_MAX),
-        ("events", "script", count(scenario.script.len()), EVENTS_MAX),
-        ("events", "meanwhile", count(scenario.meanwhile.len()), EVENTS_MAX),
-        (
-            "operator commands",
-            "faults",
-            count(scenario.faults.admin.len()),
-            ELEMENTS_MAX,
-        ),
-        ("settings", "settings", count(scenario.settings.len()), ELEMENTS_MAX),
-        ("switches", "switches", count(scenario.switches.len()), ELEMENTS_MAX),
-        (
-            "presets of brokers",
-            "broker_presets",
-            count(scenario.broker_presets.len()),
-            ELEMENTS_MAX,
-        ),
-        (
-            "controllers",
-            "initial_controllers",
-            count(scenario.initial_controllers.len()),
-            CONTROLLERS_MAX,
-        ),
-        ("racks", "racks", count(scenario.racks.len()), ELEMENTS_MAX),
-        (
-            "properties",
-            "properties",
-            count(scenario.properties.len()),
-            ELEMENTS_MAX,
-        ),
-        ("omitted properties", "omit", count(scenario.omit.len()), ELEMENTS_MAX),
-        ("witnesses", "witnesses", count(scenario.witnesses.len()), ELEMENTS_MAX),
     ];
-    let too_many = limits.into_iter().filter(|(_, _, count, max)| count > max);
+    let (presets, initial) = (&scenario.broker_presets, &scenario.initial_controllers);
+    let lengths = [
+        ("brokers", "brokers", scenario.brokers.len(), BROKERS_MAX),
+        ("events", "script", scenario.script.len(), EVENTS_MAX),
+        ("events", "meanwhile", scenario.meanwhile.len(), EVENTS_MAX),
+        ("operator commands", "faults", scenario.faults.admin.len(), ELEMENTS_MAX),
+        ("settings", "settings", scenario.settings.len(), ELEMENTS_MAX),
+        ("switches", "switches", scenario.switches.len(), ELEMENTS_MAX),
+        ("presets of brokers", "broker_presets", presets.len(), ELEMENTS_MAX),
+        ("controllers", "initial_controllers", initial.len(), CONTROLLERS_MAX),
+        ("racks", "racks", scenario.racks.len(), ELEMENTS_MAX),
+        ("properties", "properties", scenario.properties.len(), ELEMENTS_MAX),
+        ("omitted properties", "omit", scenario.omit.len(), ELEMENTS_MAX),
+        ("witnesses", "witnesses", scenario.witnesses.len(), ELEMENTS_MAX),
+    ];
+    let lengths = lengths.map(|(what, field, length, max)| (what, field, length as u64, max));
+    let limits = lengths.into_iter().chain(totals);
+    let too_many = limits.filter(|(_, _, count, max)| count > max);
     let findings = too_many.map(|(what, field, count, max)| {
         error(
             Path::field(field),
@@ -99,7 +93,7 @@ fn sizes_of_topics(scenario: &Scenario) -> impl Iterator<Item = Finding> + '_ {
         ("default.replication.factor", "replicas", BROKERS_MAX),
     ];
     limits.into_iter().filter_map(|(name, what, max)| {
-        let count: u64 = scenario.settings.get(name)?.to_string().parse().ok()?;
+        let count: u64 = scenario.number(name)?;
         let what = format!("{what} in `{name}`");
         let message = say::TOO_MANY.with(&[("count", &count), ("what", &what), ("max", &max)]);
         (count > max).then(|| error(Path::field("settings").key(name), message))
@@ -109,35 +103,6 @@ fn sizes_of_topics(scenario: &Scenario) -> impl Iterator<Item = Finding> + '_ {
 /// Counts the replicas in the assignment of a topic.
 fn assigned(topic: &Topic) -> u64 {
     topic.assignment.iter().flatten().map(|row| row.len() as u64).sum()
-}
-
-/// Counts the partitions of all topics after they have grown.
-fn partitions(scenario: &Scenario) -> u64 {
-    let mut grown = BTreeMap::new();
-    for (topic, count) in added_partitions(scenario) {
-        let most = grown.entry(topic).or_insert(0);
-        *most = count.max(*most);
-    }
-    let topics = scenario.topics.iter().chain(created_topics(scenario));
-    topics
-        .map(|topic| {
-            let grown = grown.get(topic.name.as_str()).copied().unwrap_or(0);
-            topic.partition_count().max(grown).max(1)
-        })
-        .fold(0, u64::saturating_add)
-}
-
-/// Returns the topics that events and operator commands enlarge, with their new number of partitions.
-fn added_partitions(scenario: &Scenario) -> impl Iterator<Item = (&str, u64)> {
-    let by_events = scenario.script.iter().filter_map(|event| match event {
-        Event::AddPartitions { topic, partitions, .. } => Some((topic.as_str(), u64::from(*partitions))),
-        _ => None,
-    });
-    let by_commands = scenario.faults.admin.iter().filter_map(|command| match command {
-        AdminCommand::AddPartitions { topic, partitions, .. } => Some((topic.as_str(), u64::from(*partitions))),
-        _ => None,
-    });
-    by_events.chain(by_commands)
 }
 
 fn clients(scenario: &Scenario) -> u64 {
@@ -161,23 +126,4 @@ fn records(scenario: &Scenario) -> u64 {
         })
         .fold(0, u64::saturating_add);
     written.fold(produced, u64::saturating_add)
-}
-
-/// Returns the topics that events and operator commands create.
-pub(super) fn created_topics(scenario: &Scenario) -> impl Iterator<Item = &Topic> {
-    let by_events = scenario.script.iter().filter_map(|event| match event {
-        Event::CreateTopic { topic, .. } => Some(topic),
-        _ => None,
-    });
-    let by_commands = scenario.faults.admin.iter().filter_map(|command| match command {
-        AdminCommand::CreateTopic { topic } => Some(topic),
-        AdminCommand::Elect { .. } | AdminCommand::AlterConfig { .. } | AdminCommand::Reassign { .. } => None,
-        AdminCommand::CancelReassignment { .. }
-        | AdminCommand::AddPartitions { .. }
-        | AdminCommand::DeleteTopic { .. }
-        | AdminCommand::DeleteRecords { .. }
-        | AdminCommand::AddController { .. }
-        | AdminCommand::RemoveController { .. } => None,
-    });
-    by_events.chain(by_commands)
 }

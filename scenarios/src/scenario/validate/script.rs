@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::finding::finding;
 use super::{Finding, Judge, clients, consumers, error, settings, topics, warning};
+use crate::input::diagnostic::Severity;
 use crate::input::messages as say;
 use crate::input::path::Path;
 use crate::input::time_span::TimeSpan;
-use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, Disk, Event, Moves, StopKind};
 use crate::scenario::nodes::has_quorum;
-use crate::scenario::schema::{Acks, Client, Clock, Control, NodeId, PartitionIndex, Start};
+use crate::scenario::schema::{Acks, Client, Clock, Control, NodeId, Start};
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let mut lives = Lives::of(judge);
@@ -47,35 +48,28 @@ pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings
         Event::SlowDisk { broker: id, .. } => findings.extend(broker("slows the disk of", *id)),
         Event::Cut { .. } | Event::CutOneWay { .. } | Event::Heal { .. } => links(judge, event, path, findings),
         Event::Reset { .. } | Event::SlowLink { .. } => links(judge, event, path, findings),
-        Event::Elect { topic, partition, .. } => {
-            let what = format!("{path} elects in");
-            findings.extend(topics::reference(judge, &what, topic, *partition, path));
+        Event::Elect { .. }
+        | Event::AlterConfig { .. }
+        | Event::CreateTopic { .. }
+        | Event::Reassign { .. }
+        | Event::CancelReassignment { .. }
+        | Event::AddPartitions { .. }
+        | Event::DeleteTopic { .. }
+        | Event::DeleteRecords { .. }
+        | Event::AddController { .. }
+        | Event::RemoveController { .. } => {
+            let command = event.admin_command().expect("the budget has each of these commands");
+            admin(judge, &command, path, findings);
         }
-        Event::AlterConfig { topic, key, value, .. } => alter_config(judge, topic, (key, value), path, findings),
         Event::AlterBrokerConfig { .. } | Event::DescribeBrokerConfig { .. } => {
             broker_settings(judge, event, path, findings);
         }
-        Event::CreateTopic { topic, .. } => topics::check_topic(judge, topic, &path.child("topic"), findings),
         Event::DescribeConfig { topic, .. } => {
             let what = format!("{path} describes the settings of");
             findings.extend(topics::reference(judge, &what, topic, None, path));
         }
         Event::ProposeReassignment { topic, among, .. } => proposed(judge, topic, among, path, findings),
-        Event::Reassign { topic, to, .. } => moves(judge, "moves", (topic, to), path, findings),
         Event::VerifyReassignment { topic, to, .. } => moves(judge, "looks at", (topic, to), path, findings),
-        Event::CancelReassignment { topic, partition, .. } => {
-            cancelled(judge, topic, *partition, path, findings);
-        }
-        Event::AddPartitions {
-            topic,
-            partitions,
-            assignment,
-            ..
-        } => growth(judge, topic, (*partitions, assignment.as_deref()), path, findings),
-        Event::DeleteTopic { topic, .. } => {
-            findings.extend(topics::reference(judge, &format!("{path} deletes"), topic, None, path));
-        }
-        Event::DeleteRecords { topic, partition, .. } => purged(judge, topic, *partition, path, findings),
         Event::Produce { .. } => produce(judge, event, path, findings),
         Event::ProduceBatch { .. } => produce_batch(judge, event, path, findings),
         Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::Run { .. } | Event::Transaction { .. } => {
@@ -87,9 +81,6 @@ pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings
             findings.extend((!has_one).then_some(none));
         }
         Event::Snapshot { node, .. } => findings.extend(snapshot(judge, *node, path)),
-        Event::AddController { controller, .. } | Event::RemoveController { controller, .. } => {
-            findings.extend(voter(judge, *controller, path));
-        }
         Event::Settle { .. }
         | Event::Wait(_)
         | Event::Label(_)
@@ -194,22 +185,6 @@ fn targets(judge: &Judge<'_>, (topic, number): (&str, u32), row: &[NodeId], path
     }
 }
 
-fn cancelled(
-    judge: &Judge<'_>,
-    topic: &str,
-    partition: Option<PartitionIndex>,
-    path: &Path,
-    findings: &mut Vec<Finding>,
-) {
-    let what = format!("{path} calls off a reassignment of");
-    findings.extend(topics::reference(judge, &what, topic, partition, path));
-}
-
-fn purged(judge: &Judge<'_>, topic: &str, partition: PartitionIndex, path: &Path, findings: &mut Vec<Finding>) {
-    let what = format!("{path} deletes records of");
-    findings.extend(topics::reference(judge, &what, topic, Some(partition), path));
-}
-
 /// Checks that a topic gets more partitions than before. If there is an assignment, it must have a row for each new
 /// partition.
 fn growth(
@@ -219,25 +194,31 @@ fn growth(
     path: &Path,
     findings: &mut Vec<Finding>,
 ) {
-    findings.extend(topics::reference(
-        judge,
-        &format!("{path} adds partitions to"),
-        topic,
-        None,
-        path,
-    ));
-    let Some(have) = topics::first_partitions(judge, topic) else {
+    let Some(size) = judge.sizes.get(topic) else {
         return;
     };
+    // Release 0.1 ignored `num.partitions` here, and its files still open.
+    let (have, severity) = (
+        size.first,
+        if size.is_default {
+            Severity::Warning
+        } else {
+            Severity::Error
+        },
+    );
     let new = u64::from(count).saturating_sub(have);
     if new == 0 {
         let args: [(&str, &dyn std::fmt::Display); 3] = [("topic", &topic), ("have", &have), ("count", &count)];
-        findings.push(error(path.child("partitions"), say::PARTITIONS_NO_INCREASE.with(&args)));
+        findings.push(finding(
+            severity,
+            path.child("partitions"),
+            say::PARTITIONS_NO_INCREASE.with(&args),
+        ));
     }
     let Some(rows) = rows else { return };
     if new > 0 && rows.len() as u64 != new {
         let args: [(&str, &dyn std::fmt::Display); 3] = [("topic", &topic), ("new", &new), ("rows", &rows.len())];
-        findings.push(error(path.child("assignment"), say::ROWS_WRONG.with(&args)));
+        findings.push(finding(severity, path.child("assignment"), say::ROWS_WRONG.with(&args)));
     }
     for (at, row) in rows.iter().enumerate() {
         let number = u32::try_from(have + at as u64).unwrap_or(u32::MAX);
@@ -272,18 +253,6 @@ fn two_nodes(judge: &Judge<'_>, verb: &str, ends: [(NodeId, Path); 2], path: &Pa
             findings.extend(judge.node(&format!("{path} {verb}"), node, end));
         }
     }
-}
-
-fn alter_config(
-    judge: &Judge<'_>,
-    topic: &str,
-    (key, value): (&str, &ConfigValue),
-    path: &Path,
-    findings: &mut Vec<Finding>,
-) {
-    findings.extend(topics::reference(judge, &format!("{path} alters"), topic, None, path));
-    let entry = settings::topic_entry(judge, key, value, path.child("key"), path.child("value"));
-    findings.extend(entry.map(at_value));
 }
 
 /// Marks the value, because an event has the name of a setting as a value, not as a key.
@@ -356,30 +325,35 @@ fn acks_name(acks: Acks) -> &'static str {
     }
 }
 
+/// Checks an operator command of the script or of the fault budget.
 fn admin(judge: &Judge<'_>, command: &AdminCommand, path: &Path, findings: &mut Vec<Finding>) {
+    let exists = |verb: &str, topic: &str, partition| {
+        topics::reference(judge, &format!("{path} {verb}"), topic, partition, path)
+    };
     match command {
-        AdminCommand::Elect { topic, partition, .. } => {
-            findings.extend(topics::reference(
-                judge,
-                &format!("{path} elects in"),
-                topic,
-                *partition,
-                path,
-            ));
+        AdminCommand::Elect { topic, partition, .. } => findings.extend(exists("elects in", topic, *partition)),
+        AdminCommand::AlterConfig { topic, key, value } => {
+            findings.extend(exists("alters", topic, None));
+            let entry = settings::topic_entry(judge, key, value, path.child("key"), path.child("value"));
+            findings.extend(entry.map(at_value));
         }
-        AdminCommand::AlterConfig { topic, key, value } => alter_config(judge, topic, (key, value), path, findings),
         AdminCommand::CreateTopic { topic } => topics::check_topic(judge, topic, &path.child("topic"), findings),
         AdminCommand::Reassign { topic, to } => moves(judge, "moves", (topic, to), path, findings),
-        AdminCommand::CancelReassignment { topic, partition } => cancelled(judge, topic, *partition, path, findings),
+        AdminCommand::CancelReassignment { topic, partition } => {
+            findings.extend(exists("calls off a reassignment of", topic, *partition));
+        }
         AdminCommand::AddPartitions {
             topic,
             partitions,
             assignment,
-        } => growth(judge, topic, (*partitions, assignment.as_deref()), path, findings),
-        AdminCommand::DeleteTopic { topic } => {
-            findings.extend(topics::reference(judge, &format!("{path} deletes"), topic, None, path));
+        } => {
+            findings.extend(exists("adds partitions to", topic, None));
+            growth(judge, topic, (*partitions, assignment.as_deref()), path, findings);
         }
-        AdminCommand::DeleteRecords { topic, partition, .. } => purged(judge, topic, *partition, path, findings),
+        AdminCommand::DeleteTopic { topic } => findings.extend(exists("deletes", topic, None)),
+        AdminCommand::DeleteRecords { topic, partition, .. } => {
+            findings.extend(exists("deletes records of", topic, Some(*partition)));
+        }
         AdminCommand::AddController { controller } | AdminCommand::RemoveController { controller } => {
             findings.extend(voter(judge, *controller, path));
         }

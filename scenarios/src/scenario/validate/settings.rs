@@ -7,6 +7,7 @@ use crate::input::messages as say;
 use crate::input::path::Path;
 use crate::input::text::Text;
 use crate::scenario::config_value::ConfigValue;
+use crate::scenario::schema::Topic;
 use crate::scenario::settings::{
     Release, SETTINGS, Scope, Setting, Support, Unit, client_setting, node_setting, topic_setting,
 };
@@ -36,12 +37,7 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
 fn fetch_wait_beyond_lag(judge: &Judge<'_>) -> Option<Finding> {
     let (wait, lag) = ("replica.fetch.wait.max.ms", "replica.lag.time.max.ms");
     let settings = &judge.scenario.settings;
-    let release = Release::of_preset(&judge.scenario.preset);
-    let value = |name: &str| {
-        let default = node_setting(name).and_then(|setting| setting.default_in(release));
-        let given = settings.get(name).map(ToString::to_string);
-        given.or(default.map(str::to_owned))?.parse::<i64>().ok()
-    };
+    let value = |name: &str| judge.scenario.in_force(name)?.parse::<i64>().ok();
     let (waits, lags) = (value(wait)?, value(lag)?);
     let given = [wait, lag].into_iter().find(|name| settings.contains_key(*name))?;
     let args: [(&str, &dyn std::fmt::Display); 4] =
@@ -148,9 +144,8 @@ fn judge_value(judge: &Judge<'_>, setting: &Setting, word: &str, value: &ConfigV
 }
 
 /// Returns the `min.insync.replicas` of a topic: its own, the cluster's, or Kafka's default.
-pub(super) fn min_insync_replicas(judge: &Judge<'_>, config: &BTreeMap<String, ConfigValue>) -> u64 {
-    let name = "min.insync.replicas";
-    let value = config.get(name).or_else(|| judge.scenario.settings.get(name));
+pub(super) fn min_insync_replicas(judge: &Judge<'_>, topic: &Topic) -> u64 {
+    let value = judge.scenario.topic_setting(topic, "min.insync.replicas");
     let valid = value.filter(|value| Unit::Count(1).refusal(value).is_none());
     valid.and_then(|value| value.to_string().parse().ok()).unwrap_or(1)
 }

@@ -2,11 +2,9 @@
 
 use std::fmt::Display;
 
-use super::limits::created_topics;
 use super::{Finding, Judge, counted, error, meant, name_list, settings, warning};
 use crate::input::messages as say;
 use crate::input::path::Path;
-use crate::scenario::event::{AdminCommand, Event};
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
 /// Maximum length of a topic's name (Kafka: `Topic.MAX_NAME_LENGTH`).
@@ -175,8 +173,8 @@ fn replicas(
 }
 
 fn min_isr(judge: &Judge<'_>, topic: &Topic, path: &Path) -> Option<Finding> {
-    let min = settings::min_insync_replicas(judge, &topic.config);
-    let replication = topic.replication_factor();
+    let min = settings::min_insync_replicas(judge, topic);
+    let replication = judge.scenario.replication_of(topic);
     let path = if topic.config.contains_key("min.insync.replicas") {
         path.child("config").key("min.insync.replicas")
     } else {
@@ -207,15 +205,10 @@ pub(super) fn reference(
     let unknown = ["topics", "script", "faults"]
         .iter()
         .any(|field| !judge.gaps.is_complete(field));
-    let topics = || judge.scenario.topics.iter().chain(created_topics(judge.scenario));
-    let Some(topic) = topics().find(|topic| topic.name == name) else {
-        return if unknown {
-            None
-        } else {
-            Some(no_topic(what, name, topics(), path.child("topic")))
-        };
+    let Some(size) = judge.sizes.get(name) else {
+        return (!unknown).then(|| no_topic(what, name, judge.scenario.all_topics(), path.child("topic")));
     };
-    let partitions = grown(judge, name).max(topic.partition_count());
+    let partitions = size.first.max(size.grown);
     let first = judge.scenario.first_partition.get(name).copied().unwrap_or(0);
     let exists = |partition: &PartitionIndex| partition.0 >= first && u64::from(partition.0 - first) < partitions;
     let partition = partition.filter(|partition| !unknown && !exists(partition))?;
@@ -227,25 +220,6 @@ pub(super) fn reference(
         ("partitions", &partitions),
     ];
     Some(error(path.child("partition"), say::PARTITION_UNKNOWN.with(&args)))
-}
-
-/// Returns the initial number of partitions of a topic, if the topic exists.
-pub(super) fn first_partitions(judge: &Judge<'_>, name: &str) -> Option<u64> {
-    let mut topics = judge.scenario.topics.iter().chain(created_topics(judge.scenario));
-    topics.find(|topic| topic.name == name).map(Topic::partition_count)
-}
-
-/// Returns the largest number of partitions that an event or operator command sets for a topic.
-fn grown(judge: &Judge<'_>, name: &str) -> u64 {
-    let by_events = judge.scenario.script.iter().filter_map(|event| match event {
-        Event::AddPartitions { topic, partitions, .. } if topic == name => Some(*partitions),
-        _ => None,
-    });
-    let by_commands = judge.scenario.faults.admin.iter().filter_map(|command| match command {
-        AdminCommand::AddPartitions { topic, partitions, .. } if topic == name => Some(*partitions),
-        _ => None,
-    });
-    by_events.chain(by_commands).max().map_or(0, u64::from)
 }
 
 fn no_topic<'t>(what: &str, name: &str, topics: impl Iterator<Item = &'t Topic>, path: Path) -> Finding {

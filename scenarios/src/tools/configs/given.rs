@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::names::MESSAGE_FORMAT;
 use super::names::{LIMITS, default, is_dynamic, on_brokers, on_topics};
 use super::topics::problem;
 use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
@@ -37,9 +38,6 @@ pub struct Given {
     brokers: BTreeMap<BrokerId, Settings>,
     everywhere: Settings,
 }
-
-/// The static broker setting with the format of new batches. It sets the topic setting `message.format.version`.
-pub(crate) const MESSAGE_FORMAT: &str = "log.message.format.version";
 
 impl Given {
     /// Returns the settings of a new cluster. `files` has the static settings of its brokers. With eligible leader replicas,

@@ -1,6 +1,5 @@
 //! The broker setting and the default for each topic setting, and the broker settings that can change dynamically.
 
-use super::given::MESSAGE_FORMAT;
 use super::topics::{Kind, TOPIC_SETTINGS, TopicSetting};
 
 /// Other broker settings that can change dynamically, with Kafka's default. Kafka: `DynamicBrokerConfig`.
@@ -77,3 +76,6 @@ pub fn type_number(name: &str) -> i8 {
 pub fn is_topic_setting(name: &str) -> bool {
     topic_setting(name).is_some()
 }
+
+/// The static broker setting with the format of new batches. It sets the topic setting `message.format.version`.
+pub(crate) const MESSAGE_FORMAT: &str = "log.message.format.version";

@@ -1,8 +1,7 @@
 //! Recognises the text around a pasted table, and lines that are damaged rows.
 
 use super::columns::find;
-use super::compare::STATUS;
-use super::line::Problem;
+use super::unread::Problem;
 
 /// Words that mark a line of a log.
 const LEVELS: [&str; 7] = ["TRACE", "DEBUG", "INFO", "WARN", "WARNING", "ERROR", "FATAL"];
@@ -104,3 +103,14 @@ fn is_time(line: &str) -> bool {
     };
     line.chars().all(is_sign) && (has_two(':') || has_two('-') || has_two('/'))
 }
+
+/// Lines of `kafka-metadata-quorum describe --status`, without the random cluster id.
+pub(super) const STATUS: [&str; 7] = [
+    "LeaderId",
+    "LeaderEpoch",
+    "HighWatermark",
+    "MaxFollowerLag",
+    "MaxFollowerLagTimeMs",
+    "CurrentVoters",
+    "CurrentObservers",
+];

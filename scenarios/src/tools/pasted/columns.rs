@@ -1,6 +1,6 @@
 //! Splits a row into its columns `Name: value`. Accepts unknown columns and the separators of other programs.
 
-use super::line::Problem;
+use super::unread::Problem;
 
 /// The columns of all dialects. Other columns are skipped.
 pub(super) const COLUMNS: [&str; 14] = [

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use crate::encoding;
 
-use super::cells;
-use super::rows::{Piece, pieces};
+use super::around::STATUS;
+use super::line::cells;
+use super::row::Piece;
+use super::rows::pieces;
 
 /// The tables that can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,16 +27,6 @@ impl Table {
 
 /// Columns that some releases do not print, or that users remove. They are compared only if both tables have them.
 const OPTIONAL: [&str; 3] = ["Configs", "Elr", "LastKnownElr"];
-/// Lines of `kafka-metadata-quorum describe --status`, without the random cluster id.
-pub(super) const STATUS: [&str; 7] = [
-    "LeaderId",
-    "LeaderEpoch",
-    "HighWatermark",
-    "MaxFollowerLag",
-    "MaxFollowerLagTimeMs",
-    "CurrentVoters",
-    "CurrentObservers",
-];
 /// Columns of `kafka-metadata-quorum describe --replication` that do not depend on the machine.
 const REPLICATION: [&str; 2] = ["LogEndOffset", "Lag"];
 /// Shown for an empty cell or line.

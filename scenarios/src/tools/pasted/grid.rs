@@ -1,8 +1,8 @@
 //! Parses tables whose first line has the names of the columns: Markdown, JIRA, and CSV files.
 
 use super::columns::{COLUMNS, is_outside};
-use super::line::Problem;
-use super::rows::{Part, Piece, Row};
+use super::row::{Part, Piece, Row};
+use super::unread::Problem;
 
 /// Columns that a table needs to be recognised.
 const NEEDED: [&str; 5] = ["Topic", "Partition", "Leader", "Replicas", "Isr"];

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::columns::{Cell, Columns};
+use super::unread::Problem;
 use crate::ids::{BrokerId, PartitionIndex, TopicId};
 use crate::tools::view::{ConfigEntry, PartitionView, Reassignment};
 
@@ -36,13 +37,6 @@ pub(super) enum ElrColumns {
     Absent,
     NotAvailable,
     Listed,
-}
-
-/// An error, with its range of bytes in the line.
-pub(super) struct Problem {
-    pub(super) start: usize,
-    pub(super) end: usize,
-    pub(super) message: String,
 }
 
 /// Parses a row that contains `Topic:`.

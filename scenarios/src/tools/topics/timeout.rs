@@ -1,6 +1,5 @@
 //! The output of `kafka-topics` if the cluster does not respond.
 
-use super::{EXECUTION, logged};
 use crate::ids::BrokerId;
 use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
@@ -62,6 +61,7 @@ pub fn connection_warning(node: BrokerId, address: &str) -> String {
     )
 }
 
+pub(super) const EXECUTION: &str = "java.util.concurrent.ExecutionException";
 const TIMEOUT: &str = "org.apache.kafka.common.errors.TimeoutException";
 const DISCONNECT: &str = "org.apache.kafka.common.errors.DisconnectException";
 
@@ -176,4 +176,17 @@ impl AdminCall {
             AdminCall::ListPartitionReassignments => "listPartitionReassignments",
         }
     }
+}
+
+/// Returns the output of a failure: a message on stdout, and the exception with its causes in the log on stderr.
+pub(super) fn logged(edition: Edition, message: &str, exception: &str, causes: Vec<String>) -> ToolOutput {
+    let logger = if edition.release() < Release::V3_7 {
+        "kafka.admin.TopicCommand$"
+    } else {
+        "org.apache.kafka.tools.TopicCommand"
+    };
+    let mut stderr = vec![format!("ERROR {exception}")];
+    stderr.extend(causes);
+    stderr.push(format!(" ({logger})"));
+    ToolOutput::failure(vec![format!("Error while executing topic command : {message}")], stderr)
 }

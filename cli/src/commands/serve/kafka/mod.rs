@@ -54,8 +54,8 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     let listener = TcpListener::bind(("127.0.0.1", wanted)).map_err(refused)?;
     let port = listener.local_addr().map_err(refused)?.port();
     let cluster = Arc::new(Cluster::start_with(options).map_err(|why| CallError::io(why.0))?);
-    call.out.line(format_args!("http://127.0.0.1:{port}/"));
-    call.out.line(format_args!("bootstrap.servers={}", cluster.bootstrap()));
+    writeln!(call.out, "http://127.0.0.1:{port}/");
+    writeln!(call.out, "bootstrap.servers={}", cluster.bootstrap());
     call.out.flush();
     call.out.hint(format_args!(
         "`sim ctl --port {port} .help` lists the faults; Ctrl-C ends the cluster"

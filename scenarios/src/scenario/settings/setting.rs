@@ -1,0 +1,258 @@
+//! One setting of Kafka: its scope, its unit and its defaults by release.
+
+use std::fmt;
+
+use crate::scenario::config_value::ConfigValue;
+
+/// A release with known defaults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Release {
+    /// Kafka 2.3 with ZooKeeper, before KIP-537 raised two timeouts.
+    Zk23,
+    /// Kafka 2.5 with ZooKeeper.
+    Zk25,
+    /// Kafka 3.9 with ZooKeeper.
+    Zk39,
+    /// Kafka 3.8 with KRaft.
+    Kraft38,
+    /// Kafka 3.9 with KRaft.
+    Kraft39,
+    /// Kafka 4.3.
+    Kraft43,
+    /// Kafka 4.4.
+    Kraft44,
+}
+
+impl Release {
+    /// All releases, in the order of the table's columns.
+    pub const ALL: [Release; 7] = [
+        Release::Zk23,
+        Release::Zk25,
+        Release::Zk39,
+        Release::Kraft38,
+        Release::Kraft39,
+        Release::Kraft43,
+        Release::Kraft44,
+    ];
+
+    /// Returns the name of the release, which is also the name of its preset.
+    pub fn name(self) -> &'static str {
+        match self {
+            Release::Zk23 => "zk-2.3",
+            Release::Zk25 => "zk-2.5",
+            Release::Zk39 => "zk-3.9",
+            Release::Kraft38 => "kraft-3.8",
+            Release::Kraft39 => "kraft-3.9",
+            Release::Kraft43 => "kraft-4.3",
+            Release::Kraft44 => "kraft-4.4",
+        }
+    }
+
+    /// Returns the release whose defaults a preset has: its own release, or another one with the same defaults.
+    pub fn of_preset(preset: &str) -> Release {
+        let own = Release::ALL.into_iter().find(|release| release.name() == preset);
+        own.unwrap_or(match preset {
+            "zk-2.8" => Release::Zk25,
+            _ if preset.starts_with("zk-") => Release::Zk23,
+            _ if preset.starts_with("kraft-3") => Release::Kraft38,
+            _ => Release::Kraft43,
+        })
+    }
+}
+
+impl fmt::Display for Release {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+/// Setting that selects the replica that consumers read from.
+pub const SELECTOR: &str = "replica.selector.class";
+
+/// Value of [`SELECTOR`] that lets consumers read from a replica in their rack.
+pub const RACK_AWARE: &str = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+
+/// The owner of a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Scope {
+    /// A topic, with a default at the broker.
+    Topic,
+    /// A broker or a controller.
+    Node,
+    Producer,
+    Consumer,
+}
+
+impl Scope {
+    /// Returns the name for messages and tables.
+    pub fn name(self) -> &'static str {
+        match self {
+            Scope::Topic => "topic",
+            Scope::Node => "broker",
+            Scope::Producer => "producer",
+            Scope::Consumer => "consumer",
+        }
+    }
+}
+
+/// The type of a value, with its unit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// Milliseconds, at least this many.
+    Millis(i64),
+    /// Seconds, at least this many.
+    Seconds(i64),
+    /// Minutes, at least this many.
+    Minutes(i64),
+    /// Hours, at least this many.
+    Hours(i64),
+    /// Bytes, at least this many.
+    Bytes(i64),
+    /// A number of things, at least this many.
+    Count(i64),
+    /// From 0 to 100.
+    Percent,
+    /// `true` or `false`.
+    Flag,
+    /// A decimal fraction from 0 to 1, as a text.
+    Ratio,
+    /// One of these words.
+    Word(&'static [&'static str]),
+    /// Any text.
+    Text,
+}
+
+impl Unit {
+    /// Returns the unit for tables.
+    pub fn name(self) -> &'static str {
+        match self {
+            Unit::Millis(_) => "ms",
+            Unit::Seconds(_) => "s",
+            Unit::Minutes(_) => "min",
+            Unit::Hours(_) => "h",
+            Unit::Bytes(_) => "bytes",
+            Unit::Count(_) => "count",
+            Unit::Percent => "%",
+            Unit::Flag => "true/false",
+            Unit::Ratio => "0..1",
+            Unit::Word(_) => "word",
+            Unit::Text => "text",
+        }
+    }
+
+    /// Returns the end of the sentence "expected ..." if the value is invalid. Kafka parses every value from text, so a
+    /// number in quotes is valid.
+    pub fn refusal(self, value: &ConfigValue) -> Option<String> {
+        let text = value.to_string();
+        match self {
+            Unit::Millis(min) => number(&text, min, i64::MAX, "milliseconds"),
+            Unit::Seconds(min) => number(&text, min, i64::MAX, "seconds"),
+            Unit::Minutes(min) => number(&text, min, i64::MAX, "minutes"),
+            Unit::Hours(min) => number(&text, min, i64::MAX, "hours"),
+            Unit::Bytes(min) => number(&text, min, i64::MAX, "bytes"),
+            Unit::Count(min) => number(&text, min, i64::MAX, ""),
+            Unit::Percent => number(&text, 0, 100, "percent"),
+            Unit::Flag if text == "true" || text == "false" => None,
+            Unit::Flag => Some("true or false".to_owned()),
+            Unit::Ratio if is_ratio(&text) => None,
+            Unit::Ratio => Some("a text such as \"0.5\", from 0 to 1".to_owned()),
+            Unit::Word(words) if words.contains(&text.as_str()) => None,
+            Unit::Word(words) => Some(format!("one of {}", words.join(", "))),
+            Unit::Text => None,
+        }
+    }
+}
+
+pub(super) fn number(text: &str, min: i64, max: i64, unit: &str) -> Option<String> {
+    let value: Option<i64> = text.parse().ok();
+    if value.is_some_and(|value| (min..=max).contains(&value)) {
+        return None;
+    }
+    let of = if unit.is_empty() {
+        String::new()
+    } else {
+        format!(" of {unit}")
+    };
+    match max {
+        i64::MAX => Some(format!("a whole number{of}, at least {min}")),
+        _ => Some(format!("a whole number{of} from {min} to {max}")),
+    }
+}
+
+/// Returns true for `0`, `1`, `0.x` and `1.0`. Uses no floating point.
+pub(super) fn is_ratio(text: &str) -> bool {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
+    let digits = !fraction.is_empty() && fraction.bytes().all(|byte| byte.is_ascii_digit());
+    digits && (whole == "0" || whole == "1" && fraction.bytes().all(|byte| byte == b'0'))
+}
+
+/// The defaults of a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Defaults {
+    /// All releases have the same default.
+    Same(&'static str),
+    /// Only ZooKeeper releases have the setting.
+    ZooKeeper(&'static str),
+    /// Only KRaft releases have the setting.
+    Kraft(&'static str),
+    /// One default for each release, in the order of [`Release::ALL`]. `None` if a release does not have the setting.
+    Each([Option<&'static str>; 7]),
+}
+
+/// Whether the simulator implements a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Support {
+    /// The simulator implements the setting.
+    Modelled,
+    /// Not implemented yet. A scenario may set it, with a warning, because earlier releases of `sim` accepted it.
+    Ignored,
+    /// Not implemented yet. The loader refuses a scenario that sets it.
+    NotModelled,
+}
+
+/// A setting of Kafka.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Setting {
+    /// Property name.
+    pub name: &'static str,
+    /// Name of the broker setting that is the default of a topic setting.
+    pub broker_name: Option<&'static str>,
+    /// The owner of the setting.
+    pub scope: Scope,
+    /// The type and unit of its value.
+    pub unit: Unit,
+    /// Largest number that Kafka accepts. For a time in 64 bits, this number means "never".
+    pub max: i64,
+    /// The default values. `max` stands for the largest number.
+    pub defaults: Defaults,
+    /// Whether the simulator implements the setting.
+    pub support: Support,
+    /// The description, in one line.
+    pub meaning: &'static str,
+}
+
+impl Setting {
+    /// Returns the end of the sentence "expected ..." if the value is invalid.
+    pub fn refusal(&self, value: &ConfigValue) -> Option<String> {
+        let is_too_large = || value.to_string().parse().is_ok_and(|number: i64| number > self.max);
+        let refusal = self.unit.refusal(value);
+        refusal.or_else(|| is_too_large().then(|| format!("a number up to {}", self.max)))
+    }
+
+    /// Returns the default in a release as Kafka prints it, or `max` for the largest number. Returns `None` if the release
+    /// does not have the setting.
+    pub fn default_in(&self, release: Release) -> Option<&'static str> {
+        let zookeeper = matches!(release, Release::Zk23 | Release::Zk25 | Release::Zk39);
+        match self.defaults {
+            Defaults::Same(value) => Some(value),
+            Defaults::ZooKeeper(value) => zookeeper.then_some(value),
+            Defaults::Kraft(value) => (!zookeeper).then_some(value),
+            Defaults::Each(values) => values[release as usize],
+        }
+    }
+
+    /// Returns true if this is the name of the setting, at the topic or at the broker.
+    pub fn is_called(&self, name: &str) -> bool {
+        self.name == name || self.broker_name == Some(name)
+    }
+}

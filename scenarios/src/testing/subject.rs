@@ -1,0 +1,73 @@
+//! The scenario of a test: a file, a text or a value.
+
+use std::fmt;
+use std::path::Path;
+use std::path::PathBuf;
+
+use crate::build::names;
+use crate::builtin;
+use crate::input::diagnostic::Diagnostic;
+use crate::scenario::load::{check, load_file};
+use crate::scenario::schema::Scenario;
+
+/// Subject of [`check_seeds`]: a scenario, the path of its file, or the name of an embedded scenario.
+#[derive(Clone, Debug)]
+pub struct Subject {
+    pub(super) scenario: Result<Scenario, Unusable>,
+    /// Name or path as given, for messages.
+    pub(super) given: String,
+}
+
+/// All problems of a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unusable(pub Vec<Diagnostic>);
+
+impl fmt::Display for Unusable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.iter().try_for_each(|problem| problem.fmt(f))
+    }
+}
+
+impl From<&Scenario> for Subject {
+    /// Validates the scenario like one from a file, because a scenario made in code can have the same problems.
+    fn from(scenario: &Scenario) -> Self {
+        use crate::input::diagnostic::Severity;
+        let problems = check(scenario, &names());
+        let wrong = problems.iter().any(|problem| problem.severity == Severity::Error);
+        Self {
+            given: scenario.name.clone(),
+            scenario: if wrong {
+                Err(Unusable(problems))
+            } else {
+                Ok(scenario.clone())
+            },
+        }
+    }
+}
+
+impl From<&Path> for Subject {
+    fn from(path: &Path) -> Self {
+        let loaded = load_file(path, &names()).map(|loaded| loaded.scenario);
+        Self {
+            given: path.display().to_string(),
+            scenario: loaded.map_err(Unusable),
+        }
+    }
+}
+
+impl From<&str> for Subject {
+    fn from(given: &str) -> Self {
+        match builtin::find(given) {
+            Some(builtin) => Self {
+                given: given.to_owned(),
+                scenario: Ok(builtin.scenario()),
+            },
+            None => Self::from(package().join(given).as_path()),
+        }
+    }
+}
+
+/// Returns the folder of the package under test (set by Cargo), or the current folder.
+pub(super) fn package() -> PathBuf {
+    std::env::var_os("CARGO_MANIFEST_DIR").map_or_else(PathBuf::new, PathBuf::from)
+}
