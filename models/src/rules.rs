@@ -244,6 +244,8 @@ features! {
     unclean_setting: Switch = On, Kraft, "KAFKA-12670";
     /// The last known leader is elected only if it is an acceptable leader.
     last_known_acceptable: Switch = On, Kraft, "KAFKA-19522";
+    /// The last known leader is stored when a partition loses its leader, not when its ISR becomes empty.
+    last_known_at_loss: Switch = On, Kraft, "KIP-966";
     /// An ISR shrink alone keeps the leader epoch.
     shrink_keeps_epoch: Switch = On, Kraft, "KAFKA-15021";
     /// The controller fences brokers one at a time, so that each change sees the previous one.

@@ -89,7 +89,7 @@ public final class Groups implements UnaryOperator<JsonNode> {
     }
 
     /** A consumer group writes the id of a new classic member in Base64, and the model writes it as a UUID. */
-    private static String ofKafka(String member) {
+    static String ofKafka(String member) {
         if (member.length() != 36) {
             return member;
         }
@@ -97,7 +97,7 @@ public final class Groups implements UnaryOperator<JsonNode> {
         return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
     }
 
-    private static String ofModel(String member) {
+    static String ofModel(String member) {
         if (member.length() != 22) {
             return member;
         }

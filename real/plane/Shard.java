@@ -28,7 +28,8 @@ import org.apache.kafka.timeline.SnapshotRegistry;
 /** Hosts a `GroupCoordinatorShard` with a virtual clock. Each write is replicated at once. Kafka: `CoordinatorRuntime`. */
 final class Shard {
     private static final Map<String, String> SETTINGS = Map.of(
-        "group.consumer.assignment.interval.ms", "0", "group.consumer.assignor.offload.enable", "false");
+        "group.consumer.assignment.interval.ms", "0", "group.consumer.assignor.offload.enable", "false",
+        "group.consumer.assignors", Sorted.Uniform.class.getName() + "," + Sorted.Range.class.getName());
     private static final GroupCoordinatorConfig CONFIG = config();
     private static final GroupCoordinatorMetrics METRICS = new GroupCoordinatorMetrics();
 
@@ -60,13 +61,13 @@ final class Shard {
         return new GroupCoordinatorConfig(new AbstractConfig(all, SETTINGS, false));
     }
 
-    /** Topics have single letters as names. */
+    /** Topics have single letters as names. As in the model, their ids compare like the names, and a hash map has them in reverse. */
     static Uuid topicId(String name) {
-        return new Uuid(0, name.charAt(0));
+        return new Uuid(name.charAt(0), name.charAt(0) ^ ('z' - name.charAt(0)));
     }
 
     static String topicName(Uuid id) {
-        return String.valueOf((char) id.getLeastSignificantBits());
+        return String.valueOf((char) id.getMostSignificantBits());
     }
 
     private static Object image(Map<String, Integer> topics) {

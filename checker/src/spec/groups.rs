@@ -7,7 +7,7 @@ use std::fmt::{self, Display, Formatter};
 use models::coordinator::TopicPartition;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::{Member, Stage, Strategy};
-use models::coordinator::group::{Commit, Committed, Config, Input, Request, Response, Safeguards, Timer};
+use models::coordinator::group::{Commit, Committed, Config, Input, Release, Request, Response, Safeguards, Timer};
 
 use super::Guard;
 use super::coordinator::{Coordinator, Responses, Setup, TOPIC};
@@ -221,7 +221,11 @@ impl Failover {
             ..today.safeguards
         };
         Setup {
-            config: Config { safeguards, ..today },
+            config: Config {
+                safeguards,
+                release: Release::SEARCHED,
+                ..today
+            },
             partitions: self.group.partitions,
             strategy: Strategy::Classic(vec![Assignor::RoundRobin]),
         }

@@ -5,7 +5,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use models::coordinator::group::member::{Member, Stage, Strategy};
-use models::coordinator::group::{Config, Input, Safeguards, Timer};
+use models::coordinator::group::{Config, Input, Release, Safeguards, Timer};
 
 use super::Guard;
 use super::coordinator::{Coordinator, Setup};
@@ -94,7 +94,11 @@ impl Handover {
             ..today.safeguards
         };
         Setup {
-            config: Config { safeguards, ..today },
+            config: Config {
+                safeguards,
+                release: Release::SEARCHED,
+                ..today
+            },
             partitions: self.partitions,
             strategy: Strategy::Consumer(None),
         }
@@ -177,13 +181,15 @@ impl System for Handover {
             };
             (0..state.members.len()).filter(owns)
         };
-        let is_accepted = |at: &usize| {
-            let sender = state.members[*at].sender(&setup.member(*at));
-            state.coordinator.group.accepts_commit(&sender, &setup.config).is_ok()
+        let is_accepted = |at: usize, partition: u8| {
+            let (member, group) = (&state.members[at], &state.coordinator.group);
+            let sender = member.sender(&setup.member(at));
+            let mut owned = member.owned.iter().filter(|one| one.partition == partition.into());
+            owned.any(|one| group.accepts_commit(&sender, one, &setup.config).is_ok())
         };
         for partition in (0..self.partitions).filter(|partition| owners(*partition).count() > 1) {
             found.violated(OWNS_ONCE);
-            if owners(partition).filter(is_accepted).count() > 1 {
+            if owners(partition).filter(|at| is_accepted(*at, partition)).count() > 1 {
                 found.violated(COMMITS_ONCE);
             }
         }

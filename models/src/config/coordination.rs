@@ -123,6 +123,7 @@ impl Coordination {
                 revocation: self.rules.revoke_first.is_on(),
                 replicated_commits: self.rules.commit_replicated.is_on(),
             },
+            release: group::Release::SEARCHED,
             ..group::Config::default()
         }
     }

@@ -163,12 +163,23 @@ impl PartitionChangeBuilder<'_> {
         (nobody_else && acceptable).then_some(last)
     }
 
+    /// Kafka: `maybeUpdateLastKnownLeader`. Differs from Kafka: without an old leader, Kafka stores -1.
     fn last_known(&self, change: &PartitionChange) -> Option<Brokers> {
         if !self.features.elr().is_on() {
             return None;
         }
         let emptied = change.isr.as_ref().is_some_and(|isr| isr.is_empty());
         let known = &self.state.last_known_elr;
+        if self.features.last_known_at_loss().is_on() {
+            return match change.leader? {
+                None => self
+                    .state
+                    .leader
+                    .filter(|_| known.is_empty())
+                    .map(|old| [old].into_iter().collect()),
+                Some(_) => (!known.is_empty()).then(Brokers::new),
+            };
+        }
         match (emptied, self.state.leader) {
             (true, Some(leader)) if known[..] != [leader] => Some([leader].into_iter().collect()),
             (true, _) => None,

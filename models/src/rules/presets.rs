@@ -23,6 +23,7 @@ impl Features {
     /// Rules of 4.1: the ISR keeps insertion order.
     pub const KRAFT_4_1: Self = Self {
         isr_order: IsrOrder::Appended,
+        last_known_at_loss: Switch::Off,
         ..Self::KRAFT_4_2
     };
 

@@ -190,7 +190,11 @@ fn decide(
                 .iter()
                 .filter_map(|field| field.name.rsplit(' ').next())
                 .collect();
-            (Vec::from_iter(names).join(", "), fields)
+            let is_no_leader = fields.iter().all(|field| field.kafka == "[-1]");
+            (
+                Vec::from_iter(names).join(", ") + if is_no_leader { " -1" } else { "" },
+                fields,
+            )
         }
     };
     Ok(Some(Difference {

@@ -1,33 +1,21 @@
 //! Plays the history of a group on the model's coordinator and on Kafka's, and compares the responses after each step.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::fmt;
 
-use models::coordinator::group::{
-    Config, Context, Effect, Entry, Group, Input, Join, Request, Response, Sender, Timer,
-};
-use models::coordinator::{PartitionCounts, RequestId};
+use models::coordinator::PartitionCounts;
+use models::coordinator::group::{Config, Join, Release, Request, Response, Sender, SyncGroup};
 use serde::Serialize;
-use sim_core::{Instant, Span};
 
+pub use super::host::Step;
+use super::host::{Host, TOPICS};
 use super::members::Members;
 use super::{Compared, Difference, Part, Plane, ask, differing, listed, shrink};
 use crate::Error;
 
 /// The first release in which these classes serve groups by default.
 pub const OLDEST: (u32, u32) = (4, 0);
-/// The topics with their numbers of partitions.
-pub(super) const TOPICS: [(&str, u32); 2] = [("a", 3), ("b", 2)];
 const STEPS: usize = 60;
-
-/// An event in the history of a group.
-#[derive(Clone, Debug, Serialize)]
-pub enum Step {
-    Request(Box<Request>),
-    Wait(Span),
-    /// Another broker loads the group from the log.
-    Failover,
-}
 
 #[derive(Serialize)]
 struct Question<'q> {
@@ -37,15 +25,14 @@ struct Question<'q> {
 
 /// The histories of groups under the rules of one release.
 pub struct Histories {
-    config: Config,
+    pub(super) config: Config,
 }
 
 impl Histories {
     pub fn of(release: (u32, u32)) -> Self {
-        let first_epoch = i32::from(release >= (4, 3));
         Self {
             config: Config {
-                first_epoch,
+                release: Release::of(release),
                 ..Config::default()
             },
         }
@@ -56,7 +43,7 @@ impl Histories {
         let (mut host, mut members) = (Host::new(&self.config), Members::new(seed));
         let next = |at| {
             let step = members.next(at);
-            for (request, response) in host.play(at, &step) {
+            for (request, response) in host.play(&step) {
                 members.receive(request, &response);
             }
             step
@@ -75,8 +62,9 @@ impl Histories {
         let named = |(request, text): (usize, String)| (format!("response to {}", request + 1), text);
         for (at, (step, kafka)) in steps.iter().zip(responses).enumerate() {
             let model = host
-                .play(at, step)
+                .play(step)
                 .into_iter()
+                .filter(|(request, _)| kafka.contains_key(request) || !step.abandons(&steps[..at], *request))
                 .map(|(request, response)| (request, text(&response)));
             let model: BTreeMap<String, String> = model.map(named).collect();
             let fields = differing(&model, &kafka.into_iter().map(named).collect());
@@ -84,7 +72,10 @@ impl Histories {
             if let Some(first) = fields.first() {
                 let difference = Difference {
                     part: Part::Groups,
-                    kind: format!("{}: {}", step.kind(), contrast(&first.model, &first.kafka)),
+                    kind: match host.defect() {
+                        Some(defect) => defect.to_owned(),
+                        None => format!("{}: {}", step.kind(), contrast(&first.model, &first.kafka)),
+                    },
                     before,
                     request: format!("{}. {step}", at + 1),
                     fields,
@@ -159,92 +150,23 @@ fn text(response: &Response) -> String {
     }
 }
 
-/// A coordinator of the model with a virtual clock. Each append is replicated at once.
-struct Host<'c> {
-    config: &'c Config,
-    group: Group,
-    log: Vec<Entry>,
-    /// In the order in which they were set.
-    timers: Vec<(Timer, Instant)>,
-    now: Instant,
-    responses: Vec<(usize, Response)>,
-}
-
-impl<'c> Host<'c> {
-    fn new(config: &'c Config) -> Self {
-        Self {
-            config,
-            group: Group::default(),
-            log: Vec::new(),
-            timers: Vec::new(),
-            now: Instant::ZERO,
-            responses: Vec::new(),
-        }
-    }
-
-    fn context(&self) -> Context<'c> {
-        Context {
-            config: self.config,
-            now: self.now,
-            partition_count: &|topic| {
-                TOPICS
-                    .iter()
-                    .find(|(name, _)| *name == topic)
-                    .map_or(0, |(_, count)| *count)
-            },
-        }
-    }
-
-    /// Returns the responses that a step causes, each with the step of its request.
-    fn play(&mut self, at: usize, step: &Step) -> Vec<(usize, Response)> {
-        match step {
-            Step::Request(request) => self.handle(Input::Request(RequestId(at as u64), (**request).clone())),
-            Step::Wait(span) => {
-                let end = self.now + *span;
-                let next = |timers: &[(Timer, Instant)]| (0..timers.len()).min_by_key(|at| timers[*at].1);
-                while let Some(due) = next(&self.timers).filter(|at| self.timers[*at].1 <= end) {
-                    let (timer, time) = self.timers.remove(due);
-                    self.now = time;
-                    self.handle(Input::Fired(timer));
-                }
-                self.now = end;
-            }
-            Step::Failover => {
-                self.handle(Input::Resigned);
-                self.timers.clear();
-                let (group, effects) = Group::load(&self.log, &self.context());
-                self.group = group;
-                self.perform(effects);
-            }
-        }
-        std::mem::take(&mut self.responses)
-    }
-
-    fn handle(&mut self, input: Input) {
-        let effects = self.group.handle(input, &self.context());
-        self.perform(effects);
-    }
-
-    fn perform(&mut self, effects: Vec<Effect>) {
-        let mut effects = VecDeque::from(effects);
-        while let Some(effect) = effects.pop_front() {
-            match effect {
-                Effect::Respond(id, response) => self.responses.push((id.0 as usize, response)),
-                Effect::SetTimer(timer, span) => {
-                    self.timers.retain(|(other, _)| *other != timer);
-                    self.timers.push((timer, self.now + span));
-                }
-                Effect::CancelTimer(timer) => self.timers.retain(|(other, _)| *other != timer),
-                Effect::Append(entries) => {
-                    self.log.extend(entries);
-                    effects.extend(self.group.handle(Input::Appended, &self.context()));
-                }
-            }
-        }
-    }
-}
-
 impl Step {
+    /// Returns true if a member gives up its earlier request with this step, because it repeats the request or leaves.
+    ///
+    /// Such a member has closed its connection. The model sends an error into it, and Kafka sends nothing.
+    fn abandons(&self, earlier: &[Self], request: usize) -> bool {
+        let (Self::Request(new), Some(Self::Request(old))) = (self, earlier.get(request)) else {
+            return false;
+        };
+        match (&**old, &**new) {
+            (Request::Join(old), Request::Join(new)) => old.client == new.client && !new.member.is_empty(),
+            (Request::Sync(old), Request::Sync(SyncGroup { sender, .. }) | Request::Leave(sender)) => {
+                old.sender.member == sender.member
+            }
+            _ => false,
+        }
+    }
+
     fn kind(&self) -> String {
         self.to_string().split(' ').next().unwrap_or_default().to_owned()
     }

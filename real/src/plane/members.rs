@@ -9,7 +9,7 @@ use models::coordinator::group::{
 use models::coordinator::{CoordinatorError, Partitions, TopicPartition};
 use sim_core::{Purpose, Span, Stream};
 
-use super::groups::{Step, TOPICS};
+use super::host::{Step, TOPICS};
 use super::{id_in_bucket, listed};
 
 /// Waits in milliseconds, around the initial delay and the timeouts. They are odd, so that few timers are due at once.

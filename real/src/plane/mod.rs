@@ -9,12 +9,13 @@
 //! | [`controller`], `snapshot`, `request` | each step of the controller in a run, against `ReplicationControlManager` |
 //! | `known` | the causes of known differences |
 //! | [`worlds`] | random clusters with faults and commands of operators |
-//! | [`groups`], `members` | random histories of a group, against `GroupMetadataManager` and `OffsetMetadataManager` |
+//! | [`groups`], `host`, `members` | random histories of a group, against `GroupMetadataManager` and `OffsetMetadataManager` |
 //! | [`assignors`] | random subscriptions, against the assignors of the Java consumer |
 
 pub mod assignors;
 pub mod controller;
 pub mod groups;
+mod host;
 mod known;
 mod members;
 mod process;

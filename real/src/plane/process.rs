@@ -32,6 +32,7 @@ fn program(part: Part) -> (&'static str, &'static [(&'static str, &'static str)]
                 "Json.java",
                 "Draws.java",
                 "Shard.java",
+                "Sorted.java",
                 "Groups.java"
             ),
         ),

@@ -157,6 +157,10 @@ impl Step<'_> {
                 partition,
                 directory,
             } => {
+                // Only the model's broker repeats a report.
+                if self.before.cluster.is_placed(*partition, id) {
+                    return None;
+                }
                 let (topic, partition) = self.named(*partition);
                 Request::AssignDirectory {
                     broker,

@@ -1,4 +1,4 @@
-//! The model against stored responses of Kafka 4.4.0. With `RECORD_KAFKA=4.4.0` and a JDK, these tests store them again.
+//! The model against stored responses of Kafka. With `RECORD_KAFKA=1` and a JDK, these tests store them again.
 
 use std::collections::BTreeMap;
 use std::hash::BuildHasher;
@@ -8,14 +8,18 @@ use models::config::Pace;
 use models::coordinator::group::{
     Client, ConsumerHeartbeat, Join, Metadata, Protocol, Request, Sender, Subscription, SyncGroup,
 };
+use models::decisions::partition_change::PartitionChangeBuilder;
 use models::message::Command;
+use models::metadata::{Assignment, PartitionState, Recovery};
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node};
+use models::terms::{Brokers, Election, LeaderEpoch, PartitionEpoch};
 use real::plane::groups::{Histories, Step};
 use real::plane::{Part, Plane, Processes, assignors, controller, worlds};
 use real::{Error, Kafka};
 use scenarios::build::{Built, build, names};
 use scenarios::scenario::load::load;
+use scenarios::trace::TraceFile;
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
 
@@ -28,9 +32,13 @@ struct Recorded {
 
 impl Recorded {
     fn named(name: &str) -> Self {
+        Self::of("4.4.0", name)
+    }
+
+    fn of(version: &str, name: &str) -> Self {
         let file = PathBuf::from(format!("{}/tests/responses/{name}.tsv", env!("CARGO_MANIFEST_DIR")));
-        let version = std::env::var("RECORD_KAFKA").ok();
-        let kafka = version.map(|version| Processes::of(Kafka::find(&version, &mut |_| {}).unwrap()).unwrap());
+        let version = std::env::var_os("RECORD_KAFKA").map(|_| version);
+        let kafka = version.map(|version| Processes::of(Kafka::find(version, &mut |_| {}).unwrap()).unwrap());
         let text = if kafka.is_some() {
             String::new()
         } else {
@@ -134,6 +142,58 @@ fn new_partitions_need_as_many_replicas_as_the_first_one_has_now() {
 }
 
 #[test]
+fn the_controller_agrees_in_the_rare_steps_of_stored_traces() {
+    for (name, version) in [("report-ends-reassignment", "4.4.0"), ("registration-elects", "4.0.0")] {
+        let path = format!("{}/tests/traces/{name}.trace.ron", env!("CARGO_MANIFEST_DIR"));
+        let trace = TraceFile::parse(name, &std::fs::read_to_string(path).unwrap()).unwrap();
+        let built = trace.built().unwrap();
+        let runs = controller::Runs::of(&built.config).unwrap();
+        let compared = runs
+            .compare(&mut Recorded::of(version, name), &trace.decisions())
+            .unwrap();
+        assert!(compared.decisions > 1, "{name}");
+        assert_eq!(compared.differences, [], "{name}");
+    }
+}
+
+#[test]
+fn since_4_2_a_leader_that_leaves_an_isr_behind_is_the_last_known_one() {
+    let ids = |ids: &[u32]| ids.iter().copied().map(BrokerId).collect::<Brokers>();
+    for (preset, expected) in [("kraft-4.2", Some(ids(&[1]))), ("kraft-4.1", None)] {
+        let built = cluster(preset, "");
+        let state = PartitionState {
+            replicas: ids(&[2, 1]),
+            adding: ids(&[2]),
+            removing: ids(&[1]),
+            isr: ids(&[1]),
+            elr: ids(&[]),
+            last_known_elr: ids(&[]),
+            leader: Some(BrokerId(1)),
+            recovery: Recovery::Recovered,
+            leader_epoch: LeaderEpoch(0),
+            partition_epoch: PartitionEpoch(0),
+        };
+        let builder = PartitionChangeBuilder {
+            state: &state,
+            features: built.config.controller_rules(),
+            acceptable: &|id| id == BrokerId(1),
+            target_isr: ids(&[1, 2]),
+            assignment: Assignment::of(&state),
+            unclean_shutdown: &[],
+            election: Election::Online,
+            min_isr: 1,
+            recovery: None,
+        };
+        let (change, _) = builder.build();
+        assert_eq!(
+            (change.leader, change.last_known_elr),
+            (Some(None), expected),
+            "{preset}"
+        );
+    }
+}
+
+#[test]
 fn all_random_clusters_are_valid() {
     for seed in 0..40 {
         let built = build(&worlds::world(seed, "kraft-4.4"), Some(Pace::Free)).unwrap();
@@ -213,6 +273,36 @@ fn a_static_member_cannot_repeat_its_first_heartbeat() {
     // Up to 4.2, the first epoch is one less.
     let (_, difference) = &Histories::of((4, 2)).compare(&mut kafka, &steps).unwrap().differences[0];
     assert_eq!(difference.kind, "ConsumerGroupHeartbeat: epoch");
+}
+
+/// Returns the kinds of the differences in the random histories of these seeds.
+fn kinds(kafka: &mut Recorded, release: (u32, u32), seeds: &[u64]) -> Vec<String> {
+    let histories = Histories::of(release);
+    let compare = |seed: &u64| histories.compare(kafka, &histories.history(*seed)).unwrap().differences;
+    seeds.iter().flat_map(compare).map(|(_, one)| one.kind).collect()
+}
+
+#[test]
+fn groups_respond_as_those_of_their_release() {
+    // The uniform assignor, epochs during a revocation, repeated requests, older epochs in commits, missing and new groups,
+    // and classic members of consumer groups.
+    let seeds = [0, 3, 8, 28, 48, 96, 104, 139, 153, 158, 183, 360].map(|seed| 500_000 + seed);
+    let (mut new, mut old) = (Recorded::named("histories"), Recorded::of("4.0.0", "histories-4.0"));
+    let is_new = |kind: &&String| !kind.ends_with("UNKNOWN_SERVER_ERROR");
+    assert_eq!(kinds(&mut new, (4, 4), &seeds).iter().find(is_new), None);
+    assert_eq!(kinds(&mut old, (4, 0), &seeds[..5]).iter().find(is_new), None);
+}
+
+#[test]
+fn a_difference_after_a_defect_of_kafka_is_named_after_it() {
+    assert_eq!(
+        kinds(&mut Recorded::named("defects"), (4, 4), &[500_025, 500_186, 500_468]),
+        [
+            "a refused JoinGroup to an empty consumer group",
+            "the SyncGroup of a replaced member",
+            "a timer from before a downgrade"
+        ]
+    );
 }
 
 #[test]

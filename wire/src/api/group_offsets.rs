@@ -51,7 +51,11 @@ pub(super) fn offered(
     Ok((partition, committed))
 }
 
-pub(super) fn commit(call: &mut Call<'_>, _: &Header, request: OffsetCommitRequest) -> Reply<OffsetCommitResponse> {
+pub(super) fn commit(
+    call: &mut Call<'_>,
+    header: &Header,
+    request: OffsetCommitRequest,
+) -> Reply<OffsetCommitResponse> {
     let (mut offsets, mut topics) = (Vec::new(), Vec::new());
     for topic in &request.topics {
         let rows = topic.partitions.iter().map(|one| {
@@ -87,11 +91,18 @@ pub(super) fn commit(call: &mut Call<'_>, _: &Header, request: OffsetCommitReque
         producer: None,
         offsets,
     };
+    let version = header.version;
     call.ask_group(&request.group_id, Request::Commit(commit), move |_, answer| {
         let mut response = response.clone();
+        let error = match *answer.as_ref().err().unwrap_or(&0) {
+            code if code == ResponseError::GroupIdNotFound.code() && version < 9 => {
+                ResponseError::IllegalGeneration.code()
+            }
+            code => code,
+        };
         let rows = response.topics.iter_mut().flat_map(|topic| &mut topic.partitions);
         rows.filter(|row| row.error_code == 0)
-            .for_each(|row| row.error_code = *answer.as_ref().err().unwrap_or(&0));
+            .for_each(|row| row.error_code = error);
         response
     })
 }

@@ -68,13 +68,14 @@ pub fn on_register(
     }
     if !same_life {
         let mut batch = Batch::new();
-        let unclean = cx.config().controller_rules().unclean_shutdown() == UncleanShutdown::LeavesElr
+        let handles_shutdown = cx.config().controller_rules().unclean_shutdown() == UncleanShutdown::LeavesElr;
+        let unclean = handles_shutdown
             && cx.config().controller_rules().elr().is_on()
             && known.is_some_and(|known| previous != Some(known.epoch));
-        // A fenced broker already left its ISRs. Kafka: `ClusterControlManager.registerBroker`.
+        // Without ELR, a fenced broker can still be the last member of an ISR. Kafka: `handleBrokerShutdown`.
         if unclean {
             at.leave_all(cx, &mut batch, id, Leaving::Unclean);
-        } else if known.is_some_and(|known| known.state != BrokerState::Fenced) {
+        } else if known.is_some_and(|known| handles_shutdown || known.state != BrokerState::Fenced) {
             at.leave_all(cx, &mut batch, id, Leaving::Fenced);
         }
         batch.log.push(LogRecord::RegisterBroker(id, epoch));
@@ -136,8 +137,8 @@ pub fn on_alter_partition(mut at: ControllerSide<'_>, cx: &mut Context<'_>, from
 
 /// Records the log directory of a replica, as its broker reports it. Kafka: `ReplicationControlManager.handleAssignReplicasToDirs`.
 ///
-/// Triggers no election for a partition without a leader, because eligibility is still checked with the old directory. The next broker to
-/// be unfenced triggers it.
+/// The change can elect a leader or complete a reassignment. It still sees the old directory, so the replica itself leads only after a
+/// later change. A repeated report is ignored: the model's broker reports with all new metadata, and Kafka's does so once.
 pub fn on_assign(
     mut at: ControllerSide<'_>,
     cx: &mut Context<'_>,
@@ -153,25 +154,22 @@ pub fn on_assign(
     let Some(state) = cluster
         .partition(partition)
         .filter(|_| known && !cluster.is_placed(partition, id))
+        .cloned()
     else {
         return;
     };
-    // Kafka up to 4.2 does not enable the ELR feature in this `PartitionChangeBuilder`, so it writes an empty ELR.
-    let rules = cx.config().controller_rules();
-    let forgets = !state.elr.is_empty() && !rules.elr_kept_by_report().is_on();
-    let change = PartitionChange {
-        elr: forgets.then(Brokers::new),
-        ..PartitionChange::default()
+    let aim = Aim {
+        election: Some(Election::Online),
+        // Kafka up to 4.2 does not enable the ELR feature in this `PartitionChangeBuilder`.
+        forgets_elr: !cx.config().controller_rules().elr_kept_by_report().is_on(),
+        ..Aim::default()
     };
-    let next = change.merged(state);
     let mut batch = Batch::new();
-    if forgets {
-        announce_decision(cx, partition, &next, Decision::default());
-        batch.log.push(LogRecord::PartitionChange(partition, change));
-    } else {
+    let change = at.change(cx, &mut batch, partition, aim);
+    if change.is_empty() {
         batch.log.push(LogRecord::Directories(partition, id));
+        at.put(&mut batch, Record::Partition(partition, change.merged(&state)));
     }
-    at.put(&mut batch, Record::Partition(partition, next));
     at.put(&mut batch, Record::Placed(partition, id));
     at.commit(cx, batch, None);
 }
@@ -222,6 +220,8 @@ pub(super) struct Aim {
     pub(super) assignment: Option<Assignment>,
     /// How the leader is chosen if a cancelled reassignment leaves no replica in sync.
     pub(super) choice: Choice,
+    /// Whether the change empties the ELR, and ignores the last known leader.
+    pub(super) forgets_elr: bool,
 }
 
 impl ControllerSide<'_> {
@@ -389,8 +389,12 @@ impl ControllerSide<'_> {
         let acceptable = |id: BrokerId| Some(id) != aim.gone && cluster.is_active(id) && placed(id);
         let proposed = aim.isr.iter().flatten().copied();
         let admitted: Brokers = proposed.filter(|id| !state.isr.contains(id)).collect();
+        let without_last_known = aim.forgets_elr.then(|| PartitionState {
+            last_known_elr: Brokers::new(),
+            ..state.clone()
+        });
         let change = PartitionChangeBuilder {
-            state: &state,
+            state: without_last_known.as_ref().unwrap_or(&state),
             features,
             acceptable: &acceptable,
             target_isr: aim.isr.unwrap_or_else(|| state.isr.clone()),
@@ -403,7 +407,10 @@ impl ControllerSide<'_> {
             recovery: aim.recovery,
         };
         let begun = (change.assignment.clone(), change.target_isr.clone());
-        let (change, choice) = change.build();
+        let (mut change, choice) = change.build();
+        if aim.forgets_elr {
+            (change.elr, change.last_known_elr) = ((!state.elr.is_empty()).then(Brokers::new), None);
+        }
         if !change.is_empty() {
             let next = change.merged(&state);
             let decision = Decision {

@@ -1,6 +1,8 @@
-//! The settings of a group coordinator, and the rules that differ between releases.
+//! The settings of a group coordinator.
 
 use sim_core::Span;
+
+use super::release::Release;
 
 /// The settings of a group coordinator. The default is that of Kafka 4.4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,8 +19,7 @@ pub struct Config {
     pub consumer_heartbeat: Span,
     /// `group.consumer.migration.policy`
     pub migration: Migration,
-    /// The epoch of a consumer group before its first member joins: 0 up to 4.2, then 1.
-    pub first_epoch: i32,
+    pub release: Release,
     /// `offsets.retention.minutes`
     pub retention: Span,
     pub expiry: Expiry,
@@ -34,7 +35,7 @@ impl Default for Config {
             consumer_session: Span::from_s(45),
             consumer_heartbeat: Span::from_s(5),
             migration: Migration::Bidirectional,
-            first_epoch: 1,
+            release: Release::LATEST,
             retention: Span::from_s(7 * 24 * 3_600),
             expiry: Expiry::Unused,
             safeguards: Safeguards {

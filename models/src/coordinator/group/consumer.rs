@@ -1,16 +1,16 @@
 //! The consumer protocol (KIP-848): the coordinator computes a target, and each member moves to it with its heartbeats.
 //!
-//! Kafka: `GroupMetadataManager.consumerGroupHeartbeat`, `CurrentAssignmentBuilder`.
+//! Kafka: `GroupMetadataManager.consumerGroupHeartbeat`.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
 
-use super::assignor::{Assignor, Library, Subscriber};
+use super::assignor::{Assignor, Subscriber};
 use super::effect::{Handled, Outbox, Timer};
 use super::message::{ConsumerHeartbeat, Reconciled, Response, STATIC_LEAVE_EPOCH};
 use super::state::{ConsumerGroup, ConsumerMember, Entry, Group, Membership, Progress};
 use crate::coordinator::error::CoordinatorError;
-use crate::coordinator::terms::{PartitionCounts, Partitions, RequestId, TopicPartition};
+use crate::coordinator::terms::{PartitionCounts, RequestId};
 
 impl ConsumerHeartbeat {
     /// Kafka: `throwIfConsumerGroupHeartbeatRequestIsInvalid`.
@@ -53,6 +53,8 @@ impl Group {
             let member = group.members.entry(leave.member.clone()).or_default();
             member.epoch = STATIC_LEAVE_EPOCH;
             member.revoking.clear();
+            member.since = member.assigned.iter().map(|partition| (partition.clone(), 0)).collect();
+            out.cancel(Timer::Rebalance(leave.member.clone()));
             group.store(out);
         } else {
             self.fence(&leave.member, out);
@@ -72,10 +74,10 @@ impl Group {
         let Membership::Consumer(group) = &mut self.membership else {
             return;
         };
-        let Some(member) = group.take(id, out) else { return };
-        if member.classic.is_none()
-            && let Some(mut classic) = group.downgrade(out)
-        {
+        if group.take(id, out).is_none() {
+            return;
+        }
+        if let Some(mut classic) = group.downgrade(None, out) {
             classic.rebalance(out);
             self.membership = Membership::Classic(classic);
             return;
@@ -87,36 +89,39 @@ impl Group {
 }
 
 impl ConsumerGroup {
+    /// Returns the sender of a heartbeat, or `None` if it joins.
+    fn sender(&self, beat: &ConsumerHeartbeat, out: &Outbox<'_>) -> Result<Option<&ConsumerMember>, CoordinatorError> {
+        let instance = beat.client.instance.as_ref();
+        if beat.epoch == 0 {
+            let holder = instance.and_then(|instance| self.static_member(instance));
+            // Kafka also refuses the holder itself, if it repeats its first heartbeat.
+            if holder.is_some_and(|(_, member)| member.classic.is_none() && member.epoch != STATIC_LEAVE_EPOCH) {
+                return Err(CoordinatorError::UnreleasedInstanceId);
+            }
+            if instance.is_some() || out.context.config.release.readmits || !self.members.contains_key(&beat.member) {
+                return Ok(None);
+            }
+        }
+        let member = self.member(&beat.member, instance)?;
+        // The response with the current epoch may be lost.
+        let is_repeated = beat.epoch < member.epoch
+            && beat.epoch == member.previous_epoch
+            && beat
+                .owned
+                .as_ref()
+                .is_some_and(|owned| owned.is_subset(&member.assigned));
+        match beat.epoch == member.epoch || is_repeated {
+            true => Ok(Some(member)),
+            false => Err(CoordinatorError::FencedMemberEpoch),
+        }
+    }
+
     pub(super) fn heartbeat(&mut self, request: RequestId, beat: ConsumerHeartbeat, out: &mut Outbox<'_>) -> Handled {
         let id = &beat.member;
-        let instance = beat.client.instance.as_ref();
-        let before = match beat.epoch {
-            0 => {
-                let holder = instance.and_then(|instance| self.static_member(instance));
-                // Kafka also refuses the holder itself, if it repeats its first heartbeat.
-                let is_held = |(_, member): (&String, &ConsumerMember)| {
-                    member.classic.is_none() && member.epoch != STATIC_LEAVE_EPOCH
-                };
-                if holder.is_some_and(is_held) {
-                    return Err(CoordinatorError::UnreleasedInstanceId);
-                }
-                self.admit(id, instance, out);
-                None
-            }
-            epoch => {
-                let member = self.member(id, instance)?;
-                // The response with the current epoch may be lost.
-                let is_repeated = epoch == member.previous_epoch
-                    && beat
-                        .owned
-                        .as_ref()
-                        .is_some_and(|owned| owned.is_subset(&member.assigned));
-                if epoch != member.epoch && !is_repeated {
-                    return Err(CoordinatorError::FencedMemberEpoch);
-                }
-                Some(member.clone())
-            }
-        };
+        let (before, assignor) = (self.sender(&beat, out)?.cloned(), self.assignor());
+        if before.is_none() {
+            self.admit(id, beat.client.instance.as_ref(), out);
+        }
         let member = self.members.entry(id.clone()).or_default();
         let has_new_topics = beat.topics.as_ref().is_some_and(|topics| *topics != member.topics);
         member.topics = beat.topics.clone().unwrap_or_else(|| member.topics.clone());
@@ -124,8 +129,9 @@ impl ConsumerGroup {
         member.rebalance = beat.rebalance.unwrap_or(member.rebalance);
         (member.client.id, member.client.host) = (beat.client.id.clone(), beat.client.host.clone());
         member.classic = None;
-        let is_retargeted = self.update_target(has_new_topics, out);
-        self.reconcile(id, beat.owned.as_ref(), out);
+        let has_new_assignor = out.context.config.release.follows_assignor && self.assignor() != assignor;
+        let is_retargeted = self.update_target(has_new_topics || has_new_assignor, out);
+        self.reconcile(id, beat.owned.as_ref(), has_new_topics, out);
         let member = &self.members[id];
         if is_retargeted || before.as_ref() != Some(member) {
             self.store(out);
@@ -156,9 +162,9 @@ impl ConsumerGroup {
     }
 
     /// Raises the epoch if subscriptions or topics have changed, and computes the target of the epoch. Returns true if the target is new.
-    pub(super) fn update_target(&mut self, has_new_topics: bool, out: &Outbox<'_>) -> bool {
+    pub(super) fn update_target(&mut self, has_changed: bool, out: &Outbox<'_>) -> bool {
         let topics = self.subscribed(out);
-        if has_new_topics || topics != self.topics {
+        if has_changed || topics != self.topics {
             self.topics = topics;
             self.epoch += 1;
         }
@@ -175,7 +181,9 @@ impl ConsumerGroup {
             (id.clone(), subscriber)
         };
         let subscribers: BTreeMap<String, Subscriber> = self.members.iter().map(subscriber).collect();
-        let mut targets = self.assignor().assign(Library::Java, &subscribers, &self.topics);
+        let mut targets = self
+            .assignor()
+            .target(out.context.config.release, &subscribers, &self.topics);
         for (id, member) in &mut self.members {
             member.target = targets.remove(id).unwrap_or_default();
         }
@@ -183,57 +191,10 @@ impl ConsumerGroup {
         true
     }
 
-    /// Moves a member one step towards its target. It revokes first, and then gets the partitions that no other member holds.
-    pub(super) fn reconcile(&mut self, id: &str, owned: Option<&Partitions>, out: &mut Outbox<'_>) {
-        let owns_any = |partitions: &Partitions| owned.is_none_or(|owned| !owned.is_disjoint(partitions));
-        let mut member = match self.members.get(id) {
-            Some(member) if member.progress == Progress::Unrevoked && owns_any(&member.revoking) => return,
-            Some(member) if !member.has_reached(self.target_epoch) => member.clone(),
-            Some(_) | None => return,
-        };
-        let revoking: Partitions = member.assigned.difference(&member.target).cloned().collect();
-        let epoch = if !revoking.is_empty() && owns_any(&revoking) {
-            let epoch = member.epoch + i32::from(member.progress == Progress::Unrevoked);
-            member.assigned.retain(|partition| !revoking.contains(partition));
-            (member.progress, member.revoking) = (Progress::Unrevoked, revoking);
-            epoch
-        } else {
-            let waits = out.context.config.safeguards.revocation;
-            let is_free = |partition: &&TopicPartition| {
-                !waits || member.assigned.contains(*partition) || !self.is_held(partition, id)
-            };
-            member.assigned = member.target.iter().filter(is_free).cloned().collect();
-            member.revoking.clear();
-            member.progress = match member.assigned == member.target {
-                true => Progress::Stable,
-                false => Progress::Unreleased,
-            };
-            self.target_epoch
-        };
-        if epoch != member.epoch {
-            (member.previous_epoch, member.epoch) = (member.epoch, epoch);
-        }
-        match member.progress {
-            _ if member.classic.is_some() => {}
-            Progress::Unrevoked => out.set(Timer::Rebalance(id.into()), member.rebalance),
-            Progress::Stable | Progress::Unreleased => out.cancel(Timer::Rebalance(id.into())),
-        }
-        self.members.insert(id.into(), member);
-    }
-
-    /// Returns true if a member other than `id` has the partition, or has not confirmed its revocation.
-    pub(super) fn is_held(&self, partition: &TopicPartition, id: &str) -> bool {
-        let mut others = self.members.iter().filter(|(other, _)| *other != id);
-        others.any(|(_, other)| other.assigned.contains(partition) || other.revoking.contains(partition))
-    }
-
+    /// Starts the timers of a new coordinator. Each member gets the session of the consumer protocol, until its next request.
     pub(super) fn start_timers(&self, out: &mut Outbox<'_>) {
         for (id, member) in &self.members {
-            let session = member.classic.as_ref().map(|(session, _)| *session);
-            out.set(
-                Timer::Session(id.clone()),
-                session.unwrap_or(out.context.config.consumer_session),
-            );
+            out.set(Timer::Session(id.clone()), out.context.config.consumer_session);
             if member.progress == Progress::Unrevoked {
                 out.set(Timer::Rebalance(id.clone()), member.rebalance);
             }
@@ -262,7 +223,7 @@ impl ConsumerGroup {
 
     fn take(&mut self, id: &str, out: &mut Outbox<'_>) -> Option<ConsumerMember> {
         out.cancel(Timer::Session(id.into()));
-        out.cancel(Timer::Rebalance(id.into()));
+        out.cancel_rebalance(id);
         self.members.remove(id)
     }
 

@@ -3,6 +3,8 @@
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 
+use sim_core::Span;
+
 use super::config::Migration;
 use super::effect::{Handled, Outbox, Timer};
 use super::message::{CONSUMER_TYPE, Join, Joined, Protocol, Response, Sender, SyncGroup};
@@ -18,7 +20,12 @@ impl ClassicGroup {
             Migration::Bidirectional | Migration::Upgrade
         );
         let convert = |(id, member): (&String, &ClassicMember)| {
-            let subscription = member.protocols.first()?.metadata.subscription.as_ref()?;
+            let selected = self.protocol.as_ref().and_then(|name| member.metadata(name));
+            let subscription = selected
+                .unwrap_or(&member.protocols.first()?.metadata)
+                .subscription
+                .as_ref()?;
+            let partitions = member.assignment.partitions.iter();
             let converted = ConsumerMember {
                 client: member.client.clone(),
                 epoch: self.generation,
@@ -26,6 +33,9 @@ impl ClassicGroup {
                 topics: subscription.topics.clone(),
                 rebalance: member.rebalance,
                 assigned: member.assignment.partitions.clone(),
+                since: partitions
+                    .map(|partition| (partition.clone(), self.generation))
+                    .collect(),
                 target: member.assignment.partitions.clone(),
                 classic: Some((member.session, member.protocols.clone())),
                 ..ConsumerMember::default()
@@ -45,7 +55,7 @@ impl ClassicGroup {
         for timer in [Timer::InitialDelay, Timer::Join, Timer::Sync] {
             out.cancel(timer);
         }
-        group.start_timers(out);
+        self.start_sessions(out);
         Ok(group)
     }
 }
@@ -81,8 +91,16 @@ impl Group {
         (member.client, member.topics) = (join.client, subscription.topics);
         (member.rebalance, member.owes_join) = (join.rebalance, false);
         member.classic = Some((join.session, join.protocols));
-        group.update_target(has_new_topics, out);
-        group.reconcile(id, Some(&subscription.owned), out);
+        let classic = replaces_upgraded.then(|| group.downgrade(Some(id), out)).flatten();
+        let release = out.context.config.release;
+        let is_stale = has_new_topics || release.follows_target_epoch && group.target_epoch < group.epoch;
+        let rebalances = classic.is_some() && release.rebalances_after_downgrade && is_stale;
+        if classic.is_none() || !release.rebalances_after_downgrade {
+            group.update_target(has_new_topics, out);
+        }
+        if !rebalances {
+            group.reconcile(id, Some(&subscription.owned), has_new_topics, out);
+        }
         let joined = Joined {
             member: id.clone(),
             generation: group.members[id].epoch,
@@ -90,12 +108,16 @@ impl Group {
             protocol,
             ..Joined::default()
         };
-        if replaces_upgraded && let Some(classic) = group.downgrade(out) {
+        if let Some(mut classic) = classic {
+            if rebalances {
+                classic.rebalance(out);
+            }
             self.membership = Membership::Classic(classic);
         } else {
             group.store(out);
+            out.cancel(Timer::MemberJoin(id.clone()));
             out.set(Timer::Session(id.clone()), join.session);
-            out.set(Timer::Rebalance(id.clone()), join.rebalance);
+            out.set(Timer::MemberSync(id.clone()), join.rebalance);
         }
         out.respond_when_replicated(request, Response::Joined(joined));
         Ok(())
@@ -105,8 +127,10 @@ impl Group {
 impl ConsumerGroup {
     /// Stores and returns the classic group with the same members, if all of them use the classic protocol.
     ///
-    /// Kafka: `GroupMetadataManager.convertToClassicGroup`.
-    pub(super) fn downgrade(&self, out: &mut Outbox<'_>) -> Option<ClassicGroup> {
+    /// A `joining` member leads only if it is alone. Kafka: `GroupMetadataManager.convertToClassicGroup`.
+    ///
+    /// Differs from Kafka: the rebalance timeouts of the members end. Kafka keeps them, which is a defect.
+    pub(super) fn downgrade(&self, joining: Option<&String>, out: &mut Outbox<'_>) -> Option<ClassicGroup> {
         if !matches!(
             out.context.config.migration,
             Migration::Bidirectional | Migration::Downgrade
@@ -129,14 +153,12 @@ impl ConsumerGroup {
             phase: Phase::Stable,
             generation: self.epoch,
             protocol_type: Some(CONSUMER_TYPE.into()),
-            leader: Some(self.members.keys().next()?.clone()),
+            leader: Some(self.members.keys().find(|id| Some(*id) != joining).or(joining)?.clone()),
             members: self.members.iter().map(convert).collect::<Option<_>>()?,
             ..ClassicGroup::default()
         };
         group.protocol = group.select_protocol();
-        self.members
-            .keys()
-            .for_each(|id| out.cancel(Timer::Rebalance(id.clone())));
+        self.members.keys().for_each(|id| out.cancel_rebalance(id));
         group.start_sessions(out);
         out.append([group.entry(None)].into(), None);
         Some(group)
@@ -144,29 +166,32 @@ impl ConsumerGroup {
 
     pub(super) fn classic_sync(&mut self, request: RequestId, sync: &SyncGroup, out: &mut Outbox<'_>) -> Handled {
         let id = &sync.sender.member;
-        let member = self.classic_member(&sync.sender, out)?;
+        let (member, session, protocols) = self.classic_member(&sync.sender)?;
+        if sync.protocol.is_some() && sync.protocol.as_ref() != protocols.first().map(|first| &first.name) {
+            return Err(CoordinatorError::InconsistentGroupProtocol);
+        }
         // A member that must revoke partitions gets its assignment, because only that shows it the partitions.
-        if self.epoch > member.epoch && member.progress != Progress::Unrevoked {
+        if self.is_behind(member, out) && member.progress != Progress::Unrevoked {
             return self.ask_to_join(id, out);
         }
         let assignment = member.assigned.clone().into();
-        if !member.owes_join {
-            out.cancel(Timer::Rebalance(id.clone()));
-        }
+        out.cancel(Timer::MemberSync(id.clone()));
+        out.set(Timer::Session(id.clone()), session);
         out.respond_when_replicated(request, Response::Synced(assignment));
         Ok(())
     }
 
     /// Asks a classic member to join again when it can move towards its target.
     pub(super) fn classic_heartbeat(&mut self, request: RequestId, sender: &Sender, out: &mut Outbox<'_>) -> Handled {
-        let member = self.classic_member(sender, out)?;
+        let (member, session, _) = self.classic_member(sender)?;
+        out.set(Timer::Session(sender.member.clone()), session);
         let mut missing = member.target.difference(&member.assigned);
         let can_move = match member.progress {
             Progress::Stable => false,
             Progress::Unrevoked => true,
             Progress::Unreleased => !missing.any(|partition| self.is_held(partition, &sender.member)),
         };
-        if member.epoch < self.epoch || can_move {
+        if self.is_behind(member, out) || can_move {
             return self.ask_to_join(&sender.member, out);
         }
         out.respond(request, Response::Done);
@@ -181,21 +206,27 @@ impl ConsumerGroup {
         self.member(id, sender.instance.as_ref()).map(|_| id.clone())
     }
 
-    /// Returns the sender of a classic request, and extends its session.
-    fn classic_member(&self, sender: &Sender, out: &mut Outbox<'_>) -> Result<&ConsumerMember, CoordinatorError> {
+    /// Returns the sender of a classic request, with its session timeout and its assignors.
+    fn classic_member(&self, sender: &Sender) -> Result<(&ConsumerMember, Span, &[Protocol]), CoordinatorError> {
         let member = self.member(&sender.member, sender.instance.as_ref())?;
-        let (session, _) = member.classic.as_ref().ok_or(CoordinatorError::UnknownMemberId)?;
+        let (session, protocols) = member.classic.as_ref().ok_or(CoordinatorError::UnknownMemberId)?;
         if sender.generation != member.epoch {
             return Err(CoordinatorError::IllegalGeneration);
         }
-        out.set(Timer::Session(sender.member.clone()), *session);
-        Ok(member)
+        Ok((member, *session, protocols))
+    }
+
+    fn is_behind(&self, member: &ConsumerMember, out: &Outbox<'_>) -> bool {
+        match out.context.config.release.follows_target_epoch {
+            true => member.epoch < self.target_epoch,
+            false => member.epoch < self.epoch,
+        }
     }
 
     fn ask_to_join(&mut self, id: &str, out: &mut Outbox<'_>) -> Handled {
         if let Some(member) = self.members.get_mut(id).filter(|member| !member.owes_join) {
             member.owes_join = true;
-            out.set(Timer::Rebalance(id.into()), member.rebalance);
+            out.set(Timer::MemberJoin(id.into()), member.rebalance);
         }
         Err(CoordinatorError::RebalanceInProgress)
     }

@@ -120,6 +120,9 @@ impl Group {
             Membership::Absent | Membership::Consumer(_) => {
                 let mut group = ClassicGroup::default();
                 group.join(id, join, out)?;
+                if config.release.stores_new_groups {
+                    out.append([ClassicGroup::default().entry(None)].into(), None);
+                }
                 self.membership = Membership::Classic(group);
                 Ok(())
             }
@@ -129,6 +132,7 @@ impl Group {
     /// Kafka: `GroupMetadataManager.getOrMaybeCreateConsumerGroup`. An empty classic group becomes a new consumer group.
     fn consumer_heartbeat(&mut self, id: RequestId, heartbeat: ConsumerHeartbeat, out: &mut Outbox<'_>) -> Handled {
         heartbeat.validate()?;
+        let first_epoch = i32::from(out.context.config.release.follows_target_epoch);
         let mut group = match &mut self.membership {
             Membership::Consumer(_) if heartbeat.epoch < 0 => return self.consumer_leave(id, heartbeat, out),
             Membership::Consumer(group) => return group.heartbeat(id, heartbeat, out),
@@ -137,8 +141,8 @@ impl Group {
             }
             Membership::Classic(classic) if classic.phase != Phase::Empty => classic.upgrade(out)?,
             Membership::Absent | Membership::Classic(_) => ConsumerGroup {
-                epoch: out.context.config.first_epoch,
-                target_epoch: out.context.config.first_epoch,
+                epoch: first_epoch,
+                target_epoch: first_epoch,
                 ..ConsumerGroup::default()
             },
         };
@@ -153,10 +157,16 @@ impl Group {
             (Membership::Classic(group), Timer::Join) => group.complete_join(out),
             (Membership::Classic(group), Timer::Sync) => group.expire_sync(out),
             (Membership::Classic(group), Timer::Session(member)) => group.expire_session(member, out),
-            (Membership::Consumer(_), Timer::Session(member) | Timer::Rebalance(member)) => self.fence(member, out),
+            (
+                Membership::Consumer(_),
+                Timer::Session(member)
+                | Timer::Rebalance(member)
+                | Timer::MemberJoin(member)
+                | Timer::MemberSync(member),
+            ) => self.fence(member, out),
             // The group has changed its type since the timer was set.
             (Membership::Absent, _)
-            | (Membership::Classic(_), Timer::Rebalance(_))
+            | (Membership::Classic(_), Timer::Rebalance(_) | Timer::MemberJoin(_) | Timer::MemberSync(_))
             | (Membership::Consumer(_), Timer::InitialDelay | Timer::Join | Timer::Sync) => {}
         }
     }

@@ -60,8 +60,12 @@ pub enum Timer {
     Sync,
     /// The session timeout of a member.
     Session(String),
-    /// The rebalance timeout of a member of a consumer group, for its revocation, `JoinGroup` or `SyncGroup`.
+    /// The rebalance timeout for the revocation by a member of a consumer group.
     Rebalance(String),
+    /// The rebalance timeout for the `JoinGroup` of a classic member of a consumer group.
+    MemberJoin(String),
+    /// The rebalance timeout for the `SyncGroup` of a classic member of a consumer group.
+    MemberSync(String),
 }
 
 /// The result of a request handler. An error is the response.
@@ -108,6 +112,13 @@ impl<'a> Outbox<'a> {
 
     pub(super) fn cancel(&mut self, timer: Timer) {
         self.effects.push(Effect::CancelTimer(timer));
+    }
+
+    /// Cancels the rebalance timeouts of a member of a consumer group.
+    pub(super) fn cancel_rebalance(&mut self, id: &str) {
+        for timer in [Timer::Rebalance, Timer::MemberJoin, Timer::MemberSync] {
+            self.cancel(timer(id.into()));
+        }
     }
 
     /// Appends entries as one batch, unless there are none.

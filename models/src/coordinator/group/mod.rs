@@ -4,10 +4,10 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `message`, `state`, `config` | requests and responses, the state with its log entries, settings |
+//! | `message`, `state`, `config`, `release` | requests and responses, the state with its log entries, settings, rules by release |
 //! | `effect`, `dispatch` | inputs and effects, and the handler for each input |
 //! | `join`, `classic` | the classic protocol |
-//! | `consumer`, `conversion` | the consumer protocol (KIP-848), and groups with members of both protocols |
+//! | `consumer`, `reconciliation`, `conversion` | the consumer protocol (KIP-848), and groups with members of both protocols |
 //! | `offsets` | commits, fetches, expiry and deletion |
 //! | [`assignor`] | divides partitions among members |
 //! | [`member`] | the client's side of both protocols |
@@ -38,6 +38,8 @@ mod join;
 pub mod member;
 mod message;
 mod offsets;
+mod reconciliation;
+mod release;
 mod state;
 
 pub use config::{Config, Expiry, Migration, Safeguards};
@@ -46,6 +48,7 @@ pub use message::{
     Assignment, CONSUMER_TYPE, Client, Commit, Committed, ConsumerHeartbeat, Fetched, Join, Joined, LEAVE_EPOCH,
     Metadata, Protocol, Reconciled, Request, Response, STATIC_LEAVE_EPOCH, Sender, Subscription, SyncGroup,
 };
+pub use release::Release;
 pub use state::{
     ClassicGroup, ClassicMember, ConsumerGroup, ConsumerMember, Entry, Group, Membership, Offsets, Phase, Progress,
 };

@@ -7,7 +7,7 @@ use sim_core::Instant;
 use super::config::{Config, Expiry};
 use super::effect::{Handled, Outbox};
 use super::message::{Commit, Committed, Response, Sender};
-use super::state::{ClassicGroup, Entry, Group, Membership, Offsets, Phase};
+use super::state::{ClassicGroup, ConsumerMember, Entry, Group, Membership, Offsets, Phase};
 use crate::coordinator::error::CoordinatorError;
 use crate::coordinator::terms::{Outcome, Partitions, RequestId, TopicPartition};
 
@@ -71,23 +71,45 @@ impl Offsets {
     }
 }
 
+impl ConsumerMember {
+    /// Returns true if the member has had all these partitions since an earlier epoch.
+    fn has_had(&self, partitions: &[&TopicPartition], epoch: i32) -> bool {
+        let is_kept = |partition: &&TopicPartition| self.since.get(*partition).is_some_and(|since| *since <= epoch);
+        epoch < self.epoch && partitions.iter().all(is_kept)
+    }
+}
+
 impl Group {
-    /// Returns the error that a commit outside a transaction gets from this sender.
+    /// Returns the error that this sender gets for a commit of a partition outside a transaction.
     ///
     /// # Errors
     /// If the sender is no member of the current generation, and the group has members.
-    pub fn accepts_commit(&self, sender: &Sender, config: &Config) -> Result<(), CoordinatorError> {
-        self.validate_commit(sender, false, config)
+    pub fn accepts_commit(
+        &self,
+        sender: &Sender,
+        partition: &TopicPartition,
+        config: &Config,
+    ) -> Result<(), CoordinatorError> {
+        self.validate_commit(sender, &[partition], false, config)
     }
 
     /// Kafka: `validateOffsetCommit` of `ClassicGroup` and `ConsumerGroup`.
-    fn validate_commit(&self, sender: &Sender, is_transactional: bool, config: &Config) -> Handled {
+    fn validate_commit(
+        &self,
+        sender: &Sender,
+        partitions: &[&TopicPartition],
+        is_transactional: bool,
+        config: &Config,
+    ) -> Handled {
         let is_empty = self.membership.phase().is_none_or(|phase| phase == Phase::Empty);
         let is_outside = *sender == Sender::default();
         if !config.safeguards.fencing || sender.generation < 0 && is_empty || is_outside && is_transactional {
             return Ok(());
         }
         match &self.membership {
+            Membership::Absent if config.release.reports_missing_groups && !is_transactional => {
+                Err(CoordinatorError::GroupIdNotFound)
+            }
             Membership::Absent => Err(CoordinatorError::IllegalGeneration),
             Membership::Classic(group) => {
                 group.validate_generation(sender)?;
@@ -98,6 +120,9 @@ impl Group {
             }
             Membership::Consumer(group) => match group.member(&sender.member, None)? {
                 member if member.epoch == sender.generation => Ok(()),
+                member if config.release.accepts_older_epochs && member.has_had(partitions, sender.generation) => {
+                    Ok(())
+                }
                 member if member.classic.is_some() || is_transactional => Err(CoordinatorError::IllegalGeneration),
                 _ => Err(CoordinatorError::StaleMemberEpoch),
             },
@@ -106,7 +131,8 @@ impl Group {
 
     pub(super) fn commit(&mut self, request: RequestId, commit: Commit, out: &mut Outbox<'_>) -> Handled {
         let (config, time) = (out.context.config, out.context.now);
-        self.validate_commit(&commit.sender, commit.producer.is_some(), config)?;
+        let partitions: Vec<&TopicPartition> = commit.offsets.iter().map(|(partition, _)| partition).collect();
+        self.validate_commit(&commit.sender, &partitions, commit.producer.is_some(), config)?;
         match &self.membership {
             Membership::Absent => self.membership = Membership::Classic(ClassicGroup::default()),
             Membership::Classic(group) if commit.producer.is_none() => group.extend_session(&commit.sender.member, out),

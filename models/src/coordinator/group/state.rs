@@ -119,6 +119,8 @@ pub struct ConsumerMember {
     pub assigned: Partitions,
     /// The partitions whose revocation it has not confirmed.
     pub revoking: Partitions,
+    /// The epoch at which it got each partition of `assigned` and `revoking`.
+    pub(super) since: BTreeMap<TopicPartition, i32>,
     pub target: Partitions,
     /// Session timeout and assignors of a member that uses the classic protocol.
     pub classic: Option<(Span, Vec<Protocol>)>,

@@ -79,7 +79,10 @@ impl<H: Host> Runtime<'_, H> {
                 Effect::SetTimer(timer @ (Timer::InitialDelay | Timer::Session(_)), _) => {
                     own.timers.insert(timer);
                 }
-                Effect::SetTimer(Timer::Join | Timer::Sync | Timer::Rebalance(_), _) => {}
+                Effect::SetTimer(
+                    Timer::Join | Timer::Sync | Timer::Rebalance(_) | Timer::MemberJoin(_) | Timer::MemberSync(_),
+                    _,
+                ) => {}
                 Effect::CancelTimer(timer) => {
                     own.timers.remove(&timer);
                     self.state.deadlines.remove(&Alarm::Group(name.clone(), timer));

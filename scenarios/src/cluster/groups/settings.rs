@@ -1,7 +1,7 @@
 //! The settings of consumers and of the group coordinator, with the defaults of each release.
 
 use models::coordinator::group::member::{Settings, Strategy};
-use models::coordinator::group::{Client, Config, Expiry, Migration};
+use models::coordinator::group::{Client, Config, Expiry, Migration, Release};
 use sim_core::Span;
 
 use crate::cluster::Cluster;
@@ -154,7 +154,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 Some("disabled") => Migration::Disabled,
                 _ => Migration::Bidirectional,
             },
-            first_epoch: i32::from(version >= (4, 3)),
+            release: Release::of(version),
             // KIP-186
             retention: retention.unwrap_or(since((2, 0), today.retention, 86_400)),
             expiry: if version >= (2, 1) { Expiry::Unused } else { Expiry::All },

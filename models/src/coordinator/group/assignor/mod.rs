@@ -15,6 +15,7 @@ pub use division::{Assignment, Library, Subscriber};
 
 use serde::{Deserialize, Serialize};
 
+use super::release::Release;
 use crate::coordinator::terms::PartitionCounts;
 use division::Division;
 
@@ -72,13 +73,33 @@ impl Assignor {
         members: &BTreeMap<String, Subscriber>,
         counts: &PartitionCounts,
     ) -> Assignment {
+        self.divide(library, Release::LATEST, members, counts)
+    }
+
+    /// Returns the target that a coordinator of this release computes.
+    pub fn target(
+        self,
+        release: Release,
+        members: &BTreeMap<String, Subscriber>,
+        counts: &PartitionCounts,
+    ) -> Assignment {
+        self.divide(Library::Java, release, members, counts)
+    }
+
+    fn divide(
+        self,
+        library: Library,
+        release: Release,
+        members: &BTreeMap<String, Subscriber>,
+        counts: &PartitionCounts,
+    ) -> Assignment {
         let mut division = Division::new(members, counts);
         match self {
             Self::Range => division.range(),
             Self::RoundRobin => division.round_robin(),
             Self::Sticky | Self::CooperativeSticky if division.has_equal_topics() => division.sticky(library),
             Self::Sticky | Self::CooperativeSticky => division.sticky_with_different_topics(),
-            Self::Uniform if division.has_equal_topics() => division.uniform(),
+            Self::Uniform if division.has_equal_topics() => division.uniform(release),
             Self::Uniform => division.uniform_with_different_topics(),
         }
         if self.is_cooperative() {

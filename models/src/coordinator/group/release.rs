@@ -1,0 +1,59 @@
+//! The rules of a group coordinator that differ between releases of Kafka.
+
+/// The rules that a release has. Each names the first such release, and the place in Kafka's source.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Release {
+    /// 4.0: the first `JoinGroup` writes the empty group to the log. Kafka: `classicGroupJoinToClassicGroup`.
+    pub stores_new_groups: bool,
+    /// 4.0: a commit of a member to a missing group gets `GROUP_ID_NOT_FOUND`. Kafka: `OffsetMetadataManager.validateOffsetCommit`.
+    pub reports_missing_groups: bool,
+    /// 4.1: members that have a surplus partition keep it. Before, the first members get one. Kafka: `UniformHomogeneousAssignmentBuilder`.
+    pub keeps_surplus: bool,
+    /// 4.2: a member keeps its epoch until it has revoked all that it must. Kafka: `CurrentAssignmentBuilder.build`.
+    pub keeps_epoch_while_revoking: bool,
+    /// 4.2: a member at once loses the partitions of topics that it no longer subscribes to. Kafka: `updateCurrentAssignment`.
+    pub revokes_unsubscribed: bool,
+    /// 4.2: a member gets a partition back in the step that confirms its revocation. Kafka: `computeNextAssignment`.
+    pub returns_revoked: bool,
+    /// 4.2: a known member may join again with epoch 0. Kafka: `throwIfConsumerGroupMemberEpochIsInvalid`.
+    pub readmits: bool,
+    /// 4.2: a static member with other topics that makes its group classic starts a rebalance. Kafka: `convertToClassicGroup`.
+    pub rebalances_after_downgrade: bool,
+    /// 4.3: a group acts on the epoch of its target, which may be behind its own. A new group starts at epoch 1.
+    pub follows_target_epoch: bool,
+    /// 4.3: a commit may have any epoch since the member got the partition. Kafka: `ConsumerGroup.createAssignmentEpochValidator`.
+    pub accepts_older_epochs: bool,
+    /// 4.4: another preferred assignor raises the epoch of the group. Kafka: `hasPreferredServerAssignorChanged`.
+    pub follows_assignor: bool,
+}
+
+impl Release {
+    /// The rules of 4.4.
+    pub const LATEST: Self = Self::of((4, 4));
+
+    /// The rules of 4.4 for a search. It omits the entry of a new group, which adds states and changes only error codes.
+    pub const SEARCHED: Self = Self {
+        stores_new_groups: false,
+        ..Self::LATEST
+    };
+
+    /// Returns the rules of a major and a minor version.
+    pub const fn of(version: (u32, u32)) -> Self {
+        const fn since(version: (u32, u32), minor: u32) -> bool {
+            version.0 > 4 || version.0 == 4 && version.1 >= minor
+        }
+        Self {
+            stores_new_groups: since(version, 0),
+            reports_missing_groups: since(version, 0),
+            keeps_surplus: since(version, 1),
+            keeps_epoch_while_revoking: since(version, 2),
+            revokes_unsubscribed: since(version, 2),
+            returns_revoked: since(version, 2),
+            readmits: since(version, 2),
+            rebalances_after_downgrade: since(version, 2),
+            follows_target_epoch: since(version, 3),
+            accepts_older_epochs: since(version, 3),
+            follows_assignor: since(version, 4),
+        }
+    }
+}
