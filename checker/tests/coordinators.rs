@@ -67,7 +67,7 @@ pub fn group(members: &[Protocol], records: u16, fault: Fault) -> Config {
     coordination.groups.push(group);
     for protocol in members {
         let (id, group, strategy) = (ClientId(config.clients.len() as u16), GroupIndex(0), protocol());
-        coordination.members.insert(id, MemberConfig { group, strategy });
+        coordination.members.insert(id, MemberConfig::new(group, strategy));
         let kind = ClientKind::Consumer(ConsumerConfig {
             partition: DATA,
             reset: Reset::Earliest,

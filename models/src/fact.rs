@@ -39,6 +39,20 @@ pub enum Progress {
     OffsetCommitted(GroupIndex, Partition, Offset),
     /// A producer commits its transaction with this number, from 0.
     Commit(u8, Ending),
+    /// A producer begins its transaction with this number, for the records of a poll.
+    Processing(u8, Polled),
+    /// A member with `read_committed` received this record.
+    ReadCommitted(RecordId),
+}
+
+/// The records that one poll has given a member.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct Polled {
+    pub partition: Partition,
+    /// The position of the member before the poll.
+    pub from: Offset,
+    /// Its position afterwards.
+    pub end: Offset,
 }
 
 /// The stage of a transaction's commit, as its producer sees it.
@@ -56,6 +70,10 @@ impl fmt::Display for Progress {
             Self::OffsetCommitted(group, partition, offset) => write!(f, "committed {partition} {offset} for {group}"),
             Self::Commit(number, Ending::Requested) => write!(f, "requested the commit of transaction {number}"),
             Self::Commit(number, Ending::Confirmed) => write!(f, "committed transaction {number}"),
+            Self::Processing(number, Polled { partition, from, end }) => {
+                write!(f, "began transaction {number} for {partition} from {from} to {end}")
+            }
+            Self::ReadCommitted(record) => write!(f, "took {record} for committed"),
         }
     }
 }

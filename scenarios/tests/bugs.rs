@@ -164,6 +164,12 @@ fn a_search_finds_the_bugs_of_transactions_and_producers_only_with_their_safegua
         "kafka-19999",
         "kafka-5494",
         "kip-848-revoke",
+        "kafka-9807",
+        "kafka-8483",
+        "kafka-9752",
+        "kafka-12890",
+        "kafka-14422",
+        "kafka-19367",
     ] {
         let bug = find(name);
         let small = Small::of(&bug).expect("its trace is valid");

@@ -51,12 +51,14 @@ pub(crate) fn application(config: &Config, own: &Application) -> String {
     match &own.job {
         Job::Member(subscriber) => member(config, subscriber),
         Job::Producer(numbering) => producer(numbering),
+        Job::Processor(own) => format!("{}; {}", member(config, &own.subscriber), producer(&own.numbering)),
     }
 }
 
 fn member(config: &Config, own: &Subscriber) -> String {
     let mut parts = vec![match (&own.member.stage, own.member.generation) {
         _ if !own.started => "not started".into(),
+        _ if own.has_stopped() => "stopped".into(),
         (Stage::Failed(error), _) => format!("failed with {error}"),
         (Stage::Joining, _) | (_, None) => "joining".into(),
         (Stage::Syncing(_) | Stage::Confirming | Stage::Stable, Some(generation)) => format!("generation {generation}"),
@@ -89,9 +91,11 @@ fn members(group: &Group) -> String {
 
 fn offsets(group: &Group) -> String {
     let each = group.offsets.committed.iter();
-    let each: Vec<String> = each
-        .map(|(partition, own)| format!("{partition}={}", own.offset))
-        .collect();
+    let committed = each.map(|(partition, own)| format!("{partition}={}", own.offset));
+    let pending = group.offsets.pending.values().flatten();
+    let pending =
+        pending.filter_map(|(partition, own)| Some(format!("{partition}={} (pending)", own.as_ref()?.offset)));
+    let each: Vec<String> = committed.chain(pending).collect();
     format!("[{}]", each.join(" "))
 }
 

@@ -87,6 +87,10 @@ fn note(tale: &Tale<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
         Fact::Progress(Progress::Commit(number, Ending::Confirmed)) => {
             Some(alone(format!("transaction {} is promised here", number + 1)))
         }
+        Fact::Progress(Progress::Processing(number, _)) => {
+            Some(alone(format!("transaction {} begins here", number + 1)))
+        }
+        Fact::Progress(Progress::ReadCommitted(_)) => None,
         Fact::Forgotten(..) | Fact::Progress(Progress::Commit(_, Ending::Requested)) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
         Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } => None,

@@ -95,6 +95,7 @@ impl Teller<'_, '_> {
                 format!("{me} exits before the quorum has another leader")
             }
             Timer::Leave => format!("{me} retries its controlled shutdown"),
+            Timer::Halt if self.hangs(node) => format!("{me} hangs, and sends only heartbeats from now on"),
             Timer::Halt => format!("{me} exits"),
             Timer::Exit(partition) => format!(
                 "{me} halts: its log{} is longer than its leader's, and it must not truncate it",

@@ -7,7 +7,8 @@ use models::Kafka;
 use models::config::Config;
 use models::coordinator::Outcome;
 use models::decisions::producers::decided;
-use models::fact::Ending;
+use models::fact::{Ending, Polled};
+use models::state::remarks::Commits;
 use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
@@ -80,10 +81,13 @@ impl Property<Kafka> for ExactlyOnce {
                 .filter(|(_, outcome)| *outcome == Outcome::Commit)
                 .map(|(record, _)| *record)
         };
-        for (record, _) in &decided {
+        for (record, outcome) in &decided {
             let own = transaction(config, *record);
             let ending = own.and_then(|own| at.ledger.commits().transactions.get(&own));
             let wrong = match (ending, visible().filter(|other| other == record).count()) {
+                (_, 0) if *outcome == Outcome::Abort && at.ledger.commits().read.contains(record) => {
+                    "was aborted, but a consumer has got it"
+                }
                 (Some(Ending::Confirmed), 0) => "was committed, but consumers do not get it",
                 (None, 1..) => "was not committed by its producer, but consumers get it",
                 (_, 2..) => "was written once, but consumers get it more than once",
@@ -95,8 +99,32 @@ impl Property<Kafka> for ExactlyOnce {
             let reason = format!("{record} in {} {wrong}", config.partition_name(at.partition));
             return Err(Failure::new(record.to_string(), reason));
         }
-        Ok(())
+        processed_once(config, at.ledger.commits(), visible())
     }
+}
+
+/// Fails if two committed transactions of one group have processed the same record.
+fn processed_once(config: &Config, commits: &Commits, visible: impl Iterator<Item = RecordId>) -> Result<(), Failure> {
+    let input = |record| {
+        let own = transaction(config, record)?;
+        Some((record, own, *commits.inputs.get(&own)?))
+    };
+    let results: Vec<(RecordId, (ClientId, u8), Polled)> = visible.filter_map(input).collect();
+    let group = |(client, _): &(ClientId, u8)| config.coordination().members[client].group;
+    for (at, (record, own, polled)) in results.iter().enumerate() {
+        let again = results[..at].iter().find(|(_, other, earlier)| {
+            let overlaps =
+                earlier.partition == polled.partition && earlier.from < polled.end && polled.from < earlier.end;
+            overlaps && other != own && group(other) == group(own)
+        });
+        if let Some((first, _, earlier)) = again {
+            let (offset, name) = (earlier.from.max(polled.from), config.partition_name(polled.partition));
+            let reason =
+                format!("consumers get {first} and {record}, which are both results of offset {offset} of {name}");
+            return Err(Failure::new(record.to_string(), reason));
+        }
+    }
+    Ok(())
 }
 
 /// Returns the producer of a record, and the number of its transaction.

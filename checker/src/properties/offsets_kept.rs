@@ -3,6 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
+use models::coordinator::group::Membership;
 use models::hosting::stored_group;
 use models::state::coordinator::Coordinator;
 use models::state::ledger::Ledger;
@@ -99,7 +100,18 @@ impl Property<Kafka> for OffsetsKept {
                 .filter(|loaded| is_current && !loaded.is_writing())
                 .unwrap_or(&stored);
             let name = config.topic_partition(*partition);
-            let found = known.offsets.committed.get(&name).map(|committed| committed.offset);
+            // `OffsetFetch` finds no offsets of a deleted group. The marker of a confirmed transaction may be on its way.
+            let committed = known
+                .offsets
+                .committed
+                .get(&name)
+                .filter(|_| known.membership != Membership::Absent);
+            let pending = known
+                .offsets
+                .pending
+                .values()
+                .filter_map(|offsets| offsets.get(&name)?.as_ref());
+            let found = pending.chain(committed).map(|committed| committed.offset).max();
             if found < Some(acked.0.into()) {
                 let (id, found) = (&group.name, found.map_or("none".into(), |offset| offset.to_string()));
                 let reason = format!(

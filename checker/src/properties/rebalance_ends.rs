@@ -2,8 +2,11 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
+use models::config::coordination::Stop;
+use models::coordinator::group::Phase;
 use models::coordinator::group::member::Stage;
 use models::state::slots::{Slot, Value};
+use models::terms::ids::GroupIndex;
 use sim_core::Failure;
 
 use super::About;
@@ -33,7 +36,7 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
 }
 
 /// Checks a quiescent world whose partitions accept writes: each partition that a running member subscribes to has an owner in its group.
-pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
+pub(crate) fn check_world(world: &World<'_>) -> Result<(), Failure> {
     let config = world.config();
     let (Some(quiet), Some(coordination)) = (Quiet::new(world), &config.coordination) else {
         return Ok(());
@@ -53,8 +56,18 @@ pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
             other => panic!("the slot of a client holds {other:?}"),
         });
     let running: Vec<_> = running.collect();
-    for (id, index, _) in &running {
+    let hangs = |index: &GroupIndex| {
+        let mut stopped = running
+            .iter()
+            .filter(|(_, own, state)| own == index && state.has_stopped());
+        stopped.any(|(id, ..)| coordination.members[id].stops == Some(Stop::Hang))
+    };
+    for (id, index, _) in running.iter().filter(|(.., state)| !state.has_stopped()) {
         let group = coordination.group(*index);
+        // A member that sends heartbeats keeps the partitions that a complete rebalance has given it.
+        if hangs(index) && is_stable(&quiet, *index) {
+            continue;
+        }
         let owners = || {
             running
                 .iter()
@@ -67,4 +80,15 @@ pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
         }
     }
     Ok(())
+}
+
+fn is_stable(quiet: &Quiet<'_, '_>, index: GroupIndex) -> bool {
+    let home = quiet.world().config().coordination().group(index).home;
+    let slot = quiet
+        .writable_leader(home)
+        .map(|leader| Slot::Coordinator(leader, home));
+    let Some(Value::Coordinator(own)) = slot.map(|slot| quiet.world().get(slot)) else {
+        return false;
+    };
+    own.groups.get(&index).and_then(|own| own.group.membership.phase()) == Some(Phase::Stable)
 }

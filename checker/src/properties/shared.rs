@@ -9,7 +9,7 @@ use models::consensus::raft;
 use models::decisions::partition_change::Choice;
 use models::metadata::{Cluster, PartitionState};
 use models::replication::{Leading, Replica, Role};
-use models::state::application::{Job, Subscriber};
+use models::state::application::Subscriber;
 use models::state::ledger::{Ledger, Promises};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
@@ -61,10 +61,7 @@ pub fn subscriber(client: &Client) -> Option<&Subscriber> {
     let Work::Application(own) = &client.work else {
         return None;
     };
-    match &own.job {
-        Job::Member(subscriber) => Some(subscriber),
-        Job::Producer(_) => None,
-    }
+    own.job.subscriber()
 }
 
 /// Returns the ledger in the value of its slot.

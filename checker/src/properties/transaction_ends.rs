@@ -2,7 +2,7 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::coordinator::txn::{Metadata, TransactionState};
+use models::coordinator::txn::{Metadata, Transaction, TransactionState};
 use models::decisions::producers::{last_stable_offset, states};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
@@ -36,7 +36,7 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
 }
 
 /// Checks a quiescent world whose coordinators and partitions accept writes. An ongoing transaction ends with its timeout.
-pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
+pub(crate) fn check_world(world: &World<'_>) -> Result<(), Failure> {
     Quiet::new(world)
         .and_then(|quiet| unfinished(&quiet))
         .map_or(Ok(()), Err)
@@ -45,7 +45,7 @@ pub(super) fn check_world(world: &World<'_>) -> Result<(), Failure> {
 fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
     let (world, config) = (quiet.world(), quiet.world().config());
     let coordination = config.coordination.as_ref()?;
-    let mut known: Vec<(&String, &Metadata)> = Vec::new();
+    let mut known: Vec<(&String, &Transaction)> = Vec::new();
     for home in config
         .all_partitions()
         .filter(|home| coordination.transactions_in(*home).next().is_some())
@@ -53,7 +53,7 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
         if let Value::Coordinator(own) = world.get(Slot::Coordinator(quiet.writable_leader(home)?, home)) {
             let each = own.transactions.iter();
             let name = |id| &coordination.transaction(id).name;
-            known.extend(each.filter_map(|(id, own)| Some((name(*id), own.transaction.metadata.as_ref()?))));
+            known.extend(each.map(|(id, own)| (name(*id), &own.transaction)));
         }
     }
     let written = config
@@ -66,24 +66,16 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
         ))
     });
     let logs: Vec<(Partition, &Value)> = logs.collect::<Option<_>>()?;
-    if let Some((id, own)) = known
-        .iter()
-        .find(|(_, own)| matches!(own.state, TransactionState::Prepared(_)))
-    {
-        let reason = format!(
-            "the transaction of {id} stays in {}: its markers are never complete",
-            own.state.name()
-        );
-        return Some(Failure::new((*id).clone(), reason));
+    if let Some(failure) = known.iter().find_map(|(id, own)| stuck(id, own)) {
+        return Some(failure);
     }
     logs.into_iter().find_map(|(partition, value)| {
         let (Value::Log(log), name) = (value, config.topic_partition(partition)) else {
             return None;
         };
         let has_owner = |id: i64| {
-            known
-                .iter()
-                .any(|(_, own)| own.producer.id == id && own.partitions.contains(&name))
+            let mut all = known.iter().filter_map(|(_, own)| own.metadata.as_ref());
+            all.any(|own| own.producer.id == id && own.partitions.contains(&name))
         };
         let mut producers = states(log.batches()).into_iter();
         producers.find(|(id, state)| state.entry.begins.is_some() && !has_owner(*id))?;
@@ -93,4 +85,17 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
         );
         Some(Failure::new(name.to_string(), reason))
     })
+}
+
+/// Returns the reason why no timeout and no request can end the state of a transactional id.
+fn stuck(id: &str, own: &Transaction) -> Option<Failure> {
+    let Metadata { state, producer, .. } = own.metadata.as_ref()?;
+    let why = match state {
+        TransactionState::Prepared(_) => "its markers are never complete",
+        TransactionState::Ongoing if producer.epoch == i16::MAX => "no producer epoch is left for its abort",
+        _ if own.is_pending() => "its next transition never ends, and each request gets CONCURRENT_TRANSACTIONS",
+        TransactionState::Empty | TransactionState::Ongoing | TransactionState::Complete(_) => return None,
+    };
+    let reason = format!("the transaction of {id} stays in {}: {why}", state.name());
+    Some(Failure::new(id.to_owned(), reason))
 }

@@ -4,6 +4,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use crate::Context;
+use crate::config::coordination::Stop;
 use crate::config::{ClientKind, Config, Reset};
 use crate::coordinator::CoordinatorError;
 use crate::coordinator::group::member::Stage;
@@ -11,8 +12,9 @@ use crate::coordinator::group::{Commit, Committed, Fetched, Request, Response};
 use crate::fact::{Fact, Progress};
 use crate::message::coordination::Call;
 use crate::message::{Msg, Visible};
+use crate::state::Slot;
 use crate::state::application::{Network, Position, Subscriber, Task};
-use crate::terms::{BrokerId, ClientId, Code, Offset, Partition};
+use crate::terms::{BrokerId, ClientId, Code, Mark, Offset, Partition};
 
 pub(super) fn may_poll(config: &Config, own: &Subscriber) -> bool {
     !own.started || is_ready(own) && !readable(config, own).is_empty()
@@ -20,6 +22,30 @@ pub(super) fn may_poll(config: &Config, own: &Subscriber) -> bool {
 
 pub(super) fn may_heartbeat(own: &Subscriber) -> bool {
     is_ready(own) && own.heartbeat_due
+}
+
+pub(super) fn may_stop(config: &Config, me: ClientId, own: &Subscriber, network: &Network) -> bool {
+    let is_running = own.started && !own.has_stopped();
+    match config.coordination().members[&me].stops {
+        Some(Stop::Exit) => is_running,
+        Some(Stop::Hang) => is_running && own.member.stage == Stage::Joining && network.asked.is_some(),
+        None => false,
+    }
+}
+
+/// Ends all work of the member. Its request in flight still arrives.
+pub(super) fn stop(own: &mut Subscriber, network: &mut Network, cx: &mut Context<'_>, me: ClientId) {
+    *own = Subscriber {
+        started: true,
+        task: Some(Task::Stopped),
+        ..Subscriber::default()
+    };
+    *network = Network::default();
+    let config = cx.config();
+    let home = config.coordination().home_of(me);
+    for broker in &config.placed(home).hosts {
+        cx.mark(Slot::Coordinator(*broker, home), Mark::Stopped(me));
+    }
 }
 
 /// The first poll joins the group. Later ones read one of the member's partitions.
@@ -39,7 +65,7 @@ pub(super) fn heartbeat(own: &mut Subscriber) {
 pub(super) fn send(own: &mut Subscriber, network: &mut Network, cx: &mut Context<'_>, me: ClientId) {
     let config = cx.config();
     own.task = own.task.or_else(|| next_task(own));
-    let Some(task) = own.task.filter(|_| network.asked.is_none()) else {
+    let Some(task) = own.task.filter(|_| network.asked.is_none() && !own.has_stopped()) else {
         return;
     };
     let Some((broker, current)) = network.leader(target(config, me, task)) else {
@@ -47,6 +73,7 @@ pub(super) fn send(own: &mut Subscriber, network: &mut Network, cx: &mut Context
     };
     let settings = config.member_settings(me);
     let request = match task {
+        Task::Stopped => return,
         Task::End(partition) => return network.ask(cx, broker, Msg::AskEnd { partition, current }),
         Task::Read(partition, from) => {
             let epoch = None;
@@ -60,7 +87,8 @@ pub(super) fn send(own: &mut Subscriber, network: &mut Network, cx: &mut Context
         }
         Task::Offsets => Request::Fetch {
             partitions: Some(own.member.owned.clone()),
-            require_stable: true,
+            require_stable: !config.coordination().is_processor(me)
+                || config.coordination().rules.stable_offsets.is_on(),
         },
         Task::Commit(partition, offset) => Request::Commit(Commit {
             sender: own.member.sender(&settings),
@@ -189,6 +217,11 @@ fn on_records(
                 end: visible.end,
                 shown: Offset::ZERO,
             });
+            if cx.config().coordination().reads_committed(me) {
+                for (_, record) in visible.records.iter().filter(|(_, record)| record.label().is_none()) {
+                    cx.announce(Fact::Progress(Progress::ReadCommitted(*record)));
+                }
+            }
             own.positions.insert(partition, Position::At(last.plus(1)));
             own.task = Some(Task::Commit(partition, last.plus(1)));
         }
@@ -239,16 +272,16 @@ fn follow_assignment(own: &mut Subscriber, config: &Config) {
 
 /// Returns the partition whose leader gets a request.
 fn target(config: &Config, me: ClientId, task: Task) -> Partition {
-    let coordination = config.coordination();
     match task {
         Task::End(partition) | Task::Read(partition, _) => partition,
-        Task::Membership | Task::Offsets | Task::Commit(..) => coordination.group(coordination.members[&me].group).home,
+        Task::Membership | Task::Offsets | Task::Commit(..) | Task::Stopped => config.coordination().home_of(me),
     }
 }
 
 fn reset(config: &Config, me: ClientId) -> Position {
+    // A processor has the default of Kafka Streams.
     let ClientKind::Consumer(consumer) = &config.clients[usize::from(me.0)].kind else {
-        panic!("a member is a consumer")
+        return Position::At(Offset::ZERO);
     };
     match consumer.reset {
         Reset::Earliest => Position::At(Offset::ZERO),

@@ -7,11 +7,13 @@
 //! | `network` | known leaders, and the request in flight |
 //! | `member` | joins, reads and commits |
 //! | `producer` | sequence numbers, retries and transactions |
+//! | `processor` | a member that commits its offsets in transactions |
 //! | `dispatch` | the handler for each input, and the actions of a client |
 
 mod dispatch;
 mod member;
 mod network;
+mod processor;
 mod producer;
 
 pub use dispatch::{next_command, on_input, timers};

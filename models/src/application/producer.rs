@@ -3,6 +3,7 @@
 //! Differs from Kafka: a batch has one record, and only the batches of a transaction reach `delivery.timeout.ms`.
 
 use alloc::boxed::Box;
+use alloc::vec::Vec;
 use core::mem;
 
 use sim_core::Span;
@@ -84,9 +85,10 @@ pub(super) fn send(own: &mut Numbering, network: &mut Network, cx: &mut Context<
     let Some(producer) = own.producer else { return };
     for at in 0..own.batches.len() {
         let batch = own.batches[at];
-        let mut earlier = own.batches[..at]
+        let mut earlier = own
+            .batches
             .iter()
-            .filter(|other| other.partition == batch.partition);
+            .filter(|other| other.partition == batch.partition && other.sequence < batch.sequence);
         let is_due = match batch.attempt {
             Attempt::New => earlier.all(|other| matches!(other.attempt, Attempt::Sent(..))),
             Attempt::Failed => earlier.next().is_none(),
@@ -149,7 +151,10 @@ pub(super) fn abandon(own: &mut Numbering, cx: &mut Context<'_>, code: Option<Co
 }
 
 fn on_acknowledged(own: &mut Numbering, cx: &mut Context<'_>, me: ClientId, at: usize, base: Offset) {
-    let batch = own.batches.remove(at);
+    let batch = match cx.config().coordination().rules.renumber_in_order.is_on() {
+        true => own.batches.remove(at),
+        false => remove_from_heap(&mut own.batches, at),
+    };
     cx.announce(Fact::Acked {
         partition: batch.partition,
         acks: Acks::All,
@@ -158,15 +163,52 @@ fn on_acknowledged(own: &mut Numbering, cx: &mut Context<'_>, me: ClientId, at: 
     });
     let sequences = own.sequences.entry(batch.partition).or_default();
     sequences.acked = sequences.acked.max(batch.sequence + 1);
-    if let Some(workload) = workload(cx.config(), me)
-        && own.taken == workload.records * (u32::from(own.ended) + 1)
-    {
-        let outcome = workload.ends[usize::from(own.ended)];
-        own.request = Some(TxnRequest::End(outcome));
-        if outcome == Outcome::Commit {
-            cx.announce(Fact::Progress(Progress::Commit(own.ended, Ending::Requested)));
-        }
+    if has_taken_all(cx.config(), me, own) && !cx.config().coordination().is_processor(me) {
+        end(own, cx, me);
     }
+}
+
+/// Returns true if the producer has taken the last record of its open transaction.
+pub(super) fn has_taken_all(config: &Config, me: ClientId, own: &Numbering) -> bool {
+    workload(config, me).is_some_and(|workload| own.taken == workload.records * (u32::from(own.ended) + 1))
+}
+
+/// Requests the end that the workload plans for the open transaction, and returns it.
+pub(super) fn end(own: &mut Numbering, cx: &mut Context<'_>, me: ClientId) -> Outcome {
+    let workload = workload(cx.config(), me).expect("only a transactional producer has transactions");
+    let outcome = workload.ends[usize::from(own.ended)];
+    own.request = Some(TxnRequest::End(outcome));
+    if outcome == Outcome::Commit {
+        cx.announce(Fact::Progress(Progress::Commit(own.ended, Ending::Requested)));
+    }
+    outcome
+}
+
+/// Removes a batch as Java's `PriorityQueue` does: the last batch of its partition takes its place, and sinks or rises.
+fn remove_from_heap(batches: &mut Vec<Unacked>, at: usize) -> Unacked {
+    let partition = batches[at].partition;
+    let mut heap: Vec<usize> = (0..batches.len())
+        .filter(|at| batches[*at].partition == partition)
+        .collect();
+    let last = heap.pop().expect("the partition has this batch");
+    batches.swap(at, last);
+    let removed = batches.remove(last);
+    let mut place = heap.partition_point(|own| *own < at);
+    while place < heap.len() {
+        let sequence = |place: &usize| batches[heap[*place]].sequence;
+        let children = (2 * place + 1..heap.len()).take(2);
+        let lower = children
+            .min_by_key(sequence)
+            .filter(|child| sequence(child) < sequence(&place));
+        let higher = place
+            .checked_sub(1)
+            .map(|own| own / 2)
+            .filter(|parent| sequence(parent) > sequence(&place));
+        let Some(next) = lower.or(higher) else { break };
+        batches.swap(heap[place], heap[next]);
+        place = next;
+    }
+    removed
 }
 
 /// Retries a batch, or aborts its transaction. Kafka: `TransactionManager.canRetry`.

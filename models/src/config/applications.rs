@@ -44,22 +44,29 @@ impl Config {
 
     /// Returns the partitions of the topic that a member subscribes to.
     pub fn subscribed(&self, member: ClientId) -> impl Iterator<Item = Partition> + '_ {
-        self.partitions_of(self.placed(self.target(member)).topic)
+        self.partitions_of(self.placed(self.source(member)).topic)
+    }
+
+    fn source(&self, member: ClientId) -> Partition {
+        let source = self.coordination().members[&member].source;
+        source.unwrap_or_else(|| self.target(member))
     }
 
     /// Returns the settings of a member. Its first `JoinGroup` needs no round trip for an id (KIP-394).
     pub fn member_settings(&self, member: ClientId) -> Settings {
+        let own = &self.coordination().members[&member];
         Settings {
             client: Client {
                 id: self.clients[usize::from(member.0)].name.clone(),
+                instance: own.instance.clone(),
                 ..Client::default()
             },
-            topics: [self.topic_of(self.target(member)).name.clone()].into(),
-            strategy: self.coordination().members[&member].strategy.clone(),
+            topics: [self.topic_of(self.source(member)).name.clone()].into(),
+            strategy: own.strategy.clone(),
             library: Library::Java,
             session: group::Config::default().session_min,
             rebalance: Span::default(),
-            join_version: 3,
+            join_version: if own.instance.is_some() { 9 } else { 3 },
         }
     }
 

@@ -23,6 +23,10 @@ pub struct Coordination {
     pub members: BTreeMap<ClientId, MemberConfig>,
     /// The producers that number their batches.
     pub producers: BTreeMap<ClientId, NumberingConfig>,
+    /// The epoch of the first producer of a transactional id, if earlier producers have used the lower ones.
+    pub first_epochs: BTreeMap<TransactionIndex, i16>,
+    /// Whether an idle transactional id may reach `transactional.id.expiration.ms`.
+    pub ids_expire: bool,
 }
 
 /// A `group.id` or a `transactional.id`.
@@ -40,6 +44,40 @@ pub struct MemberConfig {
     pub group: GroupIndex,
     /// Its protocol and assignors.
     pub strategy: Strategy,
+    /// `group.instance.id`
+    pub instance: Option<String>,
+    /// The version of its `JoinGroup`, if it is an old one.
+    pub join_version: Option<i16>,
+    /// `isolation.level=read_committed`
+    pub reads_committed: bool,
+    /// The way in which it may stop.
+    pub stops: Option<Stop>,
+    /// For a transactional producer that is a member, too: a partition of the topic that it reads.
+    pub source: Option<Partition>,
+}
+
+/// The way in which a member stops without leaving its group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stop {
+    /// Its process ends at any time.
+    Exit,
+    /// It sends only heartbeats after a `JoinGroup`.
+    Hang,
+}
+
+impl MemberConfig {
+    /// Returns a dynamic member that reads all records and never stops.
+    pub fn new(group: GroupIndex, strategy: Strategy) -> Self {
+        Self {
+            group,
+            strategy,
+            instance: None,
+            join_version: None,
+            reads_committed: false,
+            stops: None,
+            source: None,
+        }
+    }
 }
 
 /// An idempotent or transactional producer.
@@ -73,6 +111,8 @@ impl Coordination {
             transactions: Vec::new(),
             members: BTreeMap::new(),
             producers: BTreeMap::new(),
+            first_epochs: BTreeMap::new(),
+            ids_expire: false,
         }
     }
 
@@ -104,10 +144,27 @@ impl Coordination {
             .any(|own| own.home == partition)
     }
 
-    /// Returns true if a transactional producer writes to this partition.
+    /// Returns true if a client is a member that commits its offsets in transactions.
+    pub fn is_processor(&self, client: ClientId) -> bool {
+        self.members.contains_key(&client) && self.producers.contains_key(&client)
+    }
+
+    /// Returns true if a client is a member with `isolation.level=read_committed`.
+    pub fn reads_committed(&self, client: ClientId) -> bool {
+        self.members.get(&client).is_some_and(|own| own.reads_committed)
+    }
+
+    /// Returns the partition whose leader coordinates the group of a member.
+    pub fn home_of(&self, member: ClientId) -> Partition {
+        self.group(self.members[&member].group).home
+    }
+
+    /// Returns true if a transactional producer writes records or offsets to this partition.
     pub fn has_transactions(&self, partition: Partition) -> bool {
-        let mut producers = self.producers.values();
-        producers.any(|own| own.transactions.is_some() && own.partitions.contains(&partition))
+        self.producers.iter().any(|(client, own)| {
+            let has_offsets = self.is_processor(*client) && self.home_of(*client) == partition;
+            own.transactions.is_some() && own.partitions.contains(&partition) || has_offsets
+        })
     }
 
     /// Returns the settings of the group coordinators.
@@ -116,12 +173,15 @@ impl Coordination {
             expiry: match self.rules.offset_expiry {
                 OffsetExpiry::SinceCommit => group::Expiry::All,
                 OffsetExpiry::InRebalance => group::Expiry::UnusedOrUnknown,
+                OffsetExpiry::Loaded => group::Expiry::UnusedOrLoaded,
                 OffsetExpiry::Unused => group::Expiry::Unused,
             },
             safeguards: group::Safeguards {
                 fencing: self.rules.commit_fencing.is_on(),
                 revocation: self.rules.revoke_first.is_on(),
                 replicated_commits: self.rules.commit_replicated.is_on(),
+                new_member_session: self.rules.new_member_session.is_on(),
+                pending_keeps_group: self.rules.pending_keeps_group.is_on(),
             },
             release: group::Release::SEARCHED,
             ..group::Config::default()
@@ -130,8 +190,14 @@ impl Coordination {
 
     /// Returns the settings of the transaction coordinators.
     pub fn of_transactions(&self) -> txn::Config {
+        let bumps_twice = self.version() == txn::Version::Two && !self.rules.fence_bumps_once.is_on();
         txn::Config {
-            fence_epochs: self.rules.timeout_fences.is_on().into(),
+            fence_epochs: i16::from(self.rules.timeout_fences.is_on()) + i16::from(bumps_twice),
+            safeguards: txn::Safeguards {
+                storage_error_retried: self.rules.marker_storage_retry.is_on(),
+                failed_expiry_ends: self.rules.failed_expiry_ends.is_on(),
+                failed_fence_keeps_epoch: self.rules.failed_fence_keeps_epoch.is_on(),
+            },
             ..txn::Config::default()
         }
     }

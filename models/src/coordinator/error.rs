@@ -32,6 +32,7 @@ pub enum CoordinatorError {
     UnreleasedInstanceId = 111,
     UnsupportedAssignor = 112,
     StaleMemberEpoch = 113,
+    UnknownServerError = -1,
 }
 
 impl CoordinatorError {
@@ -68,6 +69,7 @@ impl CoordinatorError {
             Self::UnreleasedInstanceId => "UNRELEASED_INSTANCE_ID",
             Self::UnsupportedAssignor => "UNSUPPORTED_ASSIGNOR",
             Self::StaleMemberEpoch => "STALE_MEMBER_EPOCH",
+            Self::UnknownServerError => "UNKNOWN_SERVER_ERROR",
         }
     }
 }

@@ -35,6 +35,10 @@ pub fn states<'b>(batches: impl IntoIterator<Item = &'b Batch>) -> BTreeMap<i64,
                 state.entry.add_marker(marker.producer.epoch, coordinator.0.into());
                 state.marker = Some((batch.base, marker.producer.epoch));
             }
+            Some(Header::Offsets(_, _, producer)) => {
+                let entry = &mut states.entry(producer.id).or_default().entry;
+                entry.add_record(producer.epoch, 0, batch.base.0.into());
+            }
             Some(Header::Group(..) | Header::Transaction(..)) | None => {}
         }
     }
@@ -114,10 +118,26 @@ pub fn decided(batches: &[Batch], end: Offset) -> Vec<(RecordId, Outcome)> {
                 let ended = open.remove(&marker.producer.id).into_iter().flatten();
                 decided.extend(ended.map(|record| (record, marker.outcome)));
             }
-            Some(Header::Data(_) | Header::Group(..) | Header::Transaction(..)) | None => {}
+            Some(Header::Data(_) | Header::Group(..) | Header::Transaction(..) | Header::Offsets(..)) | None => {}
         }
     }
     decided
+}
+
+/// Returns the offsets of the records that a marker has aborted. Kafka: `TransactionIndex`.
+pub fn aborted(batches: &[Batch]) -> Vec<Offset> {
+    let is_aborted = |at: usize, id: i64| {
+        let end = batches[at..].iter().find_map(|later| match later.header.as_deref() {
+            Some(Header::Marker(marker, _)) if marker.producer.id == id => Some(marker.outcome),
+            Some(_) | None => None,
+        });
+        end == Some(Outcome::Abort)
+    };
+    let own = batches.iter().enumerate().filter(|(at, batch)| {
+        matches!(batch.header.as_deref(), Some(Header::Data(stamp)) if stamp.transactional && is_aborted(*at, stamp.producer.id))
+    });
+    own.flat_map(|(_, batch)| batch.offsets().map(|(offset, _)| offset))
+        .collect()
 }
 
 impl ProducerState {

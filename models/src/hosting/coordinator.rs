@@ -2,12 +2,13 @@
 
 use alloc::vec::Vec;
 
-use super::side::{CoordinatorSide, Cost, InSlots};
-use super::{groups, transactions};
+use super::side::{CoordinatorSide, Cost};
+use super::{groups, loading, offsets, transactions};
 use crate::Context;
 use crate::config::Config;
 use crate::coordinator::txn;
 use crate::message::coordination::Call;
+use crate::rules::coordination::Loading;
 use crate::state::coordinator::{Caller, Coordinator, Delivery};
 use crate::terms::{BrokerId, CoordinatorTimer, Node};
 
@@ -24,23 +25,29 @@ pub fn on_call(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, from: Node, ca
         (Node::Client(client), Call::Transaction(id, turn, request)) => {
             transactions::on_request(own, *id, Caller::Client(client, *turn), request.clone());
         }
+        (Node::Client(client), Call::CommitInTransaction(group, turn, producer, commit)) => {
+            offsets::on_commit(own, *group, (client, *turn), (*producer, commit.clone()));
+        }
+        (Node::Broker(peer), Call::Verified(question, result)) => offsets::on_verified(own, (peer, *question), *result),
         (Node::Broker(leader), Call::Verify(batch)) => transactions::on_verify(own, leader, *batch),
         (Node::Broker(leader), Call::Marked(marking, result)) => {
             transactions::on_marked(own, leader, *marking, *result);
         }
         (from, call) => panic!("a coordinator has no handler for {call:?} from {from}"),
     }
-    catch_up(own);
+    groups::catch_up(own);
 }
 
 /// Returns the timers of a coordinator that may fire.
 pub fn timers(config: &Config, coordinator: &Coordinator) -> Vec<(CoordinatorTimer, Cost)> {
     let mut timers = Vec::new();
-    if !coordinator.frozen {
+    if !coordinator.slot.frozen {
+        let reads = coordinator.slot.loading && config.coordination().rules.coordinator_load == Loading::Later;
+        timers.extend(reads.then_some((CoordinatorTimer::Load, Cost::Free)));
         for (group, hosted) in &coordinator.groups {
-            groups::add_timers(config, *group, hosted, &mut timers);
+            groups::add_timers(config, (*group, hosted), &coordinator.slot.stopped, &mut timers);
         }
-        transactions::add_timers(coordinator, &mut timers);
+        transactions::add_timers(config, coordinator, &mut timers);
     }
     timers
 }
@@ -54,8 +61,11 @@ pub fn on_timer(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, timer: Coordi
         CoordinatorTimer::Retention(group) => groups::on_retention(own, group),
         CoordinatorTimer::Timeout(id) => own.to_transaction(&id, txn::Input::Fired(txn::Timer::Timeout)),
         CoordinatorTimer::Markers(id) => own.retry_markers(&id),
+        CoordinatorTimer::Rebalance(group) => groups::on_rebalance_timeout(own, group),
+        CoordinatorTimer::Expiry(id) => own.expire_transaction(&id),
+        CoordinatorTimer::Load => loading::follow(own, true),
     }
-    catch_up(own);
+    groups::catch_up(own);
 }
 
 /// Fails the markers in flight to a broker, because the connection is closed or refused.
@@ -65,16 +75,16 @@ pub fn on_unanswered(at: CoordinatorSide<'_>, leader: BrokerId) {
     }
 }
 
-/// Loads or unloads the coordinator after a change of the role, and completes the appends below the high watermark.
-///
-/// Differs from Kafka: both happen in the action that changes the replica, so no request gets `COORDINATOR_LOAD_IN_PROGRESS`.
-pub fn on_replica_changed(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>) {
-    at.runtime(cx).follow();
-    groups::wake_members(at.coordinator, cx);
+/// Lets the markers in flight to a broker get `KAFKA_STORAGE_ERROR`, or no response, before its failed log directory halts it.
+pub fn on_storage_failed(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, leader: BrokerId) {
+    if !at.coordinator.slot.frozen {
+        transactions::on_storage_failed(&mut at.runtime(cx), leader);
+    }
 }
 
-/// Completes replicated appends, sends the markers that are due, and wakes the members with news.
-fn catch_up(own: &mut InSlots<'_, '_>) {
-    own.catch_up();
-    groups::wake_members(own.state, own.host.cx);
+/// Loads or unloads the coordinator after a change of the role, and completes the appends below the high watermark.
+pub fn on_replica_changed(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>) {
+    loading::follow(&mut at.runtime(cx), false);
+    groups::wake_members(at.coordinator, cx);
+    offsets::on_replica_changed(at, cx);
 }

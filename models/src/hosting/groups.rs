@@ -4,30 +4,38 @@
 //! the group, and marks the member when that has an effect.
 
 use alloc::boxed::Box;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use sim_core::{Arrival, Instant};
+use sim_core::Instant;
 
-use super::side::{Cost, InSlots, OVERDUE, request_id};
+use super::side::{Cost, InSlots, OVERDUE, group_entries, request_id};
 use crate::Context;
 use crate::config::Config;
+use crate::config::coordination::Stop;
 use crate::coordinator::group::member::Strategy;
-use crate::coordinator::group::{self, ConsumerHeartbeat, Effect, Group, Input, Request, Response, Sender, Timer};
+use crate::coordinator::group::{
+    self, ConsumerHeartbeat, Effect, Group, Input, Membership, Phase, Request, Response, Sender, Timer,
+};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Turn};
+use crate::rules::coordination::SyncTimeout;
 use crate::state::Slot;
 use crate::state::coordinator::{Contact, Coordinator, HostedGroup};
-use crate::terms::{Batch, ClientId, CoordinatorTimer, GroupIndex, Header, Mark, Node};
+use crate::terms::{Batch, ClientId, CoordinatorTimer, GroupIndex, Mark, Node};
 
 /// Returns the group that a coordinator would load from these batches.
 pub fn stored_group(config: &Config, batches: &[Batch], group: GroupIndex) -> Group {
-    let entries = batches.iter().filter_map(|batch| match batch.header.as_deref() {
-        Some(Header::Group(own, entries)) if *own == group => Some(entries),
-        Some(_) | None => None,
-    });
-    with_context(config, |context| Group::load(entries.flatten(), context)).0
+    let entries = group_entries(batches.iter(), group);
+    with_context(config, |context| Group::load(&entries, context)).0
+}
+
+/// Completes replicated appends, sends the markers that are due, and wakes the members with news.
+pub(super) fn catch_up(own: &mut InSlots<'_, '_>) {
+    own.catch_up();
+    wake_members(own.state, own.host.cx);
 }
 
 pub(super) fn on_request(
@@ -36,10 +44,7 @@ pub(super) fn on_request(
     (client, turn): (ClientId, Turn),
     mut request: Request,
 ) {
-    let id = match own.host.cx.arrival() {
-        Arrival::InOrder => request_id(client, turn),
-        Arrival::Overdue => OVERDUE,
-    };
+    let id = request_id(own.host.cx, client, turn);
     let before = own.state.groups.get(&index).map(|hosted| hosted.clients.clone());
     if let (Some(epoch), Some(hosted)) = (own.state.epoch, own.state.groups.get_mut(&index)) {
         let contact = hosted.clients.entry(client).or_default();
@@ -63,6 +68,11 @@ fn member_id(request: &mut Request, contact: &mut Contact, epoch: u16) -> Option
         Request::Join(join) if join.member.is_empty() => {
             contact.ids += 1;
             join.uuid = format!("{epoch}.{}", contact.ids);
+            if let Some(instance) = &join.client.instance {
+                // Two processes may have one instance id.
+                join.uuid = format!("{}.{}", join.client.id, join.uuid);
+                return Some(format!("{instance}-{}", join.uuid));
+            }
             Some(format!("{}-{}", join.client.id, join.uuid))
         }
         Request::Join(join) => Some(join.member.clone()),
@@ -74,34 +84,58 @@ fn member_id(request: &mut Request, contact: &mut Contact, epoch: u16) -> Option
     }
 }
 
-/// Adds the timers of a group. The session of an id that its client has replaced ends without a fault.
+/// Adds the timers of a group. The session of an id that its client has replaced, or of a process that has ended, ends without a fault.
 pub(super) fn add_timers(
     config: &Config,
-    index: GroupIndex,
-    hosted: &HostedGroup,
+    (index, hosted): (GroupIndex, &HostedGroup),
+    stopped: &BTreeSet<ClientId>,
     timers: &mut Vec<(CoordinatorTimer, Cost)>,
 ) {
     if hosted.timers.contains(&Timer::InitialDelay) {
         timers.push((CoordinatorTimer::InitialDelay(index), Cost::Free));
     }
-    for client in config.coordination().members.keys() {
+    let (group, rules) = (&hosted.group, &config.coordination().rules);
+    let ignores_heartbeats =
+        rules.sync_timeout == SyncTimeout::Session && group.membership.phase() == Some(Phase::CompletingRebalance);
+    for (client, member) in &config.coordination().members {
+        let is_silent = stopped.contains(client) && (member.stops != Some(Stop::Hang) || ignores_heartbeats);
         for (nth, id) in (0..).zip(sessions(config, hosted, *client)) {
             let contact = hosted.clients.get(client);
             let is_replaced = contact.is_some_and(|contact| !contact.id.is_empty() && contact.id != *id);
-            let cost = if is_replaced { Cost::Free } else { Cost::Expiry };
+            let cost = if is_replaced || is_silent {
+                Cost::Free
+            } else {
+                Cost::Expiry
+            };
             timers.push((CoordinatorTimer::Session(*client, nth), cost));
         }
     }
-    // The offsets of an empty group expire by design, so the retention time passes only for a group with members.
-    let group = &hosted.group;
+    let has_stopped = |name: &String| stopped.iter().any(|id| config.clients[usize::from(id.0)].name == *name);
+    if let Membership::Classic(classic) = &group.membership
+        && let Some((timer, awaited)) = classic.awaited()
+        && (timer != Timer::Sync || rules.sync_timeout == SyncTimeout::Rebalance)
+        && awaited.iter().all(|member| has_stopped(&member.client.id))
+    {
+        timers.push((CoordinatorTimer::Rebalance(index), Cost::Free));
+    }
+    // The committed offsets of an empty group expire by design, so the retention time passes only for other groups.
+    let is_used = !group.membership.members().is_empty() || !group.offsets.pending.is_empty();
     let may_expire = group.next_expiry(&config.coordination().of_groups()).is_some();
-    if may_expire && !group.membership.members().is_empty() && !group.is_writing() {
+    if may_expire && is_used && !group.is_writing() {
         timers.push((CoordinatorTimer::Retention(index), Cost::Expiry));
     }
 }
 
 pub(super) fn on_initial_delay(own: &mut InSlots<'_, '_>, index: GroupIndex) {
     fire(own, index, Timer::InitialDelay);
+}
+
+pub(super) fn on_rebalance_timeout(own: &mut InSlots<'_, '_>, index: GroupIndex) {
+    if let Membership::Classic(classic) = &hosted(own, index).group.membership
+        && let Some((timer, _)) = classic.awaited()
+    {
+        fire(own, index, timer);
+    }
 }
 
 pub(super) fn on_session_end(own: &mut InSlots<'_, '_>, client: ClientId, nth: u8) {
@@ -141,7 +175,7 @@ fn heartbeat(config: &Config, client: ClientId, id: &str, generation: i32) -> Re
     match settings.strategy {
         Strategy::Classic(_) => Request::Heartbeat(Sender {
             member: id.into(),
-            instance: None,
+            instance: settings.client.instance,
             generation,
         }),
         Strategy::Consumer(_) => Request::ConsumerHeartbeat(ConsumerHeartbeat {

@@ -78,18 +78,25 @@ pub fn on_verified(
         return;
     };
     at.purgatory.batches.remove(place);
-    // With version 2, a marker with the epoch of the batch ends the previous transaction.
-    let is_second = cx.config().coordination().version() == Version::Two;
-    let ends = |(offset, epoch)| offset >= batch.since.1 && !(is_second && epoch == batch.stamp.producer.epoch);
+    let version = cx.config().coordination().version();
     let code = match result {
-        Ok(_) if at.producer(batch.stamp).marker.is_some_and(ends) => Code::InvalidTxnState,
+        Ok(_) if has_ended(&at.producer(batch.stamp), batch, version) => Code::InvalidTxnState,
         Ok(_) => return on_numbered(&mut at.replicated(), cx, batch.client, batch.record, batch.stamp),
-        Err(E::ConcurrentTransactions) if is_second => Code::ConcurrentTransactions,
+        Err(E::ConcurrentTransactions) if version == Version::Two => Code::ConcurrentTransactions,
         Err(E::ConcurrentTransactions | E::NotCoordinator | E::CoordinatorNotAvailable) => Code::NotEnoughReplicas,
         Err(E::ProducerFenced) => Code::InvalidProducerEpoch,
         Err(_) => Code::InvalidTxnState,
     };
     cx.send(Node::Client(batch.client), refusal(batch, code));
+}
+
+/// Returns true if a marker has ended the transaction of a batch since its leader asked the coordinator.
+pub(super) fn has_ended(producer: &ProducerState, batch: Verification, version: Version) -> bool {
+    // With version 2, a marker with the epoch of the batch ends the previous transaction.
+    let is_previous = |epoch| version == Version::Two && epoch == batch.stamp.producer.epoch;
+    producer
+        .marker
+        .is_some_and(|(offset, epoch)| offset >= batch.since.1 && !is_previous(epoch))
 }
 
 /// Appends a marker. The response waits for the high watermark.
@@ -149,7 +156,7 @@ fn refusal(batch: Verification, code: Code) -> Msg {
     }
 }
 
-fn marked(marking: Marking, result: Result<(), Code>) -> Msg {
+pub(super) fn marked(marking: Marking, result: Result<(), Code>) -> Msg {
     Msg::Call(Box::new(Call::Marked(marking, result)))
 }
 

@@ -10,16 +10,20 @@
 //! | `side` | the slots of a coordinator as its [`runtime::Host`] |
 //! | `groups` | the requests of members, and the timers that stand for their heartbeats |
 //! | `transactions` | the requests of producers and leaders, and the timers of transactional ids |
+//! | `loading` | the load of a new coordinator |
+//! | [`offsets`] | offsets in transactions, and their markers |
 //! | `coordinator` | passes each input to them |
 //! | [`leader`] | a partition with transactions: the verification of batches, and markers |
 
 mod coordinator;
 mod groups;
 pub mod leader;
+mod loading;
+pub mod offsets;
 pub mod runtime;
 mod side;
 mod transactions;
 
-pub use coordinator::{on_call, on_replica_changed, on_timer, on_unanswered, timers};
+pub use coordinator::{on_call, on_replica_changed, on_storage_failed, on_timer, on_unanswered, timers};
 pub use groups::stored_group;
 pub use side::{CoordinatorSide, Cost};

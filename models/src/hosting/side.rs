@@ -4,11 +4,12 @@ use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-use sim_core::Instant;
+use sim_core::{Arrival, Instant};
 
 use super::runtime::{Host, Record, Runtime, Stored};
 use crate::Context;
 use crate::coordinator::{RequestId, TopicPartition, group, txn};
+use crate::decisions::producers::{self, ProducerState};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Marking, Turn};
 use crate::replication::{Leadership, PartitionSide};
@@ -24,6 +25,9 @@ pub(super) const OVERDUE: RequestId = RequestId(u64::MAX);
 
 /// Each coordinator epoch has its own block of producer ids. Idempotent producers have the ids below the first block.
 const BLOCK: i64 = 1 << 16;
+
+/// The first version of `JoinGroup` with instance ids (KIP-345).
+const STATIC_JOIN_VERSION: i16 = 5;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition of an internal topic on one broker, with its coordinator.
@@ -50,6 +54,19 @@ pub(super) struct Step<'a, 's> {
     pub(super) cx: &'a mut Context<'s>,
     /// The constant time of a search. Only the check of the retention has another one.
     pub(super) now: Instant,
+    pub(super) writer: Writer,
+    /// The number of batches at the end of the log that a load leaves out.
+    unread: usize,
+}
+
+/// The origin of the entries that a group appends next.
+#[derive(Clone, Copy)]
+pub(super) enum Writer {
+    Coordinator,
+    /// They are offsets in the transaction of this producer.
+    Producer(txn::Producer),
+    /// They stand for the marker at the end of the log.
+    Marker,
 }
 
 /// A coordinator in slots during one step.
@@ -65,8 +82,74 @@ impl CoordinatorSide<'_> {
             log: self.log,
         };
         let (state, now): (&mut Coordinator, _) = (self.coordinator, Instant::ZERO);
-        let host = Step { at, cx, now };
+        let host = Step {
+            at,
+            cx,
+            now,
+            writer: Writer::Coordinator,
+            unread: 0,
+        };
         Runtime { state, host }
+    }
+}
+
+impl Step<'_, '_> {
+    pub(super) fn end(&self) -> Offset {
+        self.at.log.end()
+    }
+
+    pub(super) fn producer(&self, id: i64) -> ProducerState {
+        producers::states(self.at.log.batches()).remove(&id).unwrap_or_default()
+    }
+
+    /// Returns the leader of a partition in this broker's metadata.
+    pub(super) fn leader_of(&self, partition: Partition) -> Option<BrokerId> {
+        self.at.image.0.partition(partition)?.leader
+    }
+
+    /// Chooses how much of a log of groups fits into `offsets.load.buffer.size`. The next load reads no more.
+    pub(super) fn choose_buffer(&mut self) {
+        let batches = self.at.log.batches().len();
+        if batches > 1
+            && self
+                .cx
+                .config()
+                .coordination()
+                .groups_in(self.at.partition)
+                .next()
+                .is_some()
+        {
+            self.unread = self.cx.choose("batches after the first buffer", batches as u32) as usize;
+        }
+    }
+
+    /// Sends the response of a group coordinator, unless the connection of the request is closed.
+    pub(super) fn respond(&mut self, request: RequestId, response: group::Response) {
+        if let Some((client, turn)) = connection(request) {
+            let call = Call::GroupResponse(turn, response);
+            self.cx.send(Node::Client(client), Msg::Call(Box::new(call)));
+        }
+    }
+
+    /// Returns false if a response has a field that the version of its request lacks, and that must not be left out.
+    fn can_encode(&self, client: ClientId, response: &group::Response) -> bool {
+        let (group::Response::Joined(joined), coordination) = (response, self.cx.config().coordination()) else {
+            return true;
+        };
+        let version = coordination.members[&client].join_version;
+        coordination.rules.instance_ignorable.is_on()
+            || version.is_none_or(|version| version >= STATIC_JOIN_VERSION)
+            || joined.members.values().all(|(instance, _)| instance.is_none())
+    }
+
+    /// Returns the entry that earlier producers of a transactional id have left.
+    fn first_entry(&self, id: TransactionIndex) -> Option<txn::Metadata> {
+        let mut entry = txn::Metadata::default();
+        entry.producer = txn::Producer {
+            id: BLOCK * BLOCK + i64::from(id.0),
+            epoch: self.cx.config().coordination().first_epochs.get(&id)?.checked_sub(1)?,
+        };
+        Some(entry)
     }
 }
 
@@ -93,15 +176,24 @@ impl Host for Step<'_, '_> {
         let ids = coordination.transactions_in(self.at.partition);
         let empty = groups
             .map(|index| Record::Group(index, Vec::new()))
-            .chain(ids.map(|id| Record::Transaction(id, None)));
-        let batches = log.journal().readable().iter().filter(is_loaded);
-        empty.chain(batches.filter_map(record)).collect()
+            .chain(ids.map(|id| Record::Transaction(id, self.first_entry(id))));
+        let readable = log.journal().readable();
+        let batches = readable[..readable.len().saturating_sub(self.unread)]
+            .iter()
+            .filter(is_loaded);
+        let mut stored: Stored<_, _> = empty.chain(batches.clone().filter_map(transaction_record)).collect();
+        for (index, entries) in &mut stored.groups {
+            entries.extend(group_entries(batches.clone(), *index));
+        }
+        stored
     }
 
     fn append(&mut self, record: Record<GroupIndex, TransactionIndex>) -> Offset {
-        let header = match record {
-            Record::Group(index, entries) => Header::Group(index, entries),
-            Record::Transaction(id, entry) => Header::Transaction(id, entry),
+        let header = match (record, self.writer) {
+            (Record::Group(..), Writer::Marker) => return self.end(),
+            (Record::Group(index, entries), Writer::Producer(producer)) => Header::Offsets(index, entries, producer),
+            (Record::Group(index, entries), Writer::Coordinator) => Header::Group(index, entries),
+            (Record::Transaction(id, entry), _) => Header::Transaction(id, entry),
         };
         self.at.append_own(self.cx, header)
     }
@@ -123,17 +215,25 @@ impl Host for Step<'_, '_> {
     }
 
     fn next_producer_id(&self, id: &TransactionIndex) -> i64 {
-        BLOCK * (i64::from(self.at.replica.leader_epoch.0) + 1) + i64::from(id.0)
+        // Each entry of this epoch may have used an id.
+        let is_own = |batch: &Batch| matches!(batch.header.as_deref(), Some(Header::Transaction(own, _)) if own == id);
+        let used = self
+            .at
+            .log
+            .batches()
+            .iter()
+            .filter(|batch| is_own(batch) && batch.epoch == self.at.replica.leader_epoch);
+        BLOCK * (i64::from(self.at.replica.leader_epoch.0) + 1) + ((used.count() as i64) << 8) + i64::from(id.0)
     }
 
     fn take_producer_id(&mut self) {}
 
     fn respond_for_group(&mut self, own: &mut HostedGroup, request: RequestId, response: group::Response) {
-        if request != OVERDUE {
-            let (client, turn) = (ClientId((request.0 >> 8) as u16), Turn(request.0 as u8));
+        if let Some((client, _)) = connection(request)
+            && self.can_encode(client, &response)
+        {
             note_response(own, client, &response);
-            let call = Call::GroupResponse(turn, response);
-            self.cx.send(Node::Client(client), Msg::Call(Box::new(call)));
+            self.respond(request, response);
         }
     }
 
@@ -142,7 +242,7 @@ impl Host for Step<'_, '_> {
     }
 
     fn send_marker(&mut self, id: &TransactionIndex, partition: Partition, marker: txn::Marker) -> Option<BrokerId> {
-        let leader = self.at.image.0.partition(partition)?.leader?;
+        let leader = self.leader_of(partition)?;
         let marking = Marking {
             id: *id,
             partition,
@@ -164,17 +264,37 @@ impl Host for Step<'_, '_> {
 }
 
 /// Returns the number from which [`Host::respond_for_group`] finds the connection of a request.
-pub(super) fn request_id(client: ClientId, turn: Turn) -> RequestId {
-    RequestId(u64::from(client.0) << 8 | u64::from(turn.0))
+pub(super) fn request_id(cx: &Context<'_>, client: ClientId, turn: Turn) -> RequestId {
+    match cx.arrival() {
+        Arrival::InOrder => RequestId(u64::from(client.0) << 8 | u64::from(turn.0)),
+        Arrival::Overdue => OVERDUE,
+    }
 }
 
-/// Returns the content of a batch of a coordinator.
-fn record(batch: &Batch) -> Option<Record<GroupIndex, TransactionIndex>> {
+fn connection(request: RequestId) -> Option<(ClientId, Turn)> {
+    (request != OVERDUE).then_some((ClientId((request.0 >> 8) as u16), Turn(request.0 as u8)))
+}
+
+fn transaction_record(batch: &Batch) -> Option<Record<GroupIndex, TransactionIndex>> {
     match batch.header.as_deref()? {
-        Header::Group(index, entries) => Some(Record::Group(*index, entries.clone())),
         Header::Transaction(id, entry) => Some(Record::Transaction(*id, entry.clone())),
-        Header::Data(_) | Header::Marker(..) => None,
+        Header::Data(_) | Header::Marker(..) | Header::Group(..) | Header::Offsets(..) => None,
     }
+}
+
+/// Returns the entries of a group in these batches. A marker concerns all groups.
+pub(super) fn group_entries<'b>(batches: impl Iterator<Item = &'b Batch>, index: GroupIndex) -> Vec<group::Entry> {
+    let mut all = Vec::new();
+    for header in batches.filter_map(|batch| batch.header.as_deref()) {
+        match header {
+            Header::Group(own, entries) | Header::Offsets(own, entries, _) if *own == index => {
+                all.extend_from_slice(entries)
+            }
+            Header::Marker(marker, _) => all.push(group::Entry::Marker(marker.producer.id, marker.outcome)),
+            Header::Data(_) | Header::Group(..) | Header::Offsets(..) | Header::Transaction(..) => {}
+        }
+    }
+    all
 }
 
 /// Sends the response of a transaction coordinator, unless the connection of the request is closed.

@@ -5,10 +5,11 @@ use alloc::vec::Vec;
 use sim_core::Arrival;
 
 use super::side::{Cost, InSlots, respond};
+use crate::config::Config;
 use crate::coordinator::RequestId;
 use crate::coordinator::txn::{Request, TransactionState, Version};
 use crate::message::coordination::{Marking, Verification};
-use crate::state::coordinator::{Caller, Coordinator, Delivery, Owner};
+use crate::state::coordinator::{Caller, Coordinator, Delivery};
 use crate::terms::{BrokerId, Code, CoordinatorTimer, TransactionIndex};
 
 /// Handles a leader's question about a batch. With version 2 it adds the partition to the transaction.
@@ -34,18 +35,40 @@ pub(super) fn on_marked(own: &mut InSlots<'_, '_>, leader: BrokerId, marking: Ma
     if own.state.epoch == Some(marking.coordinator) {
         let name = own.host.cx.config().topic_partition(marking.partition);
         own.marked(&marking.id, (marking.partition, name), (marking.marker, leader), result);
+    } else if !own.host.cx.config().coordination().rules.markers_by_epoch.is_on()
+        && let Some(hosted) = own.state.transactions.get_mut(&marking.id)
+    {
+        // The cleanup for the earlier epoch finds the pending markers by their transactional id alone.
+        hosted.markers.clear();
     }
 }
 
-pub(super) fn add_timers(coordinator: &Coordinator, timers: &mut Vec<(CoordinatorTimer, Cost)>) {
+pub(super) fn on_storage_failed(own: &mut InSlots<'_, '_>, leader: BrokerId) {
+    let mut sent = Vec::new();
+    for (id, hosted) in &own.state.transactions {
+        let markers = hosted
+            .markers
+            .iter()
+            .filter(|(_, (_, delivery))| *delivery == Delivery::Sent(leader));
+        sent.extend(markers.map(|(partition, (marker, _))| (*id, *partition, *marker)));
+    }
+    for (id, partition, marker) in sent {
+        if own.host.cx.choose("whether a marker finds the failed directory", 2) == 1 {
+            let name = own.host.cx.config().topic_partition(partition);
+            own.marked(&id, (partition, name), (marker, leader), Err(Code::StorageError));
+        }
+    }
+}
+
+pub(super) fn add_timers(config: &Config, coordinator: &Coordinator, timers: &mut Vec<(CoordinatorTimer, Cost)>) {
     for (id, own) in &coordinator.transactions {
         let state = own.transaction.metadata.as_ref().map(|metadata| metadata.state);
-        let is_writing = coordinator
-            .writes
-            .iter()
-            .any(|(_, owner)| *owner == Owner::Transaction(*id));
-        if state == Some(TransactionState::Ongoing) && !is_writing {
-            timers.push((CoordinatorTimer::Timeout(*id), Cost::Expiry));
+        match state.filter(|_| !own.transaction.is_pending()) {
+            Some(TransactionState::Ongoing) => timers.push((CoordinatorTimer::Timeout(*id), Cost::Expiry)),
+            Some(TransactionState::Empty | TransactionState::Complete(_)) if config.coordination().ids_expire => {
+                timers.push((CoordinatorTimer::Expiry(*id), Cost::Expiry));
+            }
+            Some(_) | None => {}
         }
         if own.markers.values().any(|(_, delivery)| *delivery == Delivery::Failed) {
             timers.push((CoordinatorTimer::Markers(*id), Cost::Free));

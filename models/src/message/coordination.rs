@@ -35,6 +35,8 @@ pub enum Call {
     Mark(Marking),
     /// The response to `Mark`.
     Marked(Marking, Result<(), Code>),
+    /// `TxnOffsetCommit`. The response is that of any other request for the group.
+    CommitInTransaction(GroupIndex, Turn, txn::Producer, group::Commit),
 }
 
 /// A batch whose leader waits for the transaction coordinator.
@@ -70,7 +72,7 @@ impl Call {
     pub fn lane(&self) -> Lane {
         match self {
             Self::Group(..) | Self::GroupResponse(..) | Self::Produce(..) => Lane::Client,
-            Self::Transaction(..) | Self::TransactionResponse(..) => Lane::Client,
+            Self::Transaction(..) | Self::TransactionResponse(..) | Self::CommitInTransaction(..) => Lane::Client,
             Self::Verify(_) | Self::Verified(..) => Lane::Verification,
             Self::Mark(_) | Self::Marked(..) => Lane::Markers,
         }
@@ -80,6 +82,7 @@ impl Call {
     pub fn is_request(&self) -> bool {
         match self {
             Self::Group(..) | Self::Transaction(..) | Self::Produce(..) | Self::Verify(_) | Self::Mark(_) => true,
+            Self::CommitInTransaction(..) => true,
             Self::GroupResponse(..) | Self::TransactionResponse(..) | Self::Verified(..) | Self::Marked(..) => false,
         }
     }
@@ -106,7 +109,29 @@ impl fmt::Display for Call {
             ),
             Self::Marked(marking, Ok(())) => write!(f, "success for {}", marking.marker.outcome.marker()),
             Self::Marked(marking, Err(code)) => write!(f, "{code} for {}", marking.marker.outcome.marker()),
+            Self::CommitInTransaction(_, _, producer, commit) => {
+                write!(
+                    f,
+                    "TxnOffsetCommit{} (producer epoch {}",
+                    Offsets(commit),
+                    producer.epoch
+                )?;
+                match commit.sender.generation {
+                    ..0 => f.write_str(")"),
+                    generation => write!(f, ", generation {generation})"),
+                }
+            }
         }
+    }
+}
+
+/// Displays the offsets of a commit, each after a space.
+struct Offsets<'c>(&'c group::Commit);
+
+impl fmt::Display for Offsets<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut offsets = self.0.offsets.iter();
+        offsets.try_for_each(|(partition, committed)| write!(f, " {partition}={}", committed.offset))
     }
 }
 
@@ -118,13 +143,12 @@ fn group_request(request: &Request, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Request::Heartbeat(sender) => write!(f, "Heartbeat (generation {})", sender.generation),
         Request::Leave(_) => f.write_str("LeaveGroup"),
         Request::ConsumerHeartbeat(beat) => write!(f, "ConsumerGroupHeartbeat (epoch {})", beat.epoch),
-        Request::Commit(commit) => {
-            f.write_str("OffsetCommit")?;
-            for (partition, committed) in &commit.offsets {
-                write!(f, " {partition}={}", committed.offset)?;
-            }
-            write!(f, " (generation {})", commit.sender.generation)
-        }
+        Request::Commit(commit) => write!(
+            f,
+            "OffsetCommit{} (generation {})",
+            Offsets(commit),
+            commit.sender.generation
+        ),
         Request::Fetch { .. } => f.write_str("OffsetFetch"),
         Request::DeleteOffsets(_) => f.write_str("OffsetDelete"),
         Request::Delete => f.write_str("DeleteGroups"),

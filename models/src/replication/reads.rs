@@ -7,6 +7,7 @@ use sim_core::{Arrival, Since, SmallVec};
 use super::PartitionSide;
 use crate::Context;
 use crate::config::MessageFormat;
+use crate::decisions::producers;
 use crate::message::{Msg, Visible};
 use crate::metadata::PartitionState;
 use crate::rules::{ReadBounds, RedirectBy, RedirectTo};
@@ -25,6 +26,9 @@ pub fn on_read(
 ) {
     // Differs from Kafka: offset 0 stands for the log start offset, which a Kafka consumer gets with `ListOffsets`.
     let start = if from == Offset::ZERO { at.log.start() } else { from };
+    if reads_committed(cx, client) {
+        return read_committed(at, cx, client, (epoch, from), start);
+    }
     let result = at.visible(cx, client, (epoch, from), start..Offset(u32::MAX));
     if let Ok(visible) = &result
         && at.looks_again(cx, visible)
@@ -32,6 +36,31 @@ pub fn on_read(
         return at.take_later(cx, client, from, visible.end);
     }
     respond(&at, cx, client, from, result);
+}
+
+fn reads_committed(cx: &Context<'_>, client: ClientId) -> bool {
+    cx.config()
+        .coordination
+        .as_ref()
+        .is_some_and(|own| own.reads_committed(client))
+}
+
+/// Serves a fetch up to the last stable offset. Before KAFKA-9807, a leader without an open transaction below its high watermark
+/// reads the high watermark again, a moment later. Kafka: `UnifiedLog.fetchLastStableOffsetMetadata`.
+fn read_committed(
+    mut at: PartitionSide<'_>,
+    cx: &mut Context<'_>,
+    client: ClientId,
+    (epoch, from): (Option<LeaderEpoch>, Offset),
+    start: Offset,
+) {
+    let stable = producers::last_stable_offset(at.log.batches(), at.log.high_watermark());
+    let result = at.visible(cx, client, (epoch, from), start..stable);
+    let rereads = !cx.config().coordination().rules.stable_offset_once.is_on() && cx.arrival() == Arrival::InOrder;
+    if rereads && result.is_ok() && stable == at.log.high_watermark() {
+        return at.take_later(cx, client, from, stable);
+    }
+    respond(&at, cx, client, from, result.map(|visible| at.without_aborted(visible)));
 }
 
 /// Serves a fetch with a limit on its size, at once.
@@ -163,7 +192,11 @@ impl PartitionSide<'_> {
     }
 
     fn take(&self, cx: &mut Context<'_>, read: &Slice) {
-        let result = Ok(self.between(cx, read.from, self.log.end(), read.end));
+        let high_watermark = self.log.high_watermark();
+        let result = Ok(match reads_committed(cx, read.client) {
+            true => self.without_aborted(self.between(cx, read.from, high_watermark, high_watermark)),
+            false => self.between(cx, read.from, self.log.end(), read.end),
+        });
         let (partition, from) = (self.partition, read.from);
         let answer = Msg::ReadAnswer {
             partition,
@@ -172,6 +205,13 @@ impl PartitionSide<'_> {
             leader: None,
         };
         cx.send(Node::Client(read.client), answer);
+    }
+
+    /// Differs from Kafka: the leader drops aborted records. Kafka sends a list of aborted transactions, and the consumer drops them.
+    fn without_aborted(&self, mut visible: Visible) -> Visible {
+        let aborted = producers::aborted(self.log.batches());
+        visible.records.retain(|(offset, _)| !aborted.contains(offset));
+        visible
     }
 
     /// Completes the reads in progress before the role changes. In Kafka they hold the `leaderIsrUpdateLock`.

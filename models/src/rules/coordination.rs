@@ -14,6 +14,8 @@ switch_values! {
         SinceCommit = "since-commit",
         /// During the first rebalance of a group that was empty, no topic counts as subscribed (2.4 to 2.8.1, KAFKA-13636).
         InRebalance = "in-rebalance",
+        /// An offset that was loaded from an entry of version 1 has expired already (2.1, KAFKA-8069).
+        Loaded = "loaded",
         /// Only offsets of topics that no member subscribes to expire.
         Unused = "unused",
     }
@@ -40,6 +42,30 @@ switch_values! {
         Greater = "greater",
         /// A greater epoch, or the same one if no transaction is open (4.2).
         GreaterOrRetry = "greater-or-retry",
+    }
+}
+
+switch_values! {
+    /// The timeout that removes a member which sends heartbeats, but no `SyncGroup`.
+    pub enum SyncTimeout {
+        /// Its session, because heartbeats do not extend it before the assignment (up to 2.6.0).
+        Session = "session",
+        /// There is no such timeout (2.6.1 to 2.8.0).
+        Missing = "missing",
+        /// The rebalance timeout (KAFKA-12890).
+        Rebalance = "rebalance",
+    }
+}
+
+switch_values! {
+    /// The action in which a new leader of an internal topic loads its coordinator.
+    pub enum Loading {
+        /// The action that makes it the leader. A search has fewer states.
+        AtOnce = "at-once",
+        /// A later action, as in Kafka. It refuses requests until then.
+        Later = "later",
+        /// The action in which its high watermark reaches the end of its log. No release waits for this.
+        Replicated = "replicated",
     }
 }
 
@@ -70,6 +96,38 @@ switch_table! {
         txn_epoch_bump: Switch, "KIP-890";
         /// How a leader checks the producer epoch of a marker, if each transaction has its own epoch.
         marker_epoch: MarkerEpoch, "KIP-1228, KAFKA-19999";
+        /// When a new coordinator loads its log.
+        coordinator_load: Loading, "CoordinatorLoaderImpl";
+        /// A new group coordinator creates its groups after the last read of its log, not after the first one.
+        load_all_buffers: Switch, "KAFKA-5600";
+        /// A group coordinator that stays leader in a new epoch keeps its groups, with the requests that wait.
+        reload_keeps_groups: Switch, "KAFKA-2841";
+        /// The session of a new member starts when its first `JoinGroup` is complete.
+        new_member_session: Switch, "KAFKA-9752";
+        /// How a coordinator removes a member that sends heartbeats, but no `SyncGroup`.
+        sync_timeout: SyncTimeout, "KAFKA-12890";
+        /// The response to an old version of `JoinGroup` leaves the instance ids of static members out.
+        instance_ignorable: Switch, "KAFKA-14422";
+        /// A commit of offsets in a transaction has the id and the generation of its member.
+        txn_offset_fencing: Switch, "KIP-447";
+        /// A member that commits in transactions gets no offset while an open transaction has another one.
+        stable_offsets: Switch, "KIP-447";
+        /// An empty group stays while an open transaction has offsets for it.
+        pending_keeps_group: Switch, "KAFKA-19163";
+        /// A leader reads its high watermark only once when it computes the last stable offset.
+        stable_offset_once: Switch, "KAFKA-9807";
+        /// A coordinator sends a marker again after `KAFKA_STORAGE_ERROR`.
+        marker_storage_retry: Switch, "KAFKA-9749";
+        /// The response to a marker of an earlier coordinator epoch leaves the markers of the current one alone.
+        markers_by_epoch: Switch, "KAFKA-16352";
+        /// A transactional id accepts requests again after the append for its expiry has failed.
+        failed_expiry_ends: Switch, "KAFKA-7519";
+        /// Attempts to fence a producer use up no epochs while their appends fail.
+        failed_fence_keeps_epoch: Switch, "KAFKA-9666";
+        /// A coordinator that fences a producer raises its epoch once, also if each transaction has its own epoch.
+        fence_bumps_once: Switch, "KAFKA-19367";
+        /// A producer numbers its batches again in the order of their sequence numbers, not in that of a heap.
+        renumber_in_order: Switch, "KAFKA-8483";
     }
 }
 
@@ -88,6 +146,22 @@ impl Rules {
         txn_verification: Switch::On,
         txn_epoch_bump: Switch::On,
         marker_epoch: MarkerEpoch::GreaterOrRetry,
+        coordinator_load: Loading::AtOnce,
+        load_all_buffers: Switch::On,
+        reload_keeps_groups: Switch::On,
+        new_member_session: Switch::On,
+        sync_timeout: SyncTimeout::Rebalance,
+        instance_ignorable: Switch::On,
+        txn_offset_fencing: Switch::On,
+        stable_offsets: Switch::On,
+        pending_keeps_group: Switch::On,
+        stable_offset_once: Switch::On,
+        marker_storage_retry: Switch::On,
+        markers_by_epoch: Switch::On,
+        failed_expiry_ends: Switch::On,
+        failed_fence_keeps_epoch: Switch::On,
+        fence_bumps_once: Switch::On,
+        renumber_in_order: Switch::On,
     };
 
     /// Returns the rules of the release that a preset names, or those of 3.9 if it names none.
@@ -115,6 +189,19 @@ impl Rules {
                 true => MarkerEpoch::GreaterOrRetry,
                 false => MarkerEpoch::AtLeast,
             },
+            sync_timeout: match release >= (2, 8) {
+                true => SyncTimeout::Rebalance,
+                false => SyncTimeout::Session,
+            },
+            instance_ignorable: since((3, 3)),
+            txn_offset_fencing: since((2, 5)),
+            stable_offsets: since((2, 5)),
+            stable_offset_once: since((2, 5)),
+            marker_storage_retry: since((2, 5)),
+            markers_by_epoch: since((3, 8)),
+            failed_expiry_ends: since((2, 0)),
+            failed_fence_keeps_epoch: since((2, 6)),
+            renumber_in_order: since((2, 3)),
             ..Self::NEWEST
         }
     }

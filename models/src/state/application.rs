@@ -1,5 +1,6 @@
 //! The state of a member of a group, and of a producer that numbers its batches.
 
+use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
@@ -9,6 +10,7 @@ use crate::config::Config;
 use crate::coordinator::Outcome;
 use crate::coordinator::group::member::Member;
 use crate::coordinator::txn::Producer;
+use crate::fact::Polled;
 use crate::message::coordination::Turn;
 use crate::terms::{BrokerId, ClientId, LeaderEpoch, Mark, Offset, Partition, RecordId};
 
@@ -41,6 +43,55 @@ pub enum Job {
     Member(Subscriber),
     /// Writes numbered batches.
     Producer(Numbering),
+    /// Reads as a member, and writes its results and its offsets in one transaction after each poll.
+    Processor(Box<Processor>),
+}
+
+/// A member with a transactional producer.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct Processor {
+    pub subscriber: Subscriber,
+    pub numbering: Numbering,
+    /// The input and the progress of its open transaction.
+    pub transaction: Option<(Polled, Processing)>,
+}
+
+/// The progress of a processor's transaction.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum Processing {
+    /// It writes its records.
+    Records,
+    /// `sendOffsetsToTransaction`
+    Offsets,
+    /// It has requested this end.
+    End(Outcome),
+}
+
+impl Job {
+    /// Returns the state of the member, if the client is one.
+    pub fn subscriber(&self) -> Option<&Subscriber> {
+        match self {
+            Self::Member(subscriber) => Some(subscriber),
+            Self::Processor(own) => Some(&own.subscriber),
+            Self::Producer(_) => None,
+        }
+    }
+
+    /// Returns the state of the producer, if the client is one.
+    pub fn numbering(&self) -> Option<&Numbering> {
+        match self {
+            Self::Producer(numbering) => Some(numbering),
+            Self::Processor(own) => Some(&own.numbering),
+            Self::Member(_) => None,
+        }
+    }
+}
+
+impl Subscriber {
+    /// Returns true if the member sends no further request.
+    pub fn has_stopped(&self) -> bool {
+        self.task == Some(Task::Stopped)
+    }
 }
 
 /// A member of a group.
@@ -83,6 +134,8 @@ pub enum Task {
     Read(Partition, Offset),
     /// `OffsetCommit`
     Commit(Partition, Offset),
+    /// It sends no further request.
+    Stopped,
 }
 
 /// An idempotent or transactional producer. Kafka: `TransactionManager`.
@@ -92,7 +145,7 @@ pub struct Numbering {
     pub producer: Option<Producer>,
     /// The number of records of its workload that it has taken or skipped.
     pub taken: u32,
-    /// The batches without a result, oldest first.
+    /// The batches without a result. Those of a partition are a heap of their sequence numbers, and usually sorted.
     pub batches: Vec<Unacked>,
     /// The sequence numbers of this epoch.
     pub sequences: BTreeMap<Partition, Sequences>,
@@ -154,26 +207,27 @@ impl Application {
     /// Returns the client at its start, if it is a member or numbers its batches. Its metadata has the preferred leaders.
     pub fn new(config: &Config, id: ClientId) -> Option<Self> {
         let coordination = config.coordination.as_ref()?;
-        let (job, mut partitions) = match (coordination.members.get(&id), coordination.producers.get(&id)) {
-            (Some(member), _) => {
-                let mut partitions: Vec<Partition> = config.subscribed(id).collect();
-                partitions.push(coordination.group(member.group).home);
-                (Job::Member(Subscriber::default()), partitions)
-            }
+        let (member, producer) = (coordination.members.get(&id), coordination.producers.get(&id));
+        let mut partitions: Vec<Partition> = Vec::new();
+        if member.is_some() {
+            partitions.extend(config.subscribed(id).chain([coordination.home_of(id)]));
+        }
+        if let Some(own) = producer {
+            let home = own.transactions.iter().map(|own| coordination.transaction(own.id).home);
+            partitions.extend(own.partitions.iter().copied().chain(home));
+        }
+        let job = match (member, producer) {
+            (Some(_), None) => Job::Member(Subscriber::default()),
+            (Some(_), Some(_)) => Job::Processor(Box::default()),
             (None, Some(own)) => {
                 let producer = Producer {
                     id: id.0.into(),
                     epoch: 0,
                 };
-                let numbering = Numbering {
+                Job::Producer(Numbering {
                     producer: own.transactions.is_none().then_some(producer),
                     ..Numbering::default()
-                };
-                let home = own.transactions.iter().map(|own| coordination.transaction(own.id).home);
-                (
-                    Job::Producer(numbering),
-                    own.partitions.iter().copied().chain(home).collect(),
-                )
+                })
             }
             (None, None) => return None,
         };
@@ -184,7 +238,7 @@ impl Application {
             ))
         };
         let network = Network {
-            leaders: partitions.drain(..).filter_map(preferred).collect(),
+            leaders: partitions.into_iter().filter_map(preferred).collect(),
             ..Network::default()
         };
         Some(Self { network, job })
@@ -192,10 +246,10 @@ impl Application {
 
     /// Returns true without a request that is in flight or waits.
     pub fn is_idle(&self) -> bool {
-        match &self.job {
-            Job::Member(subscriber) => subscriber.task.is_none(),
-            Job::Producer(numbering) => numbering.request.is_none() && numbering.batches.is_empty(),
-        }
+        let (member, producer) = (self.job.subscriber(), self.job.numbering());
+        self.network.asked.is_none()
+            && member.is_none_or(|own| own.task.is_none() || own.has_stopped())
+            && producer.is_none_or(|own| own.request.is_none() && own.batches.is_empty())
     }
 
     /// Applies the result of a lookup, or the notice of a coordinator.
@@ -205,6 +259,7 @@ impl Application {
                 self.network.leaders.insert(partition, (leader, epoch));
             }
             (Mark::HeartbeatDue, Job::Member(subscriber)) => subscriber.heartbeat_due = true,
+            (Mark::HeartbeatDue, Job::Processor(own)) => own.subscriber.heartbeat_due = true,
             (mark, job) => panic!("no such operation on {job:?}: {mark}"),
         }
     }

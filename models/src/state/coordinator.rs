@@ -9,7 +9,7 @@ use sim_core::Instant;
 
 use crate::coordinator::{RequestId, group, txn};
 use crate::message::coordination::{Marking, Turn, Verification};
-use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Offset, Partition, TransactionIndex};
+use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Mark, Offset, Partition, TransactionIndex};
 
 /// The coordinator on a replica. It has a state only while the replica has the role of a leader.
 ///
@@ -23,8 +23,8 @@ pub struct Coordinator<G: Ord = GroupIndex, T: Ord = TransactionIndex> {
     pub transactions: BTreeMap<T, HostedTransaction>,
     /// The appends that wait for the high watermark, oldest first, each with its end offset.
     pub writes: VecDeque<(Offset, Owner<G, T>)>,
-    /// Whether the process is suspended.
-    pub frozen: bool,
+    /// The part that only a world without a clock has.
+    pub slot: InSlot,
     /// With a clock: the time at which each armed timer fires. A slot has none.
     #[serde(skip, default = "BTreeMap::new")]
     pub deadlines: BTreeMap<Alarm<G, T>, Instant>,
@@ -37,8 +37,88 @@ impl<G: Ord, T: Ord> Default for Coordinator<G, T> {
             groups: BTreeMap::new(),
             transactions: BTreeMap::new(),
             writes: VecDeque::new(),
-            frozen: false,
+            slot: InSlot::default(),
             deadlines: BTreeMap::new(),
+        }
+    }
+}
+
+/// The state of a coordinator in a slot that outlasts its groups and transactional ids.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[serde(from = "Written", into = "Written")]
+pub struct InSlot {
+    /// Whether the process is suspended.
+    pub frozen: bool,
+    /// Whether the replica leads, and the coordinator still reads its log.
+    pub loading: bool,
+    /// The members that have stopped. This is knowledge of the world, so it survives a restart.
+    pub stopped: BTreeSet<ClientId>,
+    /// The commits in transactions that wait for a transaction coordinator.
+    pub commits: Vec<HeldCommit>,
+    /// The markers for offsets that wait for the high watermark.
+    pub purgatory: Purgatory,
+}
+
+/// The canonical bytes of [`InSlot`]. With `frozen` alone they are those of one `bool`, because stored runs contain such digests.
+#[derive(Serialize, Deserialize)]
+enum Written {
+    Running,
+    Frozen,
+    All(bool, bool, BTreeSet<ClientId>, Vec<HeldCommit>, Purgatory),
+}
+
+impl From<InSlot> for Written {
+    fn from(own: InSlot) -> Self {
+        let is_plain = own
+            == InSlot {
+                frozen: own.frozen,
+                ..InSlot::default()
+            };
+        match (is_plain, own.frozen) {
+            (true, false) => Self::Running,
+            (true, true) => Self::Frozen,
+            (false, _) => Self::All(own.frozen, own.loading, own.stopped, own.commits, own.purgatory),
+        }
+    }
+}
+
+impl From<Written> for InSlot {
+    fn from(written: Written) -> Self {
+        match written {
+            Written::Running => Self::default(),
+            Written::Frozen => Self {
+                frozen: true,
+                ..Self::default()
+            },
+            Written::All(frozen, loading, stopped, commits, purgatory) => Self {
+                frozen,
+                loading,
+                stopped,
+                commits,
+                purgatory,
+            },
+        }
+    }
+}
+
+/// A `TxnOffsetCommit` whose group coordinator has asked the transaction coordinator.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct HeldCommit {
+    /// The broker of the transaction coordinator, and the question to it.
+    pub asked: (BrokerId, Verification),
+    pub group: GroupIndex,
+    pub request: RequestId,
+    pub commit: group::Commit,
+}
+
+impl Coordinator {
+    /// Applies a change of the process, or of a member.
+    pub(crate) fn mark(&mut self, mark: Mark) {
+        match mark {
+            Mark::Freeze | Mark::Thaw => self.slot.frozen = mark == Mark::Freeze,
+            Mark::Stopped(client) => drop(self.slot.stopped.insert(client)),
+            Mark::Ended => self.slot.stopped = core::mem::take(self).slot.stopped,
+            mark => panic!("no such operation on a coordinator: {mark}"),
         }
     }
 }

@@ -1,11 +1,11 @@
 //! The part of the ledger that belongs to no single partition: commits of clients, and outdated metadata.
 
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::fact::{Ending, Progress};
-use crate::terms::{ClientId, GroupIndex, Node, Offset, Partition};
+use crate::fact::{Ending, Polled, Progress};
+use crate::terms::{ClientId, GroupIndex, Node, Offset, Partition, RecordId};
 
 /// The commits of members and of transactional producers.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -14,6 +14,10 @@ pub struct Commits {
     pub offsets: BTreeMap<(GroupIndex, Partition), Offset>,
     /// The transactions whose commit was requested, by producer and number.
     pub transactions: BTreeMap<(ClientId, u8), Ending>,
+    /// The input of each transaction of a member, by producer and number.
+    pub inputs: BTreeMap<(ClientId, u8), Polled>,
+    /// The records that members with `read_committed` have received.
+    pub read: BTreeSet<RecordId>,
 }
 
 impl Commits {
@@ -27,6 +31,8 @@ impl Commits {
             Progress::Commit(number, ending) => {
                 self.transactions.insert((client, number), ending);
             }
+            Progress::Processing(number, polled) => drop(self.inputs.insert((client, number), polled)),
+            Progress::ReadCommitted(record) => drop(self.read.insert(record)),
         }
     }
 }
@@ -44,7 +50,12 @@ pub(super) struct Remarks {
 enum Written {
     Nothing,
     ToldLate,
-    Commits(bool, Commits),
+    Commits(
+        bool,
+        BTreeMap<(GroupIndex, Partition), Offset>,
+        BTreeMap<(ClientId, u8), Ending>,
+    ),
+    All(bool, Commits),
 }
 
 impl From<Remarks> for Written {
@@ -52,7 +63,10 @@ impl From<Remarks> for Written {
         match (told_late, commits == Commits::default()) {
             (false, true) => Self::Nothing,
             (true, true) => Self::ToldLate,
-            (_, false) => Self::Commits(told_late, commits),
+            (_, false) if commits.inputs.is_empty() && commits.read.is_empty() => {
+                Self::Commits(told_late, commits.offsets, commits.transactions)
+            }
+            (_, false) => Self::All(told_late, commits),
         }
     }
 }
@@ -62,7 +76,15 @@ impl From<Written> for Remarks {
         let (told_late, commits) = match written {
             Written::Nothing => (false, Commits::default()),
             Written::ToldLate => (true, Commits::default()),
-            Written::Commits(told_late, commits) => (told_late, commits),
+            Written::Commits(told_late, offsets, transactions) => {
+                let commits = Commits {
+                    offsets,
+                    transactions,
+                    ..Commits::default()
+                };
+                (told_late, commits)
+            }
+            Written::All(told_late, commits) => (told_late, commits),
         };
         Self { told_late, commits }
     }

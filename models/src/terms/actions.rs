@@ -221,6 +221,12 @@ pub enum CoordinatorTimer {
     Timeout(TransactionIndex),
     /// The markers that have failed are sent again.
     Markers(TransactionIndex),
+    /// The rebalance timeout of a group ends, while it waits only for members that have stopped.
+    Rebalance(GroupIndex),
+    /// A transactional id reaches `transactional.id.expiration.ms`.
+    Expiry(TransactionIndex),
+    /// The coordinator has read its log.
+    Load,
 }
 
 impl fmt::Display for CoordinatorTimer {
@@ -231,6 +237,9 @@ impl fmt::Display for CoordinatorTimer {
             Self::Retention(group) => write!(f, "offsets of {group} expire"),
             Self::Timeout(id) => write!(f, "transaction of {id} times out"),
             Self::Markers(id) => write!(f, "send the markers of {id} again"),
+            Self::Rebalance(group) => write!(f, "rebalance of {group} times out"),
+            Self::Expiry(id) => write!(f, "{id} expires"),
+            Self::Load => f.write_str("load the coordinator"),
         }
     }
 }
@@ -354,6 +363,8 @@ pub enum Local {
     Abandoned(Partition, BrokerId),
     /// Gives an application the leader of a partition.
     Lookup(ClientId, Partition),
+    /// The markers of this coordinator to that broker may have found its failed log directory.
+    StorageFailed(Partition, BrokerId),
 }
 
 impl fmt::Display for Local {
@@ -418,6 +429,8 @@ pub enum Mark {
     Leader(Partition, BrokerId, LeaderEpoch),
     /// The next heartbeat of a member would change something.
     HeartbeatDue,
+    /// Without a clock: this member has stopped, so a timeout removes it without a fault.
+    Stopped(ClientId),
 }
 
 impl fmt::Display for Mark {
@@ -440,6 +453,7 @@ impl fmt::Display for Mark {
             Self::Ended => f.write_str("ended"),
             Self::Leader(partition, leader, epoch) => write!(f, "leader of {partition} is {leader} {epoch}"),
             Self::HeartbeatDue => f.write_str("heartbeat due"),
+            Self::Stopped(client) => write!(f, "client {client} has stopped"),
         }
     }
 }

@@ -89,7 +89,7 @@ impl RecordId {
     /// The id of the first label. The ids of clients are below it, and those of a start state far above.
     const FIRST_LABEL: u32 = 0xff00_0000;
 
-    pub(super) fn labelled(label: &str) -> Self {
+    pub(crate) fn labelled(label: &str) -> Self {
         let at = Self::LABELS.iter().position(|known| *known == label);
         Self(Self::FIRST_LABEL + at.expect("each kind of entry has a label") as u32)
     }

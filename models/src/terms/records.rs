@@ -39,6 +39,8 @@ pub enum Header {
     Group(GroupIndex, Vec<group::Entry>),
     /// The state of a transactional id in `__transaction_state`. `None` deletes it.
     Transaction(TransactionIndex, Option<txn::Metadata>),
+    /// Offsets of a group in the transaction of a producer.
+    Offsets(GroupIndex, Vec<group::Entry>, txn::Producer),
 }
 
 /// The numbers that a producer gives a batch (KIP-98).
@@ -61,7 +63,7 @@ impl Header {
         RecordId::labelled(match self {
             Self::Data(_) => panic!("the records of a producer have no label"),
             Self::Marker(marker, _) => marker.outcome.marker(),
-            Self::Group(_, entries) => match entries.first() {
+            Self::Group(_, entries) | Self::Offsets(_, entries, _) => match entries.first() {
                 Some(group::Entry::Offset(_, Some(_)) | group::Entry::PendingOffset(..)) => "offset",
                 Some(group::Entry::Marker(_, outcome)) => outcome.marker(),
                 Some(group::Entry::Group(_)) => "group",

@@ -80,10 +80,7 @@ impl Model for Kafka {
             (Value::ZkServer(server), Op::Mark(mark)) => server.mark(*mark),
             (Value::ZkSession(session), Op::Mark(mark)) => session.mark(*mark),
             (Value::Log(log), Op::Mark(Mark::Unused)) => log.reset_if_unused(),
-            (Value::Coordinator(own), Op::Mark(Mark::Ended)) => **own = Default::default(),
-            (Value::Coordinator(own), Op::Mark(mark @ (Mark::Freeze | Mark::Thaw))) => {
-                own.frozen = *mark == Mark::Freeze
-            }
+            (Value::Coordinator(own), Op::Mark(mark)) => own.mark(*mark),
             (Value::Purgatory(own), Op::Mark(Mark::Ended)) => **own = Default::default(),
             (Value::Purgatory(_), Op::Mark(Mark::Freeze | Mark::Thaw)) => {}
             (
@@ -175,7 +172,7 @@ impl Model for Kafka {
             Value::KafkaController(controller) => controller.timers.is_frozen(),
             Value::RaftManager(manager) => manager.timers.is_frozen(),
             Value::QuorumController(controller) => controller.controller.timers.is_frozen(),
-            Value::Coordinator(coordinator) => coordinator.frozen,
+            Value::Coordinator(coordinator) => coordinator.slot.frozen,
             Value::Allegiance(_) | Value::Committed(_) | Value::Purgatory(_) => false,
             Value::ZkServer(_) | Value::ZkSession(_) | Value::Agreed(_) => false,
             Value::Lent | Value::Faults(_) | Value::Links(_) | Value::Controller(_) | Value::Image(_) => false,

@@ -12,7 +12,11 @@ use crate::scenario::schema::{Acks, Client, Clock, Scenario, TransactionEnd};
 /// A scenario that sets a switch of the coordinators stays as it is, because a play follows the rules of its release.
 pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
     let has_switch = scenario.switches.keys().any(|switch| Rules::has(switch));
-    if has_switch || scenario.has_time() || !scenario.clients.iter().any(Client::needs_slots) {
+    if has_switch
+        || scenario.clients.iter().any(Client::needs_search)
+        || scenario.has_time()
+        || !scenario.clients.iter().any(Client::needs_slots)
+    {
         return Cow::Borrowed(scenario);
     }
     let members = scenario.clients.iter().filter_map(joining);
@@ -60,6 +64,8 @@ fn joining(client: &Client) -> Option<Event> {
         topic,
         protocol,
         reset,
+        isolation,
+        ..
     } = client
     else {
         return None;
@@ -71,7 +77,7 @@ fn joining(client: &Client) -> Option<Event> {
         assignor: None,
         protocol: *protocol,
         reset: *reset,
-        isolation: Default::default(),
+        isolation: *isolation,
         session: None,
         at: None,
     })
@@ -86,6 +92,7 @@ fn transactions(scenario: &Scenario, client: &Client) -> Vec<Event> {
         records,
         ends,
         transactional_id,
+        ..
     } = client
     else {
         return Vec::new();

@@ -25,7 +25,7 @@ use super::defaults::is_default;
 pub use super::faults::Faults;
 pub use super::topic::Topic;
 pub use crate::ids::{NodeId, PartitionIndex};
-pub use clients::{Acks, Client, IN_FLIGHT_MAX, Reset, TransactionEnd, Wants};
+pub use clients::{Acks, Client, IN_FLIGHT_MAX, MemberStop, Reset, Source, TransactionEnd, Wants};
 
 /// One scenario: cluster, topics, clients, script, fault budget, properties and expectation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -260,7 +260,8 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::FetchTimeout | Timer::Channel => matches!(node, Node::Broker(_) | Node::Voter(_)),
         Timer::IsrNotice => matches!(node, Node::ZooKeeper | Node::Server(_)),
         Timer::Flush => matches!(node, Node::Server(_)),
-        Timer::Leave | Timer::Halt => matches!(node, Node::Broker(_) | Node::Voter(_)),
+        Timer::Leave => matches!(node, Node::Broker(_) | Node::Voter(_)),
+        Timer::Halt => matches!(node, Node::Broker(_) | Node::Voter(_) | Node::Client(_)),
         Timer::Exit(_) | Timer::FirstBalance => matches!(node, Node::Broker(_)),
         Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::ReadReplica => {
             matches!(node, Node::Client(_))

@@ -1,6 +1,7 @@
 //! Describes the steps of coordinators and of their clients in words.
 
 use models::client::Work;
+use models::config::coordination::Stop;
 use models::message::Msg;
 use models::message::coordination::Call;
 use models::state::slots::{Slot, Value};
@@ -15,7 +16,9 @@ impl Teller<'_, '_> {
         let (me, sender) = (self.node(to), self.node(from));
         let handles = |within: String| format!("{me} handles {call}{within} of {sender}{}", self.result(from));
         match call {
-            Call::Group(..) | Call::Transaction(..) | Call::Verify(_) => handles(String::new()),
+            Call::Group(..) | Call::Transaction(..) | Call::Verify(_) | Call::CommitInTransaction(..) => {
+                handles(String::new())
+            }
             Call::Mark(marking) => handles(self.names.within(marking.partition)),
             Call::Produce(_, record, _) if self.step.sent().any(|(_, msg)| is_verification(msg)) => {
                 format!("{me} holds {record} of {sender} back, and asks the transaction coordinator")
@@ -25,6 +28,12 @@ impl Teller<'_, '_> {
                     true => format!("{} ({stamp})", self.produce(to, &[*record], *partition)),
                     false => format!("{me} does not append {record} again ({stamp})"),
                 }
+            }
+            Call::Verified(batch, _) if batch.record.label().is_some() => {
+                format!(
+                    "{me} receives {call} from {sender}{}",
+                    self.result(Node::Client(batch.client))
+                )
             }
             Call::Verified(batch, _) if self.appended_at().is_some() || self.produce_error().is_some() => {
                 let result = self.produce(to, &[batch.record], batch.partition);
@@ -59,7 +68,25 @@ impl Teller<'_, '_> {
             CoordinatorTimer::Markers(id) => {
                 format!("{me} sends the markers of {} again", coordination.transaction(id).name)
             }
+            CoordinatorTimer::Rebalance(group) => {
+                format!(
+                    "the rebalance of group {} times out at {me}",
+                    coordination.group(group).name
+                )
+            }
+            CoordinatorTimer::Expiry(id) => {
+                format!(
+                    "the transactional id {} expires at {me}",
+                    coordination.transaction(id).name
+                )
+            }
+            CoordinatorTimer::Load => format!("{me} has loaded its coordinator"),
         }
+    }
+
+    /// Returns true if the node is a member whose heartbeats continue after it has stopped.
+    pub(super) fn hangs(&self, node: Node) -> bool {
+        matches!(node, Node::Client(id) if self.tale.config().coordination().members[&id].stops == Some(Stop::Hang))
     }
 
     pub(super) fn lookup(&self, node: Node, asked: BrokerId) -> String {

@@ -105,6 +105,18 @@ impl ClassicGroup {
         }
     }
 
+    /// Returns the rebalance timeout that runs, with the members that it would remove. `None` if it would remove none.
+    pub fn awaited(&self) -> Option<(Timer, Vec<&ClassicMember>)> {
+        let members = self.members.values();
+        let (timer, awaited): (_, Vec<_>) = match self.phase {
+            Phase::PreparingRebalance if self.delay.is_some() => return None,
+            Phase::PreparingRebalance => (Timer::Join, members.filter(|member| member.joining.is_none()).collect()),
+            _ => (Timer::Sync, members.filter(|member| member.owes_sync).collect()),
+        };
+        let is_removed = |member: &&ClassicMember| timer == Timer::Sync || member.client.instance.is_none();
+        awaited.iter().any(is_removed).then_some((timer, awaited))
+    }
+
     pub(super) fn extend_session(&self, id: &str, out: &mut Outbox<'_>) {
         if let Some(member) = self.members.get(id) {
             out.set(Timer::Session(id.into()), member.session);

@@ -42,6 +42,8 @@ impl Default for Config {
                 fencing: true,
                 revocation: true,
                 replicated_commits: true,
+                new_member_session: true,
+                pending_keeps_group: true,
             },
         }
     }
@@ -67,6 +69,8 @@ pub enum Expiry {
     Unused,
     /// Like `Unused`, but the subscriptions are unknown until the first rebalance of an empty group ends. Before KAFKA-13636.
     UnusedOrUnknown,
+    /// Like `Unused`, but a loaded offset has the expiry time -1, which has passed. Before KAFKA-8069.
+    UnusedOrLoaded,
 }
 
 /// Rules that a search switches off to show why they exist.
@@ -78,4 +82,8 @@ pub struct Safeguards {
     pub revocation: bool,
     /// The response to a commit waits for its replication.
     pub replicated_commits: bool,
+    /// The session of a new member starts when its first `JoinGroup` is complete (KAFKA-9752).
+    pub new_member_session: bool,
+    /// An empty group stays while an open transaction has offsets for it (KAFKA-19163).
+    pub pending_keeps_group: bool,
 }

@@ -5,7 +5,7 @@ use core::mem;
 
 use super::effect::{Context, Effect, Handled, Input, Outbox, Timer};
 use super::message::{ConsumerHeartbeat, Join, Request, Response};
-use super::state::{ClassicGroup, ConsumerGroup, Deferred, Entry, Group, Membership, Phase};
+use super::state::{ClassicGroup, ConsumerGroup, Deferred, Entry, Group, Membership, Offsets, Phase};
 use crate::coordinator::error::CoordinatorError;
 use crate::coordinator::terms::RequestId;
 
@@ -22,6 +22,7 @@ impl Group {
                 Entry::Offset(..) | Entry::PendingOffset(..) | Entry::Marker(..) => group.offsets.replay(entry),
             }
         }
+        group.offsets.mark_loaded(context.config);
         group.membership = stored.cloned().unwrap_or_default();
         if group.membership == Membership::Absent && !group.offsets.is_empty() {
             group.membership = Membership::Classic(ClassicGroup::default());
@@ -89,8 +90,12 @@ impl Group {
                 },
                 _,
             ) => {
+                let is_deleted = self.membership == Absent && out.writes.is_empty();
                 match out.writes.back_mut().filter(|_| require_stable) {
                     Some(write) => write.deferred.push(Deferred::Fetch(id, partitions)),
+                    None if is_deleted => {
+                        out.respond(id, Offsets::default().fetch(partitions, require_stable));
+                    }
                     None => out.respond(id, self.offsets.fetch(partitions, require_stable)),
                 }
                 Ok(())

@@ -230,10 +230,13 @@ impl ClassicGroup {
                 out.respond(request, Response::Joined(self.joined(id)));
             }
         }
-        for member in self.members.values_mut() {
+        self.start_sessions(out);
+        for (id, member) in &mut self.members {
+            if member.is_new && !out.context.config.safeguards.new_member_session {
+                out.cancel(Timer::Session(id.clone()));
+            }
             (member.joining, member.is_new, member.owes_sync) = (None, false, true);
         }
-        self.start_sessions(out);
         out.set(Timer::Sync, self.rebalance_timeout());
     }
 

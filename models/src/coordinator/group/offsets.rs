@@ -11,7 +11,18 @@ use super::state::{ClassicGroup, ConsumerMember, Entry, Group, Membership, Offse
 use crate::coordinator::error::CoordinatorError;
 use crate::coordinator::terms::{Outcome, Partitions, RequestId, TopicPartition};
 
+/// The time of an offset that has expired when it is loaded.
+const EXPIRED: Instant = Instant::from_us(u64::MAX);
+
 impl Offsets {
+    pub(super) fn mark_loaded(&mut self, config: &Config) {
+        if config.expiry == Expiry::UnusedOrLoaded {
+            self.committed
+                .values_mut()
+                .for_each(|committed| committed.time = EXPIRED);
+        }
+    }
+
     /// Returns true without committed offsets and open transactions.
     pub fn is_empty(&self) -> bool {
         self.committed.is_empty() && self.pending.is_empty()
@@ -200,10 +211,18 @@ impl Group {
 
     /// Returns the earliest time at which a check of the retention deletes an offset or the group. It may have passed.
     pub fn next_expiry(&self, config: &Config) -> Option<Instant> {
-        if self.membership.phase()? == Phase::Empty && self.offsets.is_empty() {
+        if self.membership.phase()? == Phase::Empty
+            && self.offsets.committed.is_empty()
+            && !self.is_kept_by_transaction(config)
+        {
             return Some(Instant::ZERO);
         }
         self.expiries(config).map(|(_, at)| at).min()
+    }
+
+    fn is_kept_by_transaction(&self, config: &Config) -> bool {
+        let is_checked = config.safeguards.pending_keeps_group || !self.offsets.committed.is_empty();
+        is_checked && !self.offsets.pending.is_empty()
     }
 
     /// Returns the offsets that can expire, with their times. Kafka: `offsetExpirationCondition`.
@@ -218,6 +237,9 @@ impl Group {
             Membership::Absent | Membership::Classic(_) | Membership::Consumer(_) => (self.membership.topics(), None),
         };
         self.offsets.committed.iter().filter_map(move |(partition, committed)| {
+            if committed.time == EXPIRED {
+                return Some((partition, Instant::ZERO));
+            }
             let is_used = topics.as_ref()?.contains(&partition.topic) || self.offsets.is_pending(partition);
             let end = emptied.unwrap_or(committed.time).checked_add(config.retention)?;
             (!is_used).then_some((partition, end))
@@ -235,7 +257,8 @@ impl Group {
         let mut entries: Vec<Entry> = expired
             .map(|(partition, _)| Entry::Offset(partition.clone(), None))
             .collect();
-        let keeps_offsets = entries.len() < self.offsets.committed.len() || !self.offsets.pending.is_empty();
+        let keeps_offsets =
+            entries.len() < self.offsets.committed.len() || self.is_kept_by_transaction(out.context.config);
         if !keeps_offsets && self.membership.phase() == Some(Phase::Empty) {
             self.membership = Membership::Absent;
             entries.push(Entry::Group(Membership::Absent));

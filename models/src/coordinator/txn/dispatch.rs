@@ -42,6 +42,10 @@ impl Transaction {
                 Ok(Decision::Store(entry, response)) => {
                     self.store(Some(entry), Some((id, response)), context, &mut effects)
                 }
+                Ok(Decision::Overflow) => {
+                    self.set_epoch(i16::MAX);
+                    effects.push(Effect::Respond(id, Err(CoordinatorError::UnknownServerError)));
+                }
                 Err(error) => effects.push(Effect::Respond(id, Err(error))),
             },
             Input::Fired(timer) => self.fired(timer, context, &mut effects),
@@ -51,6 +55,7 @@ impl Transaction {
                     self.enter(entry, context, &mut effects);
                 }
             }
+            Input::AppendRefused => self.roll_back(context),
             Input::MarkerWritten(partition) => {
                 let prepared = self
                     .metadata
@@ -66,6 +71,35 @@ impl Transaction {
             }
         }
         effects
+    }
+
+    /// Returns true if a transition has begun. Requests get `CONCURRENT_TRANSACTIONS` until it ends.
+    pub fn is_pending(&self) -> bool {
+        self.pending.is_some()
+    }
+
+    /// Ends a transition whose append has failed. Only a fence has an error as its response.
+    fn roll_back(&mut self, context: &Context<'_>) {
+        let safeguards = context.config.safeguards;
+        match self.pending.take() {
+            Some(expiry @ Transition { entry: None, .. }) if !safeguards.failed_expiry_ends => {
+                self.pending = Some(expiry)
+            }
+            Some(Transition {
+                entry: Some(fence),
+                response: Some((_, Err(_))),
+            }) if !safeguards.failed_fence_keeps_epoch => {
+                self.set_epoch(fence.producer.epoch);
+            }
+            Some(_) | None => {}
+        }
+    }
+
+    /// Changes the epoch without an entry. Kafka does so before it prepares the abort of a fence.
+    fn set_epoch(&mut self, epoch: i16) {
+        if let Some(own) = &mut self.metadata {
+            own.producer.epoch = epoch;
+        }
     }
 
     fn decide(&self, request: Request, context: &Context<'_>) -> Result<Decision, CoordinatorError> {
@@ -97,8 +131,10 @@ impl Transaction {
         };
         match (timer, metadata.state) {
             (Timer::Timeout, TransactionState::Ongoing) => {
-                let aborted = requests::fence(metadata, context.config.fence_epochs, context);
-                self.store(Some(aborted), None, context, effects);
+                match requests::fence(metadata, context.config.fence_epochs, context) {
+                    Some(aborted) => self.store(Some(aborted), None, context, effects),
+                    None => self.set_epoch(i16::MAX),
+                }
             }
             (Timer::Expiry, TransactionState::Empty | TransactionState::Complete(_)) => {
                 self.store(None, None, context, effects)

@@ -27,6 +27,20 @@ pub struct Config {
     ///
     /// It is 2 in Kafka 4.0, so that a producer cannot continue after a timeout. Before KAFKA-6119 it was 0 for a timeout.
     pub fence_epochs: i16,
+    pub safeguards: Safeguards,
+}
+
+/// Rules that a search switches off to show why they exist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Safeguards {
+    /// A marker is sent again after `KAFKA_STORAGE_ERROR` (KAFKA-9749).
+    pub storage_error_retried: bool,
+    /// The transition of an expiry ends if its append fails (KAFKA-7519).
+    pub failed_expiry_ends: bool,
+    /// A failed append of a fence uses up no epoch (KAFKA-9666).
+    ///
+    /// Differs from Kafka: there the first failed attempt raises the epoch in memory.
+    pub failed_fence_keeps_epoch: bool,
 }
 
 impl Default for Config {
@@ -35,6 +49,11 @@ impl Default for Config {
             timeout_max: Span::from_s(900),
             expiration: Span::from_s(7 * 24 * 3_600),
             fence_epochs: 1,
+            safeguards: Safeguards {
+                storage_error_retried: true,
+                failed_expiry_ends: true,
+                failed_fence_keeps_epoch: true,
+            },
         }
     }
 }
@@ -73,9 +92,11 @@ pub enum Input {
     Fired(Timer),
     /// The open [`Effect::Append`] is replicated.
     Appended,
+    /// The log has refused the open [`Effect::Append`]. The host responds to its request.
+    AppendRefused,
     /// The marker in this partition is replicated, or the partition no longer exists.
     MarkerWritten(TopicPartition),
-    /// The broker is no longer the coordinator, or an append has failed. The host then drops the state, its timer and its markers.
+    /// The broker is no longer the coordinator. The host then drops the state, its timer and its markers.
     Resigned,
 }
 

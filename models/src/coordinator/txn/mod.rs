@@ -17,6 +17,6 @@ mod requests;
 mod state;
 
 pub use dispatch::Transaction;
-pub use message::{Config, Context, Effect, Input, Marker, Request, Response, Timer, Version};
+pub use message::{Config, Context, Effect, Input, Marker, Request, Response, Safeguards, Timer, Version};
 pub use partition::ProducerEntry;
 pub use state::{Metadata, Producer, TransactionState};

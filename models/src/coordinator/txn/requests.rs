@@ -13,6 +13,8 @@ pub(super) enum Decision {
     Unchanged(Producer),
     /// The response follows the replication of this entry.
     Store(Metadata, Response),
+    /// The epoch for a fence does not fit into 16 bits.
+    Overflow,
 }
 
 type Decided = Result<Decision, CoordinatorError>;
@@ -35,7 +37,8 @@ pub(super) fn init(own: Option<&Metadata>, timeout: Span, current: Option<Produc
             TransactionState::Prepared(_) => return Err(CoordinatorError::ConcurrentTransactions),
             TransactionState::Ongoing => {
                 let aborted = fence(own, context.config.fence_epochs.max(1), context);
-                return Ok(Decision::Store(aborted, Err(CoordinatorError::ConcurrentTransactions)));
+                let store = |aborted| Decision::Store(aborted, Err(CoordinatorError::ConcurrentTransactions));
+                return Ok(aborted.map_or(Decision::Overflow, store));
             }
             TransactionState::Empty | TransactionState::Complete(_) => match current {
                 Some(current) if own.previous == Some(current) => own.producer,
@@ -54,16 +57,16 @@ pub(super) fn init(own: Option<&Metadata>, timeout: Span, current: Option<Produc
     Ok(Decision::Store(next, Ok(producer)))
 }
 
-/// Returns the prepared abort with which the coordinator takes a transaction away from its producer.
-pub(super) fn fence(own: &Metadata, epochs: i16, context: &Context<'_>) -> Metadata {
-    let epoch = own.producer.epoch.saturating_add(epochs);
-    Metadata {
+/// Returns the prepared abort with which the coordinator takes a transaction away from its producer. `None` if no epoch is left for it.
+pub(super) fn fence(own: &Metadata, epochs: i16, context: &Context<'_>) -> Option<Metadata> {
+    let epoch = own.producer.epoch.checked_add(epochs)?;
+    Some(Metadata {
         producer: Producer { epoch, ..own.producer },
         previous: None,
         next_id: (epoch == i16::MAX).then_some(context.next_producer_id),
         state: TransactionState::Prepared(Outcome::Abort),
         ..own.clone()
-    }
+    })
 }
 
 fn may_write(own: &Metadata, producer: Producer) -> Result<(), CoordinatorError> {

@@ -57,7 +57,7 @@ impl<H: Host> Runtime<'_, H> {
         self.perform_for_group(name, effects);
     }
 
-    pub(super) fn load_groups(&mut self, stored: BTreeMap<H::Group, Vec<Entry>>) {
+    pub(in crate::hosting) fn load_groups(&mut self, stored: BTreeMap<H::Group, Vec<Entry>>) {
         for (name, entries) in stored {
             let (group, effects) = in_context(&self.host, |context| Group::load(&entries, context));
             self.state.groups.entry(name.clone()).or_default().group = group;

@@ -59,7 +59,7 @@ impl<H: Host> Runtime<'_, H> {
         }
         self.host.resigned(&self.state.groups);
         *self.state = Coordinator {
-            frozen: self.state.frozen,
+            slot: core::mem::take(&mut self.state.slot),
             ..Coordinator::default()
         };
     }
@@ -102,7 +102,7 @@ impl<H: Host> Runtime<'_, H> {
         Some(alarm)
     }
 
-    fn accepts_writes(&self) -> bool {
+    pub(super) fn accepts_writes(&self) -> bool {
         self.host.leadership().is_some_and(|own| own.accepts_writes)
     }
 

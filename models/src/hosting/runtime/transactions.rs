@@ -24,15 +24,33 @@ impl<H: Host> Runtime<'_, H> {
         let mut next = known.map(|own| own.transaction.clone()).unwrap_or_default();
         let input = Input::Request(number, request);
         let effects = in_context(&self.host, id, |context| next.handle(input, context));
-        if let [Effect::Respond(_, response)] = effects[..] {
-            return Some(response);
+        let response = match effects[..] {
+            [Effect::Respond(_, response)] => response,
+            _ if self.accepts_writes() => {
+                self.hosted(id).transaction = next;
+                self.perform_for_transaction(id, effects);
+                return None;
+            }
+            _ => {
+                in_context(&self.host, id, |context| next.handle(Input::AppendRefused, context));
+                Err(CoordinatorError::CoordinatorNotAvailable)
+            }
+        };
+        if let Some(own) = self.state.transactions.get_mut(id) {
+            own.transaction = next;
         }
-        if !self.accepts_writes() {
-            return Some(Err(CoordinatorError::CoordinatorNotAvailable));
+        Some(response)
+    }
+
+    /// Deletes an idle transactional id, unless too few replicas are in sync.
+    pub(in crate::hosting) fn expire_transaction(&mut self, id: &H::Transaction) {
+        if self.accepts_writes() {
+            return self.to_transaction(id, Input::Fired(Timer::Expiry));
         }
-        self.hosted(id).transaction = next;
-        self.perform_for_transaction(id, effects);
-        None
+        let transaction = &mut self.state.transactions.entry(id.clone()).or_default().transaction;
+        for input in [Input::Fired(Timer::Expiry), Input::AppendRefused] {
+            in_context(&self.host, id, |context| transaction.handle(input, context));
+        }
     }
 
     /// Gives a transactional id an input, and performs the effects.
@@ -63,6 +81,10 @@ impl<H: Host> Runtime<'_, H> {
             }
             // The coordinator takes itself for replaced, and leaves the transaction to its successor.
             Err(Code::InvalidProducerEpoch | Code::TransactionCoordinatorFenced) => markers.clear(),
+            // The handler throws an exception, and the marker is in no queue afterwards.
+            Err(Code::StorageError) if !self.host.transaction_config().safeguards.storage_error_retried => {
+                markers.remove(&partition);
+            }
             Err(_) => {
                 markers.insert(partition, (marker, Delivery::Failed));
                 self.arm(Alarm::Markers(id.clone()), self.host.now() + BACKOFF);
@@ -110,7 +132,7 @@ impl<H: Host> Runtime<'_, H> {
                     Some(partition) => drop(self.hosted(id).markers.insert(partition, (marker, Delivery::Due))),
                     None => self.to_transaction(id, Input::MarkerWritten(name)),
                 },
-                // Without a clock the timeout follows from the state, and transactional ids do not expire.
+                // Without a clock the timeout follows from the state, and so does the expiry.
                 Effect::SetTimer(next) => {
                     for timer in [Timer::Timeout, Timer::Expiry] {
                         self.state.deadlines.remove(&Alarm::Transaction(id.clone(), timer));

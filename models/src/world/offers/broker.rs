@@ -31,7 +31,8 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         end(config, offer, id, End::Power)
     });
     fault(Event::FailDisk(id), Fault::DirFail, &|offer| {
-        end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)))
+        let offer = end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)));
+        hosting::storage_failed(config, offer, id)
     });
     // Differs from Kafka: the broker halts as soon as the disk is full, not at its next append.
     fault(Event::FillDisk(id), Fault::FullDisk, &|offer| {

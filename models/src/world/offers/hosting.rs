@@ -6,6 +6,7 @@ use sim_core::{Action, Input, Offer, Op};
 
 use super::parts::{Offers, firing};
 use crate::config::Config;
+use crate::config::coordination::Stop;
 use crate::hosting::{self, Cost};
 use crate::message::Msg;
 use crate::state::Slot;
@@ -39,6 +40,10 @@ pub(super) fn of_application(config: &Config, id: ClientId, own: &Application, o
                 .step(Node::Broker(broker), Input::Local(Local::Lookup(id, partition)))
                 .step(me, Input::Fired(timer)),
             (Timer::Delivery, _) => firing(me, timer).spending(Fault::Expiry),
+            (Timer::Halt, _) => firing(me, timer).spending(match config.coordination().members[&id].stops {
+                Some(Stop::Hang) => Fault::Pause,
+                Some(Stop::Exit) | None => Fault::Kill,
+            }),
             _ => firing(me, timer),
         });
     }
@@ -102,15 +107,25 @@ pub(super) fn disconnected(config: &Config, mut offer: Offer<Kafka>, me: Node, q
         return offer;
     }
     let peer = if from == id { to } else { from };
-    for (partition, slot) in guests(config, id) {
-        let local = match (slot, lane) {
-            (Slot::Coordinator(..), Lane::Markers) | (Slot::Purgatory(..), Lane::Verification) => {
-                Local::Unanswered(partition, peer)
-            }
-            (Slot::Purgatory(..), Lane::Markers) if from == peer => Local::Abandoned(partition, peer),
+    for (partition, _) in guests(config, id) {
+        let local = match (config.coordination().has_transactions(partition), lane) {
+            (false, Lane::Markers) | (true, Lane::Verification) => Local::Unanswered(partition, peer),
+            (true, Lane::Markers) if from == peer => Local::Abandoned(partition, peer),
             _ => continue,
         };
         offer = offer.step(me, Input::Local(local));
+    }
+    offer
+}
+
+/// Adds a step for each transaction coordinator whose markers may find the failed log directory of another broker.
+pub(super) fn storage_failed(config: &Config, mut offer: Offer<Kafka>, failed: BrokerId) -> Offer<Kafka> {
+    for id in config.broker_ids().filter(|id| *id != failed) {
+        let homes =
+            guests(config, id).filter(|(home, _)| config.coordination().transactions_in(*home).next().is_some());
+        offer
+            .steps
+            .extend(homes.map(|(home, _)| (Node::Broker(id), Input::Local(Local::StorageFailed(home, failed)))));
     }
     offer
 }

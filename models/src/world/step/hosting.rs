@@ -7,7 +7,7 @@ use crate::broker::ImageSide;
 use crate::client::{ClientSide, Work};
 use crate::config::Config;
 use crate::hosting::leader::{self, PurgatorySide};
-use crate::hosting::{self, CoordinatorSide};
+use crate::hosting::{self, CoordinatorSide, offsets};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Marking, Verification};
 use crate::replication::{self, PartitionSide};
@@ -49,7 +49,12 @@ pub(super) fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mu
 fn called(config: &Config, me: BrokerId, from: Node, call: &Call, stage: &mut Stage<'_>) {
     let coordination = config.coordination();
     let home = match (from, call) {
-        (_, Call::Group(group, ..)) => coordination.group(*group).home,
+        (_, Call::Group(group, ..) | Call::CommitInTransaction(group, ..)) => coordination.group(*group).home,
+        (_, Call::Verified(question, _)) if coordination.is_home(question.partition) => question.partition,
+        (Node::Broker(peer), Call::Mark(marking)) if coordination.is_home(marking.partition) => {
+            let key = (me, marking.partition);
+            return stage.run::<CoordinatorSide>(key, |at, cx| offsets::on_marker(at, cx, peer, *marking));
+        }
         (
             _,
             Call::Transaction(id, ..) | Call::Verify(Verification { id, .. }) | Call::Marked(Marking { id, .. }, _),
@@ -81,7 +86,17 @@ fn called(config: &Config, me: BrokerId, from: Node, call: &Call, stage: &mut St
 
 fn local(config: &Config, me: BrokerId, what: Local, stage: &mut Stage<'_>) -> bool {
     let is_home = |partition| config.coordination().is_home(partition);
+    let has_offsets = |partition| is_home(partition) && config.coordination().has_transactions(partition);
     match what {
+        Local::Unanswered(partition, peer) if has_offsets(partition) => {
+            stage.run::<CoordinatorSide>((me, partition), |at, cx| offsets::on_unanswered(at, cx, peer));
+        }
+        Local::Abandoned(partition, peer) if has_offsets(partition) => {
+            stage.run::<CoordinatorSide>((me, partition), |at, _| offsets::on_abandoned(at, peer));
+        }
+        Local::StorageFailed(partition, peer) => {
+            stage.run::<CoordinatorSide>((me, partition), |at, cx| hosting::on_storage_failed(at, cx, peer));
+        }
         Local::Lookup(client, partition) => {
             stage.run::<ImageSide>((me,), |at, cx| application::on_lookup(at, cx, client, partition));
         }

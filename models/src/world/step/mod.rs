@@ -408,9 +408,11 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
             raft_host::local(config, config.roster().host(me), local, stage);
         }
         Local::Servers(_) | Local::Majority | Local::Claimed => unexpected(Node::Broker(me), &local),
-        Local::Follow(_) | Local::Unanswered(..) | Local::Abandoned(..) | Local::Lookup(..) => {
-            unexpected(Node::Broker(me), &local)
-        }
+        Local::Follow(_)
+        | Local::Unanswered(..)
+        | Local::Abandoned(..)
+        | Local::Lookup(..)
+        | Local::StorageFailed(..) => unexpected(Node::Broker(me), &local),
     }
 }
 

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Workload};
+use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Stop, Workload};
 use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Wants};
 use models::coordinator::Outcome;
 use models::coordinator::group::assignor::Assignor;
@@ -17,9 +17,11 @@ use super::topics::{Placed, internal_topic};
 use super::{Refusal, byte, refuse};
 use crate::cluster::TRANSACTION_STATE;
 use crate::cluster::operator::GROUP_OFFSETS;
+use crate::command::steps::Isolation;
 use crate::groups::Protocol;
+use crate::ids::PartitionIndex;
 use crate::scenario::names::switch_value;
-use crate::scenario::schema::{Client, IN_FLIGHT_MAX, Reset, Scenario, TransactionEnd};
+use crate::scenario::schema::{Client, IN_FLIGHT_MAX, MemberStop, Reset, Scenario, Source, TransactionEnd};
 use crate::tools::java_hash::string_hash;
 
 /// The settings with the number of partitions of each internal topic.
@@ -52,7 +54,7 @@ pub(super) fn with_internal_topics(scenario: &Scenario, pace: Pace) -> Result<Co
         let is_needed = scenario
             .clients
             .iter()
-            .any(|client| internal_topic_of(client) == Some(name));
+            .any(|client| internal_topics_of(client).contains(&name));
         if is_needed && scenario.topics.iter().all(|topic| topic.name != name) {
             let mut topic = internal_topic(scenario, name, scenario.brokers.len());
             topic.partitions = topic
@@ -65,11 +67,12 @@ pub(super) fn with_internal_topics(scenario: &Scenario, pace: Pace) -> Result<Co
     Ok(whole)
 }
 
-fn internal_topic_of(client: &Client) -> Option<&'static str> {
+fn internal_topics_of(client: &Client) -> &'static [&'static str] {
     match client {
-        Client::Group { .. } | Client::Member { .. } => Some(GROUP_OFFSETS),
-        Client::Transactional { .. } => Some(TRANSACTION_STATE),
-        Client::Producer { .. } | Client::Consumer { .. } | Client::Idempotent { .. } => None,
+        Client::Group { .. } | Client::Member { .. } => &[GROUP_OFFSETS],
+        Client::Transactional { reads: Some(_), .. } => &[GROUP_OFFSETS, TRANSACTION_STATE],
+        Client::Transactional { .. } => &[TRANSACTION_STATE],
+        Client::Producer { .. } | Client::Consumer { .. } | Client::Idempotent { .. } => &[],
     }
 }
 
@@ -91,13 +94,16 @@ impl<'p> Applications<'p> {
         Ok(Self {
             placed,
             names: BTreeSet::new(),
-            coordination: Coordination::new(rules),
+            coordination: Coordination {
+                ids_expire: scenario.settings.contains_key("transactional.id.expiration.ms"),
+                ..Coordination::new(rules)
+            },
         })
     }
 
     /// Returns the clients of the model for a client of the scenario, numbered from `first`. Plain producers and consumers have none here.
     pub(super) fn add(&mut self, client: &Client, first: usize, path: &str) -> Result<Vec<ClientConfig>, Refusal> {
-        let all = self.partitions_of(client, path)?;
+        let all = self.partitions_of(client.topic(), client.partition(), path)?;
         let id = |offset: usize| ClientId((first + offset) as u16);
         let mut added = Vec::new();
         match client {
@@ -120,7 +126,7 @@ impl<'p> Applications<'p> {
                 reset,
                 ..
             } => {
-                self.member(id(0), group, *protocol, path)?;
+                configure(self.member(id(0), group, *protocol, path)?, client, path)?;
                 added.push(consumer(name.clone(), all[0], *reset));
             }
             Client::Idempotent {
@@ -137,9 +143,13 @@ impl<'p> Applications<'p> {
                 transactional_id,
                 records,
                 ends,
+                reads,
+                epoch,
                 ..
             } => {
                 let workload = self.workload(transactional_id.as_ref().unwrap_or(name), *records, ends, path)?;
+                self.first_epoch(workload.id, *epoch, path)?;
+                reads.iter().try_for_each(|source| self.source(id(0), source, path))?;
                 added.push(producer(name, all[0], records * ends.len() as u32));
                 self.numbering(id(0), all, 1, Some(workload));
             }
@@ -150,9 +160,13 @@ impl<'p> Applications<'p> {
         }
     }
 
-    fn partitions_of(&self, client: &Client, path: &str) -> Result<Vec<Partition>, Refusal> {
-        let topic = client.topic();
-        match partitions(self.placed, topic, client.partition()) {
+    fn partitions_of(
+        &self,
+        topic: &str,
+        partition: Option<PartitionIndex>,
+        path: &str,
+    ) -> Result<Vec<Partition>, Refusal> {
+        match partitions(self.placed, topic, partition) {
             _ if COUNTS.iter().any(|(name, _)| *name == topic) => {
                 Err(refuse(path, format!("only its coordinators use `{topic}` here")))
             }
@@ -161,16 +175,49 @@ impl<'p> Applications<'p> {
         }
     }
 
-    fn member(&mut self, client: ClientId, group: &str, protocol: Protocol, path: &str) -> Result<(), Refusal> {
+    fn member(
+        &mut self,
+        client: ClientId,
+        group: &str,
+        protocol: Protocol,
+        path: &str,
+    ) -> Result<&mut MemberConfig, Refusal> {
         let home = self.home(GROUP_OFFSETS, group);
-        let member = MemberConfig {
-            group: GroupIndex(index(&mut self.coordination.groups, group, home, path)?),
-            strategy: match protocol {
-                Protocol::Classic => Strategy::Classic(vec![Assignor::Range]),
-                Protocol::Consumer => Strategy::Consumer(None),
-            },
+        let group = GroupIndex(index(&mut self.coordination.groups, group, home, path)?);
+        let strategy = match protocol {
+            Protocol::Classic => Strategy::Classic(vec![Assignor::Range]),
+            Protocol::Consumer => Strategy::Consumer(None),
         };
-        self.coordination.members.insert(client, member);
+        Ok(self
+            .coordination
+            .members
+            .entry(client)
+            .or_insert(MemberConfig::new(group, strategy)))
+    }
+
+    /// Makes a transactional producer a member that reads committed records.
+    fn source(&mut self, client: ClientId, source: &Source, path: &str) -> Result<(), Refusal> {
+        let path = &format!("{path}.reads");
+        if source.group.is_empty() {
+            return Err(refuse(path, "`group.id` is empty"));
+        }
+        let first = self.partitions_of(&source.topic, None, path)?[0];
+        let member = self.member(client, &source.group, source.protocol, path)?;
+        (member.source, member.reads_committed) = (Some(first), true);
+        Ok(())
+    }
+
+    fn first_epoch(&mut self, id: TransactionIndex, epoch: Option<u16>, path: &str) -> Result<(), Refusal> {
+        match epoch.map(i16::try_from) {
+            None | Some(Ok(0)) => {}
+            Some(Ok(epoch)) if epoch < i16::MAX => drop(self.coordination.first_epochs.insert(id, epoch)),
+            Some(_) => {
+                return Err(refuse(
+                    format!("{path}.epoch"),
+                    "the last epoch that a producer gets is 32766",
+                ));
+            }
+        }
         Ok(())
     }
 
@@ -204,6 +251,44 @@ impl<'p> Applications<'p> {
         let all = partitions(self.placed, topic, None);
         all[string_hash(id).checked_abs().unwrap_or(0) as usize % all.len()]
     }
+}
+
+/// Gives a member the settings that only `Member` has.
+fn configure(member: &mut MemberConfig, client: &Client, path: &str) -> Result<(), Refusal> {
+    let Client::Member {
+        protocol,
+        isolation,
+        instance,
+        join_version,
+        stops,
+        ..
+    } = client
+    else {
+        return Ok(());
+    };
+    if *protocol != Protocol::Classic && (join_version.is_some() || *stops == Some(MemberStop::Hang)) {
+        return Err(refuse(
+            path,
+            "`join_version` and `stops: Hang` need `JoinGroup`, which only the classic protocol has",
+        ));
+    }
+    if instance
+        .as_ref()
+        .is_some_and(|id| id.is_empty() || join_version.is_some_and(|version| version < 5))
+    {
+        return Err(refuse(
+            path,
+            "`instance` needs a name, and `JoinGroup` from version 5 on",
+        ));
+    }
+    member.instance.clone_from(instance);
+    member.join_version = join_version.map(i16::from);
+    member.reads_committed = *isolation == Isolation::ReadCommitted;
+    member.stops = stops.map(|stop| match stop {
+        MemberStop::Exit => Stop::Exit,
+        MemberStop::Hang => Stop::Hang,
+    });
+    Ok(())
 }
 
 /// Returns the index of a group or a transactional id, and adds it if it is new.

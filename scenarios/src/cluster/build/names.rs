@@ -173,7 +173,12 @@ fn has_groups(scenario: &Scenario) -> bool {
         let has_offset = |does: &Transacting| matches!(does, Transacting::Offset { .. });
         matches!(event, Event::Consume { .. }) || matches!(event, Event::Transaction { does, .. } if has_offset(does))
     };
-    let is_group = |client: &Client| matches!(client, Client::Group { .. } | Client::Member { .. });
+    let is_group = |client: &Client| {
+        matches!(
+            client,
+            Client::Group { .. } | Client::Member { .. } | Client::Transactional { reads: Some(_), .. }
+        )
+    };
     scenario.events().any(consumes) || scenario.clients.iter().any(is_group)
 }
 

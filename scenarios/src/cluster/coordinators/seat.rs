@@ -188,6 +188,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             } else {
                 today.fence_epochs
             },
+            ..today
         }
     }
 

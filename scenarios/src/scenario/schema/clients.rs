@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::command::steps::Isolation;
 use crate::groups;
 use crate::ids::PartitionIndex;
 use crate::input::time_span::TimeSpan;
@@ -83,6 +84,18 @@ pub enum Client {
         /// The offset at which it starts if the group has no committed offset.
         #[serde(default)]
         reset: Reset,
+        /// Kafka's `isolation.level`.
+        #[serde(default, skip_serializing_if = "is_default")]
+        isolation: Isolation,
+        /// Kafka's `group.instance.id`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        instance: Option<String>,
+        /// The version of `JoinGroup`, for an old client. Default: one with all fields.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        join_version: Option<u8>,
+        /// The way in which it may stop without leaving its group. Default: it never stops.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        stops: Option<MemberStop>,
     },
     /// A producer that numbers its batches and retries them without a limit, in a world without a script.
     Idempotent {
@@ -116,7 +129,35 @@ pub enum Client {
         /// Kafka's `transactional.id`. Default: the name of the client.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         transactional_id: Option<String>,
+        /// The topic that it processes. Each transaction then follows a poll with records, and has its offsets.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reads: Option<Source>,
+        /// The epoch of the first producer of its `transactional.id`. Default: 0.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        epoch: Option<u16>,
     },
+}
+
+/// The topic that a transactional producer reads as a member of a group.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Source {
+    /// Kafka's `group.id`.
+    pub group: String,
+    /// Topic that it subscribes to.
+    pub topic: String,
+    /// Kafka's `group.protocol`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub protocol: groups::Protocol,
+}
+
+/// The way in which a member stops.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MemberStop {
+    /// Its process ends, as a `kill`.
+    Exit,
+    /// It sends only heartbeats after a `JoinGroup`, as a `pause`.
+    Hang,
 }
 
 /// The end that a producer requests for a transaction.
@@ -168,6 +209,22 @@ impl Client {
             Client::Idempotent { records, .. } => Some((Acks::All, u64::from(*records))),
             Client::Transactional { records, ends, .. } => Some((Acks::All, u64::from(*records) * ends.len() as u64)),
             Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        }
+    }
+
+    /// Returns true if the client has a field for which a play has no event.
+    pub fn needs_search(&self) -> bool {
+        match self {
+            Client::Member {
+                instance,
+                join_version,
+                stops,
+                ..
+            } => instance.is_some() || join_version.is_some() || stops.is_some(),
+            Client::Transactional { reads, epoch, .. } => reads.is_some() || epoch.is_some(),
+            Client::Producer { .. } | Client::Consumer { .. } | Client::Group { .. } | Client::Idempotent { .. } => {
+                false
+            }
         }
     }
 
