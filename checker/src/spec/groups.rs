@@ -1,17 +1,24 @@
 //! A consumer group with the classic protocol: members join, process and commit while the coordinator may expire them.
-//!
-//! Coordinator and members run the handlers of [`models::coordinator::group`]. A request and its response are one step, unless it waits.
 
-use std::fmt::{self, Display, Formatter};
-
-use models::coordinator::TopicPartition;
+use models::config::Config;
 use models::coordinator::group::assignor::Assignor;
-use models::coordinator::group::member::{Member, Stage, Strategy};
-use models::coordinator::group::{Commit, Committed, Config, Input, Release, Request, Response, Safeguards, Timer};
+use models::coordinator::group::member::Strategy;
+use models::coordinator::group::{Request, Response};
+use models::message::Command;
+use models::message::coordination::Call;
+use models::rules::coordination::Rules;
+use models::state::application::Task;
+use models::state::slots::Slot;
+use models::terms::ids::{Node, Offset, Partition};
+use models::terms::{CoordinatorTimer, Lane, Timer};
+use models::{Kafka, World};
 
 use super::Guard;
-use super::coordinator::{Coordinator, Responses, Setup, TOPIC};
-use crate::system::{Findings, Steps, System};
+use super::hosted::{self, Disturbance, Hosted, ledger, switch};
+pub use super::hosted::{State, Step as Action};
+use super::members::{self, GROUP, name};
+use crate::properties::{group_owns_once, offsets_kept};
+use crate::system::Findings;
 
 /// At most one member processes a partition.
 pub const OWNS_ONCE: &str = "group-owns-once";
@@ -78,310 +85,6 @@ pub struct Failover {
     pub replication: Guard,
 }
 
-/// The coordinator and the members.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct State {
-    coordinator: Coordinator,
-    processes: Vec<Process>,
-    /// For each partition: the processed records, as bits.
-    processed: Vec<u8>,
-    /// For each partition: the last offset whose commit was confirmed, while a failover may happen.
-    confirmed: Vec<u8>,
-    expiries: u8,
-}
-
-/// A consumer.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-struct Process {
-    member: Member,
-    /// Its partitions, each with the next offset.
-    positions: Vec<(u8, u8)>,
-    awaited: Option<Awaited>,
-}
-
-/// The request of a consumer without a response.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Awaited {
-    Membership,
-    /// The commit of an offset for a partition.
-    Commit(u8, u8),
-}
-
-/// A step. Members and partitions have numbers from 1 and from 0.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Action {
-    /// A member gives up its partitions, and joins.
-    Join(u8),
-    /// The response to a heartbeat reports a rebalance or an unknown member.
-    Heartbeat(u8),
-    /// The initial delay ends, and with it the first rebalance.
-    Share,
-    /// A member asks for its partitions. The leader sends those of all members.
-    Assigned(u8),
-    /// A member processes the next record of a partition.
-    Process(u8, u8),
-    /// A member commits its position in a partition.
-    Commit(u8, u8),
-    /// The session of a member ends. The member does not notice it.
-    Expire(u8),
-    /// The oldest append of the coordinator is replicated.
-    Replicate,
-    /// Another broker becomes the coordinator. It has this many of the appends that were not replicated yet.
-    Change(u8),
-}
-
-impl Display for Action {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Join(member) => write!(f, "member {} joins", member + 1),
-            Self::Heartbeat(member) => write!(f, "member {} sends a heartbeat, and must join again", member + 1),
-            Self::Share => f.write_str("the coordinator completes the rebalance"),
-            Self::Assigned(member) => write!(f, "member {} asks for its partitions", member + 1),
-            Self::Process(member, partition) => {
-                write!(
-                    f,
-                    "member {} processes the next record of partition {partition}",
-                    member + 1
-                )
-            }
-            Self::Commit(member, partition) => {
-                write!(f, "member {} commits its position in partition {partition}", member + 1)
-            }
-            Self::Expire(member) => write!(f, "the session of member {} expires while it is suspended", member + 1),
-            Self::Replicate => f.write_str("the oldest entry of the coordinator is replicated"),
-            Self::Change(0) => f.write_str("another broker becomes the coordinator, with only the replicated entries"),
-            Self::Change(kept) => write!(
-                f,
-                "another broker becomes the coordinator, with {kept} of the other entries, too"
-            ),
-        }
-    }
-}
-
-impl State {
-    /// Returns the replicated offset of a partition.
-    fn committed(&self, partition: u8) -> u8 {
-        let mut offsets = self.coordinator.group.offsets.committed.iter();
-        let found = offsets.find(|(own, _)| own.partition == i32::from(partition));
-        found.map_or(0, |(_, committed)| committed.offset as u8)
-    }
-
-    /// Lets the members read their responses. A member begins each new partition at the committed offset.
-    fn deliver(mut self, setup: &Setup, responses: Responses) -> Self {
-        for (at, response) in responses {
-            let process = &mut self.processes[at];
-            match (process.awaited.take(), response) {
-                (Some(Awaited::Commit(partition, offset)), Response::Done) => {
-                    self.confirmed[usize::from(partition)] = offset;
-                }
-                (_, response) => setup.receive(at, &mut process.member, response),
-            }
-            self.follow_assignment(at);
-        }
-        if self.coordinator.changes == 0 {
-            self.confirmed.fill(0);
-        }
-        self
-    }
-
-    fn follow_assignment(&mut self, at: usize) {
-        let Process { member, positions, .. } = &self.processes[at];
-        let position = |partition: u8| {
-            let known = positions.iter().find(|(own, _)| *own == partition).copied();
-            known.unwrap_or((partition, self.committed(partition)))
-        };
-        let positions = member
-            .owned
-            .iter()
-            .map(|owned| position(owned.partition as u8))
-            .collect();
-        self.processes[at].positions = positions;
-    }
-
-    /// Returns the state after an input of the coordinator.
-    fn after(&self, setup: &Setup, input: impl FnOnce(&mut Coordinator) -> Responses) -> Self {
-        let mut next = self.clone();
-        let responses = input(&mut next.coordinator);
-        next.deliver(setup, responses)
-    }
-
-    fn send(mut self, setup: &Setup, at: usize, awaited: Awaited, request: Request) -> Self {
-        self.processes[at].awaited = Some(awaited);
-        let responses = self.coordinator.ask(setup, at, request);
-        self.deliver(setup, responses)
-    }
-}
-
-impl Failover {
-    fn setup(&self) -> Setup {
-        let today = Config::default();
-        let safeguards = Safeguards {
-            fencing: self.group.fencing == Guard::On,
-            replicated_commits: self.replication == Guard::On,
-            ..today.safeguards
-        };
-        Setup {
-            config: Config {
-                safeguards,
-                release: Release::SEARCHED,
-                ..today
-            },
-            partitions: self.group.partitions,
-            strategy: Strategy::Classic(vec![Assignor::RoundRobin]),
-        }
-    }
-
-    /// Adds all steps. `S` is this model, or the group without a failover.
-    fn add_steps<S: System<State = State, Action = Action>>(&self, state: &State, steps: &mut Steps<S>) {
-        let setup = &self.setup();
-        let mut add = |action: Action, next: State, is_again: bool| {
-            let lower = |than: &dyn Fn(u8) -> u8| (0..self.group.partitions).any(|one| next.committed(one) < than(one));
-            let goes_back = lower(&|partition| state.committed(partition));
-            let is_lost = matches!(action, Action::Change(_)) && lower(&|one| state.confirmed[usize::from(one)]);
-            let found = steps.add(action, next);
-            if goes_back {
-                found.violated(COMMITS_ADVANCE);
-            }
-            if is_lost {
-                found.violated(COMMITS_STAY);
-            }
-            if is_again {
-                found.reached(PROCESSED_TWICE);
-            }
-        };
-        for at in (0..state.processes.len()).filter(|at| state.processes[*at].awaited.is_none()) {
-            self.belong(setup, state, at, &mut add);
-            self.work(setup, state, at, &mut add);
-        }
-        let coordinator = &state.coordinator;
-        if coordinator.delays {
-            let fired = Input::Fired(Timer::InitialDelay);
-            add(Action::Share, state.after(setup, |own| own.handle(setup, fired)), false);
-        }
-        if !coordinator.unreplicated.is_empty() {
-            add(Action::Replicate, state.after(setup, |own| own.replicate(setup)), false);
-        }
-        for kept in (0..=coordinator.unreplicated.len()).filter(|_| coordinator.changes > 0) {
-            add(
-                Action::Change(kept as u8),
-                state.after(setup, |own| own.fail_over(setup, kept)),
-                false,
-            );
-        }
-    }
-
-    /// Adds the next request of a member to the coordinator, and the end of its session.
-    fn belong(&self, setup: &Setup, state: &State, at: usize, add: &mut impl FnMut(Action, State, bool)) {
-        let (number, member) = (at as u8, &state.processes[at].member);
-        let action = match member.stage {
-            Stage::Joining => Action::Join(number),
-            Stage::Syncing(_) => Action::Assigned(number),
-            Stage::Confirming | Stage::Stable | Stage::Failed(_) => Action::Heartbeat(number),
-        };
-        let mut next = state.clone();
-        // A member needs a new id only after a fault, so the faults so far make the id unique.
-        let uuid = || format!("{}.{}", state.expiries, state.coordinator.changes);
-        if let Some(request) = next.processes[at].member.request(&setup.member(at), uuid) {
-            next.follow_assignment(at);
-            let next = next.send(setup, at, Awaited::Membership, request);
-            if next != *state {
-                add(action, next, false);
-            }
-        }
-        if state.expiries < self.group.expiries && state.coordinator.has(&member.id) {
-            let fired = Input::Fired(Timer::Session(member.id.clone()));
-            let mut next = state.after(setup, |own| own.handle(setup, fired));
-            next.expiries += 1;
-            add(Action::Expire(number), next, false);
-        }
-    }
-
-    /// Adds the steps of a member with partitions.
-    fn work(&self, setup: &Setup, state: &State, at: usize, add: &mut impl FnMut(Action, State, bool)) {
-        let Groups { records, delivery, .. } = self.group;
-        let process = &state.processes[at];
-        for (slot, (partition, position)) in process.positions.iter().copied().enumerate() {
-            let committed = state.committed(partition);
-            let (may_process, offset) = match delivery {
-                Delivery::AtLeastOnce => (true, position),
-                Delivery::AtMostOnce => (committed > position, (position + 1).min(records)),
-            };
-            if position < records && may_process {
-                let (mut next, place, bit) = (state.clone(), usize::from(partition), 1 << position);
-                next.processed[place] |= bit;
-                next.processes[at].positions[slot].1 += 1;
-                let is_again = state.processed[place] & bit != 0 && delivery == Delivery::AtLeastOnce;
-                add(Action::Process(at as u8, partition), next, is_again);
-            }
-            // An unreplicated commit stands for its repetitions.
-            let is_repeated = self.replication == Guard::Off && !state.coordinator.unreplicated.is_empty();
-            if offset != committed && !is_repeated {
-                let commit = Commit {
-                    sender: process.member.sender(&setup.member(at)),
-                    producer: None,
-                    offsets: vec![(
-                        TopicPartition::new(TOPIC, partition.into()),
-                        Committed::at(offset.into()),
-                    )],
-                };
-                let awaited = Awaited::Commit(partition, offset);
-                let next = state.clone().send(setup, at, awaited, Request::Commit(commit));
-                add(Action::Commit(at as u8, partition), next, false);
-            }
-        }
-    }
-}
-
-impl System for Failover {
-    type State = State;
-    type Action = Action;
-
-    fn initial(&self) -> Vec<State> {
-        let partitions = usize::from(self.group.partitions);
-        vec![State {
-            coordinator: Coordinator::new(self.changes),
-            processes: vec![Process::default(); usize::from(self.group.members)],
-            processed: vec![0; partitions],
-            confirmed: vec![0; partitions],
-            expiries: 0,
-        }]
-    }
-
-    fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        self.add_steps(state, steps);
-    }
-
-    fn properties(&self) -> Vec<&'static str> {
-        let stay = (self.changes > 0).then_some(COMMITS_STAY);
-        [OWNS_ONCE, COMMITS_ADVANCE, NOTHING_SKIPPED]
-            .into_iter()
-            .chain(stay)
-            .collect()
-    }
-
-    fn witnesses(&self) -> Vec<&'static str> {
-        let twice = (self.group.delivery == Delivery::AtLeastOnce).then_some(PROCESSED_TWICE);
-        [FINISHED].into_iter().chain(twice).collect()
-    }
-
-    fn judge(&self, state: &State, found: &mut Findings) {
-        let mut partitions = 0..self.group.partitions;
-        for partition in partitions.clone() {
-            let owns = |process: &&Process| process.positions.iter().any(|(own, _)| *own == partition);
-            if state.processes.iter().filter(owns).count() > 1 {
-                found.violated(OWNS_ONCE);
-            }
-            let below = (1_u16 << state.committed(partition)) - 1;
-            if u16::from(state.processed[usize::from(partition)]) & below != below {
-                found.violated(NOTHING_SKIPPED);
-            }
-        }
-        if partitions.all(|partition| state.committed(partition) == self.group.records) {
-            found.reached(FINISHED);
-        }
-    }
-}
-
 impl From<Groups> for Failover {
     fn from(group: Groups) -> Self {
         Self {
@@ -392,30 +95,137 @@ impl From<Groups> for Failover {
     }
 }
 
-impl System for Groups {
-    type State = State;
-    type Action = Action;
+/// Returns the replicated offset of a partition.
+fn committed(world: &World<'_>, partition: Partition) -> Offset {
+    let found = members::group(world)
+        .offsets
+        .committed
+        .get(&world.config().topic_partition(partition));
+    Offset(found.map_or(0, |committed| committed.offset as u32))
+}
 
-    fn initial(&self) -> Vec<State> {
-        Failover::from(*self).initial()
-    }
-
-    fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        Failover::from(*self).add_steps(state, steps);
-    }
-
-    fn properties(&self) -> Vec<&'static str> {
-        Failover::from(*self).properties()
-    }
-
-    fn witnesses(&self) -> Vec<&'static str> {
-        Failover::from(*self).witnesses()
-    }
-
-    fn judge(&self, state: &State, found: &mut Findings) {
-        Failover::from(*self).judge(state, found);
+impl Failover {
+    /// Returns the offset below which a member has processed each record.
+    fn processed(&self, world: &World<'_>, partition: Partition) -> Offset {
+        let ledger = ledger(world);
+        match self.group.delivery {
+            Delivery::AtLeastOnce => {
+                let read = ledger.promises(partition).read.keys();
+                Offset(read.zip(0..).take_while(|(offset, at)| offset.0 == *at).count() as u32)
+            }
+            Delivery::AtMostOnce => ledger
+                .commits()
+                .offsets
+                .get(&(GROUP, partition))
+                .copied()
+                .unwrap_or_default(),
+        }
     }
 }
+
+impl Hosted for Failover {
+    fn config(&self, _: u8) -> Config {
+        let Groups {
+            members,
+            partitions,
+            records,
+            fencing,
+            ..
+        } = self.group;
+        let rules = Rules {
+            commit_fencing: switch(fencing),
+            commit_replicated: switch(self.replication),
+            ..Rules::NEWEST
+        };
+        let strategy = Strategy::Classic(vec![Assignor::RoundRobin]);
+        members::cluster((members, &strategy), (partitions, records), rules, self.changes > 0)
+    }
+
+    fn budget(&self) -> Vec<u8> {
+        vec![self.group.expiries, self.changes]
+    }
+
+    fn describe(&self, world: &World<'_>, action: &sim_core::Action<Kafka>, left: &[u8]) -> Option<String> {
+        use sim_core::Action::{Command as Order, Deliver, Fire};
+        let is_commit = |id| matches!(members::state(world, id).task, Some(Task::Commit(..)));
+        match (action, hosted::message(world, action)) {
+            (Order(_, Command::SendNext), _) => Some("the producer writes a record".into()),
+            (Fire(_, Timer::Coordinator(_, CoordinatorTimer::InitialDelay(_))), _) => {
+                Some("the coordinator completes the rebalance".into())
+            }
+            (Deliver(Slot::Queue(Node::Client(id), ..)), Some(call @ Call::Group(_, _, Request::Commit(_)))) => {
+                Some(format!("{call} of {} arrives", name(world, *id)))
+            }
+            (Deliver(Slot::Queue(_, Node::Client(id), _)), Some(Call::GroupResponse(_, Response::Done)))
+                if self.group.delivery == Delivery::AtMostOnce && is_commit(*id) =>
+            {
+                Some(format!(
+                    "{} processes the records that it has committed",
+                    name(world, *id)
+                ))
+            }
+            // Without a further failover, entries are replicated at once.
+            (Deliver(Slot::Queue(from, _, Lane::Fetch(_))), _) if left[1] > 0 => {
+                Some(match *from == Node::Broker(hosted::coordinator(world).0) {
+                    true => "the follower of the coordinator receives its entries".into(),
+                    false => "the next fetch of the follower reaches the coordinator".into(),
+                })
+            }
+            _ => members::describe(world, action),
+        }
+    }
+
+    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+        members::expiries(world)
+            .into_iter()
+            .chain([hosted::change(world, 1)])
+            .collect()
+    }
+
+    fn claims(&self) -> (Vec<&'static str>, Vec<&'static str>) {
+        let stay = (self.changes > 0).then_some(COMMITS_STAY);
+        let twice =
+            (self.group.delivery == Delivery::AtLeastOnce && self.group.expiries > 0).then_some(PROCESSED_TWICE);
+        let properties = [OWNS_ONCE, COMMITS_ADVANCE, NOTHING_SKIPPED].into_iter().chain(stay);
+        (properties.collect(), [FINISHED].into_iter().chain(twice).collect())
+    }
+
+    fn judge_step(
+        &self,
+        before: &World<'_>,
+        action: &sim_core::Action<Kafka>,
+        after: &World<'_>,
+        found: &mut Findings,
+    ) {
+        let partitions = || (0..self.group.partitions).map(|at| Partition(at.into()));
+        if hosted::violates::<group_owns_once::GroupOwnsOnce>(after) {
+            found.violated(OWNS_ONCE);
+        }
+        if partitions().any(|one| committed(after, one) < committed(before, one)) {
+            found.violated(COMMITS_ADVANCE);
+        }
+        if partitions().any(|one| self.processed(after, one) < committed(after, one)) {
+            found.violated(NOTHING_SKIPPED);
+        }
+        let is_change = matches!(action, sim_core::Action::Fire(Node::Controller, _));
+        if is_change && hosted::violates::<offsets_kept::OffsetsKept>(after) {
+            found.violated(COMMITS_STAY);
+        }
+        if partitions().all(|one| committed(after, one).0 == u32::from(self.group.records)) {
+            found.reached(FINISHED);
+        }
+        if let sim_core::Action::Command(Node::Client(id), Command::Poll) = action
+            && let Some(Task::Commit(partition, end)) = members::state(after, *id).task
+            && end <= self.processed(before, partition)
+            && self.claims().1.contains(&PROCESSED_TWICE)
+        {
+            found.reached(PROCESSED_TWICE);
+        }
+    }
+}
+
+hosted::system!(Failover as Failover);
+hosted::system!(Groups as Failover);
 
 #[cfg(test)]
 mod tests {

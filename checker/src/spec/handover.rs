@@ -1,16 +1,18 @@
 //! A consumer group whose members keep their partitions during a rebalance: the consumer protocol (KIP-848).
-//!
-//! Coordinator and members run the handlers of [`models::coordinator::group`]. A heartbeat and its response are one step.
 
-use std::fmt::{self, Display, Formatter};
-
-use models::coordinator::group::member::{Member, Stage, Strategy};
-use models::coordinator::group::{Config, Input, Release, Safeguards, Timer};
+use models::config::Config;
+use models::coordinator::group::member::Strategy;
+use models::rules::coordination::Rules;
+use models::{Kafka, World};
 
 use super::Guard;
-use super::coordinator::{Coordinator, Setup};
 pub use super::groups::OWNS_ONCE;
-use crate::system::{Findings, Steps, System};
+use super::hosted::{self, Disturbance, Hosted, switch};
+pub use super::hosted::{State, Step as Action};
+use super::members;
+use crate::properties::rebalance_ends;
+use crate::quiescence::is_at_rest;
+use crate::system::Findings;
 
 /// The coordinator accepts commits for a partition from one member at most.
 pub const COMMITS_ONCE: &str = "group-commits-once";
@@ -45,35 +47,6 @@ pub struct Handover {
     pub fencing: Guard,
 }
 
-/// The coordinator, the members and the remaining faults.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct State {
-    coordinator: Coordinator,
-    members: Vec<Member>,
-    expiries: u8,
-}
-
-/// A step. Members have numbers from 0.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Action {
-    /// A member joins the group.
-    Join(u8),
-    /// A member reports its partitions, and gets its new ones.
-    Heartbeat(u8),
-    /// The session of a member ends. The member does not notice it.
-    Expire(u8),
-}
-
-impl Display for Action {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Join(member) => write!(f, "member {} joins", member + 1),
-            Self::Heartbeat(member) => write!(f, "member {} sends a heartbeat, and gets its partitions", member + 1),
-            Self::Expire(member) => write!(f, "the session of member {} expires while it is suspended", member + 1),
-        }
-    }
-}
-
 impl Handover {
     /// Returns a group without faults, with all rules.
     pub fn new(members: u8, partitions: u8) -> Self {
@@ -85,128 +58,73 @@ impl Handover {
             fencing: Guard::On,
         }
     }
-
-    fn setup(&self) -> Setup {
-        let today = Config::default();
-        let safeguards = Safeguards {
-            fencing: self.fencing == Guard::On,
-            revocation: self.revocation == Guard::On,
-            ..today.safeguards
-        };
-        Setup {
-            config: Config {
-                safeguards,
-                release: Release::SEARCHED,
-                ..today
-            },
-            partitions: self.partitions,
-            strategy: Strategy::Consumer(None),
-        }
-    }
 }
 
-impl State {
-    /// Returns the state after a heartbeat.
-    fn heartbeat(&self, setup: &Setup, at: usize) -> Self {
-        let mut next = self.clone();
-        let member = &mut next.members[at];
-        let request = member.request(&setup.member(at), || at.to_string());
-        for (_, response) in request
-            .map(|request| next.coordinator.ask(setup, at, request))
-            .unwrap_or_default()
+impl Hosted for Handover {
+    fn config(&self, _: u8) -> Config {
+        let rules = Rules {
+            commit_fencing: switch(self.fencing),
+            revoke_first: switch(self.revocation),
+            ..Rules::NEWEST
+        };
+        members::cluster(
+            (self.members, &Strategy::Consumer(None)),
+            (self.partitions, 0),
+            rules,
+            false,
+        )
+    }
+
+    fn budget(&self) -> Vec<u8> {
+        vec![self.expiries]
+    }
+
+    fn describe(&self, world: &World<'_>, action: &sim_core::Action<Kafka>, _: &[u8]) -> Option<String> {
+        members::describe(world, action)
+    }
+
+    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+        members::expiries(world)
+    }
+
+    fn claims(&self) -> (Vec<&'static str>, Vec<&'static str>) {
+        (vec![OWNS_ONCE, COMMITS_ONCE, ENDS], vec![GIVEN_UP, SHARED])
+    }
+
+    fn judge_step(&self, before: &World<'_>, _: &sim_core::Action<Kafka>, after: &World<'_>, found: &mut Findings) {
+        let config = after.config();
+        let member = |id| &members::state(after, id).member;
+        for partition in config
+            .all_partitions()
+            .map(|partition| config.topic_partition(partition))
         {
-            setup.receive(at, member, response);
-        }
-        // Each heartbeat may come at any time, so one that follows at once needs no state of its own.
-        if member.stage == Stage::Confirming {
-            member.stage = Stage::Stable;
-        }
-        next
-    }
-}
-
-impl System for Handover {
-    type State = State;
-    type Action = Action;
-
-    fn initial(&self) -> Vec<State> {
-        vec![State {
-            coordinator: Coordinator::new(0),
-            members: vec![Member::default(); usize::from(self.members)],
-            expiries: self.expiries,
-        }]
-    }
-
-    fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        let setup = &self.setup();
-        for (at, member) in state.members.iter().enumerate() {
-            let (number, next) = (at as u8, state.heartbeat(setup, at));
-            let action = match member.generation {
-                None => Action::Join(number),
-                Some(_) => Action::Heartbeat(number),
+            let owners = || members::ids(after).filter(|id| member(*id).owned.contains(&partition));
+            let may_commit = |id: &_| {
+                let sender = member(*id).sender(&config.member_settings(*id));
+                members::group(after)
+                    .accepts_commit(&sender, &partition, &config.coordination().of_groups())
+                    .is_ok()
             };
-            if next != *state {
-                let gives_up = !member.owned.is_subset(&next.members[at].owned);
-                let found = steps.add(action, next);
-                if gives_up {
-                    found.reached(GIVEN_UP);
-                }
+            if owners().count() > 1 {
+                found.violated(OWNS_ONCE);
             }
-            if state.expiries > 0 && state.coordinator.has(&member.id) {
-                let mut next = state.clone();
-                next.expiries -= 1;
-                next.coordinator
-                    .handle(setup, Input::Fired(Timer::Session(member.id.clone())));
-                steps.add(Action::Expire(number), next);
-            }
-        }
-    }
-
-    fn properties(&self) -> Vec<&'static str> {
-        vec![OWNS_ONCE, COMMITS_ONCE, ENDS]
-    }
-
-    fn witnesses(&self) -> Vec<&'static str> {
-        vec![GIVEN_UP, SHARED]
-    }
-
-    fn judge(&self, state: &State, found: &mut Findings) {
-        let setup = &self.setup();
-        let owners = |partition: u8| {
-            let owns = move |at: &usize| {
-                state.members[*at]
-                    .owned
-                    .iter()
-                    .any(|one| one.partition == partition.into())
-            };
-            (0..state.members.len()).filter(owns)
-        };
-        let is_accepted = |at: usize, partition: u8| {
-            let (member, group) = (&state.members[at], &state.coordinator.group);
-            let sender = member.sender(&setup.member(at));
-            let mut owned = member.owned.iter().filter(|one| one.partition == partition.into());
-            owned.any(|one| group.accepts_commit(&sender, one, &setup.config).is_ok())
-        };
-        for partition in (0..self.partitions).filter(|partition| owners(*partition).count() > 1) {
-            found.violated(OWNS_ONCE);
-            if owners(partition).filter(|at| is_accepted(*at, partition)).count() > 1 {
+            if owners().filter(may_commit).count() > 1 {
                 found.violated(COMMITS_ONCE);
             }
         }
-        let mut running = (0..state.members.len())
-            .filter(|at| !state.members[*at].id.is_empty())
-            .peekable();
-        if (0..self.partitions).any(|partition| owners(partition).count() == 0)
-            && running.peek().is_some()
-            && running.all(|at| state.heartbeat(setup, at) == *state)
-        {
+        if rebalance_ends::check_world(after).is_err() && is_at_rest(after) {
             found.violated(ENDS);
         }
-        if state.members.iter().all(|member| !member.owned.is_empty()) {
+        if members::ids(after).any(|id| !members::state(before, id).member.owned.is_subset(&member(id).owned)) {
+            found.reached(GIVEN_UP);
+        }
+        if members::ids(after).all(|id| !member(id).owned.is_empty()) {
             found.reached(SHARED);
         }
     }
 }
+
+hosted::system!(Handover as Handover);
 
 #[cfg(test)]
 mod tests {

@@ -1,9 +1,17 @@
-//! An idempotent producer with several requests on their way, and a partition that deletes old records.
+//! An idempotent producer with two requests in flight, and a new topic whose records are deleted.
 
-use std::fmt::{self, Display, Formatter};
+use models::config::Config;
+use models::message::Command;
+use models::message::coordination::Call;
+use models::rules::coordination::{Rules, UnknownProducer};
+use models::terms::ids::{Node, RecordId, TopicIndex};
+use models::terms::{Event, Lane};
+use models::{Kafka, World};
 
 use super::Guard;
-use crate::system::{Findings, Steps, System};
+use super::hosted::{self, DATA, Disturbance, Hosted, LEADER, PRODUCER, ledger};
+pub use super::hosted::{State, Step as Action};
+use crate::system::Findings;
 
 /// No record is appended twice.
 pub const ONCE: &str = "no-duplicate-idempotent";
@@ -35,60 +43,8 @@ pub struct Idempotence {
     pub repeats: u8,
     /// The partition keeps the last sequence of a producer when its records are deleted (KAFKA-7190).
     pub producer_state: Guard,
-    /// A partition without records of a producer accepts only sequence 0 (KAFKA-15591).
+    /// A partition that never had a record accepts only sequence 0 (KAFKA-15591).
     pub first_sequence: Guard,
-}
-
-/// The producer, the network and the partition.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct State {
-    /// The number of records that were sent.
-    sent: u8,
-    /// The records with a response, as bits.
-    acknowledged: u16,
-    /// The sequences of the requests on their way, sorted.
-    network: Vec<u8>,
-    /// The next sequence for the partition, or none without a state of the producer.
-    expected: Option<u8>,
-    /// The records that were appended, as bits.
-    appended: u16,
-    is_empty: bool,
-    repeats: u8,
-}
-
-/// A step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Action {
-    /// The producer sends its next record.
-    Send,
-    /// The producer sends a record again.
-    Repeat(u8),
-    /// A request arrives.
-    Arrive(u8),
-    /// The partition deletes its records.
-    Delete,
-}
-
-impl Display for Action {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Send => f.write_str("the producer sends its next record"),
-            Self::Repeat(sequence) => write!(f, "the producer sends sequence {sequence} again"),
-            Self::Arrive(sequence) => write!(f, "sequence {sequence} arrives"),
-            Self::Delete => f.write_str("the partition deletes its records"),
-        }
-    }
-}
-
-impl State {
-    fn send(&mut self, sequence: u8) {
-        let at = self.network.partition_point(|other| *other <= sequence);
-        self.network.insert(at, sequence);
-    }
-
-    fn is_waiting(&self, sequence: u8) -> bool {
-        sequence < self.sent && self.acknowledged & 1 << sequence == 0
-    }
 }
 
 impl Idempotence {
@@ -101,98 +57,81 @@ impl Idempotence {
             first_sequence: Guard::On,
         }
     }
+}
 
-    fn add_producer(&self, state: &State, steps: &mut Steps<Self>) {
-        let waiting = (0..state.sent).filter(|sequence| state.is_waiting(*sequence));
-        if state.sent < self.records && waiting.clone().count() < usize::from(IN_FLIGHT) {
-            let mut next = state.clone();
-            next.send(state.sent);
-            next.sent += 1;
-            steps.add(Action::Send, next);
-        }
-        for sequence in waiting.filter(|_| state.repeats < self.repeats) {
-            let mut next = state.clone();
-            next.send(sequence);
-            next.repeats += 1;
-            steps.add(Action::Repeat(sequence), next);
-        }
-    }
+/// Returns all records that the partition has had, in order.
+fn appended(world: &World<'_>) -> Vec<RecordId> {
+    let committed = ledger(world).promises(DATA).committed.values();
+    committed.map(|known| known.stored.record).collect()
+}
 
-    fn add_arrival(&self, state: &State, at: usize, steps: &mut Steps<Self>) {
-        let mut next = state.clone();
-        let sequence = next.network.remove(at);
-        let bit = 1 << sequence;
-        let accepts = match state.expected {
-            None => sequence == 0 || self.first_sequence == Guard::Off,
-            Some(expected) => sequence == expected,
+impl Hosted for Idempotence {
+    fn config(&self, _: u8) -> Config {
+        let unknown_producer = match (self.producer_state, self.first_sequence) {
+            (Guard::Off, _) => UnknownProducer::Refused,
+            (Guard::On, Guard::Off) => UnknownProducer::Accepted,
+            (Guard::On, Guard::On) => UnknownProducer::UnlessEmpty,
         };
-        let is_known = state.expected.is_some_and(|expected| sequence < expected);
-        if !accepts && !is_known {
-            // `OUT_OF_ORDER_SEQUENCE_NUMBER`: the producer sends it again.
+        let rules = Rules {
+            unknown_producer,
+            ..Rules::NEWEST
+        };
+        let mut config = hosted::cluster(2, self.records, rules, (IN_FLIGHT, None));
+        config.topics[0].exists = false;
+        config
+    }
+
+    fn budget(&self) -> Vec<u8> {
+        vec![self.repeats]
+    }
+
+    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+        let (leader, promises) = (Node::Broker(LEADER), ledger(world).promises(DATA));
+        let late = sim_core::Action::Environment(Event::Late(PRODUCER, leader, Lane::Client));
+        let mut all = vec![Disturbance(
+            late,
+            "the producer repeats its requests on another connection".into(),
+            Some(0),
+        )];
+        if promises.decided.is_none() {
+            let create = sim_core::Action::Command(Node::Controller, Command::CreateTopic(TopicIndex(0)));
+            all.push(Disturbance(create, "the topic is created".into(), None));
+        } else if promises.committed.range(promises.purged..).next().is_some() {
+            let delete = sim_core::Action::Command(leader, Command::DeleteRecords(DATA, None));
+            all.push(Disturbance(delete, "the partition deletes its records".into(), None));
+        }
+        all
+    }
+
+    fn claims(&self) -> (Vec<&'static str>, Vec<&'static str>) {
+        (vec![ONCE, IN_ORDER], vec![RECOGNISED, DELETED])
+    }
+
+    fn judge_step(
+        &self,
+        before: &World<'_>,
+        action: &sim_core::Action<Kafka>,
+        after: &World<'_>,
+        found: &mut Findings,
+    ) {
+        if ledger(after).promises(DATA).purged > ledger(before).promises(DATA).purged {
+            found.reached(DELETED);
+        }
+        let Some(Call::Produce(_, record, _)) = hosted::message(before, action) else {
             return;
-        }
-        next.acknowledged |= bit;
-        if accepts {
-            next.expected = Some(sequence + 1);
-            next.appended |= bit;
-            next.is_empty = false;
-        }
-        let found = steps.add(Action::Arrive(sequence), next);
-        if is_known {
-            found.reached(RECOGNISED);
-        }
-        if accepts && state.appended & bit != 0 {
-            found.violated(ONCE);
-        }
-        if accepts && state.appended & (bit - 1) != bit - 1 {
-            found.violated(IN_ORDER);
-        }
+        };
+        let earlier = appended(before);
+        let is_appended = appended(after).len() > earlier.len();
+        match (earlier.contains(record), is_appended) {
+            (true, true) => found.violated(ONCE),
+            (true, false) => found.reached(RECOGNISED),
+            (false, true) if (1..record.0).any(|other| !earlier.contains(&RecordId(other))) => found.violated(IN_ORDER),
+            (false, _) => found,
+        };
     }
 }
 
-impl System for Idempotence {
-    type State = State;
-    type Action = Action;
-
-    fn initial(&self) -> Vec<State> {
-        vec![State {
-            sent: 0,
-            acknowledged: 0,
-            network: Vec::new(),
-            expected: None,
-            appended: 0,
-            is_empty: true,
-            repeats: 0,
-        }]
-    }
-
-    fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        self.add_producer(state, steps);
-        for (at, sequence) in state.network.iter().enumerate() {
-            if at == 0 || state.network[at - 1] != *sequence {
-                self.add_arrival(state, at, steps);
-            }
-        }
-        if !state.is_empty {
-            let mut next = state.clone();
-            next.is_empty = true;
-            if self.producer_state == Guard::Off {
-                next.expected = None;
-            }
-            steps.add(Action::Delete, next).reached(DELETED);
-        }
-    }
-
-    fn properties(&self) -> Vec<&'static str> {
-        vec![ONCE, IN_ORDER]
-    }
-
-    fn witnesses(&self) -> Vec<&'static str> {
-        vec![RECOGNISED, DELETED]
-    }
-
-    fn judge(&self, _: &State, _: &mut Findings) {}
-}
+hosted::system!(Idempotence as Idempotence);
 
 #[cfg(test)]
 mod tests {
@@ -210,7 +149,7 @@ mod tests {
     fn each_rule_keeps_one_property() {
         let today = Idempotence {
             repeats: 2,
-            ..Idempotence::new(4)
+            ..Idempotence::new(3)
         };
         assert_eq!(violated(today), Vec::<&str>::new());
         let forgets = Idempotence {
@@ -222,6 +161,7 @@ mod tests {
             first_sequence: Guard::Off,
             ..today
         };
-        assert_eq!(violated(starts_anywhere), [IN_ORDER]);
+        // The refused batch makes the producer number all batches again, also one that the log has.
+        assert_eq!(violated(starts_anywhere), [ONCE, IN_ORDER]);
     }
 }

@@ -1,12 +1,13 @@
-//! Published specifications as models for the search, and the report that `sim spec` prints about them.
+//! Published specifications and small clusters as models for the search, and the report that `sim spec` prints about them.
 
 pub mod cleaner;
-mod coordinator;
 pub mod directories;
 pub mod groups;
 pub mod handover;
+mod hosted;
 pub mod idempotence;
 pub mod isr_negotiation;
+mod members;
 pub mod packed;
 pub mod recovery;
 mod replicas;
