@@ -30,6 +30,9 @@ impl Violation {
     }
 }
 
+/// Indexes of instances. An action in a small cluster needs no allocation for them.
+type Readers = SmallVec<[usize; 48]>;
+
 /// The properties of a scenario, bound to its slots.
 #[derive(Clone)]
 pub struct Watch {
@@ -139,22 +142,31 @@ impl Watch {
 
     /// Returns the first property that the last action violated: properties of steps first, then properties of states.
     pub fn after(&self, world: &World<'_>, scratch: &Scratch<Kafka>) -> Option<Violation> {
-        let of_step = scratch.failures.first().map(of_step);
-        of_step.or_else(|| self.touched(scratch).into_iter().find_map(|at| self.check(world, at)))
+        if let Some(failure) = scratch.failures.first() {
+            return Some(of_step(failure));
+        }
+        let mut readers = Readers::new();
+        self.touched(scratch, &mut readers);
+        readers.iter().find_map(|at| self.check(world, *at))
     }
 
     /// Returns all properties that fail after the last action, limited to those whose slots it touched.
     pub fn all_after(&self, world: &World<'_>, scratch: &Scratch<Kafka>) -> Vec<Violation> {
-        let of_state = self.touched(scratch).into_iter();
-        let of_state = of_state.filter_map(|at| self.check(world, at));
+        let mut readers = Readers::new();
+        self.touched(scratch, &mut readers);
+        let of_state = readers.iter().filter_map(|at| self.check(world, *at));
         scratch.failures.iter().map(of_step).chain(of_state).collect()
     }
 
-    /// Returns the instances that read a slot touched by the last action, in order.
-    fn touched(&self, scratch: &Scratch<Kafka>) -> SmallVec<[usize; 14]> {
-        let mut readers = SmallVec::new();
+    /// Collects the instances that read a slot touched by the last action, in order.
+    fn touched(&self, scratch: &Scratch<Kafka>, readers: &mut Readers) {
+        let mut last = None;
         for place in &scratch.touched {
-            readers.extend_from_slice(&self.by_slot[*place]);
+            let own = &self.by_slot[*place];
+            // Most slots have no reader, and the steps of an action often touch the same one.
+            if !own.is_empty() && last.replace(place) != Some(place) {
+                readers.extend_from_slice(own);
+            }
         }
         for (_, op) in &scratch.ops {
             let Op::Record(_, fact) = op else {
@@ -169,9 +181,10 @@ impl Watch {
                 (_, None) => {}
             }
         }
-        readers.sort_unstable();
-        readers.dedup();
-        readers
+        if !readers.is_sorted_by(|one, next| one < next) {
+            readers.sort_unstable();
+            readers.dedup();
+        }
     }
 
     /// Returns the first state property that fails in this world.
@@ -181,7 +194,8 @@ impl Watch {
 
     fn check(&self, world: &World<'_>, at: usize) -> Option<Violation> {
         let (instance, places) = &*self.instances[at];
-        let values: SmallVec<[&Value; 3]> = places.iter().map(|place| &world.values()[*place]).collect();
+        let mut values = SmallVec::<[&Value; 3]>::new();
+        places.iter().for_each(|place| values.push(&world.values()[*place]));
         let failure = (instance.check)(world.config(), &values).err()?;
         Some(Violation {
             property: instance.name,

@@ -43,7 +43,7 @@ pub use context::{Context, Effects, Since};
 pub use digest::{Digest, content, slot_mix};
 pub use disk::{Fate, File, Journal, Tear, Trust};
 pub use fingerprint::Fingerprint;
-pub use footprint::{Footprint, Stage, View};
+pub use footprint::{Footprint, Stage, View, disjoint};
 pub use model::{Arrival, Input, Model, Name, Never, State};
 pub use offer::{Action, Offer, Op};
 pub use offers::{Candidate, Offers};
@@ -55,7 +55,7 @@ pub use shared::Shared;
 pub use time::{Instant, Span};
 pub use timed::Timed;
 pub use timers::Timers;
-pub use world::{Grow, Scratch, World};
+pub use world::{Grow, Lender, Scratch, World};
 
 /// The vector type in the code that [`footprint!`] and [`view!`] generate. Their callers need no `extern crate alloc`.
 #[doc(hidden)]

@@ -20,6 +20,10 @@ pub struct Candidate<M: Model> {
 /// complete offers.
 pub struct Offers<'a, M: Model> {
     kept: Kept<'a, M>,
+    /// With a budget, the collector drops the names of offers that it does not allow.
+    budget: Option<&'a M::Value>,
+    /// Whether one of the names spends a fault, even a dropped one.
+    has_faults: bool,
 }
 
 enum Kept<'a, M: Model> {
@@ -29,28 +33,47 @@ enum Kept<'a, M: Model> {
 }
 
 impl<'a, M: Model> Offers<'a, M> {
+    fn new(kept: Kept<'a, M>) -> Self {
+        Self {
+            kept,
+            budget: None,
+            has_faults: false,
+        }
+    }
+
     /// Creates a collector that appends complete offers to `list`.
     pub fn whole(list: &'a mut Vec<Offer<M>>) -> Self {
-        Self {
-            kept: Kept::Whole(list),
-        }
+        Self::new(Kept::Whole(list))
     }
 
     /// Creates a collector that appends offers without their effects to `list`.
     pub fn names(list: &'a mut Vec<Candidate<M>>) -> Self {
+        Self::new(Kept::Names(list))
+    }
+
+    /// Like [`names`](Self::names), but only for the offers that a budget allows.
+    pub(crate) fn allowed(list: &'a mut Vec<Candidate<M>>, budget: Option<&'a M::Value>) -> Self {
         Self {
-            kept: Kept::Names(list),
+            budget,
+            ..Self::names(list)
         }
+    }
+
+    /// Creates a collector that stores the first offer for `action`.
+    pub(crate) fn one(action: &'a Action<M>, found: &'a mut Option<Offer<M>>) -> Self {
+        Self::new(Kept::One(action, found))
     }
 
     /// Returns the complete offer of this slot for `action`, if there is one.
     pub fn find(config: &M::Config, slot: M::Slot, value: &M::Value, action: &Action<M>) -> Option<Offer<M>> {
         let mut found = None;
-        let mut only = Offers {
-            kept: Kept::One(action, &mut found),
-        };
-        M::offers(config, slot, value, &mut only);
+        M::offers(config, slot, value, &mut Offers::one(action, &mut found));
         found
+    }
+
+    /// Whether another budget could change the collected names.
+    pub(crate) fn has_faults(&self) -> bool {
+        self.has_faults
     }
 
     /// Adds an offer.
@@ -64,7 +87,15 @@ impl<'a, M: Model> Offers<'a, M> {
     #[inline(always)]
     pub fn add(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(Offer<M>) -> Offer<M>) {
         match &mut self.kept {
-            Kept::Names(list) => list.push(Candidate { action, spends }),
+            Kept::Names(list) => {
+                self.has_faults |= spends.is_some();
+                if spends
+                    .zip(self.budget)
+                    .is_none_or(|(fault, budget)| M::allows(budget, fault))
+                {
+                    list.push(Candidate { action, spends });
+                }
+            }
             Kept::One(wanted, found) if found.is_some() || **wanted != action => {}
             Kept::Whole(_) | Kept::One(..) => self.keep(action, spends, complete),
         }

@@ -58,7 +58,7 @@ pub fn outcomes<M: Model>(config: &M::Config, node: M::Node, input: &Input<M>, v
     }
 }
 
-fn arrival<M: Model>(input: &Input<M>) -> Arrival {
+pub(crate) fn arrival<M: Model>(input: &Input<M>) -> Arrival {
     match input {
         Input::Received { arrival, .. } => *arrival,
         Input::Disconnected(_) | Input::Fired(_) | Input::Commanded(_) | Input::Local(_) => Arrival::InOrder,

@@ -15,69 +15,72 @@ pub trait Sampler<M: Model> {
 
 /// The possible actions of a world, stored per slot. An update recomputes only changed slots.
 pub struct Enabled<M: Model> {
-    /// The actions of each slot that the fault budget allows.
-    by_slot: Vec<Vec<Candidate<M>>>,
+    by_slot: Vec<Listed<M>>,
     /// The indexes of slots that offer at least one action, in order. Most slots offer none.
     busy: Vec<usize>,
-    /// Number of actions of all slots.
-    len: usize,
-    /// The kinds of faults that slots have offered, and whether the budget allows each.
-    faults: Vec<(M::Fault, bool)>,
-    /// The index of the budget, once a slot has offered a fault.
+    /// The index of the budget, if the world has one.
     budget: Option<usize>,
+    /// Number of updates so far.
+    updates: u64,
+}
+
+/// The actions of one slot that the fault budget allows.
+struct Listed<M: Model> {
+    candidates: Vec<Candidate<M>>,
+    /// Whether the list depends on the budget.
+    has_faults: bool,
+    /// The last update that has recomputed it.
+    update: u64,
 }
 
 impl<M: Model> Enabled<M> {
     /// Computes all possible actions of a world.
     pub fn new(world: &World<'_, M>) -> Self {
-        let mut enabled = Self {
-            by_slot: Vec::new(),
-            busy: Vec::new(),
-            len: 0,
-            faults: Vec::new(),
-            budget: None,
+        let empty = |_| Listed {
+            candidates: Vec::new(),
+            has_faults: false,
+            update: 0,
         };
-        enabled.by_slot.resize_with(world.slots().len(), Vec::new);
-        enabled.renew_all(world);
+        let mut enabled = Self {
+            by_slot: world.slots().iter().map(empty).collect(),
+            busy: Vec::new(),
+            budget: world.has(M::faults()).then(|| world.index(M::faults())),
+            updates: 0,
+        };
+        (0..world.slots().len()).for_each(|place| enabled.renew(world, place));
         enabled
     }
 
     /// Recomputes the actions of the slots that the last action touched.
     pub fn update(&mut self, world: &World<'_, M>, touched: &[usize]) {
-        let has_changed = |(fault, allowed): &(M::Fault, bool)| world.affords(Some(*fault)) != *allowed;
-        if self.budget.is_some_and(|budget| touched.contains(&budget)) && self.faults.iter().any(has_changed) {
-            return self.renew_all(world);
-        }
-        for (at, place) in touched.iter().enumerate() {
-            if !touched[..at].contains(place) {
+        self.updates += 1;
+        let mut has_spent = false;
+        for place in touched {
+            has_spent |= Some(*place) == self.budget;
+            if self.by_slot[*place].update != self.updates {
                 self.renew(world, *place);
             }
         }
-    }
-
-    fn renew_all(&mut self, world: &World<'_, M>) {
-        self.faults.clear();
-        (0..self.by_slot.len()).for_each(|place| self.renew(world, place));
-    }
-
-    fn renew(&mut self, world: &World<'_, M>, place: usize) {
-        let kept = &mut self.by_slot[place];
-        let before = kept.len();
-        kept.clear();
-        let (slot, value) = (world.slots()[place], &world.values()[place]);
-        M::offers(world.config(), slot, value, &mut Offers::names(kept));
-        kept.retain(|candidate| {
-            let Some(fault) = candidate.spends else { return true };
-            if let Some((_, allowed)) = self.faults.iter().find(|(known, _)| *known == fault) {
-                return *allowed;
+        if !has_spent {
+            return;
+        }
+        for place in 0..self.by_slot.len() {
+            let listed = &self.by_slot[place];
+            if listed.has_faults && listed.update != self.updates {
+                self.renew(world, place);
             }
-            let budget = *self.budget.insert(world.index(M::faults()));
-            let allowed = M::allows(&world.values()[budget], fault);
-            self.faults.push((fault, allowed));
-            allowed
-        });
-        self.len = self.len - before + kept.len();
-        if (before == 0) != kept.is_empty() {
+        }
+    }
+
+    #[inline]
+    fn renew(&mut self, world: &World<'_, M>, place: usize) {
+        let (listed, values) = (&mut self.by_slot[place], world.values());
+        let was_idle = listed.candidates.is_empty();
+        listed.candidates.clear();
+        let mut offers = Offers::allowed(&mut listed.candidates, self.budget.map(|budget| &values[budget]));
+        M::offers(world.config(), world.slots()[place], &values[place], &mut offers);
+        (listed.has_faults, listed.update) = (offers.has_faults(), self.updates);
+        if was_idle != listed.candidates.is_empty() {
             match self.busy.binary_search(&place) {
                 Ok(at) => _ = self.busy.remove(at),
                 Err(at) => self.busy.insert(at, place),
@@ -85,16 +88,18 @@ impl<M: Model> Enabled<M> {
         }
     }
 
-    /// Collects the actions that the fault budget allows, in canonical order. `world` is the one of the last update.
+    /// Returns the actions that the fault budget allows, in canonical order.
+    pub fn candidates(&self) -> impl Iterator<Item = &Candidate<M>> + Clone {
+        self.busy.iter().flat_map(|place| &self.by_slot[*place].candidates)
+    }
+
+    /// Collects the [`candidates`](Self::candidates). `world` is the one of the last update.
     pub fn affordable<'e>(&'e self, world: &World<'_, M>, out: &mut Vec<&'e Candidate<M>>) {
         debug_assert!(
-            (self.faults.iter()).all(|(fault, allowed)| world.affords(Some(*fault)) == *allowed),
+            self.candidates().all(|candidate| world.affords(candidate.spends)),
             "an update follows each change of the budget"
         );
         out.clear();
-        out.reserve(self.len);
-        for place in &self.busy {
-            out.extend(&self.by_slot[*place]);
-        }
+        out.extend(self.candidates());
     }
 }

@@ -6,9 +6,10 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::chooser::{Choice, Chooser, Harmless};
-use crate::context::{Effects, Since};
+use crate::context::{Context, Effects, Since};
 use crate::digest::{Digest, content};
 use crate::fingerprint::Fingerprint;
+use crate::footprint::Stage;
 use crate::model::{Input, Model};
 use crate::offer::{Action, Offer, Op};
 use crate::offers::Offers;
@@ -70,6 +71,14 @@ impl Directory {
     }
 
     #[inline]
+    fn index<M: Model>(&self, slot: M::Slot) -> usize {
+        match self.find(M::key(slot)) {
+            Some(place) => place,
+            None => panic!("the layout of this scenario has no slot {slot}"),
+        }
+    }
+
+    #[inline]
     fn find(&self, key: u64) -> Option<usize> {
         let mut row = self.row(key);
         loop {
@@ -101,6 +110,41 @@ impl<M: Model> Clone for World<'_, M> {
     }
 }
 
+/// The values of a world, from which a step borrows its footprint.
+pub struct Lender<'s, M: Model> {
+    directory: &'s Directory,
+    values: &'s mut [M::Value],
+    /// The slots of the footprint.
+    names: &'s mut Vec<M::Slot>,
+    touched: &'s mut Vec<usize>,
+}
+
+impl<M: Model> Lender<'_, M> {
+    pub(crate) fn names(&mut self) -> &mut Vec<M::Slot> {
+        self.names
+    }
+
+    /// Marks the named slots as touched. Returns all values, and the places of those slots.
+    #[inline(never)]
+    pub(crate) fn locate(&mut self) -> (&mut [M::Value], &[usize]) {
+        let first = self.touched.len();
+        let places = self.names.iter().map(|slot| self.directory.index::<M>(*slot));
+        self.touched.extend(places);
+        (self.values, &self.touched[first..])
+    }
+}
+
+/// Appends the elements of `from`, which is mostly empty.
+#[inline]
+fn hand_over<T>(from: &mut Vec<T>, to: &mut Vec<T>) {
+    if !from.is_empty() {
+        to.append(from);
+    }
+}
+
+/// Nearly all actions of a small world have fewer operations.
+const OPS_USUAL: usize = 32;
+
 /// The effects of the last action, for drivers and reports. Reusing it for each action avoids allocations.
 pub struct Scratch<M: Model> {
     /// The operations in the order of their execution: those of the action, then those of its steps.
@@ -119,9 +163,6 @@ pub struct Scratch<M: Model> {
     pub step_properties: Vec<StepProperty<M>>,
     effects: Effects<M>,
     names: Vec<M::Slot>,
-    places: Vec<usize>,
-    /// The values of a footprint during its step, and placeholders between steps.
-    lent: Vec<M::Value>,
 }
 
 impl<M: Model> Default for Scratch<M> {
@@ -136,8 +177,6 @@ impl<M: Model> Default for Scratch<M> {
             step_properties: Vec::new(),
             effects: Effects::default(),
             names: Vec::new(),
-            places: Vec::new(),
-            lent: Vec::new(),
         }
     }
 }
@@ -153,6 +192,8 @@ impl<M: Model> Scratch<M> {
     /// Returns an empty scratch that checks these step properties.
     pub fn watching(step_properties: Vec<StepProperty<M>>) -> Self {
         Self {
+            ops: Vec::with_capacity(OPS_USUAL),
+            touched: Vec::with_capacity(2 * OPS_USUAL),
             step_properties,
             ..Self::default()
         }
@@ -222,10 +263,7 @@ impl<'m, M: Model> World<'m, M> {
 
     /// The index of a slot.
     pub fn index(&self, slot: M::Slot) -> usize {
-        match self.directory.find(M::key(slot)) {
-            Some(place) => place,
-            None => panic!("the layout of this scenario has no slot {slot}"),
-        }
+        self.directory.index::<M>(slot)
     }
 
     /// Whether the scenario has this slot.
@@ -269,8 +307,11 @@ impl<'m, M: Model> World<'m, M> {
     /// now, or a script may perform it at any time.
     pub fn find(&self, action: &Action<M>) -> Option<Offer<M>> {
         let slot = M::offered_by(&self.config, action);
-        let place = self.directory.find(M::key(slot));
-        let mut offered = place.and_then(|place| Offers::find(&*self.config, slot, &self.values[place], action));
+        let mut offered = None;
+        if let Some(place) = self.directory.find(M::key(slot)) {
+            let value = &self.values[place];
+            M::offers(&self.config, slot, value, &mut Offers::one(action, &mut offered));
+        }
         if !offered.as_ref().is_some_and(|offer| self.affords(offer.spends)) {
             offered = M::scripted(&self.config, action);
         }
@@ -297,23 +338,19 @@ impl<'m, M: Model> World<'m, M> {
     }
 
     fn step(&mut self, node: M::Node, input: &Input<M>, chooser: &mut dyn Chooser, scratch: &mut Scratch<M>) {
-        outcome::footprint(&*self.config, node, input, &mut scratch.names);
-        scratch.places.clear();
-        scratch
-            .places
-            .extend(scratch.names.iter().map(|name| self.index(*name)));
-        scratch.touched.extend_from_slice(&scratch.places);
-        let lent = scratch.places.len();
-        if scratch.lent.len() < lent {
-            scratch.lent.resize_with(lent, Default::default);
-        }
-        self.swap_lent(scratch);
-        let values = &mut scratch.lent[..lent];
-        outcome::run(&*self.config, node, input, values, chooser, &mut scratch.effects);
-        self.swap_lent(scratch);
-        scratch.armed.append(&mut scratch.effects.armed);
-        scratch.stamped.append(&mut scratch.effects.stamped);
-        scratch.choices.append(&mut scratch.effects.choices);
+        scratch.names.clear();
+        let lender = Lender {
+            directory: &self.directory,
+            values: &mut self.values,
+            names: &mut scratch.names,
+            touched: &mut scratch.touched,
+        };
+        let (config, arrival) = (&*self.config, outcome::arrival(input));
+        let mut context = Context::new(node, config, arrival, chooser, &mut scratch.effects);
+        M::step(config, node, input, &mut Stage::Lend(lender, &mut context));
+        hand_over(&mut scratch.effects.armed, &mut scratch.armed);
+        hand_over(&mut scratch.effects.stamped, &mut scratch.stamped);
+        hand_over(&mut scratch.effects.choices, &mut scratch.choices);
         let mut ops = core::mem::take(&mut scratch.effects.ops);
         for (slot, op) in ops.drain(..) {
             assert!(
@@ -323,13 +360,6 @@ impl<'m, M: Model> World<'m, M> {
             self.operate(slot, op, scratch);
         }
         scratch.effects.ops = ops;
-    }
-
-    /// Exchanges the values of a footprint with the placeholders of the scratch.
-    fn swap_lent(&mut self, scratch: &mut Scratch<M>) {
-        for (place, lent) in scratch.places.iter().zip(&mut scratch.lent) {
-            core::mem::swap(&mut self.values[*place], lent);
-        }
     }
 
     fn operate(&mut self, slot: M::Slot, op: Op<M>, scratch: &mut Scratch<M>) {

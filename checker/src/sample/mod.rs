@@ -14,7 +14,7 @@ pub mod system;
 
 use std::ops::ControlFlow;
 
-use sim_core::{Candidate, Enabled, Model, Purpose, Sampler, Scratch, Seeded, StepProperty, Stream, World};
+use sim_core::{Candidate, Enabled, Model, Purpose, Sampler, Scratch, Seeded, SmallVec, StepProperty, Stream, World};
 
 /// A run in progress.
 pub trait Run {
@@ -86,24 +86,27 @@ impl<'w, 'm, M: Model, S: Sampler<M>> WorldRun<'w, 'm, M, S> {
     }
 }
 
+/// A small cluster has fewer possible actions.
+const CANDIDATES_USUAL: usize = 64;
+
 impl<M: Model, S: Sampler<M>> Run for WorldRun<'_, '_, M, S> {
     type Performed = Candidate<M>;
 
     fn step(&mut self) -> Option<Candidate<M>> {
         // Only when another step follows: a run reports the switches that it reads, and offers read them, too.
         self.enabled.update(self.world, &self.scratch.touched);
-        let mut candidates = Vec::new();
-        self.enabled.affordable(self.world, &mut candidates);
+        let mut candidates = SmallVec::<[&Candidate<M>; CANDIDATES_USUAL]>::new();
+        self.enabled
+            .candidates()
+            .for_each(|candidate| candidates.push(candidate));
         if candidates.is_empty() {
             return None;
         }
         let picked = self.sampler.pick(&candidates, &mut self.schedule)?;
-        let Candidate { action, spends } = candidates[picked];
-        let (offer, spends) = (self.world.find(action), *spends);
-        let offer = offer.expect("a listed action is possible");
+        let found = self.world.find(&candidates[picked].action);
+        let offer = found.as_ref().expect("a listed action is possible");
         self.world
-            .apply(&offer, &mut Seeded(&mut self.choices), &mut self.scratch);
-        let action = offer.action;
-        Some(Candidate { action, spends })
+            .apply(offer, &mut Seeded(&mut self.choices), &mut self.scratch);
+        Some(candidates[picked].clone())
     }
 }

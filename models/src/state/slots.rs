@@ -105,10 +105,13 @@ impl fmt::Display for Slot {
 
 impl Slot {
     /// A unique number for each slot, from its kind, node and partition.
+    #[inline]
     pub const fn key(self) -> u64 {
+        #[inline]
         const fn at(kind: u64, who: u64, which: u64) -> u64 {
             kind << 56 | who << 24 | which
         }
+        #[inline]
         const fn node(node: Node) -> u64 {
             match node {
                 Node::Controller => 0,
@@ -121,7 +124,9 @@ impl Slot {
         }
         /// Two nodes in 32 bits. Exact for ids below 8192, a hash for larger ones. `World::new` asserts that all keys
         /// are distinct.
+        #[inline]
         const fn link(from: u64, to: u64) -> u64 {
+            #[inline]
             const fn short(node: u64) -> u64 {
                 (node >> 32) << 13 | (node & 0x1fff)
             }
@@ -405,7 +410,7 @@ pub fn lanes(config: &Config) -> Vec<(Node, Node, Lane)> {
 
 /// The lanes of some partitions and clients, and all lanes that belong to no partition or client.
 pub(crate) fn lanes_of(config: &Config, part: &Part) -> Vec<(Node, Node, Lane)> {
-    let mut lanes = Vec::new();
+    let mut lanes = Vec::with_capacity(config.brokers.len() * 12);
     let both = |lanes: &mut Vec<_>, a, b, lane| {
         lanes.push((a, b, lane));
         lanes.push((b, a, lane));

@@ -39,6 +39,7 @@ pub enum Lane {
 
 impl Lane {
     /// Returns a unique number of 24 bits.
+    #[inline]
     pub(crate) const fn key(self) -> u64 {
         match self {
             Self::Control => 0,

@@ -39,10 +39,12 @@ impl Model for Kafka {
         slot.key()
     }
 
+    #[inline]
     fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_, Self>) {
         offers::offers(config, slot, value, out);
     }
 
+    #[inline]
     fn offered_by(config: &Config, action: &Action<Self>) -> Slot {
         offers::offered_by(config, action)
     }
@@ -51,6 +53,7 @@ impl Model for Kafka {
         offers::scripted(config, action)
     }
 
+    #[inline]
     fn step(config: &Config, node: Node, input: &Input<Self>, stage: &mut Stage<'_>) {
         step::step(config, node, input, stage);
     }
@@ -96,10 +99,12 @@ impl Model for Kafka {
         }
     }
 
+    #[inline]
     fn faults() -> Slot {
         Slot::Faults
     }
 
+    #[inline]
     fn allows(faults: &Value, fault: Fault) -> bool {
         match faults {
             Value::Faults(faults) => faults.left(fault).allows(),

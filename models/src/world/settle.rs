@@ -104,9 +104,7 @@ pub fn settle(world: &mut World<'_>, scratch: &mut Scratch<Kafka>) {
 
 fn settle_listed(world: &mut World<'_>, enabled: &mut Enabled<Kafka>, scratch: &mut Scratch<Kafka>) {
     for _ in 0..STEPS_MAX {
-        let mut candidates = Vec::new();
-        enabled.affordable(world, &mut candidates);
-        let free = candidates.iter().copied().filter(|next| next.spends.is_none());
+        let free = enabled.candidates().filter(|next| next.spends.is_none());
         let Some(next) = first(free, |next| &next.action) else {
             return;
         };

@@ -26,7 +26,7 @@ pub struct Swarm {
     classes: [u32; CLASSES],
     faults: Vec<u32>,
     /// Index of each node in `nodes`.
-    places: FxHashMap<Node, usize>,
+    places: Places,
     nodes: Vec<u32>,
     /// Weight of each pair of nodes, ordered by sender. Empty in clusters with too many pairs.
     lanes: Vec<u32>,
@@ -46,7 +46,7 @@ impl Swarm {
         // Fault kinds from `Snapshot` on are drawn last, so that older seeds keep their runs.
         let (early, late) = Fault::ALL.split_at(Fault::Snapshot as usize);
         let mut faults: Vec<u32> = early.iter().map(|_| draw(FAULT_WEIGHTS)).collect();
-        let places: FxHashMap<Node, usize> = config.nodes().zip(0..).collect();
+        let places = Places::of(config);
         let nodes: Vec<u32> = config.nodes().map(|_| draw(&[1, 4, 16])).collect();
         let pairs = Some(nodes.len().pow(2)).filter(|pairs| *pairs <= PAIRS_MAX);
         let lanes = (0..pairs.unwrap_or(0)).map(|_| draw(&[1, 8, 8, 8])).collect();
@@ -78,7 +78,7 @@ impl Swarm {
             };
         }
         let (class, node) = class(&candidate.action);
-        let place = |node: &Node| self.places.get(node).copied();
+        let place = |node: &Node| self.places.get(*node);
         let node = node.and_then(|node| place(&node));
         let lane = match &candidate.action {
             Action::Deliver(Slot::Queue(from, ..)) => {
@@ -93,7 +93,48 @@ impl Swarm {
     }
 }
 
+/// Number of nodes whose indexes need no hash table.
+const COMMON_NODES: usize = 64;
+
+/// The index of each node. Each step looks up the nodes of all candidates.
+struct Places {
+    common: [Option<u32>; COMMON_NODES],
+    others: FxHashMap<Node, u32>,
+}
+
+impl Places {
+    fn of(config: &Config) -> Self {
+        let (mut common, mut others) = ([None; COMMON_NODES], FxHashMap::default());
+        for (node, place) in config.nodes().zip(0..) {
+            match common.get_mut(row(node)) {
+                Some(known) => *known = Some(place),
+                None => _ = others.insert(node, place),
+            }
+        }
+        Self { common, others }
+    }
+
+    #[inline]
+    fn get(&self, node: Node) -> Option<usize> {
+        let common = self.common.get(row(node)).copied();
+        let place = common.unwrap_or_else(|| self.others.get(&node).copied())?;
+        Some(place as usize)
+    }
+}
+
+/// Returns a unique number for the controller, each broker and each client. It is small for low ids.
+#[inline]
+fn row(node: Node) -> usize {
+    match node {
+        Node::Controller => 0,
+        Node::Broker(id) => (id.0 as usize).saturating_mul(2).saturating_add(1),
+        Node::Client(id) => usize::from(id.0) * 2 + 2,
+        Node::ZooKeeper | Node::Voter(_) | Node::Server(_) => COMMON_NODES,
+    }
+}
+
 /// Returns the class of an action and the node at which it happens.
+#[inline]
 fn class(action: &Action<Kafka>) -> (usize, Option<Node>) {
     match action {
         Action::Deliver(Slot::Queue(_, to, lane)) => match lane {

@@ -13,6 +13,9 @@ use crate::state::replica::{Replica, Role};
 use crate::state::slots::lanes;
 use crate::terms::{BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark, Node, Partition, Silence, Timer};
 
+/// The end of a process in a small cluster has fewer operations.
+const OPS_USUAL: usize = 32;
+
 pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
     let me = Node::Broker(id);
     for timer in life.timers.ready() {
@@ -122,8 +125,11 @@ fn start(config: &Config, id: BrokerId) -> Offer<Kafka> {
     let inbound = lanes(config)
         .into_iter()
         .filter(|(_, to, lane)| *to == me && *lane != Lane::Channel);
-    let listen = |offer: Offer<Kafka>, (from, to, lane)| offer.op(Slot::Queue(from, to, lane), Op::Listen);
-    let offer = inbound.fold(environment(Event::Start(id)), listen);
+    let mut offer = environment(Event::Start(id));
+    offer.ops.reserve(OPS_USUAL / 2);
+    offer
+        .ops
+        .extend(inbound.map(|(from, to, lane)| (Slot::Queue(from, to, lane), Op::Listen)));
     // The end of a peer may have closed these connections while the process was down.
     let outbound = config.coordination.iter().flat_map(|_| lanes(config));
     let outbound = outbound.filter(|(from, _, lane)| *from == me && lane.is_of_transactions());
@@ -141,6 +147,7 @@ fn start(config: &Config, id: BrokerId) -> Offer<Kafka> {
 pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) -> Offer<Kafka> {
     let me = Node::Broker(id);
     let mut offer = offer;
+    offer.ops.reserve(OPS_USUAL);
     for (from, to, lane) in lanes(config) {
         let slot = Slot::Queue(from, to, lane);
         if to == me && from != me && lane == Lane::Channel {

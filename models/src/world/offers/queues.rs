@@ -22,8 +22,7 @@ pub(super) fn of_queue(
     let slot = Slot::Queue(from, to, lane);
     if queue.is_bounced() || queue.head().is_some() {
         out.add(Action::Deliver(slot), None, |_| {
-            let arrival = arrival(config, (from, to, lane), queue);
-            hosting::followed(config, arrival.expect("the queue has an arrival"))
+            hosting::followed(config, arrival(config, (from, to, lane), queue))
         });
     }
     if let Some(msg) = queue.overdue() {
@@ -99,19 +98,19 @@ fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
 
 /// The next arrival from a queue: a refused connection at the sender, or a disconnect or the first message at the
 /// receiver.
-fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<Msg>) -> Option<Offer<Kafka>> {
+fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<Msg>) -> Offer<Kafka> {
     let slot = Slot::Queue(from, to, lane);
     if queue.is_bounced() {
         let refused = Input::Disconnected(slot);
         let offer = Offer::new(Action::Deliver(slot))
             .op(slot, Op::Learn)
             .step(from, refused);
-        return Some(match (from, to) {
+        return match (from, to) {
             (Node::Broker(id), Node::Voter(_)) => raft_host::refused(config, offer, id),
             _ => hosting::disconnected(config, offer, from, slot),
-        });
+        };
     }
-    match queue.head()? {
+    match queue.head().expect("the queue has an arrival") {
         Err(Broken) => {
             let back = match lane {
                 Lane::Answer => Lane::Ask,
@@ -125,13 +124,13 @@ fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<
                 Node::ZooKeeper if config.ensemble.is_some() => broken.step(to, Input::Local(Local::LossNoticed(lane))),
                 _ => hosting::disconnected(config, broken, to, slot),
             };
-            Some(match from {
+            match from {
                 Node::ZooKeeper if lane == Lane::Session => broken.step(to, Input::Local(Local::Reconnected)),
                 Node::ZooKeeper | Node::Controller | Node::Broker(_) => broken,
                 Node::Client(_) | Node::Voter(_) | Node::Server(_) => broken,
-            })
+            }
         }
-        Ok(msg) => Some(delivery(config, slot, from, to, msg)),
+        Ok(msg) => delivery(config, slot, from, to, msg),
     }
 }
 
