@@ -17,6 +17,7 @@ mod listing;
 mod times;
 mod upkeep;
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use models::Kafka;
@@ -80,6 +81,8 @@ pub(crate) struct Files {
     counts: Vec<usize>,
     /// The timers of retention and compaction of each process that runs.
     timers: BTreeMap<BrokerId, Upkeep>,
+    /// The earliest of these timers, after clients have written so many bytes. `None` after a change of the timers.
+    next: Cell<Option<(u64, Option<Instant>)>>,
     /// The needs of all topics for these timers.
     needs: Needs,
     places: Places,
@@ -96,10 +99,16 @@ impl Files {
             times: BTreeMap::new(),
             counts: Vec::new(),
             timers: BTreeMap::new(),
+            next: Cell::new(None),
             needs: Needs::default(),
             places: Places::new(),
             further: BTreeMap::new(),
         }
+    }
+
+    fn timers_mut(&mut self) -> &mut BTreeMap<BrokerId, Upkeep> {
+        self.next.set(None);
+        &mut self.timers
     }
 
     /// Returns a time in milliseconds since the start of the run, as batches have it.

@@ -15,8 +15,16 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the next time at which segments may be deleted or compacted.
     pub(in crate::cluster) fn next_upkeep(&self) -> Option<Instant> {
         // Only the server of outside clients has the keys and sizes of their records, so it cleans their logs.
-        let timers = self.files.timers.values().filter(|_| self.outside.relay.is_none());
-        timers.filter_map(|own| own.next(self.clients.bytes())).min()
+        if self.outside.relay.is_some() {
+            return None;
+        }
+        // Each step asks, and a large cluster has many timers.
+        let written = self.clients.bytes();
+        let known = self.files.next.get().filter(|(bytes, _)| *bytes == written);
+        let earliest = || self.files.timers.values().filter_map(|own| own.next(written)).min();
+        let next = known.map_or_else(earliest, |(_, next)| next);
+        self.files.next.set(Some((written, next)));
+        next
     }
 
     /// Returns the end of the checks that can still change a segment, if `changed` is the time of the last write.
@@ -33,9 +41,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 continue;
             };
             if has_ended(&self.timed.world, id) {
-                self.files.timers.remove(&id);
+                self.files.timers_mut().remove(&id);
             } else if !self.files.timers.contains_key(&id) {
-                self.files.timers.insert(id, Upkeep::new(self.timed.now()));
+                self.files.timers_mut().insert(id, Upkeep::new(self.timed.now()));
                 self.arm_upkeep(self.files.needs);
             }
         }
@@ -48,7 +56,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let needs = topics.map(|topic| Needs::of(&self.log_settings(&topic.name), self.files.begin));
         self.files.needs = needs.fold(Needs::default(), Needs::and);
         for id in world.config().broker_ids().filter(|id| !has_ended(world, *id)) {
-            self.files.timers.entry(id).or_insert(Upkeep::new(self.files.begin));
+            let upkeep = Upkeep::new(self.files.begin);
+            self.files.timers_mut().entry(id).or_insert(upkeep);
         }
         self.arm_upkeep(self.files.needs);
     }
@@ -74,7 +83,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if self.next_upkeep().is_none_or(|next| now < next) {
             return;
         }
-        let timers = self.files.timers.iter_mut();
+        let timers = self.files.timers_mut().iter_mut();
         let fired = timers.flat_map(|(id, own)| own.fire(now).map(move |task| (*id, task)));
         let mut due: Vec<(BrokerId, Task)> = fired.collect();
         due.retain(|(id, _)| is_working(&self.timed.world, *id));
@@ -102,7 +111,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     fn arm_upkeep(&mut self, needs: Needs) {
         let (now, intervals) = (self.timed.now(), self.intervals());
         self.files
-            .timers
+            .timers_mut()
             .values_mut()
             .for_each(|own| own.arm(now, needs, &intervals));
     }
