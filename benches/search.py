@@ -164,7 +164,7 @@ def in_turn(lines):
 
 
 def build_peers():
-    """Returns the benchmark `engines`, the example of Stateright, and the verifier of SPIN."""
+    """Returns the benchmark `engines` and the example of Stateright. The verifiers of SPIN are in FOLDER."""
     cargo = lambda *words: subprocess.run(["cargo", *words], cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
     built = cargo("build", "--release", "-p", "sim-benches", "--bench", "engines", "--message-format", "json")
     engines = [one for one in map(json.loads, built.splitlines()) if one.get("target", {}).get("name") == "engines"]
@@ -172,16 +172,19 @@ def build_peers():
     cargo("install", "stateright", "--version", version, "--example", "2pc", "--root", "target/peers")
     if not shutil.which("spin"):
         sys.exit("`peers` needs SPIN: apt-get install spin")
-    subprocess.run(["spin", "-a", ROOT / "benches/spin/two-phase-commit.pml"], cwd=FOLDER, check=True)
-    subprocess.run(["gcc", "-O2", "-DNOREDUCE", "-DSAFETY", "-o", "pan", "pan.c"], cwd=FOLDER, check=True)
-    return engines[0]["executable"], ROOT / "target/peers/bin/2pc", Path(FOLDER, "pan")
+    for model in ("two-phase-commit", "kip-320"):
+        subprocess.run(["spin", "-a", ROOT / f"benches/spin/{model}.pml"], cwd=FOLDER, check=True)
+        subprocess.run(["gcc", "-O2", "-DNOREDUCE", "-DSAFETY", "-o", model, "pan.c"], cwd=FOLDER, check=True)
+    return engines[0]["executable"], ROOT / "target/peers/bin/2pc"
 
 
 def peers():
-    engines, example, pan = build_peers()
+    engines, example = build_peers()
+    spin = lambda model, rows: {"SPIN": [Path(FOLDER, model), "-m10000", f"-w{rows}"]}
     both = lambda model: {"sim": [engines, model, "sim"], "Stateright, same steps": [engines, model, "stateright"]}
-    commit = both("commit") | {"Stateright, its example": [example, "check", "8"], "SPIN": [pan, "-m10000", "-w22"]}
-    for model, states, lines in (("two-phase commit, 8", 1745408, commit), ("KIP-320, 3 2 2 2", 737794, both("kip-320"))):
+    commit = both("commit") | {"Stateright, its example": [example, "check", "8"]} | spin("two-phase-commit", 22)
+    replication = both("kip-320") | spin("kip-320", 21)
+    for model, states, lines in (("two-phase commit, 8", 1745408, commit), ("KIP-320, 3 2 2 2", 737794, replication)):
         runs = in_turn(lines)
         for name, (cpu, peak, text) in runs.items():
             if not re.search(rf"\b{states}\b", text):

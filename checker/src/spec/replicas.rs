@@ -30,7 +30,7 @@ impl Replica {
 
 impl ReplicaSet {
     pub(super) fn first(count: usize) -> ReplicaSet {
-        Replica::first(count).fold(ReplicaSet::default(), ReplicaSet::with)
+        ReplicaSet((1 << count) - 1)
     }
 
     pub(super) fn only(replica: Replica) -> ReplicaSet {
@@ -62,7 +62,12 @@ impl ReplicaSet {
     }
 
     pub(super) fn iter(self) -> impl Iterator<Item = Replica> {
-        Replica::first(MAX_REPLICAS).filter(move |&replica| self.contains(replica))
+        let mut left = self.0;
+        std::iter::from_fn(move || {
+            let lowest = (left != 0).then(|| Replica(left.trailing_zeros() as u8))?;
+            left &= left - 1;
+            Some(lowest)
+        })
     }
 
     pub(super) fn renamed(self, renaming: &[Replica]) -> ReplicaSet {

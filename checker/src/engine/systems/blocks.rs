@@ -141,9 +141,11 @@ impl<'s, S: System> Blocks<'s, S> {
                 notes.push(Note { turn, about, found });
             }
         };
-        for (source, stored) in (0..).zip(block.iter()) {
-            let parent = states.get(*stored);
-            let (own, possible) = (system.fingerprint(parent), steps.of(system, parent));
+        // This loop waits for the memory of all parents together.
+        let parents = block.iter().map(|stored| states.get(*stored));
+        let parents: Vec<_> = parents.map(|parent| (parent, system.fingerprint(parent))).collect();
+        for (source, (parent, own)) in (0..).zip(parents) {
+            let possible = steps.of(system, parent);
             if possible.is_empty() {
                 note(Turn { source, step: 0 }, None, stuck(system, self.search, parent));
             }
@@ -170,10 +172,15 @@ impl<'s, S: System> Blocks<'s, S> {
     #[inline(never)]
     fn filter(&self, partition: usize) {
         let mut known = self.known[partition].write().unwrap_or_else(PoisonError::into_inner);
-        for at in 0..self.phases.blocks() {
-            let Sorted { candidates, new } = &mut *lock(&self.sorted[at * PARTITIONS + partition]);
-            let rows = candidates.iter().map(|candidate| known.touch(candidate.fingerprint));
-            black_box(rows.fold(0, u32::wrapping_add));
+        let blocks = 0..self.phases.blocks();
+        let mut lists: Vec<_> = blocks
+            .map(|at| lock(&self.sorted[at * PARTITIONS + partition]))
+            .collect();
+        let candidates = lists.iter().flat_map(|list| &list.candidates);
+        let rows = candidates.map(|candidate| known.touch(candidate.fingerprint));
+        black_box(rows.fold(0, u32::wrapping_add));
+        for list in &mut lists {
+            let Sorted { candidates, new } = &mut **list;
             for Successor {
                 turn,
                 fingerprint,

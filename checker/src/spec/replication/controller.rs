@@ -8,21 +8,13 @@ impl super::Replication {
     /// Assigns the next leader epoch to a decision and sends it to all replicas. Each replica applies the request at
     /// any time, or never.
     fn decide(&self, state: &State, decision: Decision) -> Option<State> {
-        let epoch = usize::from(state.decided);
-        if epoch > self.bounds.max_leader_epoch {
-            return None;
-        }
-        let mut next = State {
-            quorum: decision,
-            decided: state.decided + 1,
-            ..*state
-        };
-        next.requests[epoch] = decision;
-        Some(next)
+        let has_epochs = usize::from(state.decided()) <= self.bounds.max_leader_epoch;
+        has_epochs.then(|| state.with_quorum(decision).with_request(decision))
     }
 
+    #[inline(always)]
     pub(super) fn controller_removes(&self, state: &State, replica: Replica) -> Option<State> {
-        let Decision { leader, isr } = state.quorum;
+        let Decision { leader, isr } = state.quorum();
         let decision = match leader == Some(replica) {
             true if isr == ReplicaSet::only(replica) => Decision { leader: None, isr },
             true => Decision {
@@ -39,8 +31,9 @@ impl super::Replication {
         self.decide(state, decision)
     }
 
+    #[inline(always)]
     pub(super) fn controller_elects(&self, state: &State, replica: Replica) -> Option<State> {
-        let Decision { leader, isr } = state.quorum;
+        let Decision { leader, isr } = state.quorum();
         let eligible = isr.contains(replica) && leader != Some(replica);
         eligible
             .then(|| {

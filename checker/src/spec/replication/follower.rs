@@ -2,19 +2,19 @@
 
 use super::Variant;
 use super::leader::caught_up_by_record_epoch;
-use super::state::{LeaderEpoch, Log, Offset, Record, State, View};
+use super::state::{Decision, LeaderEpoch, Log, Offset, Record, State, View};
 use crate::spec::replicas::Replica;
 
 impl super::Replication {
+    #[inline(always)]
     pub(super) fn become_follower(
         &self,
         state: &State,
         follower: Replica,
         leader: Replica,
-        epoch: LeaderEpoch,
+        (epoch, request): (LeaderEpoch, Decision),
     ) -> Option<State> {
-        let request = state.request(epoch).filter(|request| request.leader == Some(leader))?;
-        if epoch <= state.view(follower).leader_epoch {
+        if request.leader != Some(leader) || epoch <= state.view(follower).leader_epoch {
             return None;
         }
         let end = state.log(follower).end();
@@ -33,40 +33,37 @@ impl super::Replication {
                 state.view(follower).high_watermark.min(truncate_to)
             }
         };
-        (truncate_to <= end).then(|| {
-            let mut next = *state;
-            next.log_mut(follower).truncate(truncate_to);
-            *next.view_mut(follower) = View {
-                high_watermark,
-                leader_epoch: epoch,
-                leader: Some(leader),
-                isr: request.isr,
-            };
-            next
-        })
+        let view = View {
+            high_watermark,
+            leader_epoch: epoch,
+            leader: Some(leader),
+            isr: request.isr,
+        };
+        Some(state.with_replica(follower, state.log(follower).prefix(truncate_to)?, view))
     }
 
     /// Truncates as a separate step, which exists only in `Variant::Kip320First`.
+    #[inline(always)]
     pub(super) fn truncate(&self, state: &State, follower: Replica, leader: Replica) -> Option<State> {
         if !state.leads(leader) || state.view(follower).leader != Some(leader) {
             return None;
         }
         let (theirs, own) = (state.log(leader), state.log(follower));
         let last = own.end().0.checked_sub(1).map(Offset);
-        let epoch = |log: &Log| last.and_then(|last| log.at(last)).map(Record::leader_epoch);
+        let epoch = |log: Log| last.and_then(|last| log.at(last)).map(Record::leader_epoch);
         let diverges = epoch(theirs).is_some() && epoch(theirs) != epoch(own);
         (own.end() > theirs.end() || diverges).then(|| {
             let truncate_to = self.truncation_offset(state, leader, follower);
-            let mut next = *state;
-            next.log_mut(follower).truncate(truncate_to);
-            let view = next.view_mut(follower);
+            let log = own.prefix(truncate_to).expect("truncation never lengthens a log");
+            let mut view = state.view(follower);
             view.high_watermark = view.high_watermark.min(truncate_to);
-            next
+            state.with_replica(follower, log, view)
         })
     }
 
     /// Copies one record and the leader's high watermark, limited to the follower's log end. This can lower the high
     /// watermark.
+    #[inline(always)]
     pub(super) fn replicate(&self, state: &State, follower: Replica, leader: Replica) -> Option<State> {
         let end = state.log(follower).end();
         let accepted = match self.variant {
@@ -77,10 +74,9 @@ impl super::Replication {
             Variant::Kip320 => state.follows(leader, follower),
         };
         let record = state.log(leader).at(end).filter(|_| accepted)?;
-        let mut next = *state;
-        next.log_mut(follower).append(record);
-        next.view_mut(follower).high_watermark = state.view(leader).high_watermark.min(next.log(follower).end());
-        Some(next)
+        let (log, mut view) = (state.log(follower).appended(record), state.view(follower));
+        view.high_watermark = state.view(leader).high_watermark.min(log.end());
+        Some(state.with_replica(follower, log, view))
     }
 
     fn truncation_offset(&self, state: &State, leader: Replica, follower: Replica) -> Offset {
@@ -96,7 +92,7 @@ impl super::Replication {
 
 /// KIP-101: the offset at which the epoch of the follower's last record ends in the leader's log. It can be beyond the
 /// follower's log end.
-fn by_last_epoch(theirs: &Log, own: &Log, high_watermark: Offset) -> Offset {
+fn by_last_epoch(theirs: Log, own: Log, high_watermark: Offset) -> Offset {
     let Some(last) = own.last() else { return Offset(0) };
     match theirs.last() {
         None => high_watermark,
@@ -104,7 +100,6 @@ fn by_last_epoch(theirs: &Log, own: &Log, high_watermark: Offset) -> Offset {
         Some(_) => {
             let later = theirs
                 .records()
-                .iter()
                 .position(|record| record.leader_epoch() > last.leader_epoch());
             later.map_or(high_watermark, |offset| Offset(offset as u8))
         }
@@ -112,10 +107,9 @@ fn by_last_epoch(theirs: &Log, own: &Log, high_watermark: Offset) -> Offset {
 }
 
 /// KIP-279: the offset just after the last record that both logs share.
-fn after_last_common_record(theirs: &Log, own: &Log) -> Offset {
+fn after_last_common_record(theirs: Log, own: Log) -> Offset {
     let common = theirs
         .records()
-        .iter()
         .zip(own.records())
         .rposition(|(theirs, own)| theirs == own);
     common.map_or(Offset(0), |offset| Offset(offset as u8 + 1))

@@ -2,7 +2,7 @@
 //! `IsrNonEmpty`. `LeaderInIsrOrNone` is the corrected form of the first.
 
 use super::Bounds;
-use super::state::{Decision, LeaderEpoch, Log, Offset, State, View};
+use super::state::{Decision, LeaderEpoch, Log, Offset, Record, State, View};
 use crate::spec::replicas::{Replica, ReplicaSet};
 
 impl Bounds {
@@ -14,15 +14,15 @@ impl Bounds {
     /// Every member of the quorum's ISR holds all records below any leader's high watermark. Clean elections therefore
     /// keep all acknowledged records.
     pub(super) fn strong_isr(&self, state: &State) -> bool {
-        self.committed_is_held(state, |_| state.quorum.isr)
+        self.committed_is_held(state, |_| state.quorum().isr)
     }
 
     fn committed_is_held(&self, state: &State, isr_for: impl Fn(Replica) -> ReplicaSet) -> bool {
-        self.all().filter(|&leader| state.leads(leader)).all(|leader| {
-            let committed = usize::from(state.view(leader).high_watermark.0);
-            let below = |replica: Replica| state.log(replica).records().get(..committed);
+        self.leaders(state).iter().all(|leader| {
+            let committed = state.view(leader).high_watermark;
+            let below = |replica: Replica| state.log(replica).prefix(committed);
             let own = below(leader);
-            committed == 0
+            committed == Offset(0)
                 || isr_for(leader)
                     .iter()
                     .all(|member| own.is_some() && below(member) == own)
@@ -37,44 +37,32 @@ impl Bounds {
             leader.is_none_or(|leader| leader.index() < self.replicas)
                 && isr.is_subset(ReplicaSet::first(self.replicas))
         };
-        let view = |view: &View| {
-            let known = Decision {
-                leader: view.leader,
-                isr: view.isr,
-            };
-            offset(view.high_watermark) && epoch(view.leader_epoch) && decision(known)
-        };
-        let log = |log: &Log| {
-            let record =
-                |record: &super::state::Record| record.id() < state.next_record && epoch(record.leader_epoch());
-            offset(log.end()) && log.records().iter().all(record)
-        };
+        let view = |view: View| offset(view.high_watermark) && epoch(view.leader_epoch) && decision(view.decision());
+        let record = |record: Record| record.id() < state.next_record() && epoch(record.leader_epoch());
+        let log = |log: Log| offset(log.end()) && log.records().all(record);
         self.all()
             .all(|replica| log(state.log(replica)) && view(state.view(replica)))
-            && usize::from(state.next_record) <= self.records
-            && usize::from(state.decided) <= self.max_leader_epoch + 1
-            && state.requests[..usize::from(state.decided)]
-                .iter()
-                .copied()
-                .all(decision)
-            && decision(state.quorum)
+            && usize::from(state.next_record()) <= self.records
+            && usize::from(state.decided()) <= self.max_leader_epoch + 1
+            && state.requests().all(|(_, request)| decision(request))
+            && decision(state.quorum())
     }
 
     /// The published form. It is false without a leader, and therefore in the initial state.
     pub(super) fn leader_in_isr(&self, state: &State) -> bool {
         state
-            .quorum
+            .quorum()
             .leader
-            .is_some_and(|leader| state.quorum.isr.contains(leader))
+            .is_some_and(|leader| state.quorum().isr.contains(leader))
     }
 
     /// The corrected form, which allows a partition without a leader.
     pub(super) fn leader_in_isr_or_none(&self, state: &State) -> bool {
-        state.quorum.leader.is_none() || self.leader_in_isr(state)
+        state.quorum().leader.is_none() || self.leader_in_isr(state)
     }
 
     /// Fails once there are enough decisions to remove all replicas. This is a gap of the model, not of Kafka.
     pub(super) fn isr_non_empty(&self, state: &State) -> bool {
-        !state.quorum.isr.is_empty()
+        !state.quorum().isr.is_empty()
     }
 }

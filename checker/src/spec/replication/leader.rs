@@ -2,39 +2,42 @@
 //! watermark.
 
 use super::Variant;
-use super::state::{LeaderEpoch, Offset, Record, State, View};
+use super::state::{Decision, LeaderEpoch, Offset, Record, State, View};
 use crate::spec::replicas::{Replica, ReplicaSet};
 
 impl super::Replication {
-    pub(super) fn become_leader(&self, state: &State, replica: Replica, epoch: LeaderEpoch) -> Option<State> {
-        let request = state.request(epoch).filter(|request| request.leader == Some(replica))?;
+    #[inline(always)]
+    pub(super) fn become_leader(
+        &self,
+        state: &State,
+        replica: Replica,
+        (epoch, request): (LeaderEpoch, Decision),
+    ) -> Option<State> {
         let view = state.view(replica);
         let known = View {
             leader_epoch: epoch,
             leader: Some(replica),
             isr: request.isr,
-            ..*view
+            ..view
         };
-        (epoch > view.leader_epoch).then(|| {
-            let mut next = *state;
-            *next.view_mut(replica) = known;
-            next
-        })
+        (request.leader == Some(replica) && epoch > view.leader_epoch).then(|| state.with_view(replica, known))
     }
 
     /// Appends a record on any replica that considers itself the leader, including a zombie leader.
+    #[inline(always)]
     pub(super) fn write(&self, state: &State, leader: Replica) -> Option<State> {
         let room = usize::from(state.log(leader).end().0) < self.bounds.log_size;
-        let possible = state.leads(leader) && usize::from(state.next_record) < self.bounds.records && room;
+        let possible = state.leads(leader) && usize::from(state.next_record()) < self.bounds.records && room;
         possible.then(|| {
-            let mut next = *state;
-            next.log_mut(leader)
-                .append(Record::new(state.next_record, state.view(leader).leader_epoch));
-            next.next_record += 1;
-            next
+            let view = state.view(leader);
+            let log = state
+                .log(leader)
+                .appended(Record::new(state.next_record(), view.leader_epoch));
+            state.with_replica(leader, log, view).with_next_record()
         })
     }
 
+    #[inline(always)]
     pub(super) fn shrink_isr(&self, state: &State, leader: Replica, follower: Replica) -> Option<State> {
         let isr = state.view(leader).isr;
         let end = state.log(leader).end();
@@ -48,10 +51,11 @@ impl super::Replication {
             .flatten()
     }
 
+    #[inline(always)]
     pub(super) fn expand_isr(&self, state: &State, leader: Replica, follower: Replica) -> Option<State> {
         let View {
             isr, high_watermark, ..
-        } = *state.view(leader);
+        } = state.view(leader);
         let joins = match self.variant {
             Variant::TruncHw | Variant::Kip101 | Variant::Kip279 => caught_up(state, leader, follower, high_watermark),
             Variant::Kip320First => {
@@ -69,10 +73,11 @@ impl super::Replication {
     }
 
     /// Advances the high watermark by the leader's own view of the ISR, which can differ from the quorum's.
+    #[inline(always)]
     pub(super) fn advance_high_watermark(&self, state: &State, leader: Replica) -> Option<State> {
         let View {
             isr, high_watermark, ..
-        } = *state.view(leader);
+        } = state.view(leader);
         let next_offset = Offset(high_watermark.0 + 1);
         let holds = |member: Replica| match self.variant {
             Variant::TruncHw | Variant::Kip101 | Variant::Kip279 => {
@@ -88,9 +93,9 @@ impl super::Replication {
             Variant::Kip320First | Variant::Kip320 => state.log(leader).has(high_watermark),
         };
         (state.leads(leader) && own && isr.iter().all(holds)).then(|| {
-            let mut next = *state;
-            next.view_mut(leader).high_watermark = next_offset;
-            next
+            let mut view = state.view(leader);
+            view.high_watermark = next_offset;
+            state.with_view(leader, view)
         })
     }
 }
@@ -99,10 +104,14 @@ impl super::Replication {
 /// request.
 fn change_isr(state: &State, leader: Replica, isr: ReplicaSet) -> Option<State> {
     state.truly_leads(leader).then(|| {
-        let mut next = *state;
-        next.quorum.isr = isr;
-        next.view_mut(leader).isr = isr;
-        next
+        let next = state.with_quorum(Decision { isr, ..state.quorum() });
+        next.with_view(
+            leader,
+            View {
+                isr,
+                ..state.view(leader)
+            },
+        )
     })
 }
 
@@ -132,7 +141,7 @@ fn has_reached_own_epoch(state: &State, leader: Replica) -> bool {
         high_watermark,
         leader_epoch,
         ..
-    } = *state.view(leader);
+    } = state.view(leader);
     let log = state.log(leader);
     let at_own_epoch = log
         .at(high_watermark)

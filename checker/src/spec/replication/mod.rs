@@ -9,7 +9,7 @@ mod state;
 
 use std::fmt::{self, Display, Formatter};
 
-use super::replicas::{MAX_REPLICAS, Replica, renamings};
+use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
 use super::{BoundsError, Symmetry, in_range};
 use crate::system::{Findings, Steps, System};
 pub use state::{LeaderEpoch, MAX_LEADER_EPOCH, MAX_LOG_SIZE, MAX_RECORDS, State};
@@ -43,8 +43,6 @@ pub struct Bounds {
 pub struct Replication {
     variant: Variant,
     bounds: Bounds,
-    /// All actions in canonical order. Each state enables some of them.
-    actions: Vec<Action>,
     /// Permutations of the replicas; only the identity without symmetry.
     renamings: Vec<Vec<Replica>>,
 }
@@ -120,6 +118,12 @@ impl Bounds {
     fn all(&self) -> impl Iterator<Item = Replica> + Clone + use<> {
         Replica::first(self.replicas)
     }
+
+    /// Returns the replicas that consider themselves the leader.
+    fn leaders(&self, state: &State) -> ReplicaSet {
+        let bit = |replica: Replica| u8::from(state.leads(replica)) << replica.0;
+        ReplicaSet(self.all().fold(0, |set, replica| set | bit(replica)))
+    }
 }
 
 impl Display for Bounds {
@@ -145,56 +149,124 @@ impl Replication {
             Symmetry::Off => bounds.replicas,
             Symmetry::On => 0,
         };
-        let actions = Action::all(variant, &bounds);
         Replication {
             variant,
             bounds,
-            actions,
             renamings: renamings(bounds.replicas, fixed),
         }
     }
 
-    /// Returns the state after `action`, if it is possible.
-    fn take(&self, state: &State, action: Action) -> Option<State> {
-        match action {
-            Action::ControllerRemoves(replica) => self.controller_removes(state, replica),
-            Action::ControllerElects(replica) => self.controller_elects(state, replica),
-            Action::BecomesLeader(replica, epoch) => self.become_leader(state, replica, epoch),
-            Action::Writes(leader) => self.write(state, leader),
-            Action::ShrinksIsr(leader, follower) => self.shrink_isr(state, leader, follower),
-            Action::ExpandsIsr(leader, follower) => self.expand_isr(state, leader, follower),
-            Action::AdvancesHighWatermark(leader) => self.advance_high_watermark(state, leader),
-            Action::BecomesFollower(follower, leader, epoch) => self.become_follower(state, follower, leader, epoch),
-            Action::Truncates(follower, leader) => self.truncate(state, follower, leader),
-            Action::Replicates(follower, leader) => self.replicate(state, follower, leader),
+    #[inline(never)]
+    fn least_renaming(&self, state: &State) -> State {
+        let renamed = self.renamings.iter().map(|renaming| state.renamed(renaming));
+        renamed.min_by_key(State::rank).unwrap_or(*state)
+    }
+
+    /// Adds the steps of the controller, and those of replicas that become leaders.
+    fn elections(&self, state: &State, steps: &mut Steps<Self>) {
+        if usize::from(state.decided()) <= self.bounds.max_leader_epoch {
+            for replica in self.bounds.all() {
+                add(
+                    steps,
+                    Action::ControllerRemoves(replica),
+                    self.controller_removes(state, replica),
+                );
+            }
+            for replica in state.quorum().isr.iter() {
+                add(
+                    steps,
+                    Action::ControllerElects(replica),
+                    self.controller_elects(state, replica),
+                );
+            }
+        }
+        for replica in elected(state).iter() {
+            for request in state.requests() {
+                add(
+                    steps,
+                    Action::BecomesLeader(replica, request.0),
+                    self.become_leader(state, replica, request),
+                );
+            }
+        }
+    }
+
+    fn steps_of_leaders(&self, state: &State, leaders: ReplicaSet, steps: &mut Steps<Self>) {
+        for leader in leaders.iter() {
+            add(steps, Action::Writes(leader), self.write(state, leader));
+        }
+        // Only the leader of the quorum can change the ISR.
+        if let Some(leader) = state.quorum().leader.filter(|leader| state.truly_leads(*leader)) {
+            let isr = state.view(leader).isr;
+            for follower in isr.without(leader).iter() {
+                add(
+                    steps,
+                    Action::ShrinksIsr(leader, follower),
+                    self.shrink_isr(state, leader, follower),
+                );
+            }
+            for follower in self.bounds.all().filter(|other| !isr.with(leader).contains(*other)) {
+                add(
+                    steps,
+                    Action::ExpandsIsr(leader, follower),
+                    self.expand_isr(state, leader, follower),
+                );
+            }
+        }
+        for leader in leaders.iter() {
+            add(
+                steps,
+                Action::AdvancesHighWatermark(leader),
+                self.advance_high_watermark(state, leader),
+            );
+        }
+    }
+
+    fn steps_of_followers(&self, state: &State, leaders: ReplicaSet, steps: &mut Steps<Self>) {
+        let elected = elected(state);
+        for follower in self.bounds.all() {
+            let known = state.view(follower).leader_epoch;
+            for leader in elected.without(follower).iter() {
+                for request in state.requests().skip((known.0 + 1) as usize) {
+                    let next = self.become_follower(state, follower, leader, request);
+                    add(steps, Action::BecomesFollower(follower, leader, request.0), next);
+                }
+            }
+        }
+        let leader_of = |follower| {
+            let leader = state.view(follower).leader?;
+            leaders.without(follower).contains(leader).then_some((follower, leader))
+        };
+        if self.variant == Variant::Kip320First {
+            for (follower, leader) in self.bounds.all().filter_map(leader_of) {
+                add(
+                    steps,
+                    Action::Truncates(follower, leader),
+                    self.truncate(state, follower, leader),
+                );
+            }
+        }
+        for (follower, leader) in self.bounds.all().filter_map(leader_of) {
+            add(
+                steps,
+                Action::Replicates(follower, leader),
+                self.replicate(state, follower, leader),
+            );
         }
     }
 }
 
-impl Action {
-    /// Lists every action that some state can enable, in canonical order.
-    fn all(variant: Variant, bounds: &Bounds) -> Vec<Action> {
-        let epochs = || (0..=bounds.max_leader_epoch as i8).map(LeaderEpoch);
-        let mut all = Vec::new();
-        for one in bounds.all() {
-            all.extend([
-                Action::ControllerRemoves(one),
-                Action::ControllerElects(one),
-                Action::Writes(one),
-            ]);
-            all.push(Action::AdvancesHighWatermark(one));
-            all.extend(epochs().map(|epoch| Action::BecomesLeader(one, epoch)));
-            for other in bounds.all().filter(|&other| other != one) {
-                all.extend([Action::ShrinksIsr(one, other), Action::ExpandsIsr(one, other)]);
-                all.push(Action::Replicates(one, other));
-                all.extend(epochs().map(|epoch| Action::BecomesFollower(one, other, epoch)));
-                if variant == Variant::Kip320First {
-                    all.push(Action::Truncates(one, other));
-                }
-            }
-        }
-        all.sort();
-        all
+/// Returns the replicas that a request names as the leader.
+fn elected(state: &State) -> ReplicaSet {
+    let leaders = state.requests().filter_map(|(_, request)| request.leader);
+    leaders.fold(ReplicaSet::default(), ReplicaSet::with)
+}
+
+/// Adds a step if it is possible.
+#[inline]
+fn add(steps: &mut Steps<Replication>, action: Action, next: Option<State>) {
+    if let Some(next) = next {
+        steps.add(action, next);
     }
 }
 
@@ -226,11 +298,11 @@ impl System for Replication {
     }
 
     fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        for &action in &self.actions {
-            if let Some(next) = self.take(state, action) {
-                steps.add(action, next);
-            }
-        }
+        // The steps come in the order of their actions, so that the search has nothing to sort.
+        let leaders = self.bounds.leaders(state);
+        self.elections(state, steps);
+        self.steps_of_leaders(state, leaders, steps);
+        self.steps_of_followers(state, leaders, steps);
     }
 
     fn properties(&self) -> Vec<&'static str> {
@@ -259,20 +331,16 @@ impl System for Replication {
     }
 
     #[inline]
-    fn representative(&self, state: State) -> State {
-        match self.renamings.as_slice() {
-            [_identity] => state,
-            renamings => renamings
-                .iter()
-                .map(|renaming| state.renamed(renaming))
-                .min()
-                .unwrap_or(state),
+    fn representative(&self, mut state: State) -> State {
+        if self.renamings.len() > 1 {
+            state = self.least_renaming(&state);
         }
+        state
     }
 
     #[inline]
     fn fingerprint(&self, state: &State) -> u64 {
-        state.hashed(self.bounds.replicas)
+        state.hashed()
     }
 
     #[inline]
