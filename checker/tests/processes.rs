@@ -215,7 +215,7 @@ fn another_program_is_named_as_a_listener_and_as_a_caller() {
         let mut stranger = call(&addresses[0]);
         stranger.write_all(REQUEST).expect("it is connected");
         let expected = format!(
-            "process 1 ({}): it has not started; a caller from {} was refused: it is another program than sim",
+            "process 1 ({}): it has not connected; a caller from {} was refused: it is another program than sim",
             addresses[1],
             stranger.local_addr().expect("it is connected")
         );

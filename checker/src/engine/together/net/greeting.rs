@@ -50,7 +50,7 @@ impl Refused {
             Self::Foreign => "it is another program than sim",
             Self::Silent => "it has sent no greeting",
             Self::Closed => "it has closed the connection during the greeting",
-            Self::Absent => "it has not started",
+            Self::Absent => "it has not connected",
         }
     }
 }
