@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use super::moves::{Move, MoveOutcome, Moves, NODE, Span, append, set};
-use super::source::{Change, Offered, Performed, Source};
+use super::source::{Change, Offered, Performed, Source, SourceOutcome};
 
 /// The moves, with the world that determines them.
 pub(super) struct Learning<'w> {
@@ -14,6 +14,17 @@ pub(super) struct Learning<'w> {
     offers: Vec<Origin>,
     /// The first node of each offer, by its number in the world.
     nodes: FxHashMap<u32, u32>,
+    /// The last move with these traits. Most moves recur with other values of the slots that they only read.
+    alike: FxHashMap<Traits, u32>,
+}
+
+/// The parts of a move that tell it from nearly all others.
+#[derive(PartialEq, Eq, Hash)]
+struct Traits {
+    offer: u32,
+    slots: u64,
+    gain: u64,
+    goes_first: bool,
 }
 
 /// An offer in the world.
@@ -32,6 +43,7 @@ impl<'w> Learning<'w> {
             has_chains,
             offers: Vec::new(),
             nodes: FxHashMap::default(),
+            alike: FxHashMap::default(),
         }
     }
 
@@ -70,7 +82,7 @@ impl<'w> Learning<'w> {
         }
         let Origin { slot, number, .. } = self.offers[offer as usize];
         let performed = self.source.perform(slot, number, state);
-        let added = self.add(offer, &performed, state);
+        let added = self.number(offer, &performed, state);
         // The first node reads the slots that each execution needs. The next one reads all others of this execution.
         let mut unread = performed.reads;
         unread.retain(|read| *read != slot);
@@ -95,9 +107,46 @@ impl<'w> Learning<'w> {
         }
     }
 
-    fn add(&mut self, offer: u32, performed: &Performed, state: &[u32]) -> u32 {
+    /// Returns the number of a move. Equal moves share it, so that more of the tables stays in the cache of the processor.
+    fn number(&mut self, offer: u32, performed: &Performed, state: &[u32]) -> u32 {
+        let traits = Traits {
+            offer,
+            slots: set(performed
+                .reads
+                .iter()
+                .copied()
+                .chain([self.offers[offer as usize].slot])),
+            gain: performed
+                .outcomes
+                .iter()
+                .fold(0, |all, one| all.wrapping_add(one.gain.own)),
+            goes_first: performed.goes_first,
+        };
+        let known = self.alike.get(&traits).copied();
+        known
+            .filter(|known| self.has_outcomes(*known, &performed.outcomes))
+            .unwrap_or_else(|| {
+                let added = self.add(&traits, performed, state);
+                self.alike.insert(traits, added);
+                added
+            })
+    }
+
+    /// Whether a known move has exactly these outcomes.
+    fn has_outcomes(&self, number: u32, outcomes: &[SourceOutcome]) -> bool {
+        let moves = &self.moves;
+        let is_same = |(at, other): (u32, &SourceOutcome)| {
+            let own = &moves.outcomes[at as usize];
+            (own.gain, moves.image_gains[at as usize]) == (other.gain.own, other.gain.image)
+                && (own.violated, own.reached) == (other.marks.violated, other.marks.reached)
+                && moves.changes[own.changes.range()] == other.changes[..]
+        };
+        let known = moves.moves[number as usize].range();
+        known.len() == outcomes.len() && known.zip(outcomes).all(is_same)
+    }
+
+    fn add(&mut self, &Traits { offer, slots, .. }: &Traits, performed: &Performed, state: &[u32]) -> u32 {
         let Origin { slot, may_go_first, .. } = self.offers[offer as usize];
-        let slots: Vec<u16> = performed.reads.iter().copied().chain([slot]).collect();
         let changed = |changes: &[Change]| set(changes.iter().map(|change| change.at));
         let outcomes = &performed.outcomes;
         let writes = outcomes.iter().fold(0, |all, one| all | changed(&one.changes));
@@ -106,7 +155,7 @@ impl<'w> Learning<'w> {
             let opens = self.opened(&outcome.changes, state);
             let mut judged_with = self.source.judged_with(&outcome.changes);
             let is_judged = !judged_with.is_empty();
-            judged_with.retain(|slot| !slots.contains(slot));
+            judged_with.retain(|slot| outcome.changes.iter().all(|change| change.at != *slot));
             let moves = &mut self.moves;
             let judged_with = append(&mut moves.slots, judged_with);
             moves.image_gains.push(outcome.gain.image);
@@ -123,7 +172,7 @@ impl<'w> Learning<'w> {
         }
         self.moves.moves.push(Move {
             gain: outcomes.first().map_or(0, |outcome| outcome.gain.own),
-            slots: set(slots),
+            slots,
             writes,
             first,
             outcomes: u16::try_from(outcomes.len()).expect("a state has at most 65,535 successors"),

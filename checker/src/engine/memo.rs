@@ -12,6 +12,8 @@ pub(super) struct Memo {
     rows: Vec<Packed>,
     /// The same in the order of their insertion.
     entries: Vec<Packed>,
+    /// Number of entries that have a row.
+    placed: usize,
     long: Long,
 }
 
@@ -62,6 +64,7 @@ impl Memo {
         Memo {
             rows: vec![VACANT; FIRST_ROWS],
             entries: Vec::new(),
+            placed: 0,
             long: Long::new(),
         }
     }
@@ -83,30 +86,29 @@ impl Memo {
     /// Adds an answer that is not in the table.
     pub(super) fn insert(&mut self, number: u32, slots: &[u16], state: &[u32], answer: u32) {
         match pack(slots, state) {
-            Some(values) => self.enter(Packed { values, number, answer }),
+            Some(values) => self.entries.push(Packed { values, number, answer }),
             None => self.long.insert(number, slots, state, answer),
         }
+        self.place();
     }
 
-    fn enter(&mut self, entry: Packed) {
-        let mut placed = self.entries.len();
-        self.entries.push(entry);
+    /// Copies the answers that only `newer` has. [`get`](Self::get) finds them after the next [`place`](Self::place).
+    pub(super) fn catch_up(&mut self, newer: &Memo) {
+        self.entries.extend_from_slice(&newer.entries[self.entries.len()..]);
+        self.long.catch_up(&newer.long);
+    }
+
+    /// Gives each new entry its row. That waits for memory, so a thread does it after it has released the original.
+    pub(super) fn place(&mut self) {
         if self.entries.len() * 2 > self.rows.len() {
-            self.rows = vec![VACANT; self.rows.len() * 2];
-            placed = 0;
+            self.rows = vec![VACANT; (self.entries.len() * 2).next_power_of_two()];
+            self.placed = 0;
         }
-        for entry in &self.entries[placed..] {
+        for entry in &self.entries[self.placed..] {
             let at = row_of(&self.rows, entry.number, entry.values);
             self.rows[at] = *entry;
         }
-    }
-
-    /// Copies the answers that only `newer` has.
-    pub(super) fn catch_up(&mut self, newer: &Memo) {
-        for entry in &newer.entries[self.entries.len()..] {
-            self.enter(*entry);
-        }
-        self.long.catch_up(&newer.long);
+        self.placed = self.entries.len();
     }
 }
 
@@ -232,6 +234,7 @@ mod tests {
             }
         }
         copy.catch_up(&memo);
+        copy.place();
         assert_eq!(copy.len(), memo.len());
         let mut state = [0; 3];
         for number in 0..5_000 {

@@ -78,7 +78,7 @@ pub(super) struct MoveOutcome {
     pub(super) writes: u64,
     /// The changed slots, in ascending order.
     pub(super) changes: Span,
-    /// Other slots that affect the properties to check. `None` without such properties.
+    /// The unchanged slots that affect the properties to check. `None` without such properties.
     pub(super) judged_with: Option<Span>,
     /// The offers of the changed slots that may go first, in `opened`.
     pub(super) opens: Span,
@@ -164,10 +164,16 @@ impl Moves {
         self.verdicts.catch_up(&newer.verdicts);
     }
 
+    /// Completes [`catch_up`](Self::catch_up) without the original.
+    pub(super) fn place(&mut self) {
+        self.next.place();
+        self.verdicts.place();
+    }
+
     /// Adds the offers of a slot in this state.
     pub(super) fn add_offers(&mut self, slot: u16, state: &[u32], offers: Vec<u32>) -> Span {
         let span = append(&mut self.listed, offers);
-        self.enter_offers((self.place(slot, state) as u32, state[usize::from(slot)], span));
+        self.enter_offers((self.row(slot, state) as u32, state[usize::from(slot)], span));
         span
     }
 
@@ -187,13 +193,13 @@ impl Moves {
     /// Returns the offers of a slot in this state, if they are known.
     #[inline]
     pub(super) fn offers(&self, slot: u16, state: &[u32]) -> Option<Span> {
-        let known = self.offered.get(self.place(slot, state))?;
+        let known = self.offered.get(self.row(slot, state))?;
         let known = known.get(state[usize::from(slot)] as usize);
         known.copied().filter(|span| *span != Span::UNKNOWN)
     }
 
     #[inline]
-    fn place(&self, slot: u16, state: &[u32]) -> usize {
+    fn row(&self, slot: u16, state: &[u32]) -> usize {
         state[usize::from(self.budget)] as usize * self.width + usize::from(slot)
     }
 

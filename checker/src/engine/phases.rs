@@ -3,7 +3,7 @@
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::{AtomicU8, AtomicUsize, Ordering};
-use std::sync::{Barrier, Mutex, MutexGuard, PoisonError};
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 use super::fingerprints::PARTITIONS;
 
@@ -14,6 +14,8 @@ pub(super) const BLOCK: usize = 512;
 
 /// A thread tries a lock this many times before it sleeps: for about 50 microseconds.
 const TRIES: usize = 128;
+/// Looks at a closed gate before a thread sleeps: for about the time that a block takes.
+const GATE_TRIES: usize = 2_048;
 /// Pauses of the processor between two tries.
 const SPINS: usize = 16;
 
@@ -45,9 +47,58 @@ pub(super) fn lock_soon<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
         if let Ok(guard) = mutex.try_lock() {
             return guard;
         }
-        (0..SPINS).for_each(|_| std::hint::spin_loop());
+        pause();
     }
     lock(mutex)
+}
+
+/// A barrier at which threads spin before they sleep. Most waits are shorter than the time to wake a thread.
+struct Gate {
+    threads: usize,
+    /// Number of looks before a thread sleeps. 0 if the threads have to share processors.
+    tries: usize,
+    arrived: AtomicUsize,
+    /// Number of times that the gate has opened.
+    opened: AtomicUsize,
+    sleepers: Mutex<()>,
+    wake: Condvar,
+}
+
+impl Gate {
+    fn new(threads: usize) -> Gate {
+        let has_processors = threads > 1 && std::thread::available_parallelism().is_ok_and(|all| all.get() >= threads);
+        Gate {
+            threads,
+            tries: if has_processors { GATE_TRIES } else { 0 },
+            arrived: AtomicUsize::new(0),
+            opened: AtomicUsize::new(0),
+            sleepers: Mutex::new(()),
+            wake: Condvar::new(),
+        }
+    }
+
+    /// Returns after all threads have arrived.
+    fn wait(&self) {
+        let turn = self.opened.load(Ordering::Acquire);
+        if self.arrived.fetch_add(1, Ordering::AcqRel) + 1 == self.threads {
+            self.arrived.store(0, Ordering::Relaxed);
+            let _sleepers = lock(&self.sleepers);
+            self.opened.store(turn.wrapping_add(1), Ordering::Release);
+            return self.wake.notify_all();
+        }
+        let is_closed = || self.opened.load(Ordering::Acquire) == turn;
+        for _ in 0..self.tries {
+            if !is_closed() {
+                return;
+            }
+            pause();
+        }
+        drop(self.wake.wait_while(lock(&self.sleepers), |()| is_closed()));
+    }
+}
+
+fn pause() {
+    (0..SPINS).for_each(|_| std::hint::spin_loop());
 }
 
 /// The current phase, and the parts of it that threads have claimed.
@@ -57,7 +108,7 @@ pub(super) struct Phases {
     blocks: AtomicUsize,
     phase: AtomicU8,
     claimed: AtomicUsize,
-    gate: Barrier,
+    gate: Gate,
     panic: Mutex<Option<Box<dyn Any + Send>>>,
 }
 
@@ -69,7 +120,7 @@ impl Phases {
             blocks: AtomicUsize::new(0),
             phase: AtomicU8::new(END),
             claimed: AtomicUsize::new(0),
-            gate: Barrier::new(threads),
+            gate: Gate::new(threads),
             panic: Mutex::new(None),
         }
     }

@@ -81,6 +81,8 @@ impl<'s, 'w> Thread<'s, 'w> {
         add(&mut learning, &self.state);
         self.moves.catch_up(&learning.moves);
         self.shared.version.store(learning.moves.version(), Ordering::Release);
+        drop(learning);
+        self.moves.place();
     }
 
     /// Calculates the fingerprints of all successors of a block, sorted by partition.
