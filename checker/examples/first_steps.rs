@@ -1,5 +1,5 @@
 //! Compares searches in which steps go first with searches that cover all states, in many random worlds. Fails if a property misses a
-//! value. `cargo run --release -p checker --example first_steps FIRST_SEED WORLDS SIZE MAX_STATES`
+//! value, or if a dead part matters. `cargo run --release -p checker --example first_steps FIRST_SEED WORLDS SIZE MAX_STATES`
 
 use std::process::ExitCode;
 
@@ -27,6 +27,13 @@ fn main() -> ExitCode {
             }
         };
         println!("{seed} {}: {text}", case.words.join(", "));
+        let resets = case
+            .without_dead_parts(Reference::Commuting)
+            .check_dead_parts(max_states as usize / 10);
+        if let Some(resets) = resets.filter(|resets| resets.differing > 0) {
+            exit = ExitCode::FAILURE;
+            println!("{seed} {resets:?}");
+        }
     }
     exit
 }

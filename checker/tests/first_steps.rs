@@ -8,16 +8,16 @@ use checker::at_once::{FirstSteps, Uncovered, Unsupported};
 use checker::cluster::{observe, search};
 use checker::engine::{Compact, CompactReport, CompactVerdict};
 use checker::interned::first::Unobserved;
-use checker::interned::{GoFirst, Interned, Missed};
+use checker::interned::{DeadParts, GoFirst, Interned, Missed};
 use checker::watch::Watch;
 use models::Kafka;
 use models::config::Control;
 use models::fact::Fact;
 use models::message::{Command, Msg};
 use models::settle::settled;
-use models::state::slots::Slot;
+use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
-use models::terms::faults::Fault::{Admin, Expiry, Kill, Late, Power, Reset, Stop, Wipe};
+use models::terms::faults::Fault::{self, Admin, Expiry, Kill, Late, Power, Reset, Stop, Wipe};
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Offer};
 use worlds::{Case, Reference};
@@ -105,6 +105,56 @@ fn steps_at_once_hide_only_a_commit_with_an_isr_that_already_has_the_minimum_siz
     }
 }
 
+#[test]
+fn a_state_without_its_dead_parts_has_the_same_steps_and_verdicts() {
+    let random = (0..16).map(|seed| (Case::random(seed, 1), Reference::Whole));
+    let mut unrecovered = Case::new("kraft-4.4", 2, 1, &[Power, Stop]);
+    unrecovered.set("marker_after_loading", "off");
+    let two_faults = [unrecovered, Case::new("kraft-4.4", 2, 1, &[Kill, Power])];
+    let (mut compared, mut reset) = (0, 0);
+    for (case, reference) in random.chain(two_faults.map(|case| (case, Reference::Commuting))) {
+        let max_states = if reference == Reference::Whole {
+            20_000
+        } else {
+            usize::MAX
+        };
+        if let Some(found) = case.without_dead_parts(reference).check_dead_parts(max_states) {
+            assert_eq!(found.differing, 0, "{:?}: {found:?}", case.words);
+            (compared, reset) = (compared + 1, reset + found.reset);
+        }
+    }
+    assert!(compared >= 6 && reset > 10_000, "{reset} states in {compared} worlds");
+}
+
+/// Takes the flushed end of a log for dead, even before a power loss.
+struct Forgetful;
+
+impl DeadParts<Kafka> for Forgetful {
+    fn is_concerned(&self, slot: Slot) -> bool {
+        matches!(slot, Slot::Log(..))
+    }
+
+    fn is_affected(&self, _: Slot, _: Fault) -> bool {
+        false
+    }
+
+    fn reset(&self, _: &Value, value: &mut Value) {
+        if let Value::Log(log) = value {
+            log.flush();
+        }
+    }
+}
+
+#[test]
+fn the_comparison_finds_a_part_that_is_not_dead() {
+    for (fault, is_dead) in [(Kill, true), (Power, false)] {
+        let case = Case::new("kraft-4.4", 2, 1, &[fault]);
+        let space = case.space(Reference::Commuting).without_dead_parts(Box::new(Forgetful));
+        let found = space.check_dead_parts(100_000).expect("the world is small");
+        assert_eq!(found.differing == 0, is_dead, "{fault}: {found:?}");
+    }
+}
+
 /// Lets each of these offers go first that meets the general conditions and changes no slot of the controller.
 struct Hasty(fn(&Offer<Kafka>) -> bool);
 
@@ -152,7 +202,7 @@ fn an_endless_chain_postpones_no_step_for_ever() {
 #[test]
 fn the_result_is_the_same_for_any_number_of_threads() {
     let case = Case::new("kraft-4.4", 3, 2, &[Kill]);
-    let space = || case.space(Reference::Commuting).with_first_steps(case.first_steps());
+    let space = || case.first_steps().reduce(case.space(Reference::Commuting));
     let (one, three) = (space(), space());
     assert_eq!(searched(&one, 1), searched(&three, 3));
     assert_eq!(one.values_per_slot(), three.values_per_slot());
@@ -163,7 +213,7 @@ fn the_trace_of_a_violation_has_the_steps_of_all_chains() {
     for (switch, fault) in [("hw_min_isr", Kill), ("isr_epoch_start", Power)] {
         let mut case = Case::new("kraft-4.4", 2, 1, &[fault]);
         case.set(switch, "off");
-        let space = case.space(Reference::Commuting).with_first_steps(case.first_steps());
+        let space = case.first_steps().reduce(case.space(Reference::Commuting));
         let CompactVerdict::Violated { property, trace } = searched(&space, 1).verdict else {
             panic!("{switch} is needed");
         };

@@ -53,7 +53,7 @@ fn main() {
         };
         let names = states.iter().map(|property| property.name);
         let space = match FirstSteps::new(&config, names).ok().filter(|_| reduce > 1) {
-            Some(steps) => space.with_first_steps(Box::new(steps)),
+            Some(steps) => steps.reduce(space),
             None => space,
         };
         let (begun, before) = (Instant::now(), processor());

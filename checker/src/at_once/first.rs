@@ -11,6 +11,8 @@
 //! 4. No fault that is left needs its message in flight.
 //! 5. With liveness properties, it involves no client. The last responses determine the state in which a client rests.
 //!
+//! After the last fault, the steps of a retry go first, too. These are the end of a backoff, and a fetch that tells its leader nothing new.
+//!
 //! This is tested, not proved: `checker/tests/first_steps.rs` compares the values that properties see with those of whole graphs.
 
 use std::fmt;
@@ -18,16 +20,17 @@ use std::fmt;
 use models::config::{ClientKind, Config};
 use models::fact::Fact;
 use models::message::{Command, FetchResult, Lane, Msg};
-use models::replication::{Replica, Role};
+use models::replication::{Leading, Replica, Role};
 use models::rules::Features;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Local};
+use models::terms::actions::{Event, Local, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::{Kafka, World};
 use sim_core::{Action, Input, Offer};
 
-use super::{Steps, Unsupported, is_over};
+use super::{Leftovers, Steps, Unsupported, is_over};
+use crate::interned::Interned;
 use crate::interned::first::{GoFirst, Unobserved};
 use crate::properties;
 
@@ -131,6 +134,17 @@ impl<'c> FirstSteps<'c> {
         Ok(Self { config, has_liveness })
     }
 
+    /// Returns the parts of values that nothing reads again in this scenario.
+    pub fn leftovers(&self) -> Leftovers {
+        Leftovers::new(self.config)
+    }
+
+    /// Returns a world in which these steps go first, and values have no [`leftovers`](Self::leftovers).
+    pub fn reduce(self, space: Interned<'c, Kafka>) -> Interned<'c, Kafka> {
+        let space = space.without_dead_parts(Box::new(self.leftovers()));
+        space.with_first_steps(Box::new(self))
+    }
+
     /// Whether the rule is tested with the property of this name.
     pub fn knows(property: &str) -> bool {
         PROPERTIES.contains(&property)
@@ -151,7 +165,7 @@ impl<'c> FirstSteps<'c> {
         match msg {
             // Before KAFKA-18991, a follower can accept an old response after it has returned to the same leader.
             Msg::Fetched(fetched) => {
-                matches!(fetched.result, FetchResult::Error(_) | FetchResult::Fenced(_))
+                is_refused(&fetched.result)
                     || (fetched.epoch.is_some() && self.everywhere(|features| features.fetched_epoch.is_on()))
             }
             Msg::EpochEnded { result, .. } => result.is_err(),
@@ -180,6 +194,8 @@ impl<'c> FirstSteps<'c> {
             )) => is_left(Fault::Stop),
             // An overdue request outlives its sender.
             Some((_, Input::Received { msg, .. })) => msg.is_request() && is_left(Fault::Late),
+            // A retry can be the request that a fault delays or loses.
+            Some((_, Input::Fired(_))) => !is_over(faults(step)),
             // Only the disk of a stopped broker can be wiped, and other faults can overlap with its downtime.
             _ => matches!(step.offer.action, Action::Environment(_)) && !is_over(faults(step)),
         }
@@ -216,11 +232,15 @@ impl GoFirst<Kafka> for FirstSteps<'_> {
             Input::Received { msg, .. } => self.passes_on_news(msg),
             Input::Disconnected(_) => *to != Node::Controller,
             Input::Local(local) => matches!(local, Local::Start | Local::Publish(_)),
-            Input::Fired(_) | Input::Commanded(_) => false,
+            Input::Fired(timer) => matches!(timer, Timer::Retry | Timer::FetchBackoff(_)),
+            Input::Commanded(_) => false,
         };
         let is_free = match offer.action {
             Action::Deliver(Slot::Queue(from, to, _)) => self.is_free(from) && self.is_free(to),
-            _ => matches!(offer.action, Action::Environment(Event::Start(_))),
+            _ => matches!(
+                offer.action,
+                Action::Environment(Event::Start(_)) | Action::Fire(Node::Broker(_), _)
+            ),
         };
         is_free && offer.steps.iter().all(is_known)
     }
@@ -240,8 +260,44 @@ impl GoFirst<Kafka> for FirstSteps<'_> {
             }
             _ => matches!(slot, Slot::Life(_) | Slot::Image(_) | Slot::Client(_) | Slot::Queue(..)),
         };
-        !step.touched.iter().any(decides) && step.changed.iter().all(is_news) && !self.is_needed_by_a_fault(step)
+        if step.touched.iter().any(decides) {
+            return is_idle_fetch(step) && is_over(faults(step));
+        }
+        step.changed.iter().all(is_news) && !self.is_needed_by_a_fault(step)
     }
+}
+
+/// Whether a leader learns nothing from this step. It refuses a fetch for its epochs, or lets the repeated fetch of an ISR member wait.
+///
+/// A response with offsets or records depends on the moment of the fetch. So does the return of a follower to the ISR.
+fn is_idle_fetch(step: &Unobserved<'_, Kafka>) -> bool {
+    let [(Node::Broker(me), Input::Received { from, msg, .. })] = &step.offer.steps[..] else {
+        return false;
+    };
+    let (Node::Broker(follower), Msg::Fetch(fetch)) = (from, msg) else {
+        return false;
+    };
+    let Role::Leader(before) = &replica(step, *me, fetch.partition).role else {
+        return false;
+    };
+    let progress = |leading: &Leading| leading.peer(*follower).map(|peer| (peer.end, peer.epoch));
+    let is_refusal = |msg: &Msg| matches!(msg, Msg::Fetched(fetched) if is_refused(&fetched.result));
+    step.changed.iter().all(|(slot, after)| match (slot, after) {
+        (Slot::Queue(sender, ..), _) if sender == from => true,
+        (_, Value::Queue(responses)) => responses.messages().last().is_some_and(is_refusal),
+        (
+            _,
+            Value::Replica(Replica {
+                role: Role::Leader(after),
+                ..
+            }),
+        ) => before.isr.contains(follower) && progress(before) == progress(after),
+        _ => false,
+    })
+}
+
+fn is_refused(result: &FetchResult) -> bool {
+    matches!(result, FetchResult::Error(_) | FetchResult::Fenced(_))
 }
 
 /// Whether one of the known properties can judge this fact.

@@ -6,11 +6,13 @@
 //! | `metadata` | metadata that leaves the role of a broker as it is |
 //! | `responses` | responses that a broker or a client ignores |
 //! | `first` | a further reduction: steps for which all others wait, although they need not commute |
+//! | `dead` | parts of values that this further reduction resets |
 //! | `trace` | shorter traces of violations |
 //!
 //! `checker/tests/steps_at_once.rs` compares the reduced states with the whole graphs of small worlds.
 
 mod class;
+mod dead;
 mod first;
 mod metadata;
 mod responses;
@@ -29,6 +31,7 @@ use sim_core::{Action, Input, Offer, Registered};
 
 use crate::interned::at_once::{AtOnce, READS_MAX};
 pub use class::{Class, Obstacle};
+pub use dead::Leftovers;
 pub(crate) use first::is_judged;
 pub use first::{FirstSteps, Uncovered};
 pub use trace::shortened;

@@ -5,6 +5,7 @@
 //! | `arena` | the IDs of values, operations and steps |
 //! | [`at_once`] | steps that a search takes at once |
 //! | [`first`] | steps for which all others wait |
+//! | [`dead`] | parts of values that nothing reads again |
 //! | `observed` | the values that properties see in a search |
 //! | `plan` | the offers of a value, as IDs |
 //! | `memory` | tables of IDs |
@@ -19,6 +20,7 @@
 
 mod arena;
 pub mod at_once;
+pub mod dead;
 pub mod first;
 mod graph;
 mod memory;
@@ -39,6 +41,7 @@ use crate::engine::{self, Compact, CompactReport, Space, Trouble};
 use crate::search::Progress;
 use arena::Arena;
 pub use at_once::AtOnce;
+pub use dead::DeadParts;
 pub use first::GoFirst;
 pub use graph::{Graph, Lasso, Told, TooLarge};
 pub use observed::{Missed, Observed};
@@ -145,6 +148,8 @@ pub struct Interned<'c, M: Model> {
     at_once: Option<(Box<dyn AtOnce<M> + 'c>, Vec<u16>)>,
     /// Selects the steps that go first.
     first: Option<Box<dyn GoFirst<M> + 'c>>,
+    /// The dead parts of values, and the places of the slots that can have them.
+    dead: Option<(Box<dyn DeadParts<M> + 'c>, Vec<u16>)>,
     /// The symmetry, and the place of each slot in the image.
     mirror: Option<(Mirror<M>, Vec<usize>)>,
     arena: Mutex<Arena<M>>,
@@ -204,6 +209,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
             round_trips: None,
             at_once: None,
             first: None,
+            dead: None,
             mirror: None,
         }
     }
@@ -237,10 +243,24 @@ impl<'c, M: Shareable> Interned<'c, M> {
         }
     }
 
-    /// Returns the same world, in which no step goes first.
+    /// Returns the same world without these parts of values. [`dead`] has the conditions. Only [`engine`] applies this reduction.
+    #[must_use]
+    pub fn without_dead_parts(mut self, parts: Box<dyn DeadParts<M> + 'c>) -> Self {
+        let slots = (0..).zip(self.initial.slots());
+        let places = slots.filter(|(_, slot)| parts.is_concerned(**slot));
+        let places = places.map(|(at, _)| at).collect();
+        self.dead = Some((parts, places));
+        self
+    }
+
+    /// Returns the same world, in which no step goes first and all values are whole.
     #[must_use]
     pub fn without_first_steps(self) -> Self {
-        Self { first: None, ..self }
+        Self {
+            first: None,
+            dead: None,
+            ..self
+        }
     }
 
     /// Returns the same world with all states.
@@ -299,10 +319,12 @@ impl<'c, M: Shareable> Interned<'c, M> {
         world
     }
 
-    /// Returns the shares of a value in the fingerprints of a state and of its image.
+    /// Returns the shares of a value in the fingerprints of a state and of its image. Without a mirror, the second one is 0.
     fn mixes(&self, at: usize, id: u32) -> (u64, u64) {
-        let (mirror, places) = self.mirror.as_ref().expect("only a world with a mirror has images");
         let mut arena = self.arena();
+        let Some((mirror, places)) = &self.mirror else {
+            return (arena.mix(at, id), 0);
+        };
         let (plain, image) = ((mirror.plain)(arena.get(at, id)), (mirror.value)(arena.get(at, id)));
         (arena.worth(at, &plain), arena.worth(places[at], &image))
     }

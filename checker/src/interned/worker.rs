@@ -1,6 +1,7 @@
 //! The cache of one thread, from which it calculates successors. It locks the arena only for new entries.
 
 mod chains;
+mod dead;
 mod source;
 mod steps_at_once;
 
@@ -106,6 +107,8 @@ pub struct Worker<M: Shareable> {
     making: Making,
     /// By slot, then by value: its shares in the fingerprints of a state and of its image.
     images: Vec<Vec<Option<(u64, u64)>>>,
+    /// By value of the budget, slot and value: the value without its dead parts.
+    alive: Vec<Vec<Vec<Option<u32>>>>,
     /// The decisions of the successor with this number, if they are requested.
     wanted: Option<(usize, Vec<Decision<M>>)>,
     /// The offer of each successor, if they are requested.
@@ -208,6 +211,7 @@ impl<M: Shareable> Worker<M> {
             offering: Vec::new(),
             making: Making::default(),
             images: vec![Vec::new(); slots],
+            alive: Vec::new(),
             wanted: None,
             noted: None,
             log: None,

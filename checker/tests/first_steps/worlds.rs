@@ -150,9 +150,16 @@ impl Case {
         Box::new(FirstSteps::new(&self.config, names).expect("the rule covers this world"))
     }
 
+    /// Returns the world for the reference search without the dead parts of its values.
+    pub fn without_dead_parts(&self, reference: Reference) -> Interned<'_, Kafka> {
+        let leftovers = self.first_steps().leftovers();
+        self.space(reference).without_dead_parts(Box::new(leftovers))
+    }
+
     /// Compares the reference with the same search in which steps go first. `None` if the reference has more than `max_states` states.
+    /// Both have no dead parts, so that their values are comparable.
     pub fn compare(&self, reference: Reference, max_states: u64) -> Option<Compared> {
-        let space = self.space(reference);
+        let space = self.without_dead_parts(reference);
         let all = observe(&space, max_states)?;
         let space = space.with_first_steps(self.first_steps());
         let reduced = observe(&space, u64::MAX).expect("there is no limit");

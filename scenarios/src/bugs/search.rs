@@ -49,7 +49,7 @@ pub fn search(
         None => space,
     };
     let space = match first_steps(built) {
-        Ok(steps) if effort.check_reduction == Reduction::First => space.with_first_steps(Box::new(steps)),
+        Ok(steps) if effort.check_reduction == Reduction::First => steps.reduce(space),
         Ok(_) | Err(_) => space,
     };
     let bounds = Compact {

@@ -110,12 +110,9 @@ impl<M: Shareable> WorkerSource<'_, '_, M> {
 
 impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
     fn initial(&mut self) -> (Vec<u32>, Sums) {
-        let (state, own) = self.space.initial();
+        let (state, _) = self.space.initial();
         let values = state.iter().copied().enumerate();
-        let sums = match &self.space.mirror {
-            None => Sums { own, image: 0 },
-            Some(_) => self.worker.shares(self.space, values),
-        };
+        let sums = self.worker.shares(self.space, values);
         (state, sums)
     }
 
@@ -128,6 +125,8 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
             let mut reads = Vec::new();
             self.add_slots_of_offer(number, &mut reads);
             let at_once = self.worker.offers[number as usize].at_once;
+            reads.push(slot);
+            self.worker.add_slots_of_dead_parts(self.space, number, &mut reads);
             reads.extend(self.worker.ids[at_once.range()].iter().map(|place| *place as u16));
             reads.sort_unstable();
             reads.dedup();
@@ -146,25 +145,18 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
         let out = self.successors(slot, offer, state);
         let log = self.worker.log.as_mut().map(std::mem::take).unwrap_or_default();
         let outcome = |number| {
-            let (gain, changes) = out.get(number);
-            let mut changes = changes.to_vec();
+            let mut changes = out.get(number).1.to_vec();
+            self.worker.reset_dead_parts(self.space, (offer, state), &mut changes);
             changes.sort_unstable_by_key(|change| change.at);
-            let gain = match &self.space.mirror {
-                None => Sums { own: gain, image: 0 },
-                Some(_) => {
-                    let places = changes.iter().map(|change| usize::from(change.at));
-                    let before = places.map(|at| (at, state[at]));
-                    let before = self.worker.shares(self.space, before);
-                    let after = changes.iter().map(|change| (usize::from(change.at), change.word));
-                    let after = self.worker.shares(self.space, after);
-                    Sums {
-                        own: after.own.wrapping_sub(before.own),
-                        image: after.image.wrapping_sub(before.image),
-                    }
-                }
-            };
+            let places = changes.iter().map(|change| usize::from(change.at));
+            let before = self.worker.shares(self.space, places.map(|at| (at, state[at])));
+            let after = changes.iter().map(|change| (usize::from(change.at), change.word));
+            let after = self.worker.shares(self.space, after);
             SourceOutcome {
-                gain,
+                gain: Sums {
+                    own: after.own.wrapping_sub(before.own),
+                    image: after.image.wrapping_sub(before.image),
+                },
                 changes,
                 marks: out.marks(number),
             }
@@ -178,6 +170,8 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
             operations: &operations,
         };
         let goes_first = self.worker.goes_first(self.space, &step, &mut reads);
+        reads.push(slot);
+        self.worker.add_slots_of_dead_parts(self.space, offer, &mut reads);
         reads.sort_unstable();
         reads.dedup();
         Performed {

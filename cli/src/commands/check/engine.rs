@@ -118,7 +118,7 @@ fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject:
         None => space,
     };
     let space = match reductions.first {
-        Some(steps) => space.with_first_steps(Box::new(steps)),
+        Some(steps) => steps.reduce(space),
         None => space,
     };
     let mut progress = Progress::new(call.settings.talk);
