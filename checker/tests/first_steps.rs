@@ -107,23 +107,21 @@ fn steps_at_once_hide_only_a_commit_with_an_isr_that_already_has_the_minimum_siz
 
 #[test]
 fn a_state_without_its_dead_parts_has_the_same_steps_and_verdicts() {
-    let random = (0..16).map(|seed| (Case::random(seed, 1), Reference::Whole));
-    let mut unrecovered = Case::new("kraft-4.4", 2, 1, &[Power, Stop]);
+    let mut unrecovered = Case::new("kraft-4.4", 2, 1, &[Power]);
     unrecovered.set("marker_after_loading", "off");
-    let two_faults = [unrecovered, Case::new("kraft-4.4", 2, 1, &[Kill, Power])];
-    let (mut compared, mut reset) = (0, 0);
-    for (case, reference) in random.chain(two_faults.map(|case| (case, Reference::Commuting))) {
-        let max_states = if reference == Reference::Whole {
-            20_000
-        } else {
-            usize::MAX
-        };
-        if let Some(found) = case.without_dead_parts(reference).check_dead_parts(max_states) {
-            assert_eq!(found.differing, 0, "{:?}: {found:?}", case.words);
-            (compared, reset) = (compared + 1, reset + found.reset);
-        }
+    let mut resting = Case::new("kraft-4.4", 2, 1, &[Stop]);
+    resting.has_liveness = true;
+    for (case, reference) in [
+        (Case::new("kraft-4.4", 2, 1, &[Power]), Reference::Whole),
+        (Case::new("kraft-4.4", 2, 1, &[Expiry]), Reference::Commuting),
+        (Case::new("hw-truncation", 2, 2, &[Kill]), Reference::Commuting),
+        (unrecovered, Reference::Commuting),
+        (resting, Reference::Commuting),
+    ] {
+        let found = case.without_dead_parts(reference).check_dead_parts(100_000);
+        let found = found.expect("the world is small");
+        assert!(found.differing == 0 && found.reset > 0, "{:?}: {found:?}", case.words);
     }
-    assert!(compared >= 6 && reset > 10_000, "{reset} states in {compared} worlds");
 }
 
 /// Takes the flushed end of a log for dead, even before a power loss.

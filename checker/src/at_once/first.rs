@@ -11,7 +11,7 @@
 //! 4. No fault that is left needs its message in flight.
 //! 5. With liveness properties, it involves no client. The last responses determine the state in which a client rests.
 //!
-//! After the last fault, the steps of a retry go first, too. These are the end of a backoff, and a fetch that tells its leader nothing new.
+//! After the last fault, the steps of a retry go first, too. These are the end of a backoff, and a fetch without new progress.
 //!
 //! This is tested, not proved: `checker/tests/first_steps.rs` compares the values that properties see with those of whole graphs.
 

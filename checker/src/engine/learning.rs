@@ -18,7 +18,7 @@ pub(super) struct Learning<'w> {
     alike: FxHashMap<Traits, u32>,
 }
 
-/// The parts of a move that tell it from nearly all others.
+/// A summary of a move. Different moves seldom have the same one.
 #[derive(PartialEq, Eq, Hash)]
 struct Traits {
     offer: u32,

@@ -98,7 +98,7 @@ impl Memo {
         self.long.catch_up(&newer.long);
     }
 
-    /// Gives each new entry its row. That waits for memory, so a thread does it after it has released the original.
+    /// Gives each new entry its row. This is slow, so a thread first releases the lock of the original.
     pub(super) fn place(&mut self) {
         if self.entries.len() * 2 > self.rows.len() {
             self.rows = vec![VACANT; (self.entries.len() * 2).next_power_of_two()];

@@ -2,8 +2,8 @@
 //!
 //! The faults that are left decide what is dead. The flushed end of a log, for example, matters only to a power loss.
 //!
-//! This is sound if a state and its reset form have the same steps in the same order, with the same verdicts, and with successors
-//! that are equal after the reset. [`Interned::check_dead_parts`](super::Interned::check_dead_parts) tests that on whole graphs. The numbers of the steps are the same, too,
+//! This is sound if a state and its reset form have the same steps in the same order, with the same verdicts. Their successors must
+//! be equal after the reset. [`Interned::check_dead_parts`](super::Interned::check_dead_parts) tests that on whole graphs. The numbers of the steps are the same, too,
 //! so a path among reset states is a path of the world.
 
 use rustc_hash::FxHashSet;
