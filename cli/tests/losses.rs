@@ -97,6 +97,58 @@ fn an_exploration_saves_the_play_with_most_repeated_reads() {
 }
 
 #[test]
+fn a_violation_of_a_transaction_in_a_script_has_a_trace_for_all_commands() {
+    let folder = Folder::new();
+    folder.write(
+        "tx.ron",
+        r#"(
+            name: "tx", control: Kraft(controllers: [101]), brokers: [1, 2],
+            topics: [(name: "t", partitions: 2, replication: 1)],
+            script: [
+                Transaction(client: "p", does: Init(id: "x")),
+                Transaction(client: "p", does: Write(topic: "t", partition: 0, value: "a")),
+                Transaction(client: "p", does: Write(topic: "t", partition: 1, value: "b")),
+                Transaction(client: "p", does: Commit),
+                Wait("10s"),
+                Settle(),
+            ],
+            faults: (wipe: 1),
+            settings: {"transaction.state.log.num.partitions": 1},
+        )"#,
+    );
+    let has = |line: &str, code: i32, texts: &[&str]| {
+        let ran = folder.line(line);
+        let is_right = ran.code == code && texts.iter().all(|text| ran.stdout.contains(text));
+        assert!(is_right, "{line}: {}\n{}{}", ran.code, ran.stdout, ran.stderr);
+        ran.stdout
+    };
+    let explore = "explore tx.ron --property exactly-once --runs 2 --keep-going";
+    let whole = has(
+        explore,
+        1,
+        &["VIOLATED exactly-once, seed 0", "sim explain out/tx-0.trace.ron"],
+    );
+    has(
+        "replay out/tx-0.trace.ron --only client:x",
+        0,
+        &["for x: EndTxn commit", "VIOLATED exactly-once"],
+    );
+    has(
+        "explain out/tx-0.trace.ron",
+        0,
+        &["p sent EndTxn commit", "which is `a`", "was wiped"],
+    );
+    assert!(!has("shrink out/tx-0.trace.ron", 0, &["Commit", "Wiped"]).contains("\"b\""));
+    has("report out/tx-0.min.trace.ron --out tx.html", 0, &["1 trace"]);
+    assert!(folder.read("tx.html").contains("p sent EndTxn commit"));
+    for part in 0..2 {
+        folder.line(&format!("{explore} --shard {part}/2 --save part{part}"));
+    }
+    assert_eq!(folder.line("merge part0 part1").stdout, whole);
+    has("explore tx.ron --faults late=1", 2, &[]);
+}
+
+#[test]
 fn suggestions_name_the_path_of_a_program_that_is_not_installed() {
     let folder = Folder::new();
     let answer = ran(folder.path_command(&[]).output().expect("the program was built")).stdout;

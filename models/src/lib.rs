@@ -18,6 +18,7 @@
 //! | [`config`] | the configuration of a run |
 //! | [`decisions`] | elections, reassignment and placement as pure functions |
 //! | [`state`] | values of the slots |
+//! | [`library`] | the rules of client libraries |
 //! | [`replication`], [`broker`], [`client`], [`control`] | handlers |
 //! | [`hosting`], [`application`] | coordinators on the leaders of the internal topics, and their clients |
 //! | [`world`] | offers, dispatch, the settled start, and the implementation of [`sim_core::Model`] |
@@ -36,6 +37,7 @@ pub mod decisions;
 pub mod fact;
 pub mod hosting;
 mod kafka;
+pub mod library;
 pub mod message;
 pub mod metadata;
 pub mod replication;

@@ -1,5 +1,7 @@
 //! Shrinks traces: finds a smaller trace that violates the same property about the same kind of object.
 
+mod passes;
+
 use models::config::Config;
 use models::state::slots::Value;
 use models::terms::actions::Event;
@@ -11,45 +13,13 @@ use crate::explore::Found;
 use crate::quiescence::{Alone, Ending, Order, is_at_rest, let_alone};
 use crate::watch::{Violation, Watch};
 
-/// One pass over a trace.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Pass {
-    /// Kind of decisions that it tried to remove.
-    pub what: &'static str,
-    /// Number of decisions before the pass.
-    pub before: usize,
-    /// Number of decisions after the pass.
-    pub after: usize,
-}
-
-/// A shrunk trace.
-#[derive(Clone, Debug)]
-pub struct Shrunk {
-    /// The violation and its decisions.
-    pub found: Found,
-    /// Result of each pass.
-    pub passes: Vec<Pass>,
-    /// Number of replayed candidates.
-    pub tries: u64,
-    /// Whether the trace is 1-minimal.
-    pub minimal: Minimal,
-}
-
-/// Whether a trace is 1-minimal.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Minimal {
-    /// Removing any single decision loses the violation.
-    Proved,
-    /// The limit for replays was reached first.
-    Unknown,
-}
+pub use passes::{Experiment, Minimal, Pass, Shrunk, shrink};
 
 /// Shrinks traces of one scenario.
 pub struct Shrinker<'c> {
     config: &'c Config,
     initial: Vec<Value>,
     watch: &'c Watch,
-    tries: u64,
     tries_max: u64,
     /// Whether the original run ends in a cycle. Only then may a smaller run end in one too.
     circles: bool,
@@ -62,7 +32,6 @@ impl<'c> Shrinker<'c> {
             config,
             initial,
             watch,
-            tries: 0,
             tries_max,
             circles: false,
         }
@@ -70,36 +39,8 @@ impl<'c> Shrinker<'c> {
 
     /// Shrinks a trace by removing decisions and by replacing choices with the default.
     pub fn shrink(mut self, found: &Found) -> Shrunk {
-        let mut best = found.clone();
         self.circles = !self.comes_to_rest(&found.decisions);
-        let mut passes = Vec::new();
-        let steps: [(&'static str, Attempt<'c>); 5] = [
-            ("what happens after it or to no effect", Shrinker::replay_only),
-            ("faults", Shrinker::drop_faults),
-            ("stretches of decisions", Shrinker::drop_stretches),
-            ("choices", Shrinker::zero_choices),
-            ("single decisions", Shrinker::drop_singles),
-        ];
-        for (what, attempt) in steps {
-            let before = best.decisions.len();
-            attempt(&mut self, &mut best);
-            passes.push(Pass {
-                what,
-                before,
-                after: best.decisions.len(),
-            });
-        }
-        let minimal = if self.tries < self.tries_max {
-            Minimal::Proved
-        } else {
-            Minimal::Unknown
-        };
-        Shrunk {
-            found: best,
-            passes,
-            tries: self.tries,
-            minimal,
-        }
+        shrink(&self, found, self.tries_max)
     }
 
     /// Whether the world is quiescent after these decisions.
@@ -116,11 +57,7 @@ impl<'c> Shrinker<'c> {
     }
 
     /// Replays these decisions and skips those that no longer fit. Returns the remaining ones if the violation occurs.
-    fn attempt(&mut self, decisions: &[Decision<Kafka>], wanted: &Violation) -> Option<Found> {
-        if self.tries >= self.tries_max {
-            return None;
-        }
-        self.tries += 1;
+    fn replay(&self, decisions: &[Decision<Kafka>], wanted: &Violation) -> Option<Found> {
         let mut world = World::new(self.config);
         world.set_values(self.initial.clone());
         let mut scratch = Scratch::watching(self.watch.step_properties.clone());
@@ -204,92 +141,35 @@ impl<'c> Shrinker<'c> {
         }
         shortest
     }
-
-    fn keep_if_smaller(&mut self, best: &mut Found, decisions: &[Decision<Kafka>]) -> bool {
-        let wanted = best.violation.clone();
-        match self.attempt(decisions, &wanted) {
-            Some(found) if found.decisions.len() < best.decisions.len() => {
-                *best = found;
-                true
-            }
-            Some(_) | None => false,
-        }
-    }
-
-    fn replay_only(&mut self, best: &mut Found) {
-        let decisions = best.decisions.clone();
-        self.keep_if_smaller(best, &decisions);
-    }
-
-    /// Tries to remove each fault together with the action that undoes it, last fault first.
-    fn drop_faults(&mut self, best: &mut Found) {
-        let mut at = best.decisions.len();
-        while at > 0 {
-            at = at.min(best.decisions.len()) - 1;
-            if let Action::Environment(event) = best.decisions[at].action.clone() {
-                let mut decisions = best.decisions.clone();
-                decisions.remove(at);
-                if let Some(again) = restarts(event)
-                    && let Some(start) = decisions[at..].iter().position(|decision| decision.action == again)
-                {
-                    decisions.remove(at + start);
-                }
-                self.keep_if_smaller(best, &decisions);
-            }
-        }
-    }
-
-    /// Removes halves, quarters, eighths, ... (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
-    /// Input", 2002).
-    fn drop_stretches(&mut self, best: &mut Found) {
-        let mut width = best.decisions.len() / 2;
-        while width > 1 {
-            let mut from = 0;
-            while from < best.decisions.len() {
-                let to = (from + width).min(best.decisions.len());
-                let decisions = [&best.decisions[..from], &best.decisions[to..]].concat();
-                if !self.keep_if_smaller(best, &decisions) {
-                    from += width;
-                }
-            }
-            width /= 2;
-        }
-    }
-
-    fn zero_choices(&mut self, best: &mut Found) {
-        for at in 0..best.decisions.len() {
-            let Some(decision) = best.decisions.get(at).filter(|decision| !decision.choices.is_empty()) else {
-                continue;
-            };
-            let mut decisions = best.decisions.clone();
-            decisions[at] = Decision {
-                action: decision.action.clone(),
-                choices: Vec::new(),
-            };
-            let wanted = best.violation.clone();
-            if let Some(found) = self.attempt(&decisions, &wanted)
-                && found.decisions.len() <= best.decisions.len()
-            {
-                *best = found;
-            }
-        }
-    }
-
-    /// Removes single decisions until none can be removed.
-    fn drop_singles(&mut self, best: &mut Found) {
-        let mut at = best.decisions.len();
-        while at > 0 {
-            at -= 1;
-            let mut decisions = best.decisions.clone();
-            decisions.remove(at);
-            if self.keep_if_smaller(best, &decisions) {
-                at = best.decisions.len();
-            }
-        }
-    }
 }
 
-type Attempt<'c> = fn(&mut Shrinker<'c>, &mut Found);
+impl Experiment for Shrinker<'_> {
+    type Input = Decision<Kafka>;
+    type Failing = Found;
+
+    fn inputs(run: &Found) -> &[Decision<Kafka>] {
+        &run.decisions
+    }
+
+    fn attempt(&self, decisions: &[Decision<Kafka>], wanted: &Found) -> Option<Found> {
+        self.replay(decisions, &wanted.violation)
+    }
+
+    fn is_fault(decision: &Decision<Kafka>) -> bool {
+        matches!(decision.action, Action::Environment(_))
+    }
+
+    fn undoes(fault: &Decision<Kafka>, later: &Decision<Kafka>) -> bool {
+        matches!(fault.action, Action::Environment(event) if restarts(event).as_ref() == Some(&later.action))
+    }
+
+    fn plainer(decision: &Decision<Kafka>) -> Option<Decision<Kafka>> {
+        (!decision.choices.is_empty()).then(|| Decision {
+            action: decision.action.clone(),
+            choices: Vec::new(),
+        })
+    }
+}
 
 /// Returns the action that undoes a fault.
 fn restarts(event: Event) -> Option<Action<Kafka>> {

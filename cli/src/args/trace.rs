@@ -92,7 +92,7 @@ pub struct Replay {
     /// Print the state changes of each step.
     #[arg(long)]
     pub diff: bool,
-    /// Print only steps about broker:2, partition:t-0 or message:m1, separated by commas.
+    /// Print only steps about broker:2, partition:t-0, message:m1 or client:shop, separated by commas.
     #[arg(long, value_name = "WHAT", value_delimiter = ',')]
     pub only: Vec<String>,
     /// Print the messages that each step sends.

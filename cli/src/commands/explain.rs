@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use checker::causality::{Causality, Explanation, Judge, Rival, counterfactuals, table, why};
 use checker::narrate::{Layout, Tale, entry, short};
-use checker::properties;
 use models::config::{Config, Pace, UncleanElection};
 use models::rules::PRESETS;
 use models::terms::ids::RecordId;
@@ -58,6 +57,15 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
         sections.push(("story", as_recorded(&opened, &tale)?));
+    } else if let Some(story) = explains.then(|| of_clients(&opened, &tale, &causality)).flatten() {
+        sections.push(("story", story));
+        if args.counterfactuals {
+            let help = "`sim shrink` finds the events that it needs";
+            call.ignores(
+                "--counterfactuals has no effect on a violation of groups or transactions in a play",
+                help,
+            );
+        }
     } else if let (true, Some(followed)) = (explains, opened.followed()) {
         sections.extend(of_record(&opened, &tale, &causality, followed));
         let wants_table = args.counterfactuals && !opened.follows_no_promise();
@@ -119,8 +127,15 @@ fn print(
             .as_ref()
             .map(replay::window::selection)
             .unwrap_or_default();
+        let subject = opened
+            .violation_of_clients()
+            .and_then(|(violated, log)| log.subject(violated));
+        let flags = match subject {
+            Some(name) => format!("--only {}", quoted(&format!("client:{name}"))),
+            None => "--diff".to_owned(),
+        };
         call.out
-            .line(format_args!("\n  see it      sim replay {trace}{window} --diff"));
+            .line(format_args!("\n  see it      sim replay {trace}{window} {flags}"));
     }
 }
 
@@ -138,6 +153,12 @@ struct Json<'a> {
 struct Section<'a> {
     name: &'a str,
     text: &'a str,
+}
+
+fn of_clients(opened: &Opened, tale: &Tale<'_>, causality: &Causality) -> Option<String> {
+    let (headline, paragraphs) = opened.story_of_clients(tale, causality)?;
+    let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
+    Some(format!("{headline}\n\n{paragraphs}"))
 }
 
 /// Describes the history of the record that the window of a session follows, and the reason of its loss.
@@ -176,13 +197,8 @@ fn as_recorded(opened: &Opened, tale: &Tale<'_>) -> Result<String, CallError> {
         .collect();
     let kind = if names.contains(about) { "partition" } else { "message" };
     let steps = steps_about(opened, tale, &replay::only(&[format!("{kind}:{about}")])?);
-    let is_of_clients = properties::find(&violated.property).is_some_and(|property| property.clients.is_some());
-    let why = match is_of_clients {
-        true => "a trace has no consumer groups and no transactions",
-        false => "this build does not reproduce it",
-    };
     let mut text = format!(
-        "step {} violates {}: {}\n\nThis is the recorded verdict. Its causes are unknown, because {why}.\n",
+        "step {} violates {}: {}\n\nThis is the recorded verdict. Its causes are unknown, because this build does not reproduce it.\n",
         violated.step, violated.property, violated.reason
     );
     if !steps.is_empty() {

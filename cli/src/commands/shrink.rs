@@ -2,7 +2,12 @@
 
 use checker::explore::Found;
 use checker::shrink::{Minimal, Shrinker, Shrunk};
+use checker::watch::Violation;
+use models::config::Pace;
+use scenarios::build::Refusal;
 use scenarios::input::quote::quoted;
+use scenarios::play::{FailingPlay, Removable};
+use scenarios::scenario::load::event_to_ron;
 use scenarios::trace::{Replay, Run, TraceFile};
 use serde::Serialize;
 
@@ -19,11 +24,7 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> Ended {
         .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
     args.out.as_deref().map_or(Ok(()), traces::can_save_as)?;
     let opened = replay::load(call, &args.trace)?;
-    let found = found(&opened)?;
-    let world = opened.built.initial();
-    let watch = opened.built.watch(&world);
-    let tries = call.settings.number("max-tries");
-    let shrunk = Shrinker::new(&opened.built.config, opened.initial.clone(), &watch, tries).shrink(&found);
+    let shrunk = shrink(&opened, call.settings.number("max-tries"))?;
     let exit = if shrunk.minimal == Minimal::Proved {
         Exit::Expected
     } else {
@@ -39,30 +40,60 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> Ended {
     kept.map(|_| exit)
 }
 
-/// Replays the trace and returns its violation.
-fn found(opened: &Opened) -> Result<Found, CallError> {
-    let replayed = Replay::new(&opened.trace, &opened.built).finish();
-    let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
-    let Some((step, violation)) = replayed.violation else {
-        return Err(CallError::usage("this trace has no violation, so it cannot be shrunk"));
-    };
-    let mut decisions = opened.trace.decisions();
-    decisions.truncate(step);
-    Ok(Found { violation, decisions })
+/// A smaller run.
+struct Smaller {
+    violation: Violation,
+    trace: TraceFile,
+    /// Whether the passes have removed events of the scenario instead of steps.
+    is_play: bool,
 }
 
-fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk) -> Result<String, CallError> {
+/// Removes decisions if the steps show the violation. Otherwise removes events of the script, and plays it again.
+fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
+    let (trace, built) = (&opened.trace, &opened.built);
+    let replayed = Replay::new(trace, built).finish();
+    let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
+    let refused = |problem: Refusal| CallError::from(*problem);
+    let Some((step, violation)) = replayed.violation.filter(|_| opened.violation_of_clients().is_none()) else {
+        let is_play = trace.pace() == Pace::Clock && trace.header.violated.is_some();
+        let failing = is_play
+            .then(|| FailingPlay::of(&trace.scenario, trace.header.seed))
+            .flatten();
+        let failing = failing.ok_or_else(|| CallError::usage("this trace has no violation, so it cannot be shrunk"))?;
+        let shrunk = failing.shrink(Removable::All, tries);
+        let trace = shrunk.found.play().trace().map_err(refused)?;
+        return Ok(shrunk.map(|found| Smaller {
+            violation: found.violation,
+            trace,
+            is_play,
+        }));
+    };
+    let mut decisions = trace.decisions();
+    decisions.truncate(step);
+    let watch = built.watch(&built.initial());
+    let shrunk =
+        Shrinker::new(&built.config, opened.initial.clone(), &watch, tries).shrink(&Found { violation, decisions });
     let run = Run {
-        scenario: &opened.trace.scenario,
-        pace: opened.trace.pace(),
-        seed: opened.trace.header.seed,
+        scenario: &trace.scenario,
+        pace: trace.pace(),
+        seed: trace.header.seed,
         decisions: &shrunk.found.decisions,
         violation: Some(&shrunk.found.violation),
     };
-    let mut trace = TraceFile::record(&run).map_err(|problem| CallError::from(*problem))?;
+    let trace = TraceFile::record(&run).map_err(refused)?;
+    Ok(shrunk.map(|found| Smaller {
+        violation: found.violation,
+        trace,
+        is_play: false,
+    }))
+}
+
+fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk<Smaller>) -> Result<String, CallError> {
+    let mut trace = shrunk.found.trace.clone();
     trace.header.parent = opened.trace.header.parent.clone();
     trace.header.why = opened.trace.header.why.clone();
-    let smaller = trace.steps.len() < opened.trace.steps.len();
+    let has_fewer_events = shrunk.passes.iter().any(|pass| pass.after < pass.before);
+    let smaller = has_fewer_events || trace.steps.len() < opened.trace.steps.len();
     match &args.out {
         Some(path) => {
             traces::save_as(&trace, path)?;
@@ -84,7 +115,7 @@ fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk) ->
     }
 }
 
-fn human(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk, path: Option<&str>) {
+fn human(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk<Smaller>, path: Option<&str>) {
     let violation = &shrunk.found.violation;
     let (property, about) = (violation.property, &violation.failure.about);
     let steps = counted(opened.trace.steps.len() as u64, "step");
@@ -104,6 +135,13 @@ fn human(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk, path: Option<&st
             .line(format_args!("  {:width$}{before:>6}{after:>8}", pass.what));
     }
     call.out.line("");
+    if shrunk.found.is_play {
+        call.out
+            .line("The passes count the events of the scenario. These are left:");
+        for event in shrunk.found.trace.scenario.events() {
+            call.out.line(format_args!("  {}", event_to_ron(event)));
+        }
+    }
     match shrunk.minimal {
         Minimal::Proved => call
             .out
@@ -112,7 +150,7 @@ fn human(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk, path: Option<&st
             .out
             .line("Stopped at --max-tries: some remaining events may not be necessary."),
     }
-    let left = counted(shrunk.found.decisions.len() as u64, "step");
+    let left = counted(shrunk.found.trace.steps.len() as u64, "step");
     call.out.line(format_args!(
         "{left} left, {} replayed.",
         counted(shrunk.tries, "candidate")
@@ -144,7 +182,7 @@ struct JsonPass {
     after: usize,
 }
 
-fn json(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk, path: Option<&str>, exit: Exit) {
+fn json(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk<Smaller>, path: Option<&str>, exit: Exit) {
     let violation = &shrunk.found.violation;
     let pass = |pass: &checker::shrink::Pass| JsonPass {
         what: pass.what,
@@ -156,7 +194,7 @@ fn json(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk, path: Option<&str
         property: violation.property,
         about: &violation.failure.about,
         steps_before: opened.trace.steps.len(),
-        steps: shrunk.found.decisions.len(),
+        steps: shrunk.found.trace.steps.len(),
         minimal: shrunk.minimal == Minimal::Proved,
         passes: shrunk.passes.iter().map(pass).collect(),
         tries: shrunk.tries,

@@ -191,7 +191,7 @@ fn places_that_a_trace_does_not_have() {
         &folder,
         "replay loss.trace.ron --only brokr:2",
         expect![[r#"
-        error[usage]: --only expects broker:2, partition:t-0 or message:m1, got `brokr:2`
+        error[usage]: --only expects broker:2, partition:t-0, message:m1 or client:shop, got `brokr:2`
         exit 2
     "#]],
     );

@@ -1,6 +1,5 @@
 //! A member of a group with one request in flight. It commits after each poll with records. Kafka: `ConsumerCoordinator`, `Fetcher`.
 
-use alloc::vec;
 use alloc::vec::Vec;
 
 use crate::Context;
@@ -8,8 +7,9 @@ use crate::config::coordination::Stop;
 use crate::config::{ClientKind, Config, Reset};
 use crate::coordinator::CoordinatorError;
 use crate::coordinator::group::member::Stage;
-use crate::coordinator::group::{Commit, Committed, Fetched, Request, Response};
+use crate::coordinator::group::{Fetched, Response};
 use crate::fact::{Fact, Progress};
+use crate::library::subscription::{self, commit_request, fetch_request, fetched_position};
 use crate::message::coordination::Call;
 use crate::message::{Msg, Visible};
 use crate::state::Slot;
@@ -85,16 +85,16 @@ pub(super) fn send(own: &mut Subscriber, network: &mut Network, cx: &mut Context
             follow_assignment(own, config);
             request.expect("a member that has failed has no task")
         }
-        Task::Offsets => Request::Fetch {
-            partitions: Some(own.member.owned.clone()),
-            require_stable: !config.coordination().is_processor(me)
-                || config.coordination().rules.stable_offsets.is_on(),
-        },
-        Task::Commit(partition, offset) => Request::Commit(Commit {
-            sender: own.member.sender(&settings),
-            producer: None,
-            offsets: vec![(config.topic_partition(partition), Committed::at(offset.0.into()))],
-        }),
+        Task::Offsets => {
+            let coordination = config.coordination();
+            let require_stable = !coordination.is_processor(me) || coordination.rules.stable_offsets.is_on();
+            fetch_request(own.member.owned.clone(), require_stable)
+        }
+        Task::Commit(partition, offset) => commit_request(
+            &own.member,
+            &settings,
+            [(config.topic_partition(partition), offset.0.into())],
+        ),
     };
     let group = config.coordination().members[&me].group;
     network.call(cx, broker, |turn| Call::Group(group, turn, request));
@@ -164,7 +164,7 @@ fn on_coordinator(
 ) {
     use CoordinatorError as E;
     let config = cx.config();
-    if let Response::Refused(E::NotCoordinator | E::CoordinatorNotAvailable) = response {
+    if matches!(response, Response::Refused(error) if error.misses_coordinator()) {
         network.leaders.remove(&target(config, me, task));
         return lose(own, network, config, me, true);
     }
@@ -187,11 +187,7 @@ fn on_coordinator(
 
 fn on_offsets(own: &mut Subscriber, config: &Config, me: ClientId, offsets: &Fetched) {
     for (partition, position) in own.positions.iter_mut().filter(|(_, own)| **own == Position::Unknown) {
-        match offsets.get(&config.topic_partition(*partition)) {
-            Some(Ok(Some(committed))) => *position = Position::At(Offset(committed.offset as u32)),
-            Some(Ok(None)) => *position = reset(config, me),
-            Some(Err(_)) | None => {}
-        }
+        *position = fetched_position(offsets, &config.topic_partition(*partition), reset(config, me));
     }
 }
 
@@ -259,15 +255,9 @@ fn readable(config: &Config, own: &Subscriber) -> Vec<Task> {
     own.positions.iter().filter_map(read).collect()
 }
 
-/// Drops the positions of revoked partitions, and adds those of new ones.
 fn follow_assignment(own: &mut Subscriber, config: &Config) {
-    let owned = own
-        .member
-        .owned
-        .iter()
-        .map(|partition| config.partition_named(partition));
-    let position = |partition| own.positions.get(&partition).copied().unwrap_or(Position::Unknown);
-    own.positions = owned.map(|partition| (partition, position(partition))).collect();
+    let owned = own.member.owned.iter().map(|one| config.partition_named(one));
+    subscription::follow_assignment(&mut own.positions, owned);
 }
 
 /// Returns the partition whose leader gets a request.

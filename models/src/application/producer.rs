@@ -11,8 +11,8 @@ use sim_core::Span;
 use crate::Context;
 use crate::config::Config;
 use crate::config::coordination::Workload;
+use crate::coordinator::Outcome;
 use crate::coordinator::txn::{Producer, Request, Response, Version};
-use crate::coordinator::{CoordinatorError, Outcome};
 use crate::fact::{Ending, Fact, Progress};
 use crate::message::Msg;
 use crate::message::coordination::Call;
@@ -62,14 +62,13 @@ pub(super) fn take(own: &mut Numbering, cx: &Context<'_>, me: ClientId) {
     }
     let partitions = &config.coordination().producers[&me].partitions;
     let partition = partitions[own.taken as usize % partitions.len()];
-    let sequences = own.sequences.entry(partition).or_default();
+    let sequence = own.take_sequence(partition);
     own.batches.push(Unacked {
         partition,
         record: RecordId(config.records_of(me).start + own.taken),
-        sequence: sequences.next,
+        sequence,
         attempt: Attempt::New,
     });
-    sequences.next += 1;
     own.taken += 1;
     if workload(config, me).is_some() && config.coordination().version() == Version::One && own.added.insert(partition)
     {
@@ -282,25 +281,22 @@ fn ask_coordinator(own: &Numbering, network: &mut Network, cx: &mut Context<'_>,
 }
 
 fn on_coordinator(own: &mut Numbering, network: &mut Network, cx: &mut Context<'_>, me: ClientId, response: Response) {
-    use CoordinatorError as E;
     let coordination = cx.config().coordination();
     let workload = workload(cx.config(), me).expect("only a transactional producer has a coordinator");
     let producer = match response {
         Ok(producer) => producer,
-        Err(E::ConcurrentTransactions) => return,
-        Err(E::NotCoordinator | E::CoordinatorNotAvailable) => {
+        Err(error) if error.misses_coordinator() => {
             network.leaders.remove(&coordination.transaction(workload.id).home);
             return;
         }
+        Err(error) if error.is_retriable() => return,
         Err(_) => {
             abandon(own, cx, Some(Code::InvalidProducerEpoch));
             (own.request, own.failed) = (None, true);
             return;
         }
     };
-    if own.producer.replace(producer) != Some(producer) {
-        own.sequences.clear();
-    }
+    own.continue_as(producer);
     let Some(request @ (TxnRequest::End(_) | TxnRequest::Abandon)) = own.request.take() else {
         return;
     };

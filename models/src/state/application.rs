@@ -113,7 +113,7 @@ pub struct Subscriber {
 pub enum Position {
     /// It needs the committed offset.
     Unknown,
-    /// It needs the end offset (`auto.offset.reset=latest`).
+    /// It needs the offset that `auto.offset.reset` selects. In a search, this is the end of the log.
     Latest,
     /// It has no offset and reads nothing (`auto.offset.reset=none`).
     Missing,

@@ -281,6 +281,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     ///
     /// Differs from Kafka: the request times out early, where Kafka's client detects a refused connection at once.
     fn continue_client(&mut self, client: ClientId) {
+        if self.application(client).is_some() {
+            return self.continue_pipeline(client);
+        }
         let node = Node::Client(client);
         let refused = self.client(client).waits_for.is_some_and(|broker| {
             let slot = Slot::Queue(node, Node::Broker(broker), Lane::Client);
@@ -297,7 +300,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(super) fn has_work(&self) -> bool {
         let works = |client| match &self.client(client).work {
             Progress::Producer { left, sending } => *left > 0 || sending.is_some(),
-            Progress::Consumer(_) | Progress::Relay(_) | Progress::Application(_) => false,
+            Progress::Application(_) => self.has_pipelined_work(client),
+            Progress::Consumer(_) | Progress::Relay(_) => false,
         };
         self.timed.world.config().client_ids().any(works)
     }

@@ -12,7 +12,7 @@ use sim_core::{Action, Instant, Offer, Op, Scratch, Span, Timed};
 
 use super::Cluster;
 use super::build::Built;
-use super::coordinators::Number;
+use super::coordinators::{Exchange, Number};
 use super::execute::{NotModelled, Reply, Ticket};
 use super::operator::Order;
 use super::state;
@@ -27,6 +27,15 @@ const STEP_MAX: Span = Span::from_ms(500);
 
 /// The reason why the cluster of a script refuses room.
 pub(super) const FIXED: &str = "this cluster has only the topics, partitions and clients that its events name";
+
+/// A place between the steps of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Moment {
+    /// The last step before it.
+    pub step: usize,
+    /// The virtual time since the beginning.
+    pub time: Span,
+}
 
 /// A condition to wait for.
 #[derive(Clone, Debug)]
@@ -163,6 +172,16 @@ pub trait Guide<'c>: Sized {
 
     /// Observes a change of a consumer group.
     fn noted(&mut self, _now: Instant, _text: String) {}
+
+    /// Observes a fault that is the next step.
+    fn announced(&mut self, now: Instant, text: String) {
+        self.noted(now, text);
+    }
+
+    /// Returns the requests to coordinators so far and the current moment, if the guide collects them.
+    fn exchanges(&mut self, _now: Instant) -> Option<(&mut Vec<Exchange>, Moment)> {
+        None
+    }
 
     /// Returns the address of a broker, as tools print it.
     fn address(&self, broker: BrokerId) -> String {
@@ -374,6 +393,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         self.files.note(&self.timed);
         self.note_processes();
+        self.note_quorum_fetch(action);
         self.note_for_coordinators();
         self.note_response(action);
         for (_, op) in &self.timed.scratch.ops {

@@ -36,7 +36,28 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         } else {
             &all[..2]
         };
-        behind(if is_librdkafka(set) { known } else { &[] }, set)
+        let names_java = set.iter().any(|(name, _)| name == "library");
+        let defaults = match self.version() {
+            _ if is_librdkafka(set) => known,
+            _ if !names_java
+                || set
+                    .iter()
+                    .any(|(name, value)| name == "enable.idempotence" && value == "true") =>
+            {
+                &[]
+            }
+            // KIP-91 and KIP-679
+            version if version < (2, 1) => &[("acks", "1"), ("retries", "0")],
+            version if version < (3, 0) => &[("acks", "1")],
+            _ => &[("enable.idempotence", "default")],
+        };
+        behind(defaults, set)
+    }
+
+    /// Returns the properties of `kafka-console-producer` behind its own defaults. Kafka: `ConsoleProducer.ConsoleProducerOptions`.
+    pub(super) fn with_console_defaults(&self, set: &Properties) -> Properties {
+        let acks = if self.version() < (3, 2) { "1" } else { "all" };
+        behind(&[("enable.idempotence", "default"), ("acks", acks)], set)
     }
 
     /// Returns the default partitioner of the Java client.

@@ -105,7 +105,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     fn happen_noted(&mut self, event: Happening) {
         if self.timed.world.find(&Action::Environment(event)).is_some() {
-            self.guide.noted(self.timed.now(), event.to_string());
+            self.guide.announced(self.timed.now(), event.to_string());
             self.happen(event);
         }
     }

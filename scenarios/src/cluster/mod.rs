@@ -11,6 +11,7 @@
 //! | `operator` | the admin tools |
 //! | `producers`, `consumers`, `jobs` | the tools that write and read records |
 //! | `sending` | a producer with its properties and its partitioner |
+//! | `pipelines` | idempotent producers with several requests in flight |
 //! | `libraries` | the defaults of the Java client and of librdkafka |
 //! | `clients` | the workload of a scenario, and single requests of clients |
 //! | `client_state` | checks the properties of groups and transactions |
@@ -50,6 +51,7 @@ pub(crate) mod names;
 mod offer;
 pub(crate) mod operator;
 pub mod outside;
+mod pipelines;
 pub(crate) mod processes;
 mod producers;
 mod rest;
@@ -85,7 +87,9 @@ pub use crate::command::files::LogFile;
 pub use crate::command::process::ProcessChange;
 #[doc(hidden)]
 pub use crate::shell as typed;
+pub use coordinators::{Exchange, RequestKind, Responded};
 pub(crate) use coordinators::{STATE_PARTITIONS, TRANSACTION_STATE};
+pub use driver::Moment;
 pub use execute::NotModelled;
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, Outage, Watched, sentences,
@@ -142,6 +146,8 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     /// Topics of the scenario that a cold cluster does not have yet.
     first_topics: Vec<TopicIndex>,
     pub(crate) clients: Clients,
+    pipelines: pipelines::Pipelines,
+    quorum_fetches: operator::QuorumFetches,
     coordinators: Coordinators,
     groups: Groups,
     transactions: Transactions,
@@ -192,6 +198,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             workload: Workload::new(0, begin),
             first_topics: Vec::new(),
             clients: Clients::default(),
+            pipelines: pipelines::Pipelines::default(),
+            quorum_fetches: operator::QuorumFetches::default(),
             coordinators: Coordinators::default(),
             groups: Groups::default(),
             transactions: Transactions::default(),

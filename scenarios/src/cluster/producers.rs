@@ -47,8 +47,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     ) -> Result<ToolOutput, NotModelled> {
         let records = read_records(flags, lines).map_err(NotModelled)?;
         let warning = self.create_for_client("Producer clientId=console-producer", &flags.topic);
-        let idempotence = ("enable.idempotence".to_owned(), "default".to_owned());
-        let properties = [vec![idempotence], flags.properties()].concat();
+        let properties = self.with_console_defaults(&flags.properties());
         let mut producer = self.configured((&flags.topic, None), CONSOLE_RETRIES, &properties)?;
         let mut output = ToolOutput::default().after(warning);
         let mut open: BTreeMap<u32, Batch> = BTreeMap::new();

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::cells::{Kind, Row, Thing};
-use super::plain::plain;
+use super::plain::{MASK, plain};
 use crate::recording::{Exit, ToolRun};
 use crate::tools::ToolOutput;
 
@@ -39,8 +39,8 @@ impl From<ToolOutput> for Output {
     }
 }
 
-/// Columns and fields that are ids, times or metadata offsets: no cells.
-const NO_CELLS: [&str; 16] = [
+/// Columns and fields that are random ids, times or metadata offsets. Only a missing value is a cell, so that it differs from any value.
+const MASKED: [&str; 15] = [
     "TopicId",
     "ClusterId",
     "HighWatermark",
@@ -52,12 +52,20 @@ const NO_CELLS: [&str; 16] = [
     "LastFetchTimestamp",
     "LastCaughtUpTimestamp",
     "CONSUMER-ID",
-    "CLIENT-ID",
     "timestamp",
     "avg_throughput",
     "CurrentTransactionStartTimeMs",
     "TransactionDurationMs",
 ];
+
+/// The ways in which tools print that a value is missing.
+const NO_VALUE: [&str; 6] = ["", "-", "-1", "None", "null", "AAAAAAAAAAAAAAAAAAAAAA"];
+
+/// Returns the value of a column as it is compared.
+fn compared(name: &str, value: &str) -> String {
+    let is_masked = MASKED.contains(&name) && !NO_VALUE.contains(&value);
+    if is_masked { MASK } else { value }.to_owned()
+}
 
 /// The table that a command prints, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,7 +133,10 @@ fn stdout_row(line: usize, command: &ToolRun, text: &str, table: &mut Table, abo
         Table::Transactions(columns) => tabbed_row(line, ("transactions of", text), columns, about),
         Table::Groups(columns) => group_row(line, text, columns, about),
     };
-    let row = row.or_else(|| object_row(line, command, text, about));
+    let mut row = row.or_else(|| object_row(line, command, text, about));
+    if let Some(row) = &mut row {
+        row.cells.retain(|(_, value)| value != MASK);
+    }
     row.or_else(|| {
         Some(Row::new(line, Kind::Tool, format!("{} stdout", command.words.program), about).with("", plain(text)))
     })
@@ -149,13 +160,13 @@ fn topic_row(line: usize, text: &str) -> Option<Row> {
         false => topic.to_owned(),
     };
     let mut row = Row::new(line, Kind::Table, name, &[Thing::Topic(topic.to_owned())]);
-    for (name, value) in fields.iter().filter(|(name, _)| !NO_CELLS.contains(&name.as_str())) {
+    for (name, value) in &fields {
         row = row.with(
             name.as_str(),
             if name == "Configs" {
                 sorted(value)
             } else {
-                value.clone()
+                compared(name, value)
             },
         );
     }
@@ -179,11 +190,7 @@ fn quorum_row(line: usize, text: &str, columns: &mut Vec<String>, about: &[Thing
         return None;
     }
     let row = Row::new(line, Kind::Table, format!("quorum {name}"), about);
-    Some(if NO_CELLS.contains(&name) {
-        row
-    } else {
-        row.with("", plain(value.trim_start()))
-    })
+    Some(row.with("", compared(name, &plain(value.trim_start()))))
 }
 
 /// Returns the row for a line whose columns end with tabs. The first line defines the columns.
@@ -194,11 +201,8 @@ fn tabbed_row(line: usize, (what, text): (&str, &str), columns: &mut Vec<String>
         return None;
     }
     let row = Row::new(line, Kind::Table, format!("{what} {}", values.first()?), about);
-    let cells = columns
-        .iter()
-        .zip(values)
-        .filter(|(name, _)| !NO_CELLS.contains(&name.as_str()));
-    Some(cells.fold(row, |row, (name, value)| row.with(name.as_str(), value)))
+    let cells = columns.iter().zip(values);
+    Some(cells.fold(row, |row, (name, value)| row.with(name.as_str(), compared(name, value))))
 }
 
 /// Returns the row for a line of a group's table. The head line defines the columns.
@@ -222,7 +226,7 @@ fn group_row(line: usize, text: &str, columns: &mut Vec<(usize, String)>, about:
         (group, _, _) => group.to_owned(),
     };
     let row = Row::new(line, Kind::Table, name, about);
-    let cells = cells.into_iter().filter(|(name, _)| !NO_CELLS.contains(name));
+    let cells = cells.into_iter();
     // Some recordings name the host of the consumers.
     let value = |value: &str| {
         if value == "/localhost" {
@@ -231,7 +235,7 @@ fn group_row(line: usize, text: &str, columns: &mut Vec<(usize, String)>, about:
             value.to_owned()
         }
     };
-    Some(cells.fold(row, |row, (name, text)| row.with(name, value(text))))
+    Some(cells.fold(row, |row, (name, text)| row.with(name, compared(name, &value(text)))))
 }
 
 /// Where the columns of a head line begin: at its start, and behind two spaces or a single one before a capital or `#`.
@@ -272,7 +276,7 @@ fn flatten(value: &Value, path: &str, cells: &mut Vec<(String, String)>) {
     };
     match value {
         Value::Object(fields) => {
-            for (name, value) in fields.iter().filter(|(name, _)| !NO_CELLS.contains(&name.as_str())) {
+            for (name, value) in fields {
                 flatten(value, &below(name), cells);
             }
         }
@@ -281,7 +285,7 @@ fn flatten(value: &Value, path: &str, cells: &mut Vec<(String, String)>) {
                 flatten(item, &below(&i.to_string()), cells);
             }
         }
-        other => cells.push((path.to_owned(), scalar(other))),
+        other => cells.push((path.to_owned(), compared(path, &scalar(other)))),
     }
 }
 
@@ -375,16 +379,17 @@ mod tests {
     }
 
     #[test]
-    fn quorum_tables_leave_out_ids_times_and_metadata_offsets() {
+    fn quorum_tables_leave_out_ids_times_and_metadata_offsets_unless_they_are_missing() {
         check(
             "kafka-metadata-quorum describe --replication",
             &[
                 "NodeId\tDirectoryId\tLogEndOffset\tLag\tStatus",
-                "3     \tAAAA\t39\t0  \tLeader  \t",
+                "3     \tAAAA\t-1\t0  \tLeader  \t",
             ],
             &[
                 "4 tool kafka-metadata-quorum stdout = NodeId\tDirectoryId\tLogEndOffset\tLag\tStatus",
                 "5 table quorum node 3 NodeId = 3",
+                "5 table quorum node 3 LogEndOffset = -1",
                 "5 table quorum node 3 Status = Leader",
                 "3 tool kafka-metadata-quorum exit = 0",
             ],

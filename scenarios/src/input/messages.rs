@@ -159,7 +159,7 @@ messages! {
     HELP_MEANWHILE "help-meanwhile" "`meanwhile` has faults of processes, links, disks and consumers; write others into `script`";
     MEANWHILE_TIME "meanwhile-time" "{event} needs a time";
     HELP_MEANWHILE_TIME "help-meanwhile-time" "write `at: \"20s\"`, counted from the beginning";
-    HELP_CLIENT_WITH_TIME "help-client-with-time" "a script has the clients `Producer` and `Group`, and the events `Consume` and `Transaction`";
+    HELP_CLIENT_WITH_TIME "help-client-with-time" "a script has the clients `Producer`, `Idempotent` and `Group`, and the events `Consume` and `Transaction`";
     IDEMPOTENT_ACKS "idempotent-acks" "an idempotent producer needs `acks: All`, not `{acks}`";
     IDEMPOTENT_RETRIES "idempotent-retries" "an idempotent producer needs at least one retry";
     NOTE_IDEMPOTENT "note-idempotent" "Kafka's producer answers ConfigException and does not start";

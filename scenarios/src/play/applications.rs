@@ -5,9 +5,9 @@ use std::borrow::Cow;
 use models::rules::coordination::Rules;
 
 use crate::scenario::event::{Event, Transacting};
-use crate::scenario::schema::{Acks, Client, Clock, Scenario, TransactionEnd};
+use crate::scenario::schema::{Client, Clock, Scenario, TransactionEnd};
 
-/// Returns the scenario with a script that does the work of its `Member` and `Transactional` clients. `Idempotent` becomes a `Producer`.
+/// Returns the scenario with a script that does the work of its `Member` and `Transactional` clients.
 ///
 /// A scenario that sets a switch of the coordinators stays as it is, because a play follows the rules of its release.
 pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
@@ -25,36 +25,16 @@ pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
         .iter()
         .flat_map(|client| transactions(scenario, client));
     Cow::Owned(Scenario {
-        clients: scenario.clients.iter().filter_map(working_alone).collect(),
+        clients: scenario
+            .clients
+            .iter()
+            .filter(|client| !client.needs_slots())
+            .cloned()
+            .collect(),
         script: members.chain(transactions).collect(),
         clock: Some(Clock::On),
         ..scenario.clone()
     })
-}
-
-/// Returns the client of a play that does the work of this one without events.
-fn working_alone(client: &Client) -> Option<Client> {
-    match client {
-        Client::Idempotent {
-            id,
-            topic,
-            partition,
-            records,
-            ..
-        } => Some(Client::Producer {
-            id: id.clone(),
-            topic: topic.clone(),
-            partition: *partition,
-            acks: Acks::All,
-            records: *records,
-            idempotent: Some(true),
-            retries: None,
-            timeout: None,
-            batch: None,
-        }),
-        Client::Producer { .. } | Client::Consumer { .. } | Client::Group { .. } => Some(client.clone()),
-        Client::Member { .. } | Client::Transactional { .. } => None,
-    }
 }
 
 fn joining(client: &Client) -> Option<Event> {

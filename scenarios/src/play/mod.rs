@@ -1,11 +1,12 @@
 //! Plays the script of a scenario on a cluster under virtual time.
 
 mod applications;
-pub mod explore;
+mod client_log;
 mod groups;
+mod offers;
 mod operator;
 mod other_cluster;
-pub mod random_faults;
+mod sampled;
 mod script;
 mod text;
 
@@ -35,6 +36,8 @@ use crate::tools::groups::GroupView;
 use crate::trace::{Run, TraceFile};
 
 pub use crate::cluster::{About, AfterFault, AfterViolation, Ended, Entry, Outage, Watched};
+pub use client_log::{ClientLog, has_word};
+pub use sampled::{FailingPlay, Removable, Script};
 pub use text::{Show, Table, event_lines, table};
 
 /// The default step limit.

@@ -10,6 +10,7 @@ use crate::build::Built;
 use crate::encoding;
 use crate::input::diagnostic::{Diagnostic, Kind};
 use crate::input::quote::quoted;
+use crate::play::ClientLog;
 use crate::trace::{Replay, TraceFile, Violated};
 
 /// Ending of the file names of traces.
@@ -97,8 +98,7 @@ fn repeat_text(file: &str, text: &str) -> Result<(), Box<Diagnostic>> {
     compare(trace.header.violated.as_ref(), &violations)
 }
 
-/// Returns all steps of a trace that violate a property. Adds the recorded liveness violation if the final world has
-/// it.
+/// Returns all steps of a trace that violate a property. Adds the recorded violation if the final world or the clients have it.
 fn violations(trace: &TraceFile, built: &Built) -> Result<Vec<(usize, Violation)>, Box<Diagnostic>> {
     let mut replay = Replay::new(trace, built);
     let mut violations = Vec::new();
@@ -112,6 +112,12 @@ fn violations(trace: &TraceFile, built: &Built) -> Result<Vec<(usize, Violation)
     let recorded = trace.header.violated.as_ref();
     let missing = recorded.and_then(|recorded| recorded.in_the_end(built, replay.world()));
     violations.extend(missing.map(|violation| (replay.done(), violation)));
+    if let Some(recorded) =
+        recorded.filter(|recorded| violations.iter().all(|(_, now)| now.property != recorded.property))
+    {
+        let of_clients = ClientLog::of(trace, built).and_then(|log| log.confirmation(recorded).cloned());
+        violations.extend(of_clients.map(|violation| (recorded.step, violation)));
+    }
     Ok(violations)
 }
 

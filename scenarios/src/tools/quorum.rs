@@ -1,11 +1,16 @@
 //! The output of `kafka-metadata-quorum`: the status of the quorum, the progress of each member, and changes of the voters.
 
+use std::collections::BTreeMap;
+
 use crate::ids::DirectoryId;
 use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
 
 /// Printed for a number that the leader does not have.
 const UNKNOWN: i64 = -1;
+
+/// The times of each member's last fetch, and of the last one that reached the leader's end, in milliseconds since 1970.
+pub type FetchTimes = BTreeMap<i32, (i64, Option<i64>)>;
 
 /// The quorum as its leader sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,10 +47,24 @@ impl Quorum {
         self.log_end - member.log_end.unwrap_or(UNKNOWN)
     }
 
-    /// Returns the output of `kafka-metadata-quorum describe --status`.
-    ///
-    /// Differs from Kafka: fetch times depend on the machine, and are printed like unknown times.
+    /// Returns the output of `kafka-metadata-quorum describe --status` for a state without a clock.
     pub fn status(&self, edition: Edition) -> ToolOutput {
+        self.status_at(edition, &FetchTimes::new())
+    }
+
+    /// Returns the time by which the voter with the shortest log is behind. Kafka: `MetadataQuorumCommand.handleDescribe`.
+    fn lag_time(&self, times: &FetchTimes) -> Option<i64> {
+        let last = self
+            .voters
+            .iter()
+            .filter(|voter| self.lag(voter) > 0)
+            .min_by_key(|voter| voter.log_end);
+        let caught_up = |id: i32| times.get(&id)?.1;
+        last.map_or(Some(0), |voter| Some(caught_up(self.leader.0)? - caught_up(voter.id)?))
+    }
+
+    /// Like [`Self::status`], with the times of a run.
+    pub fn status_at(&self, edition: Edition, times: &FetchTimes) -> ToolOutput {
         let followers = self.voters.iter().filter(|voter| voter.id != self.leader.0);
         let lag = followers.map(|voter| self.lag(voter)).max().unwrap_or(0);
         let rows = [
@@ -54,7 +73,10 @@ impl Quorum {
             ("LeaderEpoch", self.leader.1.to_string()),
             ("HighWatermark", self.high_watermark.to_string()),
             ("MaxFollowerLag", lag.to_string()),
-            ("MaxFollowerLagTimeMs", if lag == 0 { 0 } else { UNKNOWN }.to_string()),
+            (
+                "MaxFollowerLagTimeMs",
+                self.lag_time(times).unwrap_or(UNKNOWN).to_string(),
+            ),
             ("CurrentVoters", voters(edition, &self.voters)),
             ("CurrentObservers", observers(edition, &self.observers)),
         ];
@@ -64,8 +86,13 @@ impl Quorum {
         ToolOutput::success(lines.collect())
     }
 
-    /// Returns the output of `kafka-metadata-quorum describe --replication`.
+    /// Returns the output of `kafka-metadata-quorum describe --replication` for a state without a clock.
     pub fn replication(&self) -> ToolOutput {
+        self.replication_at(&FetchTimes::new())
+    }
+
+    /// Like [`Self::replication`], with the times of a run.
+    pub fn replication_at(&self, times: &FetchTimes) -> ToolOutput {
         let mut rows: Vec<Vec<String>> = vec![
             [
                 "NodeId",
@@ -80,13 +107,17 @@ impl Quorum {
             .to_vec(),
         ];
         let row = |member: &Member, status: &str| {
+            let times = times.get(&member.id);
             vec![
                 member.id.to_string(),
                 member.directory().to_string(),
                 member.log_end.unwrap_or(UNKNOWN).to_string(),
                 self.lag(member).to_string(),
-                UNKNOWN.to_string(),
-                UNKNOWN.to_string(),
+                times.map_or(UNKNOWN, |(fetch, _)| *fetch).to_string(),
+                times
+                    .and_then(|(_, caught_up)| *caught_up)
+                    .unwrap_or(UNKNOWN)
+                    .to_string(),
                 status.to_owned(),
             ]
         };

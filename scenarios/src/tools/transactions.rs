@@ -2,56 +2,10 @@
 
 pub use models::coordinator::Outcome;
 pub use models::coordinator::txn::TransactionState;
+pub use models::library::transactional::CallResult as Answer;
 
 use super::java_hash::{InitialTable, bucket, hash_map_order, string_hash, topic_partition_hash};
 use super::{ToolOutput, TopicPartition};
-
-/// The response to a transactional producer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
-    /// Its request was successful.
-    Done,
-    /// Another producer has replaced it, or its transaction has expired.
-    Fenced,
-    /// There was no response in time.
-    TimedOut,
-    /// It has not begun a transaction.
-    NoTransaction,
-    /// It must first repeat the end of its transaction, because the last try got no response.
-    Unfinished,
-    /// The coordinator has no such `transactional.id`.
-    Unknown,
-    /// A leader has refused a record, so the transaction can only be aborted.
-    MustAbort,
-    /// Its `transaction.timeout.ms` is longer than the coordinator allows.
-    InvalidTimeout,
-}
-
-impl Answer {
-    /// Returns the name of the error in librdkafka, or `ok`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Done => "ok",
-            Self::Fenced => "_FENCED",
-            Self::TimedOut => "_TIMED_OUT",
-            Self::NoTransaction | Self::Unfinished => "_STATE",
-            Self::Unknown => "INVALID_PRODUCER_ID_MAPPING",
-            Self::MustAbort => "INVALID_PRODUCER_EPOCH",
-            Self::InvalidTimeout => "INVALID_TRANSACTION_TIMEOUT",
-        }
-    }
-
-    /// Returns the error code or the exception of the Java client, or `ok`.
-    pub fn java_name(self) -> &'static str {
-        match self {
-            Self::Fenced => "PRODUCER_FENCED",
-            Self::TimedOut => "TimeoutException",
-            Self::NoTransaction | Self::Unfinished => "IllegalStateException",
-            Self::InvalidTimeout => "KafkaException",
-            Self::Done | Self::Unknown | Self::MustAbort => self.name(),
-        }
-    }
-}
 
 /// A row of `list`.
 #[derive(Clone, Debug, PartialEq, Eq)]

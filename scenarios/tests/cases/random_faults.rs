@@ -3,55 +3,119 @@
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-use scenarios::play::explore::{Plays, Trials, explore};
-use scenarios::play::random_faults::random_faults;
-use scenarios::player::AfterViolation;
+use checker::explore::{Plan, SamplerKind, Tried, explore_source};
+use models::config::Pace;
+use scenarios::build::build;
+use scenarios::play::{ClientLog, FailingPlay, Removable, Script};
 use scenarios::scenario::event::Event;
 use scenarios::scenario::load::{event_to_ron, load, to_ron};
 use scenarios::scenario::schema::{Faults, Scenario};
-use sim_core::Span;
 
 use super::{events, line, names, play_to_end, played, scenario, violated};
 
-fn tried(scenario: &Scenario, runs: u64, jobs: usize) -> Plays {
-    let trials = Trials {
-        scenario,
-        first_seed: 0,
+fn script(scenario: &Scenario, sampler: SamplerKind) -> Script<'_> {
+    let script = Script::new(scenario, sampler, 0);
+    script.map_err(|why| why.to_string()).expect("it can be simulated")
+}
+
+/// Returns the result of the first seeds. Each play must settle.
+fn tried(scenario: &Scenario, runs: u64, jobs: usize) -> Tried {
+    let built = build(scenario, Some(Pace::Clock)).map_err(|why| why.to_string());
+    let built = built.expect("it can be simulated");
+    let plan = Plan {
         runs,
         jobs,
-        after_violation: AfterViolation::Stop,
+        ..built.plan()
     };
-    let tried = explore(&trials, &mut |_, _| ControlFlow::Continue(()));
-    tried.map_err(|why| why.to_string()).expect("it can be simulated")
+    let part = explore_source(&plan, &script(scenario, plan.sampler), &mut |_, _| {
+        ControlFlow::Continue(())
+    });
+    assert!(part.runs.iter().all(|run| !run.is_restless) || scenario.faults.dir_fail > 0);
+    Tried::of(&plan, &part)
+}
+
+fn first_failing(scenario: &Scenario) -> FailingPlay {
+    let (seed, _) = tried(scenario, 100, 2).first.expect("one disk has all offsets");
+    let played = script(scenario, SamplerKind::Swarm).play(seed);
+    FailingPlay::of(&played.scenario, seed).expect("a seed repeats its play")
 }
 
 /// The offsets of a group have one copy. A broker loses its disk.
 #[test]
 fn the_smallest_faults_that_lose_the_offsets_of_a_group_are_found() {
     let scenario = scenario("offsets-with-one-copy");
-    let found = tried(&scenario, 100, 2).first.expect("one disk has all offsets");
-    let small = found.shrunk().map_err(|why| why.to_string()).expect("it was simulated");
+    let small = first_failing(&scenario).shrink(Removable::Faults, 100).found;
     assert_eq!(small.violation.property, "offsets-kept");
+    assert_eq!(
+        (small.scenario.meanwhile.len(), &small.scenario.script),
+        (2, &scenario.script)
+    );
     let text = to_ron(&small.scenario);
     assert!(text.contains("disk: Wiped"), "{text}");
     let loaded = load("small.ron", text.as_bytes(), &names()).map_err(|problems| problems[0].to_string());
-    let again = play_to_end(&loaded.expect("it is valid").scenario, small.play_seed);
+    let again = play_to_end(&loaded.expect("it is valid").scenario, small.seed);
     assert_eq!(violated(&again), Some("offsets-kept"), "{text}");
+}
+
+#[test]
+fn the_requests_of_a_trace_confirm_its_violation_unless_its_steps_are_those_of_another_play() {
+    let played = first_failing(&scenario("offsets-with-one-copy")).play();
+    let mut trace = played.trace().map_err(|why| why.to_string()).expect("it was played");
+    let recorded = trace.header.violated.clone().expect("it has a violation");
+    let log = ClientLog::of(&trace, &played.built).expect("it is the trace of its scenario");
+    assert_eq!(log.confirmation(&recorded), played.violation.as_ref());
+    assert!(log.exchanges.iter().any(|one| one.request.starts_with("OffsetCommit")));
+    scenarios::testing::check_trace(&trace.to_text());
+    trace.header.seed += 1;
+    assert!(ClientLog::of(&trace, &played.built).is_none());
 }
 
 #[test]
 fn plays_with_random_faults_do_not_depend_on_the_number_of_threads() {
     let scenario = scenario("offsets-with-one-copy");
     let (one, two) = (tried(&scenario, 100, 1), tried(&scenario, 100, 2));
-    assert_eq!((one.runs, one.steps), (two.runs, two.steps));
-    let seed = |tried: &Plays| tried.first.as_ref().map(|found| found.seed);
+    assert_eq!((one.runs, one.events), (two.runs, two.events));
+    let seed = |tried: &Tried| tried.first.as_ref().map(|(seed, _)| *seed);
     assert_eq!(seed(&one), seed(&two));
 }
 
 #[test]
 fn transactions_survive_the_death_of_any_broker() {
     let tried = tried(&scenario("two-transactions"), 60, 2);
-    assert_eq!((tried.failing, tried.restless), (0, 0), "{:?}", tried.first);
+    assert_eq!(tried.first.map(|(seed, found)| (seed, found.violation)), None);
+}
+
+#[test]
+fn a_uniform_plan_spends_the_whole_budget() {
+    let mut scenario = scenario("offsets-with-one-copy");
+    scenario.faults = Faults {
+        kill: 2,
+        reset: 1,
+        ..Faults::default()
+    };
+    let (uniform, swarm) = (
+        script(&scenario, SamplerKind::Uniform),
+        script(&scenario, SamplerKind::Swarm),
+    );
+    assert!((0..20).all(|seed| uniform.faults(seed).len() == 5));
+    let counts: BTreeSet<usize> = (0..50).map(|seed| swarm.faults(seed).len()).collect();
+    assert_eq!(counts, (1..=5).collect());
+}
+
+/// The leader dies with several batches in flight.
+#[test]
+fn an_idempotent_producer_of_a_script_has_five_requests_in_flight_and_keeps_their_order() {
+    let played = played("five-in-flight", None, 0);
+    let is_send =
+        |step: &sim_core::trace::Decision<models::Kafka>| matches!(step.action, sim_core::Action::Command(..));
+    assert_eq!(played.decisions.iter().take_while(|step| is_send(step)).count(), 5);
+    let events = events(&played);
+    assert_eq!(violated(&played), None, "{events}");
+    for number in 1..=20 {
+        let text = format!("p: m{number} acknowledged at t-0 offset {} ", number - 1);
+        assert!(line(&events, &text).is_some(), "{text}\n{events}");
+    }
+    assert_eq!(tried(&scenario("five-in-flight"), 10, 2).failing, 0);
 }
 
 #[test]
@@ -72,7 +136,8 @@ fn a_follower_that_restarts_after_a_reset_fetches_again() {
 #[test]
 fn each_kind_of_fault_happens_and_can_be_played() {
     let scenario = scenario("every-random-fault");
-    let drawn = (0..200).flat_map(|seed| random_faults(&scenario, Span::from_s(10), seed));
+    let script = script(&scenario, SamplerKind::Swarm);
+    let drawn = (0..200).flat_map(|seed| script.faults(seed));
     let drawn: BTreeSet<String> = drawn.map(|event| kind(&event)).collect();
     let expected = [
         "ChangeConsumer Kill",
@@ -120,6 +185,7 @@ fn a_consumer_that_is_paused_past_its_session_processes_partitions_of_others() {
         ..Faults::default()
     };
     scenario.properties = vec!["group-owns-once".to_owned()];
-    let found = tried(&scenario, 200, 2).first.expect("sessions last 10 s");
-    assert!(found.reason.contains("both process"), "{}", found.reason);
+    let (_, found) = tried(&scenario, 200, 2).first.expect("sessions last 10 s");
+    let reason = found.violation.failure.reason;
+    assert!(reason.contains("both process"), "{reason}");
 }

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use models::rules::readable;
+use models::settle::settled;
 use models::terms::faults::Fault;
 
-use super::run::{Found, RunOutcome, Runner};
-use super::{OnViolation, Plan};
+use super::run::{Found, RunOutcome};
+use super::{FromState, OnViolation, Plan, Source};
 use crate::witness::{self, Reached};
 
 /// Result of a plan.
@@ -58,6 +59,10 @@ pub struct Run {
     pub is_violated: bool,
     /// Number of acknowledged records that are gone at the end. 0 with a violation.
     pub lost: u64,
+    /// The most records that one group has read again. Only plays count them.
+    pub repeated: u64,
+    /// Whether the cluster of a play did not settle.
+    pub is_restless: bool,
     /// Witnesses that were reached.
     pub reached: Reached,
     /// Fault kinds that happened, one bit each.
@@ -92,6 +97,8 @@ impl Part {
                 events: outcome.events,
                 is_violated: outcome.found.is_some(),
                 lost: outcome.lost,
+                repeated: outcome.repeated,
+                is_restless: outcome.is_restless,
                 reached: outcome.reached,
                 fired: outcome.fired,
                 reads: outcome.reads,
@@ -105,11 +112,16 @@ impl Part {
     }
 
     /// Joins the runs of several parts of the same plan. It repeats the first run with a violation.
-    pub fn joined(plan: &Plan<'_>, mut runs: Vec<Run>) -> Self {
+    pub fn joined(plan: &Plan<'_>, runs: Vec<Run>) -> Self {
+        Self::joined_from(plan, &FromState(plan, settled(plan.config).values()), runs)
+    }
+
+    /// Like [`Part::joined`], for the runs of any source.
+    pub fn joined_from(plan: &Plan<'_>, source: &dyn Source, mut runs: Vec<Run>) -> Self {
         runs.sort_by_key(|run| run.at);
         let first = runs.iter().find(|run| run.is_violated).and_then(|run| {
             let config = plan.config.clone();
-            let outcome = Runner::new(&config, plan).run(plan.first_seed.wrapping_add(run.at), run.at);
+            let outcome = source.runner(&config)(plan.first_seed.wrapping_add(run.at), run.at);
             Some((run.at, outcome.found?))
         });
         Self {

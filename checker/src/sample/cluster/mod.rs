@@ -141,6 +141,27 @@ pub type Watching<'w> = dyn FnMut(u64, u64) -> ControlFlow<()> + Send + 'w;
 
 /// Number of runs between two calls of the progress callback.
 const WATCH_EVERY: u64 = 16;
+/// The progress callback follows each run with more events.
+const EVENTS_OF_LONG_RUN: u64 = 2_000;
+
+/// Performs the run of a seed. It also gets the place of the seed in its plan.
+pub type SeedRunner<'r> = Box<dyn FnMut(u64, u64) -> RunOutcome + 'r>;
+
+/// Turns seeds into runs: a world with a sampler, or a script with a fault plan.
+pub trait Source: Sync {
+    /// Returns the runner of one thread. `config` is that thread's copy of the plan's configuration.
+    fn runner<'r>(&'r self, config: &'r Config) -> SeedRunner<'r>;
+}
+
+/// The runs of a plan's sampler from this state.
+pub struct FromState<'s>(pub &'s Plan<'s>, pub &'s [Value]);
+
+impl Source for FromState<'_> {
+    fn runner<'r>(&'r self, config: &'r Config) -> SeedRunner<'r> {
+        let mut runner = Runner::starting(config, self.0, self.1);
+        Box::new(move |seed, at| runner.run(seed, at))
+    }
+}
 
 /// Runs all seeds of a plan, each from the settled cluster.
 pub fn explore(plan: &Plan<'_>, watching: &mut Watching<'_>) -> Tried {
@@ -154,6 +175,11 @@ pub fn explore_from(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<
 
 /// Runs the seeds of the plan's shard, each from this state. [`Part::joined`] combines several shards.
 pub fn explore_part(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<'_>) -> Part {
+    explore_source(plan, &FromState(plan, initial), watching)
+}
+
+/// Runs the seeds of the plan's shard with any source of runs.
+pub fn explore_source(plan: &Plan<'_>, source: &dyn Source, watching: &mut Watching<'_>) -> Part {
     let (next, done) = (AtomicU64::new(0), AtomicU64::new(0));
     let (events, lowest) = (AtomicU64::new(0), AtomicU64::new(u64::MAX));
     let stop = AtomicBool::new(false);
@@ -163,7 +189,7 @@ pub fn explore_part(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<
         for _ in 0..plan.jobs.max(1) {
             scope.spawn(|| {
                 let config = plan.config.clone();
-                let mut runner = Runner::starting(&config, plan, initial);
+                let mut run = source.runner(&config);
                 loop {
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     let skip = at > lowest.load(Ordering::Relaxed) && plan.on_violation == OnViolation::Stop;
@@ -173,16 +199,17 @@ pub fn explore_part(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<
                     if at % plan.shard.1 != plan.shard.0 {
                         continue;
                     }
-                    let outcome = runner.run(plan.first_seed.wrapping_add(at), at);
+                    let outcome = run(plan.first_seed.wrapping_add(at), at);
                     if outcome.found.is_some() {
                         lowest.fetch_min(at, Ordering::Relaxed);
                     }
+                    let is_long = outcome.events > EVENTS_OF_LONG_RUN;
                     let events = events.fetch_add(outcome.events, Ordering::Relaxed);
                     outcomes
                         .lock()
                         .expect("no thread panics while it holds the outcomes")
                         .push((at, outcome));
-                    if done.fetch_add(1, Ordering::Relaxed).is_multiple_of(WATCH_EVERY) {
+                    if done.fetch_add(1, Ordering::Relaxed).is_multiple_of(WATCH_EVERY) || is_long {
                         let mut watching = watching.lock().expect("the watcher does not panic");
                         if watching(at, events).is_break() {
                             stop.store(true, Ordering::Relaxed);

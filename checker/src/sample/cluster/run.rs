@@ -61,6 +61,10 @@ pub struct RunOutcome {
     pub found: Option<Found>,
     /// Number of acknowledged records that are gone at the end. 0 with a violation.
     pub lost: u64,
+    /// The most records that one group has read again. Only plays count them.
+    pub repeated: u64,
+    /// Whether the cluster of a play did not settle.
+    pub is_restless: bool,
     /// Witnesses that were reached.
     pub reached: Reached,
     /// Fault kinds that happened, one bit each.

@@ -1,10 +1,12 @@
 //! Plans the times and kinds of the faults in a run. The plan is drawn before the first action, so that the sampler
-//! need not weigh faults against deliveries.
+//! need not weigh faults against deliveries. Without a clock the times are steps.
 
 use models::Kafka;
 use models::config::Config;
 use models::terms::faults::Fault;
-use sim_core::{Budget, Candidate, Purpose, Stream};
+use sim_core::{Budget, Candidate, Purpose, Span, Stream};
+
+use crate::explore::SamplerKind;
 
 /// Possible numbers of faults in a run. Most real bugs need few.
 const COUNTS: &[u64] = &[1, 2, 2, 3, 3, 4, 4, 5, 6];
@@ -14,6 +16,8 @@ const HORIZONS: &[u64] = &[16, 24, 32, 48, 64, 96];
 const WEIGHTS: &[u32] = &[0, 1, 1, 4];
 /// Factor for timeouts when no other action is possible. A timeout often completes what another fault began.
 const TIMEOUT_AT_REST: u32 = 16;
+/// Possible limits for the length of a fault under a clock, and for the distance of faults that are close together.
+const LASTS_MS_MAX: &[u64] = &[1_000, 5_000, 20_000, 60_000];
 
 /// The planned faults of one run.
 #[derive(Clone, Debug)]
@@ -88,6 +92,55 @@ impl FaultPlan {
         let faults = positions(candidates, |candidate| candidate.spends == Some(kind));
         stream.pick(&faults).copied()
     }
+}
+
+/// A fault of a run with a clock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Planned {
+    /// The position of its kind.
+    pub kind: usize,
+    /// Its position among the candidates of this kind.
+    pub fault: usize,
+    pub begin: Span,
+    pub end: Span,
+}
+
+/// Plans the faults of a run with a clock. Each kind has its budget and its number of candidates. No fault begins after `within`.
+///
+/// The uniform samplers spend the whole budget, and the others at least one fault. Those with priorities keep faults close together.
+pub fn plan_in_time(sampler: SamplerKind, kinds: &[(u8, usize)], within: Span, seed: u64) -> Vec<Planned> {
+    let mut stream = Stream::new(seed, Purpose::Faults);
+    let spends_all = matches!(sampler, SamplerKind::Uniform | SamplerKind::ClassUniform);
+    let count = |(budget, _): &(u8, usize)| match u64::from(*budget) {
+        budget if spends_all => budget,
+        budget => stream.below(budget + 1),
+    };
+    let mut counts: Vec<u64> = kinds.iter().map(count).collect();
+    let allowed: Vec<usize> = (0..kinds.len()).filter(|kind| kinds[*kind].0 > 0).collect();
+    if counts.iter().all(|count| *count == 0)
+        && let Some(kind) = stream.pick(&allowed)
+    {
+        counts[*kind] = 1;
+    }
+    let longest = |stream: &mut Stream| *stream.pick(LASTS_MS_MAX).expect("a table is not empty");
+    let mut begins = 0..=within.as_us() / 1_000;
+    if matches!(sampler, SamplerKind::Pos | SamplerKind::Pct | SamplerKind::Guided) {
+        let first = stream.range(begins.clone());
+        begins = first..=(first + longest(&mut stream)).min(*begins.end());
+    }
+    let mut plan = Vec::new();
+    for (kind, count) in counts.into_iter().enumerate().filter(|(kind, _)| kinds[*kind].1 > 0) {
+        for _ in 0..count {
+            let (begin, longest) = (stream.range(begins.clone()), longest(&mut stream));
+            plan.push(Planned {
+                kind,
+                begin: Span::from_ms(begin),
+                end: Span::from_ms(begin + stream.range(1..=longest)),
+                fault: stream.below(kinds[kind].1 as u64) as usize,
+            });
+        }
+    }
+    plan
 }
 
 fn positions(candidates: &[&Candidate<Kafka>], wanted: impl Fn(&Candidate<Kafka>) -> bool) -> Vec<usize> {

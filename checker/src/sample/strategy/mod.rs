@@ -11,6 +11,7 @@ mod timed;
 mod uniform;
 
 pub use class_uniform::ClassUniform;
+pub use fault_plan::{Planned, plan_in_time};
 pub(super) use guided::{EVENTS_MAX, StateArchive};
 pub use pct::Pct;
 pub use pos::Pos;

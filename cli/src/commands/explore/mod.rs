@@ -1,25 +1,24 @@
 //! `sim explore`: runs many seeds, then shrinks and saves the trace of the lowest seed with a violation. If the runs miss a
 //! catalogued bug, searches its small world.
 
+mod keep;
 mod parts;
 mod plane;
 mod report;
 mod rules;
-mod script;
 mod session;
 mod small;
 
+use std::fmt::Display;
 use std::time::Duration;
 
-use checker::causality::{Causality, loss_of};
-use checker::explore::{Found, OnViolation, Part, Plan, SAMPLERS, SamplerKind, Tried, explore_part};
-use checker::narrate::Tale;
-use checker::shrink::{Minimal, Shrinker};
+use checker::explore::{FromState, OnViolation, Part, Plan, SAMPLERS, SamplerKind, Source, Tried, explore_source};
 use models::config::Pace;
 use models::settle::settled;
 use scenarios::build::{Built, build, names};
 use scenarios::expect::Verdict;
-use scenarios::scenario::schema::Scenario;
+use scenarios::input::diagnostic::Diagnostic;
+use scenarios::play::Script;
 
 use super::Call;
 use crate::args::Explore;
@@ -28,15 +27,19 @@ use crate::expected::worst;
 use crate::output::grouped;
 use crate::parts::Parts;
 use crate::progress::Progress;
+use crate::settings;
 use crate::{crash, input, interrupt, traces};
 
-use report::{Lost, Row};
+use report::Row;
 use rules::RuleSet;
 
 pub use rules::{TOUR, expected_on_tour, suits_a_search};
 
 /// Maximum steps of a run, unless the scenario sets another limit.
 const STEPS_MAX: u64 = 1_000;
+
+/// Number of plays if neither flag nor setting gives one. A play takes a hundred times as long as a run without a clock.
+const PLAYS: u64 = 200;
 
 /// Number of runs before a small world is searched, if the call limits the time and not the runs.
 const RUNS_BEFORE_SEARCH: u64 = 1_000;
@@ -54,11 +57,6 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> Ended {
         return session::run(call, args, given);
     }
     let sets = prepare(call, args)?;
-    if let [set] = &sets[..]
-        && !set.scenario.script.is_empty()
-    {
-        return script::run(call, args, set);
-    }
     let (exit, rows) = answer(call, args, sets, &mut Runs::Sampled)?;
     if let Some(file) = &args.save {
         parts::save(file, args, &rows, exit == Exit::Interrupted)?;
@@ -70,9 +68,6 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> Ended {
 pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> Ended {
     let mut saved = parts::Saved::of(parts)?;
     let sets = prepare(call, args)?;
-    for set in &sets {
-        suits_a_search(&set.scenario, args.scenario.as_deref().unwrap_or(TOUR))?;
-    }
     answer(call, args, sets, &mut Runs::Saved(&mut saved)).map(|(exit, _)| exit)
 }
 
@@ -140,43 +135,47 @@ fn row(
     runs: &mut Runs<'_>,
     progress: &mut Progress,
 ) -> Result<Row, CallError> {
+    let pace = if set.has_script() { Pace::Clock } else { Pace::Free };
     let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let built = build(&set.scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&set.scenario, Some(pace)).map_err(|problem| input::placed(*problem, given))?;
     crash::working_on(format!("{}, rules {}", set.scenario.name, set.label));
     call.out
         .note(format_args!("exploring {} under {}", set.scenario.name, set.label));
     let plan = plan(call, args, &set, &built);
-    let end = args.budget.map(|budget| progress.elapsed() + share(budget, &set));
-    let bug = small::due(args, &set).filter(|_| !built.checks_nothing());
-    let mut part = match runs {
-        Runs::Sampled if end.is_some() && bug.is_some() => {
-            let runs = RUNS_BEFORE_SEARCH;
-            sampled(&set, &Plan { runs, ..plan }, end, progress)
-        }
-        Runs::Sampled => sampled(&set, &plan, end, progress),
-        Runs::Saved(saved) => Part::joined(&plan, saved.runs_of(&set)?),
-    };
-    let mut searched = None;
-    if let Some(bug) = bug.filter(|_| Tried::of(&plan, &part).first.is_none()) {
-        searched = small::searched(call, (&bug, &set), end, progress)?;
-        let is_found = searched.as_ref().is_some_and(|searched| searched.found.is_some());
-        if end.is_some() && !is_found {
-            part = sampled(&set, &plan, end, progress);
-        }
-    }
+    let script = set
+        .has_script()
+        .then(|| Script::new(&set.scenario, plan.sampler, args.seed));
+    let script = script.transpose().map_err(|problem| refused(args, *problem))?;
+    let initial = script
+        .is_none()
+        .then(|| settled(&built.config).into_values())
+        .unwrap_or_default();
+    let world = FromState(&plan, &initial);
+    let source = script.as_ref().map_or::<&dyn Source, _>(&world, |script| script);
+    let (part, searched) = sample_or_search(call, args, &set, (&plan, source), runs, progress)?;
     let tried = Tried::of(&plan, &part);
-    let in_search = || searched.as_ref()?.found.as_ref();
-    let lost = match (&tried.first, in_search()) {
-        (Some((seed, found)), _) => {
-            let file = format!("{}-{seed}", set.file);
-            Some(keep(call, args, (&set.scenario, &built), &file, Some(*seed), found)?)
+    let file = |word: &dyn Display| format!("{}-{word}", set.file);
+    let lost = match (
+        &tried.first,
+        &script,
+        searched.as_ref().and_then(|all| all.found.as_ref()),
+    ) {
+        (Some((seed, _)), Some(script), _) => Some(keep::play(call, args, script, &file(seed), *seed)?),
+        (Some((seed, found)), None, _) => Some(keep::run(
+            call,
+            args,
+            (&set.scenario, &built),
+            &file(seed),
+            Some(*seed),
+            found,
+        )?),
+        (None, _, Some((world, built, found))) => {
+            Some(keep::run(call, args, (world, built), &file(&"check"), None, found)?)
         }
-        (None, Some((world, built, found))) => {
-            let file = format!("{}-check", set.file);
-            Some(keep(call, args, (world, built), &file, None, found)?)
-        }
-        (None, None) => None,
+        (None, _, None) => None,
     };
+    let counted = &part.runs[..tried.runs as usize];
+    let notable = script.map(|script| keep::notable(call, &script, &set.file, args.seed, counted));
     let verdict = match &lost {
         None if built.checks_nothing() => Verdict::Inconclusive,
         Some(lost) => Verdict::Violated(lost.property),
@@ -189,10 +188,60 @@ fn row(
         searched,
         runs: if args.save.is_some() { part.runs } else { Vec::new() },
         lost,
+        notable: notable.unwrap_or_default(),
         checks_nothing: built.checks_nothing(),
         not_applicable: built.not_applicable,
         exit,
     })
+}
+
+/// Refuses a script that cannot have its faults. It is an error of the call if they come from `--faults`.
+fn refused(args: &Explore, problem: Diagnostic) -> CallError {
+    let is_about_faults = problem
+        .path
+        .as_ref()
+        .is_some_and(|path| path.to_string().starts_with("faults."));
+    match is_about_faults && !args.faults.is_empty() {
+        true => CallError::usage(problem.message.to_string()).help("remove it from --faults"),
+        false => input::placed(problem, args.scenario.as_deref().unwrap_or(TOUR)),
+    }
+}
+
+/// Returns the runs. If they miss a catalogued bug, also searches its small world.
+fn sample_or_search(
+    call: &mut Call<'_>,
+    args: &Explore,
+    set: &RuleSet,
+    (plan, source): (&Plan<'_>, &dyn Source),
+    runs: &mut Runs<'_>,
+    progress: &mut Progress,
+) -> Result<(Part, Option<small::Searched>), CallError> {
+    let end = args.budget.map(|budget| progress.elapsed() + budget / set.of);
+    let bug = small::due(args, set).filter(|_| plan.runs > 0 && !set.has_script());
+    let mut part = match runs {
+        Runs::Sampled if end.is_some() && bug.is_some() => {
+            let runs = RUNS_BEFORE_SEARCH;
+            sampled(set, (&Plan { runs, ..*plan }, source), end, progress)
+        }
+        Runs::Sampled => sampled(set, (plan, source), end, progress),
+        Runs::Saved(saved) => Part::joined_from(plan, source, saved.runs_of(set)?),
+    };
+    let Some(bug) = bug.filter(|_| part.first.is_none()) else {
+        return Ok((part, None));
+    };
+    let searched = small::searched(call, (&bug, set), end, progress)?;
+    if end.is_some() && searched.as_ref().is_none_or(|searched| searched.found.is_none()) {
+        part = sampled(set, (plan, source), end, progress);
+    }
+    Ok((part, searched))
+}
+
+/// Returns the number of seeds of a call without a time limit.
+fn seeds(call: &Call<'_>, set: &RuleSet) -> u64 {
+    match *call.settings.source("runs") == settings::Source::Default && set.has_script() {
+        true => PLAYS,
+        false => call.settings.number("runs"),
+    }
 }
 
 fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) -> Plan<'b> {
@@ -203,7 +252,7 @@ fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) ->
         runs: match args.budget {
             _ if built.checks_nothing() => 0,
             Some(_) => u64::MAX,
-            None => call.settings.number("runs"),
+            None => seeds(call, set),
         },
         steps_max: usize::try_from(steps_max).unwrap_or(usize::MAX),
         jobs: call.settings.jobs(),
@@ -222,8 +271,13 @@ fn sampler(call: &Call<'_>) -> SamplerKind {
     named.map_or(SamplerKind::Swarm, |(_, kind, _)| *kind)
 }
 
-fn sampled(set: &RuleSet, plan: &Plan<'_>, end: Option<Duration>, progress: &mut Progress) -> Part {
-    explore_part(plan, settled(plan.config).values(), &mut |seeds, events| {
+fn sampled(
+    set: &RuleSet,
+    (plan, source): (&Plan<'_>, &dyn Source),
+    end: Option<Duration>,
+    progress: &mut Progress,
+) -> Part {
+    explore_source(plan, source, &mut |seeds, events| {
         progress.tick(|seconds| {
             let speed = grouped(events / seconds);
             format!(
@@ -238,77 +292,4 @@ fn sampled(set: &RuleSet, plan: &Plan<'_>, end: Option<Duration>, progress: &mut
         }
         interrupt::flow()
     })
-}
-
-/// Returns the share of the time limit for one set of rules.
-fn share(budget: Duration, set: &RuleSet) -> Duration {
-    budget / set.of
-}
-
-/// Shrinks a violation, saves its trace, and describes what was lost. A violation without a seed was found by a search.
-fn keep(
-    call: &mut Call<'_>,
-    args: &Explore,
-    (scenario, built): (&Scenario, &Built),
-    file: &str,
-    seed: Option<u64>,
-    found: &Found,
-) -> Result<Lost, CallError> {
-    let initial = settled(&built.config).into_values();
-    let (small, minimal) = if args.no_shrink {
-        (found.clone(), None)
-    } else {
-        let world = settled(&built.config);
-        let watch = built.watch(&world);
-        let tries = call.settings.number("max-tries");
-        let shrunk = Shrinker::new(&built.config, initial.clone(), &watch, tries).shrink(found);
-        (shrunk.found, Some(shrunk.minimal))
-    };
-    if minimal == Some(Minimal::Unknown) {
-        call.out
-            .hint("the trace may be made smaller still: sim shrink with more --max-tries");
-    }
-    let trace = traces::record(scenario, seed.unwrap_or(0), &small)?;
-    let folder = call.settings.out().to_owned();
-    let path = traces::keep(&trace, &folder, file, call.out);
-    let tale = Tale::of(&built.config, &initial, &small.decisions);
-    let tale = tale.map_err(|stuck| CallError::from(internal(&stuck.to_string())))?;
-    Ok(Lost {
-        seed,
-        property: small.violation.property,
-        steps_before: found.decisions.len(),
-        steps: small.decisions.len(),
-        shrunk: minimal.is_some(),
-        what: what(&tale, &small),
-        trace: path,
-    })
-}
-
-fn internal(why: &str) -> scenarios::input::diagnostic::Diagnostic {
-    use scenarios::input::diagnostic::{Diagnostic, Kind};
-    Diagnostic::error(
-        Kind::Internal,
-        format!("a trace does not replay right after it was found: {why}"),
-    )
-}
-
-/// Describes a lost record as `m1 at offset 0, acknowledged at step 6`. Returns the reason of any other violation.
-fn what(tale: &Tale<'_>, found: &Found) -> String {
-    let failure = &found.violation.failure;
-    let story = loss_of(tale, &Causality::of(tale), &failure.about);
-    match story.filter(|_| is_loss(found.violation.property)) {
-        Some(story) => match story.acked {
-            Some((step, ..)) => format!(
-                "{} at offset {}, acknowledged at step {step}",
-                story.record, story.offset
-            ),
-            None => format!("{} at offset {}", story.record, story.offset),
-        },
-        None => failure.reason.clone(),
-    }
-}
-
-/// Returns true if a violation of this property is a lost record.
-pub fn is_loss(property: &str) -> bool {
-    property == "no-committed-loss"
 }

@@ -30,8 +30,10 @@ pub fn save(file: &str, args: &Explore, rows: &[Row], interrupted: bool) -> Resu
                 lines,
                 "{rules} {at} {events} {violated} {reached:x} {fired:x} {reads:x}"
             );
-            if run.lost > 0 {
-                let _ = write!(lines, " {}", run.lost);
+            let counts = [run.lost, run.repeated, run.is_restless.into()];
+            let used = counts.iter().rposition(|count| *count > 0).map_or(0, |last| last + 1);
+            for count in &counts[..used] {
+                let _ = write!(lines, " {count}");
             }
             if let Some(states) = &run.states {
                 lines.push_str(" :");
@@ -72,6 +74,8 @@ fn run(line: &str) -> Option<(usize, Run)> {
         fired: u32::from_str_radix(fields.next()?, 16).ok()?,
         reads: u128::from_str_radix(fields.next()?, 16).ok()?,
         lost: fields.next().map_or(Some(0), |lost| lost.parse().ok())?,
+        repeated: fields.next().map_or(Some(0), |repeated| repeated.parse().ok())?,
+        is_restless: fields.next() == Some("1"),
         states: match states {
             Some(states) => {
                 let state = |word| u64::from_str_radix(word, 16).ok();

@@ -10,14 +10,16 @@ use models::terms::faults::Fault;
 use scenarios::bugs::Catalogue;
 use scenarios::build::{corrected, uncounted_losses};
 use scenarios::losses::Loss;
+use scenarios::scenario::load::event_to_ron;
 use serde::Serialize;
 
+use super::keep::{Lost, Notable, SavedPlay, is_loss};
 use super::rules::CLAIMED;
 use super::small::Searched;
-use super::{Call, RuleSet, is_loss};
+use super::{Call, RuleSet, seeds};
 use crate::args::Explore;
-use crate::exit::{CallError, Exit};
-use crate::output::{Format, Tone, grouped};
+use crate::exit::Exit;
+use crate::output::{Format, Tone, counted, grouped};
 use crate::overrides;
 use crate::settings::Timing;
 use scenarios::input::quote::quoted;
@@ -32,6 +34,8 @@ pub struct Row {
     pub runs: Vec<Run>,
     /// The first violation, if there is one.
     pub lost: Option<Lost>,
+    /// The plays with most lost or repeated records.
+    pub notable: Notable,
     /// Whether no property was checked, because none applies to the scenario.
     pub checks_nothing: bool,
     /// Properties of `--property` that do not apply to the scenario.
@@ -48,24 +52,6 @@ impl Row {
     }
 }
 
-/// A violation that was found.
-pub struct Lost {
-    /// The lowest seed with a violation. `None` if a search found it.
-    pub seed: Option<u64>,
-    /// The violated property.
-    pub property: &'static str,
-    /// Number of events up to the violation.
-    pub steps_before: usize,
-    /// Number of events in the saved trace.
-    pub steps: usize,
-    /// Whether the trace was shrunk.
-    pub shrunk: bool,
-    /// The lost record, or the reason of another violation.
-    pub what: String,
-    /// The path of the saved trace.
-    pub trace: Result<String, CallError>,
-}
-
 /// Prints the whole answer.
 pub fn print(call: &mut Call<'_>, args: &Explore, rows: &[Row], exit: Exit, elapsed: Duration) {
     if call.out.format != Format::Human {
@@ -73,7 +59,9 @@ pub fn print(call: &mut Call<'_>, args: &Explore, rows: &[Row], exit: Exit, elap
     }
     head(call, args, rows);
     table(call, rows);
+    rows.iter().for_each(|row| needed_faults(call, row));
     verdicts(call, rows);
+    rows.iter().for_each(|row| notable_plays(call, row));
     thoroughness(call, rows);
     if call.settings.timing == Timing::Shown {
         let events: u64 = rows.iter().map(|row| row.tried.events).sum();
@@ -101,7 +89,7 @@ fn head(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
         .flat_map(char::to_lowercase)
         .chain(letters)
         .collect();
-    let runs = call.settings.number("runs");
+    let runs = seeds(call, &first.set);
     let seeds = match args.budget {
         Some(_) => format!("{}..", args.seed),
         None => format!("{}..={}", args.seed, args.seed.wrapping_add(runs - 1)),
@@ -198,6 +186,56 @@ fn width(table: &[Cells], column: usize) -> usize {
         .unwrap_or(0)
 }
 
+/// Prints the faults with which a script has its violation.
+fn needed_faults(call: &mut Call<'_>, row: &Row) {
+    let Some((lost, play)) = row.lost.as_ref().and_then(|lost| Some((lost, lost.play.as_ref()?))) else {
+        return;
+    };
+    let needs = match (play.events.len(), play.before) {
+        (0, _) => "the script needs no fault for that.".to_owned(),
+        (left, before) if left < before => format!("it needs {left} of {before} events:"),
+        (all, _) => format!("it has {}:", counted(all as u64, "event")),
+    };
+    let (word, seed) = (call.out.paint(Tone::Bad, "VIOLATED"), lost.seed.unwrap_or_default());
+    call.out
+        .line(format_args!("\n{word} {}, seed {seed}; {needs}", lost.property));
+    for event in &play.events {
+        call.out.line(format_args!("  {}", event_to_ron(event)));
+    }
+    if let Some((first, others)) = play.unclean_elections.split_first() {
+        let others = match others.len() {
+            0 => String::new(),
+            count => format!(" and {}", counted(count as u64, "other partition")),
+        };
+        call.out.line(format_args!(
+            "Kafka allows losses here: the election of {first}{others} was unclean."
+        ));
+    }
+}
+
+/// Prints the lost and the repeated records of plays, and the plays that did not settle.
+fn notable_plays(call: &mut Call<'_>, row: &Row) {
+    if let (Some((play, losses, _)), Some((losing, _))) = (&row.notable.lost, row.tried.losing) {
+        let (losing, runs, seed) = (grouped(losing), counted(row.tried.runs, "play"), play.seed);
+        call.out.line(format_args!(
+            "Acknowledged records are gone in {losing} of {runs}, most of them with seed {seed}:"
+        ));
+        for line in losses.iter().flat_map(Loss::sentences) {
+            call.out.line(format_args!("  {line}"));
+        }
+    }
+    if let Some((SavedPlay { seed, .. }, (group, count), _)) = &row.notable.repeated {
+        let records = counted(*count, "record");
+        call.out.line(format_args!(
+            "Group {group} has read up to {records} again, with seed {seed}."
+        ));
+    }
+    if row.notable.restless > 0 {
+        let restless = counted(row.notable.restless, "play");
+        call.out.line(format_args!("The cluster did not settle in {restless}."));
+    }
+}
+
 /// Prints whether each violation was expected.
 fn verdicts(call: &mut Call<'_>, rows: &[Row]) {
     call.out.line("");
@@ -225,7 +263,7 @@ fn verdicts(call: &mut Call<'_>, rows: &[Row]) {
             let (label, summary) = (&row.set.label, summary(&row.not_applicable));
             call.out.line(format_args!("{label}: {summary}."));
         }
-        if let Some((losing, seed)) = row.tried.losing {
+        if let Some((losing, seed)) = row.tried.losing.filter(|_| row.notable.lost.is_none()) {
             let (label, losing, runs) = (&row.set.label, grouped(losing), grouped(row.tried.runs));
             let property = no_acked_loss::ABOUT.name;
             call.out.line(format_args!(
@@ -247,8 +285,13 @@ fn verdicts(call: &mut Call<'_>, rows: &[Row]) {
     if found.is_empty() && rows.iter().all(|row| row.exit == Exit::Expected) {
         let runs: u64 = rows.iter().map(|row| row.tried.runs).sum();
         call.out.line(format_args!(
-            "No violation found in {} runs. This is not a proof: other runs exist.",
-            grouped(runs)
+            "No violation found in {} {}. This is not a proof: other runs exist.",
+            grouped(runs),
+            if rows.iter().any(|row| row.set.has_script()) {
+                "plays"
+            } else {
+                "runs"
+            }
         ));
     }
     for searched in rows.iter().filter_map(|row| row.searched.as_ref()) {
@@ -290,14 +333,19 @@ fn thoroughness(call: &mut Call<'_>, rows: &[Row]) {
     let reached = rows.iter().fold(0, |bits, row| bits | row.tried.thoroughness.reached.0);
     let longest = rows.iter().max_by_key(|row| row.tried.runs);
     let new = longest.map_or(0, |row| row.tried.thoroughness.new_states);
-    call.out.line(format_args!(
-        "How thorough: {fired} of {budget} fault kinds fired, {} of {switches} switches read, {} of {} witnesses, \
-         {} new states per 1,000 runs at the end.",
-        reads.count_ones(),
-        reached.count_ones(),
-        witness::ALL.len(),
-        grouped(new),
-    ));
+    let (reads, witnesses) = (reads.count_ones(), reached.count_ones());
+    let covered = format!(
+        "{reads} of {switches} switches read, {witnesses} of {} witnesses",
+        witness::ALL.len()
+    );
+    // Plays count neither their kinds of faults nor their states.
+    call.out.line(match rows.iter().any(|row| row.set.has_script()) {
+        true => format!("How thorough: {covered}."),
+        false => format!(
+            "How thorough: {fired} of {budget} fault kinds fired, {covered}, {} new states per 1,000 runs at the end.",
+            grouped(new)
+        ),
+    });
     let never: Vec<&str> = witness::ALL
         .iter()
         .enumerate()
@@ -312,37 +360,73 @@ fn thoroughness(call: &mut Call<'_>, rows: &[Row]) {
 
 /// Suggests the next commands. Each of them exists and exits with 0.
 fn next(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
-    let Some((row, lost)) = rows.iter().find_map(|row| Some((row, row.lost.as_ref()?))) else {
-        return next_search(call, args, rows);
+    let first = rows.iter().find_map(|row| Some((row, row.lost.as_ref()?)));
+    let mut commands = match first {
+        Some((row, lost)) => about_violation(args, row, lost),
+        None => search_for_sure(args, rows).into_iter().collect(),
     };
-    call.out.line("");
-    let Ok(trace) = &lost.trace else { return };
-    let trace = quoted(trace);
-    call.out.line(format_args!("  see it      sim replay {trace} --diff"));
-    call.out.line(format_args!("  why         sim explain {trace}"));
-    if !lost.shrunk {
-        call.out.line(format_args!("  smaller     sim shrink {trace}"));
+    for Notable { lost, repeated, .. } in rows.iter().map(|row| &row.notable) {
+        if let Some((play, _, trace)) = lost {
+            commands.extend(
+                trace
+                    .iter()
+                    .map(|trace| ("why lost", format!("sim explain {}", quoted(trace)))),
+            );
+            commands.extend(run_command(play).map(|command| ("see a loss", command)));
+        }
+        if let Some((play, (group, _), trace)) = repeated {
+            let only = quoted(&format!("client:{group}")).to_string();
+            commands.extend(
+                trace
+                    .iter()
+                    .map(|trace| ("requests", format!("sim replay {} --only {only}", quoted(trace)))),
+            );
+            commands.extend(run_command(play).map(|command| ("repeated", command)));
+        }
     }
-    if args.scenario.is_none() && row.exit == Exit::Expected && args.faults.is_empty() {
-        call.out.line(format_args!(
-            "  for sure    sim check --preset {}",
-            models::rules::NEWEST
-        ));
+    if first.is_some() || !commands.is_empty() {
+        call.out.line("");
+    }
+    for (label, command) in commands {
+        call.out.line(format_args!("  {label:<11} {command}"));
     }
 }
 
+fn about_violation(args: &Explore, row: &Row, lost: &Lost) -> Vec<(&'static str, String)> {
+    let Ok(trace) = lost.trace.as_deref().map(quoted) else {
+        return Vec::new();
+    };
+    let played = lost.play.as_ref().and_then(|play| run_command(&play.scenario));
+    let mut commands = vec![
+        ("see it", played.unwrap_or_else(|| format!("sim replay {trace} --diff"))),
+        ("why", format!("sim explain {trace}")),
+    ];
+    if !lost.shrunk || lost.play.is_some() {
+        commands.push(("smaller", format!("sim shrink {trace}")));
+    }
+    if args.scenario.is_none() && row.exit == Exit::Expected && args.faults.is_empty() {
+        commands.push(("for sure", format!("sim check --preset {}", models::rules::NEWEST)));
+    }
+    commands
+}
+
+fn run_command(play: &SavedPlay) -> Option<String> {
+    let file = quoted(play.file.as_ref()?);
+    Some(match play.seed {
+        0 => format!("sim run {file}"),
+        seed => format!("sim run {file} --seed {seed}"),
+    })
+}
+
 /// Suggests an exhaustive search if no run showed a bug of the catalogue.
-fn next_search(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
-    let Some(name) = &args.scenario else { return };
+fn search_for_sure(args: &Explore, rows: &[Row]) -> Option<(&'static str, String)> {
+    let name = args.scenario.as_ref()?;
     let is_complete = |row: &Row| row.searched.as_ref().is_some_and(|searched| searched.is_complete);
     let is_missed = rows
         .iter()
         .any(|row| row.exit == Exit::Unsettled && !row.checks_nothing && !is_complete(row));
-    if is_missed && Catalogue::embedded().is_ok_and(|catalogue| catalogue.find(name).is_some()) {
-        call.out.line("");
-        call.out
-            .line(format_args!("  for sure    sim check {} --small", quoted(name)));
-    }
+    let is_open = is_missed && Catalogue::embedded().is_ok_and(|catalogue| catalogue.find(name).is_some());
+    is_open.then(|| ("for sure", format!("sim check {} --small", quoted(name))))
 }
 
 #[derive(Serialize)]
@@ -362,7 +446,7 @@ pub struct JsonTiming {
     pub milliseconds: u64,
 }
 
-#[derive(Default, Serialize)]
+#[derive(Serialize)]
 pub struct JsonRow<'r> {
     pub rule_set: &'r str,
     pub verdict: &'static str,
@@ -408,6 +492,7 @@ pub struct JsonSearch {
 fn json(call: &mut Call<'_>, rows: &[Row], exit: Exit, elapsed: Duration) {
     let results = rows.iter().map(|row| {
         let lost = row.lost.as_ref();
+        let (play, most_lost) = (lost.and_then(|lost| lost.play.as_ref()), row.notable.lost.as_ref());
         JsonRow {
             rule_set: &row.set.label,
             verdict: match lost {
@@ -424,12 +509,18 @@ fn json(call: &mut Call<'_>, rows: &[Row], exit: Exit, elapsed: Duration) {
             not_applicable: &row.not_applicable,
             not_counted: row.not_counted(),
             losing_runs: row.tried.losing.map(|(runs, _)| runs),
-            losing_seed: row.tried.losing.map(|(_, seed)| seed),
+            losing_seed: most_lost
+                .map(|(play, ..)| play.seed)
+                .or(row.tried.losing.map(|(_, seed)| seed)),
+            losses: most_lost.map_or(&[], |(_, losses, _)| losses),
+            file: play.and_then(|play| play.scenario.file.as_deref()),
+            play_seed: play.map(|play| play.scenario.seed),
+            unclean_elections: play.map_or(&[], |play| &play.unclean_elections),
             search: row.searched.as_ref().map(|searched| JsonSearch {
                 distinct_states: searched.states,
                 complete: searched.is_complete,
             }),
-            ..JsonRow::default()
+            token: None,
         }
     });
     let timing = (call.settings.timing == Timing::Shown).then_some(JsonTiming {

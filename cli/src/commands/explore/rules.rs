@@ -32,6 +32,13 @@ pub struct RuleSet {
     pub of: u32,
 }
 
+impl RuleSet {
+    /// Returns true if its runs are plays.
+    pub fn has_script(&self) -> bool {
+        !self.scenario.script.is_empty()
+    }
+}
+
 /// Returns the sets of rules for a call.
 pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     let given = args.scenario.as_deref().unwrap_or(TOUR);

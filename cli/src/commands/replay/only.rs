@@ -8,6 +8,7 @@ use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use scenarios::play;
 use scenarios::trace::TraceStep;
 use sim_core::Action;
 
@@ -20,20 +21,23 @@ enum About {
     Broker(u32),
     Partition(String),
     Record(String),
+    /// A client, a group or a `transactional.id` of a play. The faults are shown with it.
+    Client(String),
     Fault,
 }
 
 impl Only {
-    /// Parses `broker:2`, `partition:t-0` and `message:m1`.
+    /// Parses `broker:2`, `partition:t-0`, `message:m1` and `client:shop`.
     pub fn parse(words: &[String]) -> Result<Only, CallError> {
         let about = |word: &String| {
             let known = word.split_once(':').and_then(|(kind, name)| match kind {
                 "broker" => name.parse().ok().map(About::Broker),
                 "partition" => Some(About::Partition(name.to_owned())),
                 "message" => Some(About::Record(name.to_owned())),
+                "client" => Some(About::Client(name.to_owned())),
                 _ => None,
             });
-            let expected = "broker:2, partition:t-0 or message:m1";
+            let expected = "broker:2, partition:t-0, message:m1 or client:shop";
             known.ok_or_else(|| CallError::usage(format!("--only expects {expected}, got `{word}`")))
         };
         words.iter().map(about).collect::<Result<_, _>>().map(Only)
@@ -50,6 +54,16 @@ impl Only {
     /// Returns true if the filter shows a step.
     pub fn shows(&self, tale: &Tale<'_>, step: &Step) -> bool {
         self.0.is_empty() || self.0.iter().any(|about| about.is_in(tale, step))
+    }
+
+    /// Returns true if the filter shows a line of a group or a transaction.
+    pub fn shows_line(&self, line: &str) -> bool {
+        let names = |about: &About| match about {
+            About::Broker(id) => play::has_word(line, &format!("broker {id}")),
+            About::Partition(name) | About::Record(name) | About::Client(name) => play::has_word(line, name),
+            About::Fault => false,
+        };
+        self.0.is_empty() || self.0.iter().any(names)
     }
 
     /// Returns the words of all filters by broker or partition that show a step.
@@ -83,7 +97,7 @@ impl About {
                 concerned || has_word(&step.what, name)
             }
             About::Record(name) => has_word(&step.what, name),
-            About::Fault => matches!(action, Action::Environment(_)),
+            About::Fault | About::Client(_) => matches!(action, Action::Environment(_)),
         }
     }
 
@@ -95,7 +109,7 @@ impl About {
                 partitions.any(|partition| tale.config().partition_name(partition) == *name)
             }
             About::Record(name) => mentions(tale, step, name),
-            About::Fault => step.is_fault(),
+            About::Fault | About::Client(_) => step.is_fault(),
         }
     }
 }

@@ -35,7 +35,7 @@ pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
         ..*shown
     };
     report::head(call, opened);
-    report::steps(call, &longer, &shown, shown.from..=shown.to);
+    report::steps(call, opened, &longer, &shown, shown.from..=shown.to);
     let sentence = format!(
         "({} after step {}, until the cluster is quiescent)",
         counted(added as u64, "step"),
@@ -92,7 +92,7 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Sh
     };
     let tried = explore_from(&plan, &initial, &mut |_, _| interrupt::flow());
     report::head(call, opened);
-    report::steps(call, tale, shown, shown.from..=shown.to);
+    report::steps(call, opened, tale, shown, shown.from..=shown.to);
     let runs = counted(tried.runs, "run");
     let Some((seed, found)) = tried.first else {
         call.out.line(format_args!(

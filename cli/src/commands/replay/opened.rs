@@ -1,6 +1,8 @@
 //! Opens a trace for the commands that take one, and replays it as far as this build repeats it.
 
-use checker::causality::{Causality, Explanation, Finding, explain};
+use std::collections::BTreeMap;
+
+use checker::causality::{Causality, Explanation, Finding, Paragraph, explain};
 use checker::narrate::{Stuck, Tale};
 use models::Kafka;
 use models::config::Pace;
@@ -10,7 +12,8 @@ use scenarios::build::Built;
 use scenarios::input::diagnostic::{Diagnostic, Kind};
 use scenarios::input::quote::quoted;
 use scenarios::losses::State;
-use scenarios::trace::{Parting, Reach, TraceFile, TraceStep};
+use scenarios::play::ClientLog;
+use scenarios::trace::{Parting, Reach, TraceFile, TraceStep, Violated};
 use sim_core::trace::Decision;
 use wire::{Excerpt, Extent};
 
@@ -31,6 +34,10 @@ pub struct Opened {
     pub reach: Reach,
     /// The place of the steps in their session, if they are a window of one.
     pub extent: Option<Extent>,
+    /// The requests of groups and transactions, if the trace is that of a play with them.
+    pub clients: Option<ClientLog>,
+    /// Whether these show the violation, and the steps alone do not.
+    is_about_clients: bool,
     /// The path as the user gave it.
     given: String,
 }
@@ -54,7 +61,15 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
         trace.scenario.name, trace.header.preset
     ));
     let built = trace.built().map_err(|problem| CallError::from(*problem))?;
-    let reach = trace.reach(&built);
+    let mut reach = trace.reach(&built);
+    let clients = (reach.steps == trace.steps.len())
+        .then(|| ClientLog::of(&trace, &built))
+        .flatten();
+    let is_confirmed = |parting: &mut Parting| match (parting, &clients) {
+        (Parting::Verdict { recorded, .. }, Some(log)) => log.confirmation(recorded).is_some(),
+        _ => false,
+    };
+    let is_about_clients = reach.parting.take_if(is_confirmed).is_some();
     let initial = built.initial().into_values();
     Ok(Opened {
         name: traces::stem(given).to_owned(),
@@ -64,6 +79,8 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
         initial,
         reach,
         extent: None,
+        clients,
+        is_about_clients,
     })
 }
 
@@ -80,6 +97,8 @@ pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &st
         trace,
         initial,
         extent: Some(extent),
+        clients: None,
+        is_about_clients: false,
     })
 }
 
@@ -172,8 +191,35 @@ impl Opened {
             property: violated.property.clone(),
             about: violated.about.clone(),
         };
-        let is_repeated = self.reach.parting.is_none();
+        let is_repeated = self.reach.parting.is_none() && !self.is_about_clients;
         is_repeated.then(|| explain(tale, causality, &finding, violated.step))
+    }
+
+    /// Returns the violation, if only the requests of groups and transactions show it.
+    pub fn violation_of_clients(&self) -> Option<(&Violated, &ClientLog)> {
+        let both = self.trace.header.violated.as_ref().zip(self.clients.as_ref());
+        both.filter(|_| self.is_about_clients)
+    }
+
+    /// Explains that violation with a headline and paragraphs.
+    pub fn story_of_clients(&self, tale: &Tale<'_>, causality: &Causality) -> Option<(String, Vec<Paragraph>)> {
+        let (violated, log) = self.violation_of_clients()?;
+        let Violated {
+            property, about, step, ..
+        } = violated;
+        let headline = format!("{property} does not hold of {about} after step {step}.");
+        Some((headline, log.explain(violated, tale, causality)))
+    }
+
+    /// Returns the lines of groups and transactions behind each step. See [`ClientLog::by_step`].
+    pub fn requests(&self, is_whole: bool) -> BTreeMap<usize, Vec<String>> {
+        let mut all = self
+            .clients
+            .as_ref()
+            .map(|log| log.by_step(is_whole))
+            .unwrap_or_default();
+        all.retain(|step, _| *step <= self.trace.steps.len());
+        all
     }
 
     /// Returns the later steps with their numbers. They exist only as recorded.

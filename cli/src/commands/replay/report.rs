@@ -1,9 +1,10 @@
 //! Prints the answer of `sim replay`: head, steps and violation. Prints text, one JSON object, or one JSON object for each
 //! step.
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use checker::narrate::{Layout, Tale, entry};
+use checker::narrate::{Layout, Messages, Tale, entry};
 
 use scenarios::trace::{Parting, TraceStep, Violated};
 use serde::Serialize;
@@ -42,7 +43,7 @@ pub fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
             let violated = violated.filter(|violated| violated.step <= shown.to);
             // A script continues after a violation.
             let broken = violated.map_or(shown.to, |violated| violated.step);
-            steps(call, tale, shown, shown.from..=broken);
+            steps(call, opened, tale, shown, shown.from..=broken);
             recorded(call, opened, shown, shown.from..=broken);
             if let Some(violated) = violated {
                 violation(call, &violated.reason, &violated.property);
@@ -51,7 +52,7 @@ pub fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
                 }
             }
             let rest = shown.from.max(broken + 1)..=shown.to;
-            steps(call, tale, shown, rest.clone());
+            steps(call, opened, tale, shown, rest.clone());
             recorded(call, opened, shown, rest);
             shown.history(tale).iter().for_each(|history| history.text(call.out));
             let known = opened.reach.steps;
@@ -88,12 +89,30 @@ pub fn head(call: &mut Call<'_>, opened: &Opened) {
 }
 
 /// Prints the shown steps of a range.
-pub fn steps(call: &mut Call<'_>, tale: &Tale<'_>, shown: &Shown<'_>, range: RangeInclusive<usize>) {
+pub fn steps(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>, range: RangeInclusive<usize>) {
+    let mut requests = requests(opened, shown);
     tale.walk(range, |tale, step, _| {
-        if shown.only.shows(tale, step) {
+        let is_shown = shown.only.shows(tale, step);
+        if is_shown {
             call.out.text(entry(tale, step).render(tale, shown.layout));
         }
+        for line in requests.remove(&step.number).unwrap_or_default() {
+            let number = if is_shown {
+                String::new()
+            } else {
+                step.number.to_string()
+            };
+            call.out.line(format_args!("{number:>4}  * {line}"));
+        }
     });
+}
+
+/// Returns the shown lines of groups and transactions behind each step. `--messages` adds the heartbeats.
+fn requests(opened: &Opened, shown: &Shown<'_>) -> BTreeMap<usize, Vec<String>> {
+    let mut all = opened.requests(shown.layout.messages == Messages::Shown);
+    all.values_mut()
+        .for_each(|lines| lines.retain(|line| shown.only.shows_line(line)));
+    all
 }
 
 /// Prints the steps of a range that this build does not repeat, with their recorded descriptions.
@@ -161,6 +180,9 @@ struct JsonStep {
     messages: Vec<String>,
     notes: Vec<String>,
     digest: String,
+    /// The requests, responses and events of groups and transactions before the next step.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    requests: Vec<String>,
 }
 
 fn whole<'f>(opened: &'f Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Whole<'f> {
@@ -192,14 +214,15 @@ fn all(opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
         messages: Vec::new(),
         notes: Vec::new(),
         digest: step.digest.map_or_else(String::new, |digest| digest.to_string()),
+        requests: Vec::new(),
     };
-    let mut steps = picked(tale, shown);
+    let mut steps = picked(opened, tale, shown);
     steps.extend(later(opened, shown).map(as_recorded));
     steps
 }
 
-fn picked(tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
-    let object = |tale: &Tale<'_>, step: &checker::narrate::Step| {
+fn picked(opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
+    let object = |tale: &Tale<'_>, step: &checker::narrate::Step, requests| {
         let told = entry(tale, step);
         JsonStep {
             step: step.number,
@@ -214,11 +237,15 @@ fn picked(tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
             messages: told.messages,
             notes: told.notes.into_iter().map(|note| note.text).collect(),
             digest: step.digest.to_string(),
+            requests,
         }
     };
-    let mut steps = Vec::new();
+    let (mut steps, mut requests) = (Vec::new(), requests(opened, shown));
     tale.walk(shown.from..=shown.to, |tale, step, _| {
-        steps.extend(shown.only.shows(tale, step).then(|| object(tale, step)));
+        let own = requests.remove(&step.number).unwrap_or_default();
+        if shown.only.shows(tale, step) || !own.is_empty() {
+            steps.push(object(tale, step, own));
+        }
     });
     steps
 }

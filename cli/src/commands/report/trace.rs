@@ -1,6 +1,6 @@
 //! Converts a trace to the data of a report: its steps, its story, and its counterfactuals.
 
-use checker::causality::{Causality, Explanation, Loss};
+use checker::causality::{self, Causality, Explanation, Loss};
 use checker::narrate::Tale;
 use checker::properties;
 use models::terms::ids::Node;
@@ -22,12 +22,17 @@ pub fn trace(opened: &Opened) -> Result<Trace, CallError> {
     };
     let causality = Causality::of(&tale);
     let explanation = opened.explanation(&tale, &causality);
-    Ok(converted(
-        opened,
-        (&tale, &causality),
-        Some(Known::default()),
-        explanation,
-    ))
+    let mut trace = converted(opened, (&tale, &causality), Some(Known::default()), explanation);
+    if let Some((headline, paragraphs)) = opened.story_of_clients(&tale, &causality) {
+        trace.story = Some(story(headline, paragraphs));
+    }
+    for (number, lines) in opened.requests(false) {
+        if let Some(step) = trace.steps.get_mut(number - 1) {
+            step.notes.extend(lines);
+            step.quiet = false;
+        }
+    }
+    Ok(trace)
 }
 
 /// Returns the steps and messages of a trace, without states and explanation.
@@ -83,7 +88,7 @@ fn converted(
                 promised: loss.promised_in(),
                 acknowledged: loss.acked.is_some(),
             }),
-        story: explanation.map(|explanation| story(&explanation, tale)),
+        story: explanation.map(|explanation| story(explanation.headline(), explanation.paragraphs(tale))),
         lanes: lanes.all.clone(),
         partitions: config
             .all_partitions()
@@ -98,14 +103,14 @@ fn converted(
     }
 }
 
-fn story(explanation: &Explanation, tale: &Tale<'_>) -> Story {
-    let paragraphs = explanation.paragraphs(tale).into_iter().map(|paragraph| Paragraph {
+fn story(headline: String, paragraphs: Vec<causality::Paragraph>) -> Story {
+    let paragraphs = paragraphs.into_iter().map(|paragraph| Paragraph {
         label: paragraph.label,
         step: paragraph.step,
         words: paragraph.words,
     });
     Story {
-        headline: explanation.headline(),
+        headline,
         paragraphs: paragraphs.collect(),
     }
 }

@@ -122,7 +122,8 @@ fn named(
     let mut members = Vec::new();
     for (at, client) in scenario.clients.iter().enumerate() {
         let path = format!("clients[{at}]");
-        if let Some(hosted) = &mut hosted {
+        let is_in_slots = pace == Pace::Free && is_hosted(scenario) || client.is_pipelined();
+        if let Some(hosted) = hosted.as_mut().filter(|_| is_in_slots) {
             let id = Some(client.id().to_owned());
             let added = hosted.add(client, members.len(), &path)?;
             members.extend(added.into_iter().map(|config| Member { id: id.clone(), config }));
@@ -158,7 +159,8 @@ pub(super) fn enlist(
     pace: Pace,
 ) -> Result<(Roster, Option<Coordination>), Refusal> {
     let is_hosted = pace == Pace::Free && is_hosted(scenario);
-    let mut hosted = is_hosted.then(|| Applications::new(scenario, placed)).transpose()?;
+    let has_slots = is_hosted || scenario.clients.iter().any(Client::is_pipelined);
+    let mut hosted = has_slots.then(|| Applications::new(scenario, placed)).transpose()?;
     let mut members = named(scenario, placed, pace, hosted.as_mut())?;
     let first_scripted = 1 + members.iter().map(|member| workload(&member.config)).sum::<u32>();
     if let Some(partition) = first_fresh(scenario, placed) {

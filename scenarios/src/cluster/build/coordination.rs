@@ -32,7 +32,8 @@ const COUNTS: [(&str, &str); 2] = [
 
 /// Returns true if the world of a scenario without a clock has coordinators or numbering producers in its slots.
 pub(crate) fn is_hosted(scenario: &Scenario) -> bool {
-    let is_application = |client: &Client| client.needs_slots() || matches!(client, Client::Group { .. });
+    let is_application =
+        |client: &Client| client.needs_slots() || client.is_pipelined() || matches!(client, Client::Group { .. });
     !scenario.has_time() && scenario.clients.iter().any(is_application)
 }
 

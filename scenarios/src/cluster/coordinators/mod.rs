@@ -7,12 +7,14 @@
 //! | `topics` | the internal topics, and the clients of the model that carry their batches |
 //! | `seat` | a broker as the host of a runtime |
 //! | `requests` | requests in flight, with lookups, timeouts and retries |
+//! | `exchanges` | the requests and responses as the trace of a play shows them |
 //! | `serve` | the broker's side of each request |
 //! | `batches` | writes records into the log of a leader |
 //!
-//! Differs from Kafka: these requests have a constant latency, and are no steps of a trace.
+//! Differs from Kafka: these requests have a constant latency. A trace has them between its steps.
 
 mod batches;
+mod exchanges;
 mod requests;
 mod seat;
 mod serve;
@@ -34,6 +36,7 @@ use super::driver::Guide;
 use super::state::{has_ended, is_working};
 use super::view::controlled;
 
+pub use exchanges::{Exchange, RequestKind, Responded};
 use requests::Requests;
 pub(super) use requests::{Call, Number, Reply, Sender, Tries};
 use seat::{ProducerIds, Seat};
@@ -57,6 +60,8 @@ pub(crate) struct Coordinators {
     /// The content of the batches of coordinators, by their first records.
     stored: BTreeMap<RecordId, Record<String, String>>,
     requests: Requests,
+    /// The name of each client, with its group or its `transactional.id`.
+    names: BTreeMap<Sender, (String, String)>,
     pub(super) producer_ids: ProducerIds,
     /// The time from which the periodic checks of transactions count.
     first_check: Option<Instant>,

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::coordinator::{CoordinatorError, RequestId, group, txn};
+use models::coordinator::{RequestId, group, txn};
 use models::message::Code;
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use sim_core::{Instant, Span};
@@ -90,6 +90,8 @@ struct Request {
     /// The broker of the current attempt, and the time at which that times out.
     connection: Option<(BrokerId, Instant)>,
     attempts: u16,
+    /// The index of its current attempt among the exchanges that the guide collects.
+    exchange: Option<usize>,
 }
 
 /// A sender's knowledge of the leader of a partition.
@@ -128,18 +130,16 @@ impl Requests {
 impl Reply {
     /// Returns true if the sender must look for another broker.
     fn misses_leader(&self) -> bool {
-        use CoordinatorError::{CoordinatorNotAvailable, NotCoordinator};
-        matches!(
-            self,
-            Self::Missing
-                | Self::Group(group::Response::Refused(NotCoordinator | CoordinatorNotAvailable))
-                | Self::Transaction(Err(NotCoordinator | CoordinatorNotAvailable))
-                | Self::Appended(Err(Code::NotLeaderOrFollower | Code::NotEnoughReplicas))
-        )
+        match self {
+            Self::Group(group::Response::Refused(error)) | Self::Transaction(Err(error)) => error.misses_coordinator(),
+            Self::Appended(Err(code)) => matches!(code, Code::NotLeaderOrFollower | Code::NotEnoughReplicas),
+            Self::Group(_) | Self::Transaction(Ok(_)) | Self::Appended(Ok(_)) => false,
+            Self::Missing => true,
+        }
     }
 
     fn is_retriable(&self) -> bool {
-        self.misses_leader() || *self == Self::Transaction(Err(CoordinatorError::ConcurrentTransactions))
+        self.misses_leader() || matches!(self, Self::Transaction(Err(error)) if error.is_retriable())
     }
 }
 
@@ -163,6 +163,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             stage: Stage::Due(self.timed.now()),
             connection: None,
             attempts: 0,
+            exchange: None,
         };
         let own = &mut self.coordinators;
         own.requests.count += 1;
@@ -355,7 +356,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     fn transmit(&mut self, number: Number, broker: BrokerId) {
         let now = self.timed.now();
+        let exchange = self
+            .guide
+            .exchanges(now)
+            .is_some()
+            .then(|| self.open_request(number).clone());
+        let exchange = exchange.and_then(|own| self.record_request(&own.sender, (broker, own.partition), &own.call));
         let request = self.open_request(number);
+        request.exchange = exchange;
         let timeout = match &request.call {
             Call::Group(_, group::Request::Join(join)) => REQUEST_TIMEOUT.max(join.rebalance + JOIN_MARGIN),
             Call::Group(..) | Call::Transaction(..) | Call::Produce(_) | Call::Mark(..) => REQUEST_TIMEOUT,
@@ -373,6 +381,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Ends an attempt. The sender repeats the request, or gets the result.
     fn receive(&mut self, number: Number, place: Place, reply: Reply) {
         let again = self.timed.now() + BACKOFF;
+        if let Some(index) = self.open_request(number).exchange {
+            self.record_response(index, &reply);
+        }
         let request = self.open_request(number);
         let (sender, repeats) = (request.sender.clone(), request.tries != Tries::Once);
         if reply.misses_leader() {

@@ -1,16 +1,19 @@
 //! Lets consumers do what is due, checks the retention of offsets, and sends the requests of tools to groups.
 
 use models::coordinator::CoordinatorError;
-use models::coordinator::group::{Commit, Committed, Group, Input, Request, Response, Timer};
+use models::coordinator::group::member::Stage;
+use models::coordinator::group::{Commit, Committed, Group, Input, Membership, Phase, Request, Response, Timer};
+use models::library::consumer::{Consumer, Host, POLL, Purpose};
 use models::state::coordinator::{Alarm, Owner};
 use models::terms::ids::BrokerId;
 use sim_core::{Instant, Span};
 
-use super::{COMMIT_TIMEOUT, Consumer, POLL, Purpose, requested};
+use super::{COMMIT_TIMEOUT, Process, Running, requested};
 use crate::cluster::Cluster;
 use crate::cluster::build::NEVER;
 use crate::cluster::coordinators::{Call, Number, Place, Reply, Sender, Tries};
 use crate::cluster::driver::Guide;
+use crate::groups::Protocol;
 use crate::tools::TopicPartition;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
@@ -21,16 +24,47 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         self.groups.next_check = self.timed.now() + POLL;
         self.check_retention();
-        self.for_each_consumer(|cluster, _, consumer| cluster.converse(consumer));
-        self.for_each_consumer(|cluster, _, consumer| cluster.poll(consumer));
+        self.for_each_consumer(|_, consumer, host| consumer.converse(host));
+        self.for_each_consumer(|_, consumer, host| host.poll(consumer));
         self.end_failed_consumers();
         self.plan_groups();
+    }
+
+    /// Returns the consumers that are not suspended.
+    fn running(&self) -> impl Iterator<Item = &Running> {
+        self.groups.consumers.values().filter(|one| !one.process.is_paused)
+    }
+
+    /// Closes the consumers that an error has ended.
+    fn end_failed_consumers(&mut self) {
+        let all = self.groups.consumers.iter();
+        let failures = all.filter_map(|(name, one)| Some((name.clone(), one.consumer.failure?)));
+        for (name, error) in failures.collect::<Vec<_>>() {
+            if let Some(Running {
+                mut consumer,
+                mut process,
+            }) = self.groups.consumers.remove(&name)
+            {
+                let mut host = process.host(self);
+                host.log(&format!("ends with {error}"));
+                host.call_back(format!("fails {error}"));
+                consumer.abandon(&mut host);
+            }
+            self.groups.failures.insert(name, error.to_string());
+        }
+    }
+
+    /// Lets the consumers of a group commit all their positions, because its coordinator may have lost offsets.
+    fn commit_again(&mut self, group: &str) {
+        let all = self.groups.consumers.values_mut();
+        all.filter(|one| one.process.settings.group == group)
+            .for_each(|one| one.consumer.commit_again());
     }
 
     /// Sets the times of the next check and of the next change.
     fn plan_groups(&mut self) {
         let (now, config) = (self.timed.now(), self.group_config());
-        let consumers = || self.groups.consumers.values().filter(|one| !one.is_paused);
+        let consumers = || self.running().map(|one| &one.consumer);
         let heartbeats = consumers().map(|one| one.next_heartbeat).filter(|at| *at > now);
         let next_check = heartbeats.fold(self.groups.next_check, Instant::min);
         let groups = self.all_current().flat_map(|(_, shard)| shard.groups.values());
@@ -81,47 +115,21 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.groups.next_check = self.timed.now();
     }
 
-    /// Returns true if a consumer has found a coordinator. Otherwise it looks for one.
-    pub(super) fn finds_coordinator(&mut self, consumer: &mut Consumer) -> bool {
-        match self.find_leader(Sender::Consumer(consumer.number), consumer.home) {
-            Ok(broker) => {
-                if consumer.coordinator.replace(broker).is_some_and(|last| last != broker) {
-                    let text = format!(
-                        "consumer {}: finds its coordinator on broker {broker}",
-                        consumer.settings.client
-                    );
-                    self.guide.noted(self.timed.now(), text);
-                }
-                true
-            }
-            Err(at) => {
-                self.groups.next_check = self.groups.next_check.min(at);
-                false
-            }
-        }
-    }
-
     /// Returns the coordinator that a consumer has found. It may be deposed.
-    pub(super) fn known_coordinator(&self, consumer: &Consumer) -> Option<Place> {
-        let broker = self.known_leader(Sender::Consumer(consumer.number), consumer.home)?;
-        Some((broker, consumer.home))
+    fn known_coordinator(&self, process: &Process) -> Option<Place> {
+        let broker = self.known_leader(Sender::Consumer(process.number), process.home)?;
+        Some((broker, process.home))
     }
 
-    /// Sends a request of a consumer to its coordinator.
-    pub(super) fn send_for(&mut self, consumer: &mut Consumer, purpose: Purpose, request: Request, tries: Tries) {
-        let call = Call::Group(consumer.settings.group.clone(), request);
-        let number = self.request(Sender::Consumer(consumer.number), consumer.home, call, tries);
-        self.groups.purposes.insert(number, purpose);
-        consumer.awaited.push(purpose);
+    /// Returns that coordinator, if its broker serves.
+    pub(super) fn reached_coordinator(&self, process: &Process) -> Option<Place> {
+        self.known_coordinator(process).filter(|(id, _)| self.serves(*id))
     }
 
     /// Makes up for the heartbeats that consumers have not sent during a skipped time.
     pub(in crate::cluster) fn skip_heartbeats(&mut self, skipped: Span) {
-        self.for_each_consumer(|cluster, _, consumer| {
-            if cluster
-                .known_coordinator(consumer)
-                .is_some_and(|(id, _)| cluster.serves(id))
-            {
+        self.for_each_consumer(|_, consumer, host| {
+            if host.reaches_coordinator() {
                 consumer.last_contact += skipped;
             }
         });
@@ -137,12 +145,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         };
         let purpose = groups.purposes.remove(&number).expect("each request has a purpose");
         groups.refused += u64::from(purpose == Purpose::Commit && response != Response::Done);
-        if groups.consumers.values().any(|one| one.number == consumer) {
-            groups
-                .responses
-                .entry(consumer)
-                .or_default()
-                .push_back((purpose, response));
+        if let Some(one) = groups.consumers.values_mut().find(|one| one.process.number == consumer) {
+            one.consumer.deliver(purpose, response);
         }
         groups.next_check = self.timed.now();
     }
@@ -199,10 +203,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns true if no group changes, all consumers have committed what they have read, and no client waits for a response.
     /// Coordinators that cannot write do not count.
     pub(in crate::cluster) fn are_groups_settled(&self) -> bool {
-        let running = || self.groups.consumers.values().filter(|one| !one.is_paused);
         let ends = |place: Place, alarm: &Alarm<String, String>, at: Instant| match alarm {
             Alarm::Group(_, Timer::Session(member)) => {
-                !running().any(|one| one.member.id == *member && self.known_coordinator(one) == Some(place))
+                let mut own = self.running().filter(|one| one.consumer.member.id == *member);
+                !own.any(|one| self.known_coordinator(&one.process) == Some(place))
             }
             // A rebalance whose delay never ends is no change that comes.
             Alarm::Group(..) => at < Instant::ZERO + NEVER,
@@ -218,8 +222,34 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             })
         };
         !self.awaits_a_response()
-            && !running().any(|one| self.is_writable(one.home) && self.has_news(one))
+            && !self
+                .running()
+                .any(|one| self.is_writable(one.process.home) && self.has_news(one))
             && !self.groups.groups.keys().any(changes)
+    }
+
+    /// Returns true if a running consumer has offsets to commit, or its next request changes something.
+    fn has_news(&self, Running { consumer, process }: &Running) -> bool {
+        if consumer.has_responses() {
+            return true;
+        }
+        if !consumer.polls() || consumer.awaits(Purpose::Membership) {
+            return false;
+        }
+        let (member, place) = (&consumer.member, self.reached_coordinator(process));
+        let known = place.and_then(|place| self.coordinators.at(place)?.groups.get(&process.settings.group));
+        let is_current = match known.map(|own| &own.group.membership) {
+            None | Some(Membership::Absent) => false,
+            Some(Membership::Classic(group)) => group.phase == Phase::Stable && group.members.contains_key(&member.id),
+            Some(Membership::Consumer(group)) => {
+                let mut topics = group.topics.iter();
+                let has_topics = topics.all(|(topic, count)| self.partition_count(topic) == *count);
+                let own = group.members.get(&member.id);
+                let has_target = own.is_some_and(|own| own.has_reached(group.epoch) && own.assigned == member.owned);
+                has_target && (has_topics || process.settings.protocol == Protocol::Classic)
+            }
+        };
+        member.stage != Stage::Stable || !is_current || consumer.will_commit()
     }
 
     /// Returns true if tools and commits have their results, and the current coordinators wait for no append of a group.
@@ -265,9 +295,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         for readings in self.groups.readings.values_mut() {
             readings.retain(|partition, _| partition.topic != topic);
         }
-        for consumer in self.groups.consumers.values_mut() {
-            consumer.positions.retain(|partition, _| partition.topic != topic);
-            consumer.committed.retain(|partition, _| partition.topic != topic);
+        for Running { consumer, .. } in self.groups.consumers.values_mut() {
+            consumer.drop_topic(topic);
             consumer.next_metadata = now;
         }
         self.groups.next_check = now;

@@ -1,11 +1,10 @@
-//! Consumers in groups. They talk to the coordinators of `super::coordinators`.
+//! Runs the consumers of [`models::library::consumer`] under virtual time. They talk to the coordinators of `super::coordinators`.
 //!
 //! | module | job |
 //! |---|---|
 //! | `settings`, `properties` | the settings of consumers and coordinators |
 //! | `advance` | the work that is due, and the way of requests and responses |
-//! | `member` | the requests of a consumer to its coordinator |
-//! | `reading` | the positions of a consumer, its reads and its commits |
+//! | `host` | the connections and the application of a consumer |
 //! | `acked` | the offsets that coordinators have acknowledged |
 //! | `view` | the groups for tools and properties |
 //!
@@ -13,23 +12,22 @@
 
 mod acked;
 mod advance;
-mod member;
+mod host;
 mod properties;
-mod reading;
 mod settings;
 mod view;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 
 use checker::clients::GroupOffset;
-use models::coordinator::group::member::{Member, Settings};
-use models::coordinator::group::{Offsets, Response};
-use models::coordinator::{self, PartitionCounts, Partitions};
+use models::coordinator;
+use models::coordinator::group::Offsets;
+use models::library::consumer::{Consumer, Delivery, Purpose};
 use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Instant, Span};
 
 use super::Cluster;
-use super::coordinators::{Number, Sender, Tries};
+use super::coordinators::{Number, Sender};
 use super::driver::{Goal, Guide};
 use super::execute::NotModelled;
 use crate::tools::TopicPartition;
@@ -38,15 +36,10 @@ pub use crate::scenario::event::ConsumerChange;
 pub use settings::ConsumerSettings;
 
 use acked::Unconfirmed;
+use host::ConsumerHost;
 
 /// How long a consumer or a tool waits for a commit (`default.api.timeout.ms`).
 const COMMIT_TIMEOUT: Span = Span::from_s(60);
-
-/// The interval between two reads of a consumer (`fetch.max.wait.ms`), and between two tries to get its positions.
-const POLL: Span = Span::from_ms(500);
-
-/// Offsets by partition.
-type Positions = BTreeMap<TopicPartition, i64>;
 
 /// Returns a partition as requests to a coordinator name it.
 pub(super) fn requested(partition: &TopicPartition) -> coordinator::TopicPartition {
@@ -67,55 +60,24 @@ pub struct Received {
     pub value: String,
 }
 
-/// A consumer process.
+/// A consumer in its process.
 #[derive(Clone, Debug)]
-struct Consumer {
+struct Running {
+    consumer: Consumer,
+    process: Process,
+}
+
+#[derive(Clone, Debug)]
+struct Process {
     /// Unique among all consumers of the run.
     number: u32,
     settings: ConsumerSettings,
-    requests: Settings,
-    member: Member,
     /// The partition of `__consumer_offsets` with its group.
     home: Partition,
     /// The last coordinator that it has found.
     coordinator: Option<BrokerId>,
     is_paused: bool,
-    /// The number of records that its application still takes before it stops polling. `None` is unlimited.
-    records_left: Option<u32>,
-    last_poll: Instant,
-    /// The time of the last response of a coordinator about its membership.
-    last_contact: Instant,
-    /// The purposes of its requests without a response.
-    awaited: Vec<Purpose>,
-    /// The next offset to read of each of its partitions.
-    positions: Positions,
-    /// The offsets that it has committed or is committing.
-    committed: Positions,
-    last_commit: Instant,
-    next_commit: Instant,
-    next_heartbeat: Instant,
-    /// The earliest time of its next `OffsetFetch`.
-    next_fetch: Instant,
-    /// The number of partitions of each topic in its metadata.
-    metadata: PartitionCounts,
-    next_metadata: Instant,
-    /// Its partitions at the last call of its rebalance listener.
-    announced: Partitions,
-    /// The error that ends it.
-    failure: Option<String>,
     received: Vec<Received>,
-}
-
-/// The purpose of a consumer's request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Purpose {
-    /// The next step of its [`Member`].
-    Membership,
-    /// A heartbeat while its application does not poll.
-    Background,
-    Fetch,
-    Commit,
-    Leave,
 }
 
 /// The observations about a group over all its coordinators.
@@ -144,15 +106,13 @@ pub(super) struct Reading {
 pub(crate) struct Groups {
     groups: BTreeMap<String, Observed>,
     /// The consumers by a name that is unique among them.
-    consumers: BTreeMap<String, Consumer>,
+    consumers: BTreeMap<String, Running>,
     /// The errors that have ended consumers, by name.
     failures: BTreeMap<String, String>,
     /// The calls of rebalance listeners that were not taken yet, with the clients. `None` if they are not collected.
     callbacks: Option<Vec<(String, String)>>,
     /// The purpose of each request of a consumer that has no result.
     purposes: BTreeMap<Number, Purpose>,
-    /// The responses that each consumer has not read yet, by its number.
-    responses: BTreeMap<u32, VecDeque<(Purpose, Response)>>,
     unconfirmed: Vec<Unconfirmed>,
     /// The records that each group has read, by partition.
     readings: BTreeMap<String, BTreeMap<TopicPartition, Reading>>,
@@ -193,7 +153,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if self.groups.consumers.contains_key(name) {
             return Err(NotModelled(format!("the consumer {name} runs already")));
         }
-        let requests = self.member_settings(&settings)?;
+        let effective = self.effective_settings(&settings)?;
         if let Some(topic) = settings.topics.iter().find(|topic| !self.has_topic(topic)) {
             return Err(NotModelled(format!("there is no topic {topic}")));
         }
@@ -201,32 +161,20 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let now = self.timed.now();
         self.groups.started += 1;
         self.use_group(&settings.group);
-        let consumer = Consumer {
+        self.name_sender(Sender::Consumer(self.groups.started), &settings.client, &settings.group);
+        let process = Process {
             number: self.groups.started,
-            requests,
-            member: Member::default(),
             home: self.partition_of_group(&settings.group).expect("the topic was created"),
             coordinator: None,
             is_paused: false,
-            records_left: None,
-            last_poll: now,
-            last_contact: now,
-            awaited: Vec::new(),
-            positions: Positions::new(),
-            committed: Positions::new(),
-            last_commit: now,
-            next_commit: now,
-            next_heartbeat: now,
-            next_fetch: now,
-            metadata: PartitionCounts::new(),
-            next_metadata: now,
-            announced: Partitions::new(),
-            failure: None,
             received: Vec::new(),
             settings,
         };
+        let consumer = Consumer::new(effective, now);
         self.groups.failures.remove(name);
-        self.groups.consumers.insert(name.to_owned(), consumer);
+        self.groups
+            .consumers
+            .insert(name.to_owned(), Running { consumer, process });
         self.groups.next_check = now;
         Ok(())
     }
@@ -234,19 +182,21 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Changes the process of a consumer. Returns false if there is none with this name.
     pub fn change_consumer(&mut self, name: &str, change: ConsumerChange) -> bool {
         self.groups.next_check = self.timed.now();
-        let Some(mut consumer) = self.groups.consumers.remove(name) else {
+        let Some(mut one) = self.groups.consumers.remove(name) else {
             return self.groups.failures.contains_key(name);
         };
-        self.renew_offsets(&mut consumer);
+        if !one.process.is_paused {
+            one.consumer.renew_offsets(&mut one.process.host(self));
+        }
         match change {
-            ConsumerChange::Close => self.close(&mut consumer),
-            ConsumerChange::Kill => self.drop_unsent(&Sender::Consumer(consumer.number)),
+            ConsumerChange::Close => one.consumer.close(&mut one.process.host(self)),
+            ConsumerChange::Kill => self.drop_unsent(&Sender::Consumer(one.process.number)),
             ConsumerChange::Pause | ConsumerChange::Resume => {
-                consumer.is_paused = change == ConsumerChange::Pause;
-                if !consumer.is_paused {
-                    self.note_shared(&consumer);
+                one.process.is_paused = change == ConsumerChange::Pause;
+                if !one.process.is_paused {
+                    self.note_shared(&one);
                 }
-                self.groups.consumers.insert(name.to_owned(), consumer);
+                self.groups.consumers.insert(name.to_owned(), one);
             }
         }
         true
@@ -257,7 +207,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub fn limit_consumer(&mut self, name: &str, records: Option<u32>) -> bool {
         self.groups.next_check = self.timed.now();
         let consumer = self.groups.consumers.get_mut(name);
-        consumer.map(|consumer| consumer.records_left = records).is_some()
+        consumer.map(|one| one.consumer.records_left = records).is_some()
     }
 
     /// Returns the names of all consumers.
@@ -273,20 +223,23 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the group of a consumer.
     pub fn group_of(&self, consumer: &str) -> Option<&str> {
         let consumer = self.groups.consumers.get(consumer)?;
-        Some(&consumer.settings.group)
+        Some(&consumer.process.settings.group)
     }
 
     /// Returns the partitions that a consumer owns.
     pub fn partitions_of(&self, consumer: &str) -> BTreeSet<TopicPartition> {
         let consumer = self.groups.consumers.get(consumer).into_iter();
-        consumer.flat_map(|one| &one.member.owned).map(responded).collect()
+        consumer
+            .flat_map(|one| &one.consumer.member.owned)
+            .map(responded)
+            .collect()
     }
 
     /// Returns the records that the consumers have read since the last call, with the names of the consumers.
     pub fn received(&mut self) -> Vec<(String, Received)> {
         let all = self.groups.consumers.iter_mut();
         let received = all.flat_map(|(name, consumer)| {
-            let records = std::mem::take(&mut consumer.received);
+            let records = std::mem::take(&mut consumer.process.received);
             records.into_iter().map(|record| (name.clone(), record))
         });
         received.collect()
@@ -296,7 +249,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(crate) fn received_by(&mut self, name: &str) -> Vec<Received> {
         let consumer = self.groups.consumers.get_mut(name);
         consumer
-            .map(|one| std::mem::take(&mut one.received))
+            .map(|one| std::mem::take(&mut one.process.received))
             .unwrap_or_default()
     }
 
@@ -308,26 +261,26 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Lets all running consumers commit their positions, and waits for the responses. Returns false if a commit fails.
     pub fn commit_all(&mut self) -> bool {
-        self.commit_with(|cluster, _, consumer| cluster.commit_positions(consumer, cluster.synchronously()))
+        self.commit_with(|_, consumer, host| consumer.commit_positions(host, Delivery::Repeated))
     }
 
     /// Commits these offsets of a consumer, and waits for the response. Returns false if the commit fails.
     pub fn commit_offsets(&mut self, consumer: &str, offsets: Vec<(TopicPartition, i64)>) -> bool {
-        let commit = |cluster: &mut Self, name: &str, own: &mut Consumer| {
-            if name == consumer {
-                cluster.commit(own, offsets.iter().cloned().collect(), cluster.synchronously());
-            }
+        let offsets = || {
+            offsets
+                .iter()
+                .map(|(partition, offset)| (requested(partition), *offset))
         };
-        self.groups.consumers.contains_key(consumer) && self.commit_with(commit)
-    }
-
-    /// Returns the tries of a call that blocks, such as `commitSync`.
-    fn synchronously(&self) -> Tries {
-        Tries::Until(self.timed.now() + COMMIT_TIMEOUT)
+        self.groups.consumers.contains_key(consumer)
+            && self.commit_with(|name, own, host| {
+                if name == consumer {
+                    own.commit(host, offsets().collect(), Delivery::Repeated);
+                }
+            })
     }
 
     /// Lets each running consumer commit, and waits for the responses.
-    fn commit_with(&mut self, commit: impl Fn(&mut Self, &str, &mut Consumer)) -> bool {
+    fn commit_with(&mut self, commit: impl Fn(&str, &mut Consumer, &mut ConsumerHost<'_, 'c, G>)) -> bool {
         let end = self.timed.now() + COMMIT_TIMEOUT;
         self.groups.next_check = self.timed.now();
         self.advance_clients();
@@ -337,10 +290,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// Applies `work` to each consumer that is not suspended.
-    fn for_each_consumer(&mut self, mut work: impl FnMut(&mut Self, &str, &mut Consumer)) {
+    fn for_each_consumer(&mut self, mut work: impl FnMut(&str, &mut Consumer, &mut ConsumerHost<'_, 'c, G>)) {
         let mut consumers = std::mem::take(&mut self.groups.consumers);
-        for (name, consumer) in consumers.iter_mut().filter(|(_, consumer)| !consumer.is_paused) {
-            work(self, name, consumer);
+        for (name, one) in consumers.iter_mut().filter(|(_, one)| !one.process.is_paused) {
+            work(name, &mut one.consumer, &mut one.process.host(self));
         }
         self.groups.consumers = consumers;
     }

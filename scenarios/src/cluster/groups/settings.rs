@@ -1,7 +1,8 @@
 //! The settings of consumers and of the group coordinator, with the defaults of each release.
 
-use models::coordinator::group::member::{Settings, Strategy};
+use models::coordinator::group::member::{self, Strategy};
 use models::coordinator::group::{Client, Config, Expiry, Migration, Release};
+use models::library::consumer::{ResetPolicy, Settings};
 use sim_core::Span;
 
 use crate::cluster::Cluster;
@@ -82,8 +83,28 @@ impl ConsumerSettings {
 }
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Returns the settings for the requests of a consumer, unless the release lacks one of its features.
-    pub(super) fn member_settings(&self, settings: &ConsumerSettings) -> Result<Settings, NotModelled> {
+    /// Returns the settings of a consumer for its handlers, unless the release lacks one of its features.
+    pub(super) fn effective_settings(&self, settings: &ConsumerSettings) -> Result<Settings, NotModelled> {
+        let is_java = settings.library == Library::Java;
+        Ok(Settings {
+            member: self.member_settings(settings)?,
+            heartbeat: settings.times.heartbeat,
+            auto_commit: settings.auto_commit,
+            commits_records: settings.commits_records,
+            reset: match settings.reset_age {
+                _ if settings.requires_offset => ResetPolicy::Fail,
+                Some(age) => ResetPolicy::Age(age),
+                None if settings.from_beginning => ResetPolicy::Earliest,
+                None => ResetPolicy::Latest,
+            },
+            metadata_age: settings.metadata_age,
+            // KIP-447
+            require_stable: is_java && self.version() >= (2, 5) || settings.isolation == Isolation::ReadCommitted,
+            retention: self.group_config().retention,
+        })
+    }
+
+    fn member_settings(&self, settings: &ConsumerSettings) -> Result<member::Settings, NotModelled> {
         let assignors: Vec<Assignor> = [settings.assignor].iter().chain(&settings.fallbacks).copied().collect();
         let features = [
             (true, "a group with a coordinator", (0, 9)),
@@ -113,7 +134,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             version if version < (3, 0) => Span::from_s(10),
             _ => settings.times.session,
         };
-        Ok(Settings {
+        Ok(member::Settings {
             client: Client {
                 id: settings.client.clone(),
                 host: String::new(),

@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use checker::clients::GroupOffset;
 use models::coordinator::Partitions;
 use models::coordinator::group::{Membership, Offsets, Phase};
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::Span;
 
-use super::{Consumer, Reading, responded};
+use super::{Reading, Running, responded};
 use crate::cluster::Cluster;
 use crate::cluster::driver::{Goal, Guide};
+use crate::cluster::names::partition;
 use crate::command::tools::admin::Position;
 use crate::groups::Assignor;
 use crate::tools::TopicPartition;
@@ -80,7 +82,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns true if a member of a group reads a topic.
     pub(in crate::cluster) fn is_subscribed(&self, group: &str, topic: &str) -> bool {
-        let mut running = self.groups.consumers.values().map(|consumer| &consumer.settings);
+        let mut running = self.groups.consumers.values().map(|one| &one.process.settings);
         let members = self.group(group).map(|known| known.members).unwrap_or_default();
         let mut owned = members.iter().flat_map(|member| &member.partitions);
         running.any(|settings| settings.group == group && settings.topics.iter().any(|own| own == topic))
@@ -90,6 +92,34 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub fn all_groups(&self) -> Vec<GroupView> {
         let names = self.group_names().into_iter();
         names.filter_map(|name| self.group(&name)).collect()
+    }
+
+    /// Returns the leader of a partition, if it works.
+    pub(crate) fn leader_of(&self, name: &TopicPartition) -> Option<(BrokerId, Partition)> {
+        let place = partition(self.timed.world.config(), name)?;
+        Some((self.working_leader(place)?, place))
+    }
+
+    /// Notes where a group begins to read a partition, and a stored offset that is not the last acknowledged one.
+    pub(super) fn note_new_owner(&mut self, group: &str, partition: &TopicPartition, stored: Option<i64>, first: i64) {
+        let readings = self.groups.readings.entry(group.to_owned()).or_default();
+        let begun = || Reading {
+            first,
+            ..Reading::default()
+        };
+        readings.entry(partition.clone()).or_insert_with(begun);
+        let acked = self.acked_offsets(group).get(partition).copied();
+        // A suspended consumer may read a response from before the last commit.
+        let is_outdated = || acked == self.committed(group).get(partition).copied();
+        if acked.is_some() && acked != stored && !is_outdated() && !self.has_unconfirmed(group) {
+            let misplaced = self.groups.misplaced.entry(group.to_owned()).or_default();
+            misplaced.push(GroupOffset {
+                partition: partition.to_string(),
+                acked,
+                committed: stored,
+                end: stored.unwrap_or_default(),
+            });
+        }
     }
 
     /// Returns the leader epoch of the last record before this offset.
@@ -123,9 +153,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             .into_iter()
             .flat_map(|(_, _, partitions)| partitions);
         let owned: BTreeSet<TopicPartition> = owned.map(responded).collect();
-        let consumers = || self.groups.consumers.values().filter(|one| one.settings.group == name);
+        let consumers = || {
+            self.groups
+                .consumers
+                .values()
+                .filter(|one| one.process.settings.group == name)
+        };
         let partitions = membership.topics().into_iter().flatten().flat_map(|topic| {
-            let known = consumers().filter_map(|one| one.metadata.get(topic).copied());
+            let known = consumers().filter_map(|one| one.consumer.metadata.get(topic).copied());
             let count = known.fold(self.partition_count(topic), u32::min);
             (0..count).map(move |number| TopicPartition::new(topic, number))
         });
@@ -135,8 +170,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Notes the partitions of a resumed consumer that the coordinator has given to another member. The consumer processes them until
     /// its next request.
-    pub(super) fn note_shared(&mut self, consumer: &Consumer) {
-        let group = &consumer.settings.group;
+    pub(super) fn note_shared(&mut self, Running { consumer, process }: &Running) {
+        let group = &process.settings.group;
         let members = self.current_group(group).map(|own| own.membership.members());
         let mut shared = Vec::new();
         for (_, other, partitions) in members
@@ -146,11 +181,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         {
             let both = partitions
                 .iter()
-                .filter(|partition| consumer.positions.contains_key(&responded(partition)));
+                .filter(|partition| consumer.offsets().any(|(own, _)| own == *partition));
             shared.extend(both.map(|partition| {
                 (
                     partition.to_string(),
-                    [consumer.settings.client.clone(), other.id.clone()],
+                    [process.settings.client.clone(), other.id.clone()],
                 )
             }));
         }

@@ -1,5 +1,6 @@
 //! Guides a cluster with the random choices of a seed, checks its properties, and keeps a journal of its run.
 
+mod backoff;
 mod changes;
 mod effects;
 mod growth;
@@ -19,13 +20,13 @@ use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Chooser, Instant, Offer, Purpose, Seeded, Shared, Span, Stream, Timed};
 
-use super::Cluster;
 use super::TRANSACTION_STATE;
 use super::build::{Built, NEVER};
-use super::driver::{Goal, Guide};
+use super::driver::{Goal, Guide, Moment};
 use super::execute::NotModelled;
 use super::film::Recorder;
 use super::operator::GROUP_OFFSETS;
+use super::{Cluster, Exchange};
 use crate::cluster::action_text::what;
 use crate::scenario::event::Event;
 use crate::scenario::room::Room;
@@ -33,6 +34,7 @@ use crate::scenario::schema::Scenario;
 use crate::tools::ToolOutput;
 use crate::tools::configs::Given;
 use crate::tools::groups::GroupView;
+use backoff::Backoff;
 use changes::{Changes, failed_writes};
 use sessions::SessionOrder;
 
@@ -162,6 +164,13 @@ pub(crate) struct Bounds {
     pub(crate) power_loss: PowerLoss,
 }
 
+/// The work of clients and coordinators between the steps.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Followed {
+    pub(crate) exchanges: Vec<Exchange>,
+    pub(crate) lines: Vec<(Moment, String)>,
+}
+
 /// The caller that observes each step, if there is one. A copy of a journal has none.
 struct Observer<'w>(Option<&'w mut dyn FnMut(&Watched)>);
 
@@ -202,8 +211,11 @@ pub struct Journal<'c, 'w> {
     pub(crate) ended: Option<Ended>,
     /// The film of the run, if a caller has asked for it.
     pub(crate) recorder: Option<Box<Recorder>>,
+    /// `None` unless a caller has asked for it.
+    pub(crate) followed: Option<Followed>,
     choices: Choices,
     sessions: SessionOrder,
+    backoff: Backoff,
     changes: Changes,
     watch: Watch,
     steps_end: usize,
@@ -261,11 +273,13 @@ impl<'c, 'w> Journal<'c, 'w> {
             told: Told::default(),
             ended: None,
             recorder: None,
+            followed: None,
             choices: Choices {
                 stream: Stream::new(seed, Purpose::Choices),
                 power_loss: bounds.power_loss,
             },
             sessions: SessionOrder::new(seed),
+            backoff: Backoff::default(),
             changes: Changes::of(&timed.world, hidden_topics(&built, &scenario)),
             watch: built.watch(&timed.world),
             steps_end: bounds.steps,
@@ -302,6 +316,14 @@ impl<'c, 'w> Journal<'c, 'w> {
                 }
             }
             _ => self.faults.push((time, text)),
+        }
+    }
+
+    /// Keeps a line about something that is no step, if a caller follows the clients.
+    fn follow(&mut self, now: Instant, text: &str) {
+        let (step, time) = self.moment(now);
+        if let Some(followed) = &mut self.followed {
+            followed.lines.push((Moment { step, time }, text.to_owned()));
         }
     }
 
@@ -360,8 +382,12 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
 
     fn advance(&mut self, timed: &mut Timed<'c, Kafka>, limit: Instant) -> Option<Action<Kafka>> {
         self.before = self.watching.0.is_some().then(|| timed.world.clone());
-        let sessions = &mut self.sessions;
-        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| sessions.put_off(timed, action);
+        let (sessions, backoff) = (&mut self.sessions, &mut self.backoff);
+        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| {
+            sessions
+                .put_off(timed, action)
+                .or_else(|| backoff.put_off(timed, action))
+        };
         clock::advance(timed, limit, &mut self.choices, &mut put_off)
     }
 
@@ -426,7 +452,17 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
     }
 
     fn noted(&mut self, now: Instant, text: String) {
+        self.follow(now, &text);
         self.add_line(now, About::Cluster, text);
+    }
+
+    fn announced(&mut self, now: Instant, text: String) {
+        self.add_line(now, About::Cluster, text);
+    }
+
+    fn exchanges(&mut self, now: Instant) -> Option<(&mut Vec<Exchange>, Moment)> {
+        let (step, time) = self.moment(now);
+        Some((&mut self.followed.as_mut()?.exchanges, Moment { step, time }))
     }
 
     fn named(&mut self, record: RecordId, text: &str) {
@@ -446,6 +482,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
 
     /// Adds a line with an event that needs no action.
     pub(crate) fn add_event_line(&mut self, text: String) {
+        self.guide.follow(self.timed.now(), &text);
         self.guide
             .add_line(self.timed.now(), About::Act(self.guide.event), text);
     }

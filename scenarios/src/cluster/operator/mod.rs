@@ -26,6 +26,8 @@ use crate::ids::{NodeId, TopicPartition};
 use crate::tools::topics::{AdminCall, Failure, Timeout, Waited, failed};
 use crate::tools::{Edition, ToolOutput};
 
+pub(super) use quorum::QuorumFetches;
+
 pub(crate) use configs::{FLUSH, check as check_settings};
 pub(crate) use records::GROUP_OFFSETS;
 pub(crate) use topics::Undone;

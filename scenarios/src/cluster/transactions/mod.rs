@@ -1,18 +1,19 @@
-//! Transactional producers. They talk to the coordinators of `super::coordinators`.
+//! Runs the producers of [`models::library::transactional`] under virtual time. They talk to the coordinators of `super::coordinators`.
 //!
 //! | module | job |
 //! |---|---|
 //! | `command` | `.transaction` |
-//! | `producer` | the calls of a transactional producer |
+//! | `host` | the calls of a producer, and its connections |
 //! | `view` | the transactions for consumers and tools |
 
 mod command;
-mod producer;
+mod host;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::coordinator::Outcome;
+use models::library::transactional::Transactional;
 use models::terms::ids::{Node, Partition, RecordId};
 use sim_core::{Instant, Span};
 
@@ -21,8 +22,8 @@ use super::coordinators::{Call, Place, Reply, Sender, TRANSACTION_STATE, TRANSAC
 use super::driver::Guide;
 
 pub(super) use command::problem;
+use host::Process;
 pub(crate) use models::coordinator::txn::Producer;
-use producer::Client;
 
 /// How long a producer waits for the coordinator (`max.block.ms`).
 pub(crate) const TIMEOUT: Span = Span::from_s(60);
@@ -54,7 +55,7 @@ pub(crate) struct Written {
 /// All transactions of a cluster.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Transactions {
-    clients: BTreeMap<String, Client>,
+    clients: BTreeMap<String, (Transactional, Process)>,
     /// The transactional ids that clients have used, each with whether it has had a coordinator.
     ids: BTreeMap<String, bool>,
     /// All records that clients have written.

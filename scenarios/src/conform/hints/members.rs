@@ -33,14 +33,15 @@ pub(super) fn ranks(blocks: &[Block]) -> Ranks {
     ranked.collect()
 }
 
-/// Returns the members in the next table with the partitions of this member, in the order of their first partitions.
+/// Returns the members in the next table with the partitions of this member, in the order of their first partitions. Idle
+/// members come last.
 fn next_table(blocks: &[Block], member: &str) -> Vec<String> {
-    let mut table: Vec<(PartitionIndex, String)> = Vec::new();
+    let mut table: Vec<((bool, Option<PartitionIndex>), String)> = Vec::new();
     for block in blocks {
         match &block.content {
             Content::Disk(Disk::Assignment { member, partitions, .. }) => {
                 let first = partitions.iter().map(|partition| partition.partition).min();
-                table.extend(first.map(|first| (first, member.clone())));
+                table.push(((first.is_none(), first), member.clone()));
             }
             _ if table.iter().any(|(_, known)| known == member) => break,
             _ => table.clear(),

@@ -97,7 +97,7 @@ pub enum Client {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         stops: Option<MemberStop>,
     },
-    /// A producer that numbers its batches and retries them without a limit, in a world without a script.
+    /// A producer that numbers its batches and retries them without a limit.
     Idempotent {
         /// Name of the client, unique in the scenario.
         id: String,
@@ -230,10 +230,12 @@ impl Client {
 
     /// Returns true if the client exists only in a world without a script and without a clock.
     pub fn needs_slots(&self) -> bool {
-        matches!(
-            self,
-            Client::Member { .. } | Client::Idempotent { .. } | Client::Transactional { .. }
-        )
+        matches!(self, Client::Member { .. } | Client::Transactional { .. })
+    }
+
+    /// Returns true if the client has several requests in flight, in a search and in a play.
+    pub fn is_pipelined(&self) -> bool {
+        matches!(self, Client::Idempotent { .. })
     }
 }
 
