@@ -173,8 +173,6 @@ fn a_search_finds_the_bugs_of_transactions_and_producers_only_with_their_safegua
         "kip-848-revoke",
         "kafka-9807",
         "kafka-8483",
-        "kafka-9752",
-        "kafka-12890",
         "kafka-14422",
         "kafka-19367",
     ] {

@@ -153,7 +153,7 @@ impl<'c> Rerun<'c> {
     }
 
     fn row(mut self, tale: &Tale<'_>, explanation: &Explanation, change: TraceChange) -> Counterfactual {
-        let came = self.play(tale.decisions(), &change);
+        let came = self.play(tale, &change);
         match came {
             Came::ToEnd(Ending::Rest) => self.found = self.court.at_rest(&self.world),
             Came::ToEnd(Ending::Circle | Ending::Open) => self.found = self.court.for_good(&self.world),
@@ -178,9 +178,9 @@ impl<'c> Rerun<'c> {
 
     /// Replays all decisions with the change, then runs the world to its end, unless the last decision closes a cycle.
     /// Stops at the first failure.
-    fn play(&mut self, decisions: &[Decision<Kafka>], change: &TraceChange) -> Came {
+    fn play(&mut self, tale: &Tale<'_>, change: &TraceChange) -> Came {
         let mut passed = Vec::new();
-        for (at, decision) in decisions.iter().enumerate() {
+        for (at, decision) in tale.decisions().iter().enumerate() {
             let number = at + 1;
             if *change == TraceChange::ArrivesBefore(number) {
                 let came = self.let_alone(Order::UnderFaults);
@@ -211,7 +211,8 @@ impl<'c> Rerun<'c> {
             }
         }
         // The trace ends in a cycle that can repeat forever. Liveness is judged there as in a quiescent world.
-        if self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) {
+        // A cycle that only the change has made may be unfair, such as one retry of a request.
+        if self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) && ends_in_a_cycle(tale) {
             return Came::ToEnd(Ending::Rest);
         }
         self.let_alone(Order::Canonical)
@@ -258,6 +259,14 @@ impl<'c> Rerun<'c> {
         self.found = self.court.after(&self.world, &self.scratch);
         self.found.is_some()
     }
+}
+
+fn ends_in_a_cycle(tale: &Tale<'_>) -> bool {
+    let steps = tale.decisions().len();
+    let last = tale.world_after(steps).fingerprint();
+    (0..steps)
+        .rev()
+        .any(|after| tale.world_after(after).fingerprint() == last)
 }
 
 fn is_promised(world: &World<'_>, loss: &Loss) -> bool {
