@@ -48,6 +48,8 @@ pub fn on_heartbeat(
             at.leave_all(cx, &mut batch, id, Leaving::Fenced);
             at.set_state(&mut batch, id, BrokerState::Fenced);
         }
+        // Without ELR it can be the last member of an ISR, and this change can elect a leader uncleanly.
+        (BrokerState::Fenced, Standing::ShutDownNow) => at.leave_all(cx, &mut batch, id, Leaving::Fenced),
         (BrokerState::Fenced | BrokerState::Unfenced, _) => {}
         (BrokerState::ShuttingDown | BrokerState::Controlling, _) => {}
     }
