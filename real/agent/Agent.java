@@ -72,6 +72,9 @@ public final class Agent {
                 case "send": return send(request);
                 case "results": return results(request);
                 case "consume": return consume(request);
+                case "transact": return Map.of("result", Applications.transact(request));
+                case "member": return Map.of("result", Applications.member(request));
+                case "observe": return Map.of("result", Applications.observe(request));
                 default: throw new IllegalArgumentException("unknown request");
             }
         } catch (Throwable why) {
@@ -109,7 +112,7 @@ public final class Agent {
         }
     }
 
-    private static List<String> texts(JsonNode list) {
+    static List<String> texts(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(item -> texts.add(item.textValue()));
         return texts;
@@ -135,7 +138,7 @@ public final class Agent {
         return Map.of("status", code, "stdout", OUT.take(), "stderr", ERR.take());
     }
 
-    private static Properties properties(JsonNode request) {
+    static Properties properties(JsonNode request) {
         Properties properties = new Properties();
         request.get("properties").forEach(pair -> properties.put(pair.get(0).asText(), pair.get(1).asText()));
         return properties;

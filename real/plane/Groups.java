@@ -120,7 +120,9 @@ public final class Groups implements UnaryOperator<JsonNode> {
             data.protocols().add(new JoinGroupRequestData.JoinGroupRequestProtocol().setName(protocol.get("name").asText())
                 .setMetadata(Utils.toArray(ConsumerProtocol.serializeSubscription(subscription))));
         }
-        Draws.next = UUID.fromString(join.get("uuid").asText());
+        if (data.memberId().isEmpty()) {
+            Draws.next = UUID.fromString(join.get("uuid").asText());
+        }
         var response = new CompletableFuture<JoinGroupResponseData>();
         write("classicGroupJoin", ApiKeys.JOIN_GROUP, join.get("version").asInt(), join.at("/client/id").asText(), data, response);
         return response.thenApply(joined -> switch (Errors.forCode(joined.errorCode())) {

@@ -71,6 +71,14 @@ pub struct Explore {
     /// Takes a version or the folder of a release, and needs a JDK. Checks no properties. Without a scenario, it draws clusters, histories of groups, and subscriptions.
     #[arg(long, value_name = "KAFKA", conflicts_with_all = ["save", "shard", "property", "expect", "jobs"])]
     pub control_plane: Option<String>,
+    /// Compare each different decision in all states, instead of random runs.
+    ///
+    /// Without a scenario, it searches six small clusters, and the histories of a group with two members.
+    #[arg(long, requires = "control_plane", conflicts_with_all = ["seed", "runs", "sampler"])]
+    pub exhaustive: bool,
+    /// Steps in the histories of a group, from 1 to 20 (default: 3).
+    #[arg(long, value_name = "N", requires = "exhaustive", conflicts_with = "scenario", value_parser = clap::value_parser!(u8).range(1..=20))]
+    pub steps: Option<u8>,
 }
 
 /// `sim merge`

@@ -21,11 +21,11 @@ const PRODUCER: [(&str, &str); 5] = [
 /// The time for which a consumer of a recording waits for a leader, and for its records.
 const READ: Duration = Duration::from_secs(10);
 
-/// Returns why an action of a client cannot run on a real cluster.
+/// Returns why a recording cannot have an action of a client. Only a plan observes the members of groups.
 pub(crate) fn unsupported(action: &ClientCommand) -> Option<&'static str> {
     match action {
         ClientCommand::Produce(_) | ClientCommand::Consume(..) => None,
-        ClientCommand::Begin(_) | ClientCommand::Transact(..) => Some("transactional producers are not run"),
+        ClientCommand::Begin(_) | ClientCommand::Transact(..) => super::applications::request(action).err(),
         _ => Some("members of consumer groups are not run in the background"),
     }
 }
@@ -49,7 +49,7 @@ impl Cluster {
                 results.collect::<Result<_, _>>()?
             }
             ClientCommand::Consume(partition, isolation) => texts(&self.consume(partition, *isolation, READ)?),
-            other => return Err(Error::new(unsupported(other).unwrap_or_default())),
+            other => vec![self.application(other)?],
         }))
     }
 
@@ -137,14 +137,14 @@ impl Cluster {
     }
 
     /// Returns the addresses of the brokers that are awake, or else of all.
-    fn bootstrap(&self) -> String {
+    pub(super) fn bootstrap(&self) -> String {
         let awake = self.awake();
         let brokers = if awake.is_empty() { &self.head().brokers } else { &awake };
         list(brokers.iter().map(|id| self.layout.relayed(Listener::Broker(*id))))
     }
 
     /// Returns the response to a request that ends by itself within `time`.
-    fn answer(&mut self, request: &Value, time: Duration) -> Result<Value, Error> {
+    pub(super) fn answer(&mut self, request: &Value, time: Duration) -> Result<Value, Error> {
         let response = self.ask(request, time.saturating_add(self.patience.limit))?;
         response.ok_or_else(|| Error::new("a Java client has exceeded its own timeout"))
     }
@@ -193,15 +193,15 @@ fn line(produce: &Produce, value: Option<&str>) -> String {
     words.extend(others.map(|(key, value)| format!("{key}={value}")));
     words.push(produce.target());
     words.extend(produce.key.iter().map(|key| format!("key={key}")));
-    let quoted = |value| {
-        format!(
-            "'{}'",
-            shorten(value)
-                .replace('\\', "\\\\")
-                .replace('\'', "\\'")
-                .replace('\n', "\\n")
-        )
-    };
     words.push(value.map_or_else(|| "(null)".to_owned(), quoted));
     words.join(" ")
+}
+
+/// Returns the value of a record as a recording has it.
+pub(super) fn quoted(value: &str) -> String {
+    let escaped = shorten(value)
+        .replace('\\', "\\\\")
+        .replace('\'', "\\'")
+        .replace('\n', "\\n");
+    format!("'{escaped}'")
 }

@@ -7,8 +7,9 @@ use std::process::{Child, Command, Stdio};
 use crate::kafka::{finish, jdk};
 use crate::{Error, Kafka};
 
-const SOURCES: [(&str, &str); 2] = [
+const SOURCES: [(&str, &str); 3] = [
     ("Agent.java", include_str!("../../agent/Agent.java")),
+    ("Applications.java", include_str!("../../agent/Applications.java")),
     ("Node.java", include_str!("../../agent/Node.java")),
 ];
 /// The settings of Log4j 1, which Kafka uses up to 3.9, and of Log4j 2.

@@ -4,13 +4,14 @@
 //! |---|---|
 //! | `layout`, `jvm` | the ports, files and processes of the nodes |
 //! | `processes` | starts, stops and pauses nodes, and cuts links |
-//! | `agent`, `tools`, `clients` | Kafka's tools and clients in one resident JVM |
+//! | `agent`, `tools`, `clients`, `applications` | Kafka's tools and clients in one resident JVM |
 //! | [`relay`], `sniff` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
 //! | `watch`, `transcript` | observations in the format of recordings |
 
 mod agent;
+mod applications;
 mod clients;
 mod disk;
 mod files;
@@ -35,6 +36,7 @@ use scenarios::tools::ToolOutput;
 use serde_json::Value;
 
 use self::agent::Agent;
+pub use self::applications::Observable;
 pub(crate) use self::clients::unsupported as unsupported_client;
 use self::jvm::Jvm;
 pub use self::jvm::Runtime;

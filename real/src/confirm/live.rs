@@ -57,6 +57,8 @@ pub struct Live {
     cluster: Cluster,
     controller: NodeId,
     writes: Vec<Write>,
+    /// The output of the last command of a client.
+    result: Vec<String>,
     /// The brokers that fetch metadata freely.
     open: BTreeSet<NodeId>,
     /// The brokers that no act keeps from sending heartbeats.
@@ -90,6 +92,7 @@ impl Live {
             cluster,
             controller,
             writes: Vec::new(),
+            result: Vec::new(),
             open: BTreeSet::new(),
             serving: plan.brokers.iter().copied().collect(),
         })
@@ -129,6 +132,9 @@ impl Live {
             self.serving.retain(|id| !processes.contains(&Process::Node(*id)));
         }
         let output = self.cluster.execute(command)?;
+        if matches!(command, Command::Client(_)) {
+            self.result.clone_from(&output.stdout);
+        }
         match output.stderr.first().or(output.stdout.first()) {
             why if output.exit_code != 0 => {
                 let why = why.map_or("it timed out", String::as_str);
@@ -348,6 +354,7 @@ impl Stage for Live {
             Act::Await(Subject::Broker(id), expected) if expected.starts_with(state::UNFENCED) => {
                 self.serving.insert(*id);
             }
+            Act::Await(Subject::Of(subject), state) => self.cluster.transcript.add(format!("# {subject}: {state}")),
             Act::Await(..) => {}
             Act::Run(command) => self.run(command)?,
             Act::Order(order) => self.order(order)?,
@@ -435,6 +442,9 @@ impl Stage for Live {
                 [Some(used), Some(named)] => Some(format!("in {used}, assigned to {named}")),
                 _ => None,
             },
+            Subject::Result if self.result.is_empty() => Some("nothing".to_owned()),
+            Subject::Result => Some(self.result.join(" ")),
+            Subject::Of(subject) => Some(self.cluster.observe(subject)),
         };
         found.unwrap_or_else(|| state::ABSENT.to_owned())
     }

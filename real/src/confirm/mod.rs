@@ -23,14 +23,22 @@ macro_rules! findings {
     ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!("../../findings/", $name, $kind)))),*] };
 }
 
-/// The defects of `docs/findings.md`, each with the text of its trace or plan.
-pub const FINDINGS: [(&str, &str); 6] = findings![
+/// The findings of `docs/findings.md`, each with the text of its trace or plan.
+pub const FINDINGS: [(&str, &str); 14] = findings![
     "moved-elr" ".trace.ron",
     "min-isr" ".trace.ron",
     "missed-deposition" ".trace.ron",
     "recreated-topic" ".trace.ron",
     "replaced-target" ".trace.ron",
     "moved-directory" ".plan.ron",
+    "half-commit" ".plan.ron",
+    "skipped-marker" ".plan.ron",
+    "empty-subscription" ".plan.ron",
+    "early-upgrade" ".plan.ron",
+    "downgrade-timer" ".plan.ron",
+    "replaced-member" ".plan.ron",
+    "aborted-commit" ".plan.ron",
+    "late-commit" ".plan.ron",
 ];
 
 /// A step that was not forced.
@@ -168,8 +176,14 @@ fn failure(
 /// Describes the conditions of the last step.
 fn last_state(plan: &Plan) -> String {
     let acts = plan.steps.last().into_iter().flat_map(|step| &step.acts);
+    let mut command = None;
     let conditions = acts.filter_map(|act| match act {
+        Act::Await(Subject::Result, state) => Some(format!("`{}`: {state}", command.as_ref()?)),
         Act::Await(subject, state) => Some(format!("{subject}: {state}")),
+        Act::Run(run) => {
+            command = Some(run);
+            None
+        }
         _ => None,
     });
     conditions.collect::<Vec<_>>().join("; ")

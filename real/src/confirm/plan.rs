@@ -7,6 +7,7 @@ use scenarios::recording::{NodeId, TopicPartition};
 use serde::{Deserialize, Serialize};
 
 use crate::Error;
+use crate::cluster::Observable;
 use crate::cluster::relay::{Admission, Reply};
 
 const BROKERS_MAX: usize = 12;
@@ -123,6 +124,9 @@ pub enum Subject {
     Response(String),
     /// The log directory of a replica, and the one that the metadata names: `in data, assigned to data2`.
     Directory(NodeId, #[serde(with = "text")] TopicPartition),
+    /// Of the last command of a client: `ok`, an error, or records such as `0:a 2:b`. A consumer without records has `nothing`.
+    Result,
+    Of(Observable),
 }
 
 /// The observation after the last step that confirms the claim.
@@ -253,6 +257,8 @@ impl fmt::Display for Subject {
             }
             Self::Response(value) => write!(f, "the response to {value}"),
             Self::Directory(id, partition) => write!(f, "the directory of {partition} on broker {id}"),
+            Self::Result => f.write_str("the result"),
+            Self::Of(observable) => observable.fmt(f),
         }
     }
 }

@@ -39,8 +39,8 @@ struct Response {
 
 /// The runs of one cluster.
 pub struct Runs<'c> {
-    config: &'c Config,
-    initial: Vec<Value>,
+    pub(super) config: &'c Config,
+    pub(super) initial: Vec<Value>,
 }
 
 impl<'c> Runs<'c> {
@@ -63,7 +63,15 @@ impl<'c> Runs<'c> {
     /// # Errors
     /// If the plane does not respond.
     pub fn compare(&self, plane: &mut dyn Plane, run: &[Decision<Kafka>]) -> Result<Compared, Error> {
-        Ok(self.replay(plane, run)?.1)
+        Ok(self.replay(plane, run, 0)?.1)
+    }
+
+    /// Compares the last step of a run.
+    ///
+    /// # Errors
+    /// If the plane does not respond.
+    pub fn compare_last(&self, plane: &mut dyn Plane, run: &[Decision<Kafka>]) -> Result<Compared, Error> {
+        Ok(self.replay(plane, run, run.len())?.1)
     }
 
     /// Returns a shorter run that ends with a difference of the same kind.
@@ -76,14 +84,15 @@ impl<'c> Runs<'c> {
         run: &[Decision<Kafka>],
         found: &(usize, Difference),
     ) -> Result<(Vec<Decision<Kafka>>, Difference), Error> {
-        shrink(run, found, |shorter| self.replay(plane, shorter))
+        shrink(run, found, |shorter| self.replay(plane, shorter, 0))
     }
 
-    /// Skips the steps that are not possible, and returns the others.
+    /// Skips the steps that are not possible, and returns the others. Compares from step number `first` on.
     fn replay(
         &self,
         plane: &mut dyn Plane,
         run: &[Decision<Kafka>],
+        first: usize,
     ) -> Result<(Vec<Decision<Kafka>>, Compared), Error> {
         let mut world = World::new(self.config);
         world.set_values(self.initial.clone());
@@ -96,7 +105,9 @@ impl<'c> Runs<'c> {
             let input = input.map(|(_, input)| (input, controller(&world).clone()));
             world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
             performed.push(Decision::performed(&decision.action, &scratch));
-            let Some((input, before)) = &input else { continue };
+            let Some((input, before)) = input.as_ref().filter(|_| performed.len() >= first) else {
+                continue;
+            };
             let step = Step {
                 config: self.config,
                 before,
@@ -114,7 +125,7 @@ impl<'c> Runs<'c> {
     }
 }
 
-fn controller<'w>(world: &'w World<'_>) -> &'w Controller {
+pub(super) fn controller<'w>(world: &'w World<'_>) -> &'w Controller {
     match world.get(Slot::Controller) {
         Value::Controller(controller) => controller,
         other => unreachable!("the slot of the controller holds {other:?}"),

@@ -70,12 +70,12 @@ impl Histories {
             let fields = differing(&model, &kafka.into_iter().map(named).collect());
             compared.decisions += 1;
             if let Some(first) = fields.first() {
+                let contrast = contrast(&first.model, &first.kafka);
                 let difference = Difference {
                     part: Part::Groups,
-                    kind: match host.defect() {
-                        Some(defect) => defect.to_owned(),
-                        None => format!("{}: {}", step.kind(), contrast(&first.model, &first.kafka)),
-                    },
+                    kind: host
+                        .reason(&contrast)
+                        .map_or_else(|| format!("{}: {contrast}", step.kind()), str::to_owned),
                     before,
                     request: format!("{}. {step}", at + 1),
                     fields,
@@ -87,6 +87,21 @@ impl Histories {
             before.extend(model.iter().map(|(name, text)| format!("     {name}: {text}")));
         }
         Ok(compared)
+    }
+
+    /// Compares the last step of a history. A history with an earlier difference has no decision.
+    ///
+    /// # Errors
+    /// If the plane does not respond.
+    pub fn compare_last(&self, plane: &mut dyn Plane, steps: &[Step]) -> Result<Compared, Error> {
+        let compared = self.compare(plane, steps)?;
+        Ok(match compared.decisions == steps.len() as u64 {
+            true => Compared {
+                decisions: 1,
+                ..compared
+            },
+            false => Compared::default(),
+        })
     }
 
     /// Returns a difference of the same kind with a shorter history.

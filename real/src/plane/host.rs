@@ -1,6 +1,7 @@
 //! Plays the history of a group on the model's coordinator, and notes where a known defect of Kafka begins to act.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::hash::Hash;
 
 use models::coordinator::RequestId;
 use models::coordinator::group::{
@@ -15,6 +16,8 @@ pub(super) const TOPICS: [(&str, u32); 2] = [("a", 3), ("b", 2)];
 /// The kinds of the differences that follow a defect. `real/plane/known.txt` has their causes.
 const DOWNGRADE: &str = "a timer from before a downgrade";
 const REPLACED: &str = "the SyncGroup of a replaced member";
+const DELAY: &str = "an initial delay that has ended early";
+const LEADER: &str = "the leader after a downgrade";
 const DROPPED: &str = "a refused JoinGroup to an empty consumer group";
 
 /// An event in the history of a group.
@@ -39,8 +42,12 @@ pub(super) struct Host<'c> {
     /// The members of a classic group that have sent the `SyncGroup` of this generation.
     synced: BTreeSet<String>,
     defect: Option<&'static str>,
+    /// Whether a downgrade has chosen among several members. Kafka follows the order of a hash map.
+    has_drawn_leader: bool,
     now: Instant,
-    steps: u64,
+    steps: usize,
+    /// The step of each request without a response, by its id. Ids are used again, so that equal states compare equal.
+    open: BTreeMap<u64, usize>,
     responses: Vec<(usize, Response)>,
 }
 
@@ -54,15 +61,43 @@ impl<'c> Host<'c> {
             stale: Vec::new(),
             synced: BTreeSet::new(),
             defect: None,
+            has_drawn_leader: false,
             now: Instant::ZERO,
             steps: 0,
+            open: BTreeMap::new(),
             responses: Vec::new(),
         }
     }
 
-    /// Returns the defect because of which Kafka's group now has another state.
-    pub(super) fn defect(&self) -> Option<&'static str> {
+    /// Returns the known reason for which Kafka's group now has another state. `contrast` names the part of a response that differs.
+    pub(super) fn reason(&self, contrast: &str) -> Option<&'static str> {
         self.defect
+            .or((self.has_drawn_leader && contrast == "leader").then_some(LEADER))
+    }
+
+    /// Returns the time until the next timer.
+    pub(super) fn next_timeout(&self) -> Option<Span> {
+        let next = self.timers.iter().chain(&self.stale).map(|(_, time)| *time).min()?;
+        Some(next.saturating_since(self.now))
+    }
+
+    /// Returns all that later responses depend on.
+    pub(super) fn state(&self) -> impl Hash {
+        let left = |timers: &[(Timer, Instant)]| -> BTreeSet<(Timer, u64)> {
+            timers
+                .iter()
+                .map(|(timer, time)| (timer.clone(), time.as_us() - self.now.as_us()))
+                .collect()
+        };
+        let stored = self.log.iter().rfind(|entry| matches!(entry, Entry::Group(_)));
+        (
+            &self.group,
+            stored,
+            left(&self.timers),
+            left(&self.stale),
+            &self.synced,
+            self.defect,
+        )
     }
 
     /// Returns the responses that a step causes, each with the step of its request.
@@ -70,7 +105,11 @@ impl<'c> Host<'c> {
         match step {
             Step::Request(request) => {
                 self.watch(request);
-                self.handle(Input::Request(RequestId(self.steps), (**request).clone()));
+                let id = (0..)
+                    .find(|id| !self.open.contains_key(id))
+                    .expect("few requests are open");
+                self.open.insert(id, self.steps);
+                self.handle(Input::Request(RequestId(id), (**request).clone()));
             }
             Step::Wait(span) => self.wait(self.now + *span),
             Step::Failover => {
@@ -89,7 +128,8 @@ impl<'c> Host<'c> {
     fn context(&self) -> Context<'c> {
         Context {
             config: self.config,
-            now: self.now,
+            // No offset expires.
+            now: Instant::ZERO,
             partition_count: &partition_count,
         }
     }
@@ -107,7 +147,10 @@ impl<'c> Host<'c> {
             } else if let Some((time, at)) = next {
                 self.now = time;
                 let (timer, _) = self.timers.remove(at);
+                let delays = |host: &Self| host.timers.iter().any(|(timer, _)| *timer == Timer::InitialDelay);
+                let may_end_delay = delays(self) && matches!(timer, Timer::Session(_));
                 self.handle(Input::Fired(timer));
+                self.defect = self.defect.or((may_end_delay && !delays(self)).then_some(DELAY));
             } else {
                 self.now = end;
                 return;
@@ -156,6 +199,7 @@ impl<'c> Host<'c> {
             self.group.membership.phase(),
         );
         if was_consumer && is_classic {
+            self.has_drawn_leader |= self.group.membership.members().len() > 1;
             let of_members =
                 |(timer, _): &&(Timer, Instant)| matches!(timer, Timer::MemberJoin(_) | Timer::MemberSync(_));
             self.stale.extend(self.timers.iter().filter(of_members).cloned());
@@ -179,7 +223,9 @@ impl<'c> Host<'c> {
         let mut effects = VecDeque::from(effects);
         while let Some(effect) = effects.pop_front() {
             match effect {
-                Effect::Respond(id, response) => self.responses.push((id.0 as usize, response)),
+                Effect::Respond(id, response) => self
+                    .responses
+                    .push((self.open.remove(&id.0).expect("a request has one response"), response)),
                 Effect::SetTimer(timer, span) => {
                     if timer == Timer::Sync {
                         self.synced.clear();

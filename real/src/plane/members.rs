@@ -121,6 +121,13 @@ impl Members {
     }
 }
 
+/// Returns an id for a member. It ends with a UUID of 36 characters, and differs for each `serial`.
+pub(super) fn new_id(member: usize, serial: usize) -> String {
+    id_in_bucket(member, |suffix| {
+        format!("c{member}-{serial:08}-0000-4000-8000-{suffix:012}")
+    })
+}
+
 fn topics(stream: &mut Stream) -> BTreeSet<String> {
     let names: &[&str] = [&["a"][..], &["a", "b"], &["a", "b"], &["b"]][stream.below(4) as usize];
     names.iter().map(|name| (*name).to_owned()).collect()
@@ -149,12 +156,6 @@ impl Member {
             host: String::new(),
             instance: self.instance.clone(),
         }
-    }
-
-    /// Returns an id that no earlier step has drawn. It ends with a UUID of 36 characters.
-    fn new_id(&self, at: usize) -> String {
-        let make = |suffix| format!("c{}-{at:08}-0000-4000-8000-{suffix:012}", self.number);
-        id_in_bucket(self.number, make)
     }
 
     fn commit(&self, at: usize) -> Request {
@@ -218,7 +219,7 @@ impl Member {
             name: (*name).to_owned(),
             metadata: metadata.clone(),
         };
-        let id = self.new_id(at);
+        let id = new_id(self.number, at);
         Join {
             version: if stream.below(6) == 0 { 5 } else { 9 },
             member: self.id.clone(),
@@ -269,7 +270,7 @@ impl Member {
 
     fn heartbeat(&mut self, stream: &mut Stream, at: usize) -> Request {
         if self.id.is_empty() {
-            self.id = self.new_id(at);
+            self.id = new_id(self.number, at);
         }
         if self.generation == 0 {
             self.owned.clear();

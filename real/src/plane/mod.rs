@@ -10,16 +10,19 @@
 //! | `known` | the causes of known differences |
 //! | [`worlds`] | random clusters with faults and commands of operators |
 //! | [`groups`], `host`, `members` | random histories of a group, against `GroupMetadataManager` and `OffsetMetadataManager` |
+//! | [`graph`], [`small_groups`] | all decisions of a small cluster, and all short histories of a small group |
 //! | [`assignors`] | random subscriptions, against the assignors of the Java consumer |
 
 pub mod assignors;
 pub mod controller;
+pub mod graph;
 pub mod groups;
 mod host;
 mod known;
 mod members;
 mod process;
 mod request;
+pub mod small_groups;
 mod snapshot;
 pub mod worlds;
 

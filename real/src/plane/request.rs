@@ -14,7 +14,7 @@ use sim_core::Input;
 
 use super::snapshot::{fields, ids, text};
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Hash, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub(super) enum Request {
     Register {
@@ -74,7 +74,7 @@ pub(super) enum Request {
 }
 
 /// The ISR that a leader proposes.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Hash, Serialize)]
 pub(super) struct Proposal {
     broker: u32,
     epoch: u16,

@@ -1,4 +1,4 @@
-//! Random clusters in which the controller has much to decide: many faults, and commands of operators.
+//! Clusters in which the controller has much to decide: random ones with many faults and commands of operators, and small ones.
 
 use scenarios::build::names;
 use scenarios::scenario::load::load;
@@ -6,6 +6,21 @@ use scenarios::scenario::schema::Scenario;
 use sim_core::{Purpose, Stream};
 
 const FAULTS: &str = "kill: 5, power: 2, wipe: 1, stop: 3, pause: 1, reset: 1, cut: 2, late: 1, expiry: 8";
+/// The brokers and the faults of each small cluster.
+const SMALL: [(u64, &str); 6] = [
+    (2, "expiry: 2"),
+    (2, "kill: 1, expiry: 1"),
+    (2, "kill: 1, wipe: 1"),
+    (2, "stop: 1"),
+    (
+        2,
+        r#"expiry: 1, admin: [Reassign(topic: "t", to: {0: [2]}), AlterConfig(topic: "t", key: "min.insync.replicas", value: 1)]"#,
+    ),
+    (
+        3,
+        r#"admin: [Reassign(topic: "t", to: {0: [2, 3]}), CancelReassignment(topic: "t", partition: 0)]"#,
+    ),
+];
 
 /// Returns the cluster of a seed, under the rules of a preset with KRaft.
 pub fn world(seed: u64, preset: &str) -> Scenario {
@@ -26,16 +41,26 @@ pub fn world(seed: u64, preset: &str) -> Scenario {
         )),
         _ => {}
     }
+    let faults = format!("{FAULTS}, admin: [{}]", commands.join(", "));
+    let client = r#"Producer(id: "c1", topic: "t", acks: All, records: 1, retries: 0)"#;
+    cluster(preset, &draw.brokers, (&topic, client), &faults)
+}
+
+/// Returns clusters with one partition whose states can all be visited.
+pub fn small(preset: &str) -> Vec<Scenario> {
+    let topic = r#"(name: "t", assignment: [[1, 2]], config: {"min.insync.replicas": 2})"#;
+    let world = |(brokers, faults)| cluster(preset, &Vec::from_iter(1..=brokers), (topic, ""), faults);
+    SMALL.map(world).into()
+}
+
+fn cluster(preset: &str, brokers: &[u64], (topic, client): (&str, &str), faults: &str) -> Scenario {
     let text = format!(
-        "(name: \"control-plane\", preset: {preset:?}, control: Kraft(controllers: [101]), brokers: {:?}, topics: [{topic}],
-          clients: [Producer(id: \"c1\", topic: \"t\", acks: All, records: 1, retries: 0)],
-          faults: ({FAULTS}, admin: [{}]))",
-        draw.brokers,
-        commands.join(", ")
+        "(name: \"control-plane\", preset: {preset:?}, control: Kraft(controllers: [101]), brokers: {brokers:?},
+          topics: [{topic}], clients: [{client}], faults: ({faults}))"
     );
-    match load("a random cluster", text.as_bytes(), &names()) {
+    match load("a cluster", text.as_bytes(), &names()) {
         Ok(loaded) => loaded.scenario,
-        Err(problems) => panic!("a random cluster is not valid: {problems:?}\n{text}"),
+        Err(problems) => panic!("a cluster is not valid: {problems:?}\n{text}"),
     }
 }
 

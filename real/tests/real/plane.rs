@@ -1,6 +1,6 @@
 //! The model against stored responses of Kafka. With `RECORD_KAFKA=1` and a JDK, these tests store them again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::BuildHasher;
 use std::path::PathBuf;
 
@@ -14,7 +14,9 @@ use models::metadata::{Assignment, PartitionState, Recovery};
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node};
 use models::terms::{Brokers, Election, LeaderEpoch, PartitionEpoch};
+use real::plane::graph::Graph;
 use real::plane::groups::{Histories, Step};
+use real::plane::small_groups::SmallGroups;
 use real::plane::{Part, Plane, Processes, assignors, controller, worlds};
 use real::{Error, Kafka};
 use scenarios::build::{Built, build, names};
@@ -143,7 +145,11 @@ fn new_partitions_need_as_many_replicas_as_the_first_one_has_now() {
 
 #[test]
 fn the_controller_agrees_in_the_rare_steps_of_stored_traces() {
-    for (name, version) in [("report-ends-reassignment", "4.4.0"), ("registration-elects", "4.0.0")] {
+    for (name, version) in [
+        ("report-ends-reassignment", "4.4.0"),
+        ("registration-elects", "4.0.0"),
+        ("shutdown-elects", "3.9.1"),
+    ] {
         let path = format!("{}/tests/traces/{name}.trace.ron", env!("CARGO_MANIFEST_DIR"));
         let trace = TraceFile::parse(name, &std::fs::read_to_string(path).unwrap()).unwrap();
         let built = trace.built().unwrap();
@@ -191,6 +197,40 @@ fn since_4_2_a_leader_that_leaves_an_isr_behind_is_the_last_known_one() {
             "{preset}"
         );
     }
+}
+
+#[test]
+fn the_controller_agrees_in_each_state_of_a_cluster_with_one_crash() {
+    let mut scenario = worlds::small("kraft-4.4").remove(1);
+    scenario.faults.expiry = 0;
+    let built = build(&scenario, Some(Pace::Free)).unwrap();
+    let (runs, mut kafka) = (
+        controller::Runs::of(&built.config).unwrap(),
+        Recorded::named("one-crash"),
+    );
+    let (mut graph, mut decisions) = (Graph::new(&runs), 0);
+    for run in std::iter::from_fn(|| graph.expand()).flatten() {
+        let compared = runs.compare_last(&mut kafka, &run).unwrap();
+        assert_eq!((compared.decisions, compared.differences), (1, vec![]));
+        decisions += 1;
+    }
+    // `sim check --reduce none` counts the same states.
+    assert_eq!(graph.states(), 328);
+    assert!(decisions >= 10, "{decisions}");
+}
+
+#[test]
+fn the_short_histories_of_small_groups_have_each_kind_of_step() {
+    let histories = Histories::of((4, 4));
+    let mut groups = SmallGroups::new(&histories, 2);
+    let all: Vec<Vec<Step>> = std::iter::from_fn(|| groups.expand()).flatten().collect();
+    let kind = |steps: &Vec<Step>| steps.last().unwrap().to_string().split(' ').next().unwrap().to_owned();
+    let kinds = Vec::from_iter(all.iter().map(kind).collect::<BTreeSet<_>>());
+    assert_eq!(
+        kinds.join(" "),
+        "ConsumerGroupHeartbeat DeleteGroups Heartbeat JoinGroup LeaveGroup OffsetCommit SyncGroup failover wait"
+    );
+    assert!(groups.states() > 100, "{}", groups.states());
 }
 
 #[test]
@@ -296,11 +336,17 @@ fn groups_respond_as_those_of_their_release() {
 #[test]
 fn a_difference_after_a_defect_of_kafka_is_named_after_it() {
     assert_eq!(
-        kinds(&mut Recorded::named("defects"), (4, 4), &[500_025, 500_186, 500_468]),
+        kinds(
+            &mut Recorded::named("defects"),
+            (4, 4),
+            &[500_025, 500_186, 500_468, 700_361, 700_268]
+        ),
         [
             "a refused JoinGroup to an empty consumer group",
             "the SyncGroup of a replaced member",
-            "a timer from before a downgrade"
+            "a timer from before a downgrade",
+            "an initial delay that has ended early",
+            "the leader after a downgrade",
         ]
     );
 }

@@ -1,7 +1,7 @@
 //! Tests the plans for traces, and their text.
 
 use checker::narrate::Tale;
-use real::confirm::plan::Symptom;
+use real::confirm::plan::{Act, Subject, Symptom};
 use real::confirm::{FINDINGS, Obstacle, Plan};
 use scenarios::trace::TraceFile;
 
@@ -31,7 +31,11 @@ fn each_finding_ends_with_a_symptom_that_users_see() {
     for (name, _) in FINDINGS {
         let plan = finding(name);
         assert_eq!(plan.name, name);
-        assert_ne!(plan.symptom, Symptom::State, "{name}");
+        let last = plan.steps.last().and_then(|step| step.acts.last());
+        let is_of_clients = matches!(last, Some(Act::Await(Subject::Result | Subject::Of(_), _)));
+        assert_eq!(plan.symptom == Symptom::State, is_of_clients, "{name}");
+        let has_control = plan.steps.iter().any(|step| step.title.starts_with("control: "));
+        assert_eq!(has_control, is_of_clients, "{name}");
     }
 }
 

@@ -1,15 +1,18 @@
-//! `sim explore --control-plane`: compares the model's decisions in random runs with those of Kafka's own classes.
+//! `sim explore --control-plane`: compares the model's decisions, in random runs or in all states, with those of Kafka's own classes.
 
 use std::collections::BTreeMap;
 
 use checker::explore::{Plan, Runner};
 use models::config::Pace;
-use real::plane::groups::{self, Histories};
+use real::plane::graph::Graph;
+use real::plane::groups::{self, Histories, Step};
+use real::plane::small_groups::SmallGroups;
 use real::plane::{Compared, Difference, Part, Processes, assignors, controller, worlds};
-use scenarios::build::build;
+use scenarios::build::{Built, build};
 use scenarios::scenario::schema::Scenario;
 use scenarios::trace::{Run, TraceFile};
 use serde::Serialize;
+use sim_core::trace::Decision;
 
 use super::{STEPS_MAX, rules, sampler};
 use crate::args::Explore;
@@ -21,6 +24,10 @@ use crate::{input, interrupt, traces};
 
 /// The default number of seeds.
 const RUNS: u64 = 200;
+/// The default number of steps in all histories of a group.
+const HISTORY: u8 = 3;
+/// Maximum number of states of one search. They need about a gigabyte.
+const STATES_MAX: u64 = 1_000_000;
 /// The name of the random clusters in messages.
 const RANDOM: &str = "a random cluster";
 
@@ -30,9 +37,21 @@ struct Report {
     kafka: String,
     preset: String,
     runs: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    searched: Option<Searched>,
     decisions: BTreeMap<Part, u64>,
     differences: Vec<Found>,
     exit: u8,
+}
+
+/// The extent of an exhaustive comparison.
+#[derive(Default, Serialize)]
+struct Searched {
+    states: u64,
+    /// The number of steps in the histories of groups. `None` if there are none.
+    steps: Option<u8>,
+    /// False if a limit or a difference has ended a search.
+    complete: bool,
 }
 
 /// The first difference of its kind.
@@ -59,6 +78,7 @@ struct Comparison<'a> {
     /// Whether known differences are shrunk and printed in full, too.
     shows_known: bool,
     plane: Processes,
+    progress: Progress,
     report: Report,
 }
 
@@ -80,6 +100,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
         args,
         shows_known: call.settings.talk >= Talk::Verbose,
         plane: Processes::of(kafka.clone())?,
+        progress: Progress::new(call.settings.talk),
         report: Report {
             schema: "sim.control-plane/1",
             kafka: kafka.version().to_owned(),
@@ -87,38 +108,21 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
                 .as_ref()
                 .map_or_else(|| preset(call, release), |own| Ok(own.preset.clone()))?,
             runs: 0,
+            searched: None,
             decisions: BTreeMap::new(),
             differences: Vec::new(),
             exit: 0,
         },
     };
-    let mut progress = Progress::new(call.settings.talk);
-    let runs = args.runs.unwrap_or(if args.budget.is_some() { u64::MAX } else { RUNS });
-    for seed in (args.seed..=u64::MAX).take(usize::try_from(runs).unwrap_or(usize::MAX)) {
-        let compared = match &given {
-            Some(scenario) => comparison.controller(call, scenario, seed),
-            None => comparison.all(call, release, seed),
-        };
-        // Ctrl-C also ends the Java processes.
-        if interrupt::asked() {
-            break;
-        }
+    let compared = match args.exhaustive {
+        true => comparison.search(call, given, release),
+        false => comparison.sample(call, given.as_ref(), release),
+    };
+    // Ctrl-C also ends the Java processes.
+    if !interrupt::asked() {
         compared?;
-        let report = &mut comparison.report;
-        report.runs += 1;
-        progress.tick(|_| {
-            format!(
-                "{} seeds, {} decisions",
-                grouped(report.runs),
-                grouped(report.decisions.values().sum::<u64>())
-            )
-        });
-        let is_late = args.budget.is_some_and(|budget| progress.elapsed() >= budget);
-        if is_late || !args.keep_going && report.has_new_difference() {
-            break;
-        }
     }
-    drop(progress);
+    drop(comparison.progress);
     Ok(print(call, comparison.report, comparison.shows_known))
 }
 
@@ -138,6 +142,110 @@ fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, CallErr
 }
 
 impl Comparison<'_> {
+    /// Shows the progress, and returns false if the comparison must end.
+    fn goes_on(&mut self) -> bool {
+        let report = &self.report;
+        self.progress
+            .tick(|_| format!("{} decisions", grouped(report.decisions.values().sum::<u64>())));
+        let is_late = self.args.budget.is_some_and(|budget| self.progress.elapsed() >= budget);
+        !is_late && !interrupt::asked() && (self.args.keep_going || !report.has_new_difference())
+    }
+
+    fn sample(&mut self, call: &mut Call<'_>, given: Option<&Scenario>, release: (u32, u32)) -> Result<(), CallError> {
+        let args = self.args;
+        let runs = args.runs.unwrap_or(if args.budget.is_some() { u64::MAX } else { RUNS });
+        for seed in (args.seed..=u64::MAX).take(usize::try_from(runs).unwrap_or(usize::MAX)) {
+            match given {
+                Some(scenario) => self.controller(call, scenario, seed)?,
+                None => self.all(call, release, seed)?,
+            }
+            self.report.runs += 1;
+            if !self.goes_on() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn search(&mut self, call: &mut Call<'_>, given: Option<Scenario>, release: (u32, u32)) -> Result<(), CallError> {
+        let steps = (given.is_none() && release >= groups::OLDEST).then(|| self.args.steps.unwrap_or(HISTORY));
+        self.report.searched = Some(Searched {
+            steps,
+            ..Searched::default()
+        });
+        let changed = |world| input::changed(world, RANDOM, &call.settings, rules::changes(self.args), call.out);
+        let worlds: Vec<Scenario> = match given {
+            Some(scenario) => vec![scenario],
+            None => worlds::small(&self.report.preset)
+                .into_iter()
+                .map(changed)
+                .collect::<Result<_, _>>()?,
+        };
+        let mut complete = true;
+        for scenario in &worlds {
+            complete = complete && self.search_cluster(call, scenario)?;
+        }
+        if let Some(steps) = steps {
+            complete = complete && self.search_groups(&Histories::of(release), steps)?;
+        }
+        self.report.searched.get_or_insert_default().complete = complete;
+        Ok(())
+    }
+
+    /// Returns true if the search has ended by itself.
+    fn search_cluster(&mut self, call: &mut Call<'_>, scenario: &Scenario) -> Result<bool, CallError> {
+        let built = self.built(scenario)?;
+        let runs = controller::Runs::of(&built.config)?;
+        let (mut graph, mut counted) = (Graph::new(&runs), 0);
+        while let Some(new) = graph.expand() {
+            for run in new {
+                let compared = runs.compare_last(&mut self.plane, &run)?;
+                self.note_run(call, (scenario, 0), (&runs, &run), &compared)?;
+            }
+            if !self.count_states(graph.states(), &mut counted) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Returns true if the search has ended by itself.
+    fn search_groups(&mut self, histories: &Histories, steps: u8) -> Result<bool, CallError> {
+        let (mut groups, mut counted) = (SmallGroups::new(histories, steps.into()), 0);
+        while let Some(new) = groups.expand() {
+            for history in new {
+                let compared = histories.compare_last(&mut self.plane, &history)?;
+                self.note_history(0, (histories, &history), &compared)?;
+            }
+            if !self.count_states(groups.states(), &mut counted) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Adds the new states of a search to the report, and returns false if the search must end.
+    fn count_states(&mut self, states: u64, counted: &mut u64) -> bool {
+        self.report.searched.get_or_insert_default().states += states - std::mem::replace(counted, states);
+        states < STATES_MAX && self.goes_on()
+    }
+
+    fn built(&self, scenario: &Scenario) -> Result<Built, CallError> {
+        let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
+        build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given).into())
+    }
+
+    fn note_history(
+        &mut self,
+        seed: u64,
+        (histories, history): (&Histories, &[Step]),
+        compared: &Compared,
+    ) -> Result<(), CallError> {
+        self.note(Part::Groups, seed, compared, |plane, found| {
+            Ok((histories.shrink(plane, history, found)?, None))
+        })
+    }
+
     fn all(&mut self, call: &mut Call<'_>, release: (u32, u32), seed: u64) -> Result<(), CallError> {
         let world = worlds::world(seed, &self.report.preset);
         let world = input::changed(world, RANDOM, &call.settings, rules::changes(self.args), call.out)?;
@@ -146,9 +254,7 @@ impl Comparison<'_> {
             let histories = Histories::of(release);
             let history = histories.history(seed);
             let compared = histories.compare(&mut self.plane, &history)?;
-            self.note(Part::Groups, seed, &compared, |plane, found| {
-                Ok((histories.shrink(plane, &history, found)?, None))
-            })?;
+            self.note_history(seed, (&histories, &history), &compared)?;
         }
         let compared = assignors::compare(&mut self.plane, seed)?;
         self.note(Part::Assignors, seed, &compared, |_, (_, found)| {
@@ -157,8 +263,7 @@ impl Comparison<'_> {
     }
 
     fn controller(&mut self, call: &mut Call<'_>, scenario: &Scenario, seed: u64) -> Result<(), CallError> {
-        let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
-        let built = build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+        let built = self.built(scenario)?;
         let runs = controller::Runs::of(&built.config)?;
         // A violation does not end a run, because the decisions after it count, too.
         let plan = Plan {
@@ -171,10 +276,20 @@ impl Comparison<'_> {
         };
         let run = Runner::new(&built.config, &plan).decisions(seed);
         let compared = runs.compare(&mut self.plane, &run)?;
+        self.note_run(call, (scenario, seed), (&runs, &run), &compared)
+    }
+
+    fn note_run(
+        &mut self,
+        call: &mut Call<'_>,
+        (scenario, seed): (&Scenario, u64),
+        (runs, run): (&controller::Runs<'_>, &[Decision<models::Kafka>]),
+        compared: &Compared,
+    ) -> Result<(), CallError> {
         let shrinks = !self.args.no_shrink;
-        self.note(Part::Controller, seed, &compared, |plane, found| {
+        self.note(Part::Controller, seed, compared, |plane, found| {
             let (decisions, difference) = match shrinks {
-                true => runs.shrink(plane, &run, found)?,
+                true => runs.shrink(plane, run, found)?,
                 false => (run[..found.0].to_vec(), found.1.clone()),
             };
             let run = Run {
@@ -233,6 +348,7 @@ fn print(call: &mut Call<'_>, mut report: Report, shows_known: bool) -> Exit {
     let exit = match report.has_new_difference() {
         _ if interrupt::asked() => Exit::Interrupted,
         true => Exit::Unexpected,
+        false if report.searched.as_ref().is_some_and(|searched| !searched.complete) => Exit::Unsettled,
         false => Exit::Expected,
     };
     report.exit = exit.code();
@@ -241,9 +357,20 @@ fn print(call: &mut Call<'_>, mut report: Report, shows_known: bool) -> Exit {
         out.json(&report);
         return exit;
     }
-    let seeds = counted(report.runs, "seed");
+    let extent = match &report.searched {
+        None => counted(report.runs, "seed"),
+        Some(searched) if !searched.complete => {
+            format!("{}, not searched to the end", counted(searched.states, "state"))
+        }
+        Some(searched) => {
+            let steps = searched
+                .steps
+                .map(|steps| format!(", with histories of {}", counted(u64::from(steps), "step")));
+            format!("all {}{}", counted(searched.states, "state"), steps.unwrap_or_default())
+        }
+    };
     out.line(format_args!(
-        "The rules {} against the classes of Kafka {}, {seeds}",
+        "The rules {} against the classes of Kafka {}, {extent}",
         report.preset, report.kafka
     ));
     let mut rows = vec![
@@ -272,12 +399,12 @@ fn print(call: &mut Call<'_>, mut report: Report, shows_known: bool) -> Exit {
         .differences
         .sort_by_key(|found| (found.cause.is_none(), found.difference.part));
     for found in &report.differences {
-        print_difference(out, found, shows_known);
+        print_difference(out, found, shows_known, report.searched.is_none());
     }
     exit
 }
 
-fn print_difference(out: &mut Output, found: &Found, shows_known: bool) {
+fn print_difference(out: &mut Output, found: &Found, shows_known: bool, has_seed: bool) {
     let Found {
         seed,
         count,
@@ -290,7 +417,12 @@ fn print_difference(out: &mut Output, found: &Found, shows_known: bool) {
         counted(*count, "time"),
     );
     out.line("");
-    out.line(format_args!("{word}  {} (seed {seed}, {times})", difference.kind));
+    let seed = if has_seed {
+        format!("seed {seed}, ")
+    } else {
+        String::new()
+    };
+    out.line(format_args!("{word}  {} ({seed}{times})", difference.kind));
     cause.iter().for_each(|cause| out.line(format_args!("  {cause}")));
     if cause.is_some() && !shows_known {
         return;

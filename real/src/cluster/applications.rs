@@ -1,0 +1,168 @@
+//! Runs transactional producers and members of groups in the agent, and observes them and their coordinators.
+
+use std::fmt;
+use std::time::Duration;
+
+use scenarios::command::client::{ClientCommand, Properties};
+use scenarios::scenario::event::{ConsumerChange, Transacting};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::Cluster;
+use crate::Error;
+
+/// The default of `max.block.ms`, and of `transaction.timeout.ms`.
+const MINUTE: Duration = Duration::from_secs(60);
+/// The beginnings of the properties that a consumer may have. Others could lead it to another cluster.
+const ALLOWED: [&str; 10] = [
+    "group.",
+    "session.",
+    "heartbeat.",
+    "max.poll.",
+    "partition.assignment.",
+    "auto.commit.",
+    "auto.offset.",
+    "enable.auto.",
+    "isolation.",
+    "client.id",
+];
+
+/// A state of consumers or of a coordinator, as a text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Observable {
+    /// The fewest partitions that one of these consumers has, or the error that has ended one of them.
+    Partitions(Vec<String>),
+    /// The number of assignments that a consumer has received.
+    Assignments(String),
+    /// How often a consumer has lost its partitions without a commit.
+    Losses(String),
+    /// A group at its coordinator, from 4.0 on: `Classic, Stable, members 2`.
+    Group(String),
+    /// A `transactional.id` at its coordinator: `Ongoing`, `CompleteAbort`.
+    Transaction(String),
+}
+
+impl fmt::Display for Observable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Partitions(names) if names.len() > 1 => write!(f, "the fewest partitions of {}", names.join(", ")),
+            Self::Partitions(names) => write!(f, "the partitions of {}", names.concat()),
+            Self::Assignments(name) => write!(f, "the assignments of {name}"),
+            Self::Losses(name) => write!(f, "the times that {name} has lost its partitions"),
+            Self::Group(id) => write!(f, "group {id}"),
+            Self::Transaction(id) => write!(f, "transaction {id}"),
+        }
+    }
+}
+
+/// Returns the request to the agent for an action, and its line in a transcript.
+///
+/// # Errors
+/// With the reason, if the Java clients do not run this action.
+pub(super) fn request(action: &ClientCommand) -> Result<(Value, String), &'static str> {
+    let of_member = |name: &String, verb: &str| json!({"op": "member", "client": name, "action": verb});
+    let remark = format!("# {action}");
+    match action {
+        ClientCommand::Begin(name) => Ok(of_producer(name, "begin")),
+        ClientCommand::Transact(name, action, properties) => transact(name, action, properties),
+        ClientCommand::Join {
+            name,
+            topics,
+            properties,
+        } => {
+            if !properties
+                .iter()
+                .all(|(key, _)| ALLOWED.iter().any(|start| key.starts_with(start)))
+            {
+                return Err("a consumer takes only the properties of its group, its polls and its offsets");
+            }
+            let mut request = of_member(name, "join");
+            let own = [("client.id".to_owned(), name.clone())];
+            (request["topics"], request["properties"]) = (json!(topics), json!([&own[..], properties].concat()));
+            Ok((request, remark))
+        }
+        ClientCommand::Poll(name, Some(0)) => Ok((of_member(name, "pause"), remark)),
+        ClientCommand::Poll(name, None) => Ok((of_member(name, "resume"), remark)),
+        ClientCommand::Change(ConsumerChange::Close, name) => Ok((of_member(name, "leave"), remark)),
+        _ => Err("a consumer can only join, stop polling, poll again and close"),
+    }
+}
+
+fn of_producer(name: &str, verb: &str) -> (Value, String) {
+    (
+        json!({"op": "transact", "client": name, "action": verb}),
+        format!("> {name} {verb}"),
+    )
+}
+
+fn transact(name: &str, action: &Transacting, properties: &Properties) -> Result<(Value, String), &'static str> {
+    if properties
+        .iter()
+        .any(|(key, value)| key == "library" && value != "java")
+    {
+        return Err("transactional producers run only with the Java client");
+    }
+    Ok(match action {
+        Transacting::Init { id, timeout } => {
+            let (mut request, line) = of_producer(name, "init");
+            let timeout = timeout
+                .map_or(MINUTE.as_millis() as u64, |time| time.micros() / 1_000)
+                .to_string();
+            let own = [("transactional.id", id), ("transaction.timeout.ms", &timeout)];
+            let given = properties.iter().filter(|(key, _)| key == "max.block.ms");
+            request["properties"] = json!(
+                given
+                    .map(|(key, value)| (key.as_str(), value))
+                    .chain(own)
+                    .collect::<Vec<_>>()
+            );
+            (
+                request,
+                format!("{line} transactional.id={id} timeout={timeout} library=java"),
+            )
+        }
+        Transacting::Write {
+            topic,
+            partition,
+            value,
+        } => {
+            let (mut request, line) = of_producer(name, "produce");
+            (request["topic"], request["partition"], request["value"]) =
+                (json!(topic), json!(partition.0), json!(value));
+            (
+                request,
+                format!("{line} {topic}-{} {}", partition.0, super::clients::quoted(value)),
+            )
+        }
+        Transacting::Commit => of_producer(name, "commit"),
+        Transacting::Abort => of_producer(name, "abort"),
+        Transacting::Offset { .. } => return Err("offsets in transactions are not run"),
+    })
+}
+
+impl Cluster {
+    /// Returns `ok`, or the error that the client reports.
+    pub(super) fn application(&mut self, action: &ClientCommand) -> Result<String, Error> {
+        let (request, line) = request(action).map_err(Error::new)?;
+        let (began, is_init) = (self.transcript.now(), request["action"] == "init");
+        let result = self.result(request)?;
+        let is_silent = line.starts_with('#') || is_init && result == "ok";
+        self.transcript
+            .add_at(began, if is_silent { line } else { format!("{line} -> {result}") });
+        Ok(result)
+    }
+
+    /// Returns a state, or the reason why it is unknown.
+    pub(crate) fn observe(&mut self, subject: &Observable) -> String {
+        let result = self.result(json!({"op": "observe", "subject": subject}));
+        result.unwrap_or_else(|error| error.message)
+    }
+
+    fn result(&mut self, mut request: Value) -> Result<String, Error> {
+        let mut properties = request["properties"].as_array().cloned().unwrap_or_default();
+        properties.push(json!(["bootstrap.servers", self.bootstrap()]));
+        request["properties"] = properties.into();
+        let response = self.answer(&request, MINUTE * 2)?;
+        Ok(response["result"].as_str().unwrap_or_default().to_owned())
+    }
+}
