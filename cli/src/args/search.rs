@@ -77,8 +77,13 @@ pub struct Explore {
     #[arg(long, requires = "control_plane", conflicts_with_all = ["seed", "runs", "sampler"])]
     pub exhaustive: bool,
     /// Steps in the histories of a group, from 1 to 20 (default: 3).
-    #[arg(long, value_name = "N", requires = "exhaustive", conflicts_with = "scenario", value_parser = clap::value_parser!(u8).range(1..=20))]
+    #[arg(long, value_name = "N", requires = "exhaustive", conflicts_with = "scenario", allow_negative_numbers = true, value_parser = history_steps)]
     pub steps: Option<u8>,
+}
+
+fn history_steps(text: &str) -> Result<u8, String> {
+    let steps = text.parse().ok().filter(|steps| (1..=20).contains(steps));
+    steps.ok_or_else(|| "a number from 1 to 20".to_owned())
 }
 
 /// `sim merge`
