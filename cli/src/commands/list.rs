@@ -273,7 +273,9 @@ fn rows(
             let value = counts
                 .as_ref()
                 .map_or_else(|| all.join("|"), |words| words[at].1.to_owned());
-            Item::new(*name, *about).with("value", value).with("source", *source)
+            Item::new(*name, about.trim())
+                .with("value", value)
+                .with("source", *source)
         })
 }
 

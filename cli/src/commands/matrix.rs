@@ -57,7 +57,7 @@ pub fn run(call: &mut Call<'_>, args: &Matrix) -> Ended {
         };
         part.save(file)?;
     }
-    call.answer(&Tried { releases, rows, effort }, exit)
+    call.answer(&ReleaseTable { releases, rows, effort }, exit)
 }
 
 /// Prints the answer for the rows of all parts.
@@ -68,7 +68,7 @@ pub fn merge(call: &mut Call<'_>, args: &Matrix, parts: &Parts) -> Ended {
     let wanted = mutants::wanted(&catalogue, &args.names, args.layer.as_deref())?;
     rows.sort_by_key(|row| wanted.iter().position(|bug| bug.name == row.bug.name));
     let effort = effort(call, args);
-    call.answer(&Tried { releases, rows, effort }, Exit::Expected)
+    call.answer(&ReleaseTable { releases, rows, effort }, Exit::Expected)
 }
 
 fn effort(call: &Call<'_>, args: &Matrix) -> Effort {
@@ -163,17 +163,17 @@ impl Row<'_> {
 }
 
 /// All bugs under all releases.
-struct Tried<'c> {
+struct ReleaseTable<'c> {
     releases: Vec<&'static str>,
     rows: Vec<Row<'c>>,
     effort: Effort,
 }
 
-impl Report for Tried<'_> {
+impl Report for ReleaseTable<'_> {
     const SCHEMA: &'static str = "sim.matrix/1";
 
     fn text(&self, out: &mut Output) {
-        let Tried { releases, rows, effort } = self;
+        let ReleaseTable { releases, rows, effort } = self;
         let mut head = vec!["entry".to_owned(), "bug".to_owned()];
         head.extend(by_plane(
             releases,

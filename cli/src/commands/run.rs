@@ -76,7 +76,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
     let played = played.map_err(|problem| input::placed(*problem, &args.scenario))?;
     let show = Show(args.show.iter().map(|table| shown(*table)).collect());
     let differences = stored.map(|stored| differences(&stored, &played.tables(&show), &Stored::ALL));
-    let ran = Ran {
+    let ran = PlayReport {
         args,
         settings: overrides::in_heading(&call.settings, &[], |_| false),
         history: args.history.then(|| history(&played)).transpose()?,
@@ -205,7 +205,7 @@ fn store(tables: &str, file: &str) -> Result<(), CallError> {
 }
 
 /// A play with its tables.
-struct Ran<'p> {
+struct PlayReport<'p> {
     args: &'p Run,
     played: &'p Played,
     show: &'p Show,
@@ -216,7 +216,7 @@ struct Ran<'p> {
     differences: Vec<String>,
 }
 
-impl Report for Ran<'_> {
+impl Report for PlayReport<'_> {
     const SCHEMA: &'static str = "sim.run/1";
 
     fn text(&self, out: &mut Output) {

@@ -34,7 +34,7 @@ pub fn run(call: &mut Call<'_>, args: &Lab) -> Ended {
     match &args.verb {
         LabVerb::List => {
             let (labs, lang) = (ALL.iter().map(OnShelf::lab).collect(), call.settings.lang());
-            call.answer(&Listing { labs, lang }, Exit::Expected)
+            call.answer(&LabList { labs, lang }, Exit::Expected)
         }
         LabVerb::Show { lab } => show(call, lab),
         LabVerb::Play {
@@ -89,12 +89,12 @@ fn is_built_in(shelf: &OnShelf) -> bool {
 }
 
 /// The built-in labs in a language.
-struct Listing {
+struct LabList {
     labs: Vec<Lesson>,
     lang: Lang,
 }
 
-impl Report for Listing {
+impl Report for LabList {
     const SCHEMA: &'static str = "sim.lab.list/1";
 
     fn text(&self, out: &mut Output) {
@@ -260,16 +260,16 @@ fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) 
 }
 
 /// The cells of each lab.
-struct Checked(Vec<LabReport>);
+struct LabChecks(Vec<LabReport>);
 
-impl Checked {
+impl LabChecks {
     /// Returns the numbers of all cells and of the equal ones.
     fn totals(&self) -> (usize, usize) {
         (self.0.iter().map(|lab| lab.cells).sum(), self.0.iter().map(equal).sum())
     }
 }
 
-impl Report for Checked {
+impl Report for LabChecks {
     const SCHEMA: &'static str = "sim.lab.check/1";
 
     fn text(&self, out: &mut Output) {
@@ -305,7 +305,7 @@ fn check_some(call: &mut Call<'_>, labs: &[&'static OnShelf]) -> Ended {
     }
     let same = reports.iter().all(|report| report.differ.is_empty());
     let exit = if same { Exit::Expected } else { Exit::Unexpected };
-    call.answer(&Checked(reports), exit)
+    call.answer(&LabChecks(reports), exit)
 }
 
 /// Counts the expected cells that are equal. Ignores unexpected extra cells.

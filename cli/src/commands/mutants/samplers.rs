@@ -39,21 +39,21 @@ pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], effort
         rows.push((bug, cells));
     }
     drop(progress);
-    call.answer(&Compared { rows, samplers, effort }, Exit::Expected)
+    call.answer(&SamplerTable { rows, samplers, effort }, Exit::Expected)
 }
 
 /// The results of each sampler for each bug.
-struct Compared<'r> {
+struct SamplerTable<'r> {
     rows: Vec<(&'r Bug, Vec<Explored>)>,
     samplers: &'r [KnownSampler],
     effort: &'r Effort,
 }
 
-impl Report for Compared<'_> {
+impl Report for SamplerTable<'_> {
     const SCHEMA: &'static str = "sim.samplers/1";
 
     fn text(&self, out: &mut Output) {
-        let Compared { rows, samplers, effort } = self;
+        let SamplerTable { rows, samplers, effort } = self;
         let mut table = vec![vec!["entry".to_owned(), "bug".to_owned()]];
         table[0].extend(samplers.iter().map(|(name, ..)| (*name).to_owned()));
         table.extend(rows.iter().map(|(bug, cells)| {

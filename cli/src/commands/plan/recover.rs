@@ -34,7 +34,7 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
         Exit::Unexpected
     };
     call.answer(
-        &Planned {
+        &RecoveryPlan {
             plan,
             imported,
             warnings,
@@ -44,13 +44,13 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
 }
 
 /// A plan with its assumptions and warnings.
-struct Planned {
+struct RecoveryPlan {
     plan: Recovery,
     imported: Imported,
     warnings: Vec<String>,
 }
 
-impl Report for Planned {
+impl Report for RecoveryPlan {
     const SCHEMA: &'static str = "sim.plan.recover/1";
 
     fn text(&self, out: &mut Output) {

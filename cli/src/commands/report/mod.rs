@@ -31,13 +31,13 @@ use crate::traces;
 const HEAD_BYTES: u64 = 1024;
 
 /// The path and the size of a page.
-struct Written<'a> {
+struct PageFile<'a> {
     file: &'a str,
     traces: usize,
     steps: usize,
 }
 
-impl Report for Written<'_> {
+impl Report for PageFile<'_> {
     const SCHEMA: &'static str = "sim.report/1";
 
     fn text(&self, out: &mut Output) {
@@ -87,7 +87,7 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
 /// Writes a page, and prints its path and its size.
 fn write(call: &mut Call<'_>, file: &str, text: String, (traces, steps): (usize, usize), exit: Exit) -> Ended {
     whole_file::write(Path::new(file), text).map_err(|why| refused(file, &why))?;
-    call.answer(&Written { file, traces, steps }, exit)
+    call.answer(&PageFile { file, traces, steps }, exit)
 }
 
 /// Adds its folder to the name of a trace if another one has the same name.
