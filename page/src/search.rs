@@ -1,6 +1,6 @@
 //! Finds the fewest faults that lose an acknowledged record, from a moment of a session on.
 //!
-//! Each trial is a real run with orders. After each fault the cluster gets the time to react, and in the end all brokers return.
+//! Each trial is a run in which a producer writes orders. After each fault the cluster gets the time to react, and in the end all brokers return.
 //! As in `sim audit`, a power loss or a lost disk stands for a kill, and one follower for the others. A sequence that
 //! loses a record is then tried with milder faults.
 
@@ -158,7 +158,7 @@ impl Search {
         self.trials[&key].clone()
     }
 
-    /// Returns a run in which these faults lose a record. Each broker that is down returns first once.
+    /// Returns a run in which these faults lose a record. Tries each stopped broker as the first one to return.
     fn loss(&mut self, target: usize, faults: &[Fault]) -> Option<Trial> {
         let trial = self.after(target, faults)?;
         let name = &self.targets[target];
@@ -262,7 +262,7 @@ impl Trial {
         self.run.stage.advance(self.run.stage.now() + seconds * SECOND);
     }
 
-    /// Waits until the state of a partition fits.
+    /// Waits until the state of a partition meets a condition.
     fn wait_for(&mut self, name: &TopicPartition, fits: impl Fn(&PartitionState) -> bool) {
         for _ in 0..PATIENCE {
             if self.state(name).is_none_or(|state| fits(&state)) {

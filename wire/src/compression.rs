@@ -9,7 +9,7 @@ const BYTES_MAX: usize = 64 << 20;
 /// The start of the framing that the Java client puts around blocks of Snappy. Two versions of four bytes follow.
 const XERIAL: &[u8] = b"\x82SNAPPY\0";
 
-/// Returns the records for a codec in the attributes of a batch. Returns `None` if they are broken or too large.
+/// Decompresses records with the codec from the attributes of their batch. Returns `None` if they are broken or too large.
 pub(crate) fn unpack(codec: i16, packed: &[u8]) -> Option<Vec<u8>> {
     match codec {
         1 => read(flate2::read::MultiGzDecoder::new(packed)),

@@ -15,7 +15,7 @@ use crate::time::Time;
 /// The size of the header of a batch, and the size of the fields that its length does not count.
 const HEADER_BYTES: usize = 61;
 const UNCOUNTED_BYTES: usize = 12;
-/// Kafka writes batches of metadata of at most 8 MiB.
+/// Maximum size of a batch. Kafka writes batches of metadata of at most 8 MiB.
 const BATCH_BYTES_MAX: usize = 64 << 20;
 /// `ControlRecordType`: 0 and 1 end a transaction, higher ones belong to the quorum.
 const LEADER_CHANGE: u8 = 2;

@@ -51,12 +51,11 @@ pub struct State {
     remote: Vec<(usize, u8)>,
 }
 
-/// A step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
     /// The leader appends a record.
     Write,
-    /// The follower removes what the leader does not have, and copies the next record.
+    /// The follower truncates to the log of the leader, and copies the next record.
     Fetch,
     /// The other replica becomes the leader, with the records that it has.
     Elect,
@@ -88,7 +87,7 @@ impl Tiered {
         }
     }
 
-    /// Returns the end of the records that the leader takes for copied.
+    /// Returns the end of the records that the leader counts as copied.
     fn copied(&self, state: &State) -> usize {
         let own = &state.replicas[state.leader].epochs;
         let counts = |(offset, epoch): &&(usize, u8)| match self.copied_offset {

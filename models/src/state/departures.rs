@@ -1,4 +1,4 @@
-//! Controlled shutdowns in progress. A broker that shuts down keeps running until all other active brokers have read the records of it.
+//! Controlled shutdowns in progress. The broker keeps running until all other active brokers have read the records of its shutdown.
 
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
@@ -31,7 +31,7 @@ enum Awaits {
     Heartbeat(Offset),
 }
 
-/// Offset up to which a broker has read the committed metadata, and the end of it. Only quorums with idle records have these offsets.
+/// The position of a broker in the committed metadata, and the end of that metadata. Only quorums with idle records have these offsets.
 /// Elsewhere both are zero, so that brokers always count as up to date.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Read {

@@ -24,7 +24,7 @@ const FREE: [(&str, &str); 11] = [
     (r"\['([^']*)'\]$", "$1"),
     (r"[ \t]+", " "),
 ];
-/// The maximum product of the numbers of steps that are aligned.
+/// Maximum size of the table that aligns two recordings: the product of their numbers of steps.
 const CELLS_MAX: usize = 25_000_000;
 
 /// A step with different results.

@@ -35,7 +35,6 @@ pub(super) struct Changed {
     pub(super) effects: Effects,
 }
 
-/// All results.
 pub(super) struct Audited<'a> {
     pub(super) args: &'a Audit,
     /// The folder of the traces.

@@ -158,7 +158,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         config.partitions_of(index).nth(number)
     }
 
-    /// Returns true if a partition of an existing topic has no leader that works.
+    /// Returns true if a partition of an existing topic has no working leader.
     pub(crate) fn lacks_a_leader(&self) -> bool {
         let cluster = controlled(&self.timed.world);
         let mut all = self.timed.world.config().all_partitions();
