@@ -31,6 +31,7 @@ mod record;
 mod replay;
 mod report;
 mod run;
+mod search_report;
 mod selfcheck;
 mod serve;
 pub mod shell;

@@ -10,8 +10,8 @@ use models::terms::faults::Fault;
 
 use super::Bug;
 use super::card::{Budgets, Kind as BugKind};
+use super::presets::{has, presets};
 use super::read::FileText;
-use super::releases::{has, presets};
 use crate::build::{names, not_applicable, properties, step_properties};
 use crate::builtin;
 use crate::input::diagnostic::{Diagnostic, Kind, Severity};

@@ -13,9 +13,12 @@
 //! | [`saved`] | the results of a trial as JSON |
 //! | [`draft`] | the files of a new entry, made from a trace |
 
+mod bug;
 pub mod card;
 pub mod draft;
+mod effort;
 mod judge;
+mod presets;
 mod read;
 pub mod releases;
 pub mod saved;
@@ -28,10 +31,9 @@ use std::path::Path;
 
 use crate::builtin::{Builtin, FOLDERS};
 use crate::input::diagnostic::{Diagnostic, Kind};
-use crate::scenario::schema::Scenario;
-use crate::trace::TraceFile;
 
-use card::{Budgets, Card};
+pub use bug::Bug;
+use card::Budgets;
 pub use judge::control;
 use judge::judge;
 pub(crate) use read::{FileText, parse, scenario};
@@ -49,18 +51,6 @@ const REGRESSION_FILE: &str = "regression.trace.ron";
 
 /// Embedded budgets.
 pub const BUDGETS: &str = include_str!("../../bugs/budgets.ron");
-
-/// One entry.
-#[derive(Clone, Debug)]
-pub struct Bug {
-    /// Name of its folder and of its scenario.
-    pub name: String,
-    pub card: Card,
-    /// The scenario with the safeguard off.
-    pub scenario: Scenario,
-    /// The shrunk trace, if there is one.
-    pub regression: Option<TraceFile>,
-}
 
 /// All entries, ordered by number and then by name.
 #[derive(Clone, Debug)]

@@ -1,36 +1,16 @@
 //! Compares the affected releases on a card with the results of its scenario under the rules of each release.
 
-use models::rules::{PRESETS, Preset};
-
 use super::Bug;
 use super::card::{Layer, Releases};
 use super::judge::control;
+pub(super) use super::presets::has;
+pub use super::presets::{plane, presets};
 use super::small::Small;
 use super::trial::{Checked, Effort, Explored, Unfinished, Watching, checked, explored, only, sampler};
 use crate::compare::{Plane, under_preset};
 use crate::scenario::changes::changed;
 use crate::scenario::schema::{Control, Scenario};
 use crate::scenario::validate::needed_plane;
-
-/// Returns the presets that are releases: `ZooKeeper` first, older releases before newer ones.
-pub fn presets() -> impl Iterator<Item = &'static Preset> {
-    PRESETS.iter().filter(|preset| plane(preset.name).is_some())
-}
-
-/// Returns `zk` or `kraft` if a preset is a release.
-pub fn plane(preset: &str) -> Option<&str> {
-    let (plane, _) = preset.split_once('-')?;
-    ["zk", "kraft"].contains(&plane).then_some(plane)
-}
-
-/// Whether this range contains the release.
-pub(super) fn has(releases: &Releases, preset: &str) -> bool {
-    let at = |name: &str| PRESETS.iter().position(|preset| preset.name == name);
-    let to = releases.to.as_deref().unwrap_or(preset);
-    plane(preset) == plane(&releases.from)
-        && plane(preset) == plane(to)
-        && (at(&releases.from)..=at(to)).contains(&at(preset))
-}
 
 /// Returns the range on the card that contains this release, if there is one.
 pub fn named<'b>(bug: &'b Bug, preset: &str) -> Option<&'b Releases> {

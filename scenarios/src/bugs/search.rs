@@ -10,7 +10,7 @@ use models::Kafka;
 use models::settle::settled;
 use sim_core::trace::Decision;
 
-use super::trial::{Effort, Reduction, Unfinished, Watching};
+use super::effort::{Effort, Reduction, Unfinished, Watching};
 use crate::build::Built;
 
 /// Maximum number of replays that shorten the trace of a search.

@@ -1,10 +1,9 @@
 //! Tests one entry: whether sampling and an exhaustive search find it, and whether its scenario is clean with the
 //! safeguard on.
 
-use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
-use checker::compact::{CompactReport, CompactVerdict, Trouble};
+use checker::compact::{CompactReport, CompactVerdict};
 use checker::explore::{Found, OnViolation, Plan, SAMPLERS, SamplerKind, Series, median, series};
 use checker::properties::applies::NotApplicable;
 use models::Kafka;
@@ -14,45 +13,12 @@ use sim_core::trace::Decision;
 
 use super::Bug;
 use super::card::Kind;
+pub use super::effort::{Effort, Reduction, Unfinished, Watching};
 use super::judge::control;
 use super::search::{first_steps, search};
 use super::small::Small;
-use crate::build::{Built, Refusal, build};
+use crate::build::{Built, build};
 use crate::scenario::schema::{Faults, Scenario};
-
-/// Limits of a trial.
-#[derive(Clone, Copy, Debug)]
-pub struct Effort {
-    /// Number of series, each with its own seeds.
-    pub seeds: u64,
-    /// Maximum number of events in a series.
-    pub events: u64,
-    /// Maximum number of steps in a run.
-    pub steps: usize,
-    /// Sampling strategy.
-    pub sampler: SamplerKind,
-    /// Maximum number of states in each exhaustive search. The search still finishes the round that exceeds it.
-    pub check_states: u64,
-    /// States that each exhaustive search stores.
-    pub check_reduction: Reduction,
-    /// Memory limit of each exhaustive search, in bytes.
-    pub check_memory: u64,
-    /// Maximum number of events in all control runs together.
-    pub control_events: u64,
-    /// Number of threads. It affects only the speed.
-    pub jobs: usize,
-}
-
-/// States that an exhaustive search stores.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Reduction {
-    /// All states.
-    None,
-    /// No states before steps that commute with all others, where the scenario has such steps.
-    Eager,
-    /// As `Eager`, and steps that no property observes go first. A trial searches with and without that rule.
-    First,
-}
 
 /// Number of series in the control runs, so that several threads can share the work.
 const CONTROL_SERIES: u64 = 16;
@@ -154,20 +120,6 @@ impl Tried {
         self.control.as_ref().is_none_or(Controlled::is_clean)
     }
 }
-
-/// Reason why a trial did not finish.
-#[derive(Debug)]
-pub enum Unfinished {
-    /// The caller interrupted it.
-    Interrupted,
-    /// The scenario cannot be simulated.
-    Refused(Refusal),
-    /// The search could not write to disk.
-    Trouble(Trouble),
-}
-
-/// Progress callback. It gets the current phase with its number of events or states, and can interrupt the trial.
-pub type Watching<'w> = dyn FnMut(&'static str, u64) -> ControlFlow<()> + Send + 'w;
 
 /// Tests one entry.
 ///

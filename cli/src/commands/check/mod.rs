@@ -2,7 +2,7 @@
 
 mod engine;
 mod reductions;
-pub mod report;
+mod report;
 mod whole;
 mod workers;
 

@@ -1,6 +1,6 @@
 //! Prints the answer of `sim check`: bounds, explored states, the verdict of each property, and the reached witnesses.
 
-use checker::engine::{CompactVerdict, Counted, Stopped};
+use checker::engine::{CompactVerdict, Stopped};
 use checker::narrate::{Layout, Tale, page};
 use checker::properties::applies::summary;
 use checker::search::Traces;
@@ -9,7 +9,6 @@ use models::config::ClientKind;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
 use scenarios::build::uncounted_losses;
-use scenarios::input::wrap;
 use serde::Serialize;
 use sim_core::Budget;
 
@@ -17,12 +16,15 @@ use super::engine::Answer;
 use super::reductions::FIRST;
 use super::whole::Ends;
 use crate::args::Check;
+use crate::commands::search_report::{
+    print_explored, print_properties, properties_json, verdict_word, witnesses_json, wrapped,
+};
 use crate::exit::CallError;
 use crate::exit::Exit;
 use crate::expected::Expected;
 use crate::output::Output;
 use crate::output::{Tone, counted, grouped};
-use crate::report::{Report, each, sparse};
+use crate::report::{Report, sparse};
 use checker::watch::Violation;
 use scenarios::build::Built;
 use scenarios::input::quote::quoted;
@@ -52,23 +54,16 @@ impl Report for Searched<'_> {
 
     fn json(&self) -> Value {
         let (report, found) = (&self.answer.report, self.found.as_ref());
-        let witness =
-            |(name, depth): &(&str, Option<usize>)| json!({ "name": name, "reached": depth.is_some(), "depth": depth });
         let json = json!({
-            "verdict": match report.verdict {
-                _ if self.built.checks_nothing() => "not-applicable",
-                CompactVerdict::Holds => "holds",
-                CompactVerdict::Violated { .. } => "violated",
-                CompactVerdict::Inconclusive(_) => "inconclusive",
-            },
+            "verdict": if self.built.checks_nothing() { "not-applicable" } else { verdict_word(&report.verdict) },
             "hollow": matches!(report.verdict, CompactVerdict::Holds) && !self.missing.is_empty(),
             "distinct_states": report.states,
             "transitions": report.transitions,
             "depth": report.depth(),
-            "properties": each(&report.properties, |property| property_json(property, &report.verdict)),
+            "properties": properties_json(report),
             "not_applicable": self.built.not_applicable,
             "not_counted": uncounted_losses(&self.scenario).filter(|_| found.is_none()),
-            "witnesses": each(&report.witnesses, witness),
+            "witnesses": witnesses_json(report),
             "bounds": Bounds::of(self),
             // Both numbers are whole and small, so the quotient is the same on every machine.
             "expected_omissions": report.expected_omissions_ppt() as f64 / 1e12,
@@ -84,32 +79,9 @@ impl Report for Searched<'_> {
     }
 }
 
-pub fn property_json<A>(property: &Counted, verdict: &CompactVerdict<A>) -> Value {
-    json!({
-        "name": property.name,
-        "verdict": word(property, verdict),
-        "violating_states": property.violating_states,
-        "violating_steps": property.violating_steps,
-    })
-}
-
 fn explored(out: &mut Output, searched: &Searched<'_>) {
     let report = &searched.answer.report;
-    let frontier = match report.verdict {
-        CompactVerdict::Holds => "frontier empty".to_owned(),
-        CompactVerdict::Violated { .. } if report.frontier == 0 => "frontier empty".to_owned(),
-        CompactVerdict::Violated { .. } => "ended at the first violation".to_owned(),
-        CompactVerdict::Inconclusive(_) => format!("frontier {}", grouped(report.frontier)),
-    };
-    let (states, transitions) = (
-        counted(report.states, "state"),
-        counted(report.transitions, "transition"),
-    );
-    writeln!(
-        out,
-        "explored   {states}, {transitions}, depth {}, {frontier}",
-        report.depth()
-    );
+    print_explored(out, report);
     let widest = searched.answer.values.first();
     let widest = widest.map(|(slot, count)| format!("{} ({slot})", grouped(*count)));
     let widest = widest.unwrap_or_else(|| "none".to_owned());
@@ -189,22 +161,7 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
     if matches!(report.verdict, CompactVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
         out.line("           for one order of the steps that no property observes (--reduce eager covers all)");
     }
-    let width = report
-        .properties
-        .iter()
-        .map(|property| property.name.len())
-        .max()
-        .unwrap_or(0)
-        .max(21)
-        + 3;
-    for property in &report.properties {
-        writeln!(
-            out,
-            "             {:width$}{}",
-            property.name,
-            became(property, &report.verdict)
-        );
-    }
+    print_properties(out, report);
     ends(out, searched);
     if !searched.built.not_applicable.is_empty() {
         wrapped(out, "           ", &summary(&searched.built.not_applicable));
@@ -252,30 +209,6 @@ fn judgement(out: &mut Output, args: &Check, searched: &Searched<'_>) {
     }
 }
 
-/// Describes the verdict of a property.
-pub fn became<A>(property: &Counted, verdict: &CompactVerdict<A>) -> String {
-    let (states, steps) = (
-        counted(property.violating_states, "state"),
-        counted(property.violating_steps, "step"),
-    );
-    match (property.violating_states, property.violating_steps, verdict) {
-        (0, 0, CompactVerdict::Holds) => "holds".to_owned(),
-        (0, 0, CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(_)) => "no violation seen".to_owned(),
-        (_, 0, _) => format!("violated in {states}"),
-        (0, _, _) => format!("violated by {steps}"),
-        (_, _, _) => format!("violated in {states}, by {steps}"),
-    }
-}
-
-/// Returns the verdict of a property in one word.
-pub fn word<A>(property: &Counted, verdict: &CompactVerdict<A>) -> &'static str {
-    match (property.violating_states + property.violating_steps, verdict) {
-        (0, CompactVerdict::Holds) => "holds",
-        (0, CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(_)) => "inconclusive",
-        (_, _) => "violated",
-    }
-}
-
 fn reached(out: &mut Output, searched: &Searched<'_>) {
     let never: Vec<&str> = searched.answer.report.unreached().collect();
     let all = witness::ALL.len();
@@ -298,16 +231,6 @@ fn reached(out: &mut Output, searched: &Searched<'_>) {
             searched.missing.join(", ")
         );
     }
-}
-
-/// Prints text in lines of at most 100 columns, indented under its heading. A terminal has its own width.
-pub fn wrapped(out: &mut Output, heading: &str, text: &str) {
-    if out.wraps() {
-        return writeln!(out, "{heading}{text}");
-    }
-    let indent = format!("\n{:1$}", "", heading.len());
-    let lines = wrap::lines(text, 100 - heading.len());
-    writeln!(out, "{heading}{}", lines.join(&indent));
 }
 
 fn coverage(out: &mut Output, searched: &Searched<'_>) {

@@ -11,7 +11,7 @@ use real::cluster::{Cluster, Runtime};
 use real::confirm::{Confirmation, Live, Plan, Timeouts, drive};
 use real::{Kafka, Patience};
 
-use self::report::{Report, Run};
+use self::report::{Confirmed, Run};
 use super::Call;
 use crate::args::Confirm;
 use crate::exit::{CallError, Ended, Exit, reason};
@@ -38,7 +38,7 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
             "--session must be at least 2s, and shorter than --wait",
         ));
     }
-    let mut report = Report::default();
+    let mut report = Confirmed::default();
     match (source::plan(call, &args.counterexample)?, &args.kafka) {
         (Err(obstacle), _) => report.obstacle = Some(obstacle),
         (Ok(plan), None) => {
@@ -64,12 +64,14 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
             }
         }
     }
-    report.print(call.out);
-    Ok(if interrupt::asked() {
-        Exit::Interrupted
-    } else {
-        report.exit()
-    })
+    call.answer(
+        &report,
+        if interrupt::asked() {
+            Exit::Interrupted
+        } else {
+            report.exit()
+        },
+    )
 }
 
 /// Returns the limit of waits, which Ctrl-C ends.
@@ -109,7 +111,7 @@ fn play_all(
     runtime: &Runtime,
     (plan, runs): (&Plan, usize),
     timeouts: Timeouts,
-    report: &mut Report,
+    report: &mut Confirmed,
 ) -> Result<(), CallError> {
     while report.counted() < runs && report.runs.len() < runs + SPARE_RUNS {
         let number = report.runs.len() + 1;

@@ -4,7 +4,8 @@ use real::confirm::{Confirmation, Obstacle};
 use serde_json::{Value, json};
 
 use crate::exit::Exit;
-use crate::output::{Format, Output};
+use crate::output::Output;
+use crate::report::Report;
 
 /// One run on a new cluster.
 pub struct Run {
@@ -16,7 +17,7 @@ pub struct Run {
 }
 
 #[derive(Default)]
-pub struct Report {
+pub struct Confirmed {
     pub kafka: Option<String>,
     pub claim: Option<String>,
     /// The step for which there is no plan.
@@ -24,7 +25,7 @@ pub struct Report {
     pub runs: Vec<Run>,
 }
 
-impl Report {
+impl Confirmed {
     /// Returns the number of runs that the machine has not disturbed.
     pub fn counted(&self) -> usize {
         self.count(|outcome| !matches!(outcome, Confirmation::Disturbed(_)))
@@ -41,10 +42,19 @@ impl Report {
         }
     }
 
-    pub fn print(&self, out: &mut Output) {
-        if out.format != Format::Human {
-            return out.json(&self.json());
-        }
+    fn seen(&self) -> usize {
+        self.count(|outcome| matches!(outcome, Confirmation::Seen(_)))
+    }
+
+    fn count(&self, is_meant: fn(&Confirmation) -> bool) -> usize {
+        self.runs.iter().filter(|run| is_meant(&run.outcome)).count()
+    }
+}
+
+impl Report for Confirmed {
+    const SCHEMA: &'static str = "sim.confirm/1";
+
+    fn text(&self, out: &mut Output) {
         let row = |name: &str, text: String| vec![name.to_owned(), text];
         let mut rows: Vec<_> = self.claim.iter().map(|claim| row("claim", claim.clone())).collect();
         for (number, run) in (1..).zip(&self.runs) {
@@ -71,14 +81,6 @@ impl Report {
         out.list(&rows);
     }
 
-    fn seen(&self) -> usize {
-        self.count(|outcome| matches!(outcome, Confirmation::Seen(_)))
-    }
-
-    fn count(&self, is_meant: fn(&Confirmation) -> bool) -> usize {
-        self.runs.iter().filter(|run| is_meant(&run.outcome)).count()
-    }
-
     fn json(&self) -> Value {
         let run = |run: &Run| {
             let (outcome, observed, obstacle) = match &run.outcome {
@@ -90,14 +92,12 @@ impl Report {
             json!({"outcome": outcome, "observed": observed, "obstacle": obstacle, "transcript": run.transcript, "logs": run.logs})
         };
         json!({
-            "schema": "sim.confirm/1",
             "kafka": self.kafka,
             "claim": self.claim,
             "seen": self.seen(),
             "counted": self.counted(),
             "obstacle": self.obstacle,
             "runs": self.runs.iter().map(run).collect::<Vec<_>>(),
-            "exit": self.exit().code(),
         })
     }
 }

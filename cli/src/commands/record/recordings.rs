@@ -8,13 +8,15 @@ use real::record::changes::{Comparison, compare};
 use real::record::repeat::{self, experiment};
 use scenarios::builtin::RECORDINGS;
 use scenarios::recording::Recording;
+use serde_json::Value;
 use serde_json::json;
 
 use crate::commands::confirm::{keep, runtime};
 use crate::commands::{Call, conform};
 use crate::exit::{CallError, Ended, Exit, reason};
 use crate::interrupt;
-use crate::output::Format;
+use crate::output::Output;
+use crate::report::{Report, each};
 
 /// A recording with its text.
 type Read = (Recording, String);
@@ -52,18 +54,30 @@ pub fn again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: Patie
         }
         rows.push(vec![name.clone(), outcome.to_owned(), detail]);
     }
-    if call.out.format == Format::Human {
-        call.out.list(&rows);
-    } else {
-        let rows: Vec<_> = rows
-            .iter()
-            .map(|row| json!({"name": row[0], "outcome": row[1], "detail": row[2]}))
-            .collect();
-        let version = runtime.kafka().version();
-        call.out
-            .json(&json!({"schema": "sim.record.again/1", "kafka": version, "recordings": rows, "exit": exit.code()}));
+    let kafka = runtime.kafka().version().to_owned();
+    call.answer(&Recorded { kafka, rows }, exit)
+}
+
+/// The name, the outcome and the details of each experiment on a release.
+struct Recorded {
+    kafka: String,
+    rows: Vec<Vec<String>>,
+}
+
+impl Report for Recorded {
+    const SCHEMA: &'static str = "sim.record.again/1";
+
+    fn text(&self, out: &mut Output) {
+        out.list(&self.rows);
     }
-    Ok(exit)
+
+    fn json(&self) -> Value {
+        let rows = each(
+            &self.rows,
+            |row| json!({ "name": row[0], "outcome": row[1], "detail": row[2] }),
+        );
+        json!({ "kafka": self.kafka, "recordings": rows })
+    }
 }
 
 /// Compares the experiments that were recorded on both releases. A given recording replaces a built-in one.
@@ -84,47 +98,55 @@ pub fn changes(call: &mut Call<'_>, releases: [(u32, u32); 2], given: &[String])
         let refusal = CallError::io("no experiment was recorded on both releases");
         return Err(refusal.help("`sim record --again --kafka VERSION` makes recordings: name their folder here"));
     }
-    if call.out.format != Format::Human {
-        call.out
-            .json(&json!({"schema": "sim.record.changes/1", "comparisons": comparisons, "exit": 0}));
-        return Ok(Exit::Expected);
-    }
-    let mut listed = Vec::new();
-    let (same, other): (Vec<_>, Vec<_>) = comparisons.iter().partition(|each| each.is_same_experiment);
-    for Comparison {
-        old,
-        new,
-        compared,
-        changes,
-        ..
-    } in same
-    {
-        let count = changes.len();
-        call.out
-            .line(format_args!("{old} and {new}: {count} of {compared} steps differ"));
-        for change in changes {
-            call.out.line(format_args!("  {}", change.step));
-            if listed.contains(&change) {
-                call.out.line("    as above");
-                continue;
+    call.answer(&Changes(comparisons), Exit::Expected)
+}
+
+/// The changes of each experiment between two releases.
+struct Changes(Vec<Comparison>);
+
+impl Report for Changes {
+    const SCHEMA: &'static str = "sim.record.changes/1";
+
+    fn text(&self, out: &mut Output) {
+        let mut listed = Vec::new();
+        let (same, other): (Vec<_>, Vec<_>) = self.0.iter().partition(|each| each.is_same_experiment);
+        for Comparison {
+            old,
+            new,
+            compared,
+            changes,
+            ..
+        } in same
+        {
+            let count = changes.len();
+            out.line(format_args!("{old} and {new}: {count} of {compared} steps differ"));
+            for change in changes {
+                out.line(format_args!("  {}", change.step));
+                if listed.contains(&change) {
+                    out.line("    as above");
+                    continue;
+                }
+                change
+                    .old
+                    .iter()
+                    .for_each(|line| out.line(format_args!("    - {line}")));
+                change
+                    .new
+                    .iter()
+                    .for_each(|line| out.line(format_args!("    + {line}")));
+                listed.push(change);
             }
-            change
-                .old
-                .iter()
-                .for_each(|line| call.out.line(format_args!("    - {line}")));
-            change
-                .new
-                .iter()
-                .for_each(|line| call.out.line(format_args!("    + {line}")));
-            listed.push(change);
+        }
+        for Comparison { old, new, .. } in other {
+            out.line(format_args!(
+                "{old} and {new}: not compared, because their commands or settings differ"
+            ));
         }
     }
-    for Comparison { old, new, .. } in other {
-        call.out.line(format_args!(
-            "{old} and {new}: not compared, because their commands or settings differ"
-        ));
+
+    fn json(&self) -> Value {
+        json!({ "comparisons": self.0 })
     }
-    Ok(Exit::Expected)
 }
 
 fn built_in() -> Vec<Read> {

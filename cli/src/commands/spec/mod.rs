@@ -5,6 +5,7 @@ mod clients;
 mod disks;
 mod groups;
 mod quorum;
+mod quorum_report;
 mod search;
 
 use std::ops::ControlFlow;
@@ -15,10 +16,15 @@ use checker::spec::{BoundsError, Specification, Symmetry, isr_negotiation, repli
 use super::Call;
 use crate::args::{OnOff, Spec};
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, grouped};
+use crate::output::Output;
+use crate::output::grouped;
 use crate::progress::Progress;
+use crate::report::Report;
 use crate::{input, interrupt};
+use checker::spec::SpecReport;
 use search::Model;
+use search::only_own;
+use serde_json::{Value, json};
 
 /// Name of the specification that is not a variant of replication.
 const NEGOTIATION: &str = "isr-negotiation";
@@ -79,15 +85,26 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
         }
     });
     drop(progress);
-    match call.out.format {
-        Format::Human => call.out.text(&report),
-        Format::Json | Format::Jsonl => call.out.json(&report),
+    call.answer(
+        &report,
+        if interrupt::asked() {
+            Exit::Interrupted
+        } else {
+            Exit::Expected
+        },
+    )
+}
+
+impl Report for SpecReport {
+    const SCHEMA: &'static str = "sim.spec/1";
+
+    fn text(&self, out: &mut Output) {
+        out.text(self);
     }
-    Ok(if interrupt::asked() {
-        Exit::Interrupted
-    } else {
-        Exit::Expected
-    })
+
+    fn json(&self) -> Value {
+        json!(self)
+    }
 }
 
 fn specification(args: &Spec) -> Result<Specification, CallError> {
@@ -120,12 +137,4 @@ fn specification(args: &Spec) -> Result<Specification, CallError> {
     );
     let variant = variant.expect("its name was looked up");
     Ok(Specification::Replication(variant, bounds.map_err(refuse)?, symmetry))
-}
-
-/// Refuses a flag that does not apply to the specification.
-fn only_own<T>(variant: &str, foreign: &[(&str, Option<T>)]) -> Result<(), CallError> {
-    match foreign.iter().find(|(_, value)| value.is_some()) {
-        Some((flag, _)) => Err(CallError::usage(format!("{variant} has no bound {flag}"))),
-        None => Ok(()),
-    }
 }

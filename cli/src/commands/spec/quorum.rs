@@ -1,21 +1,21 @@
 //! `sim spec raft` and `sim spec zab`: search a quorum within bounds, with all rules or without some.
 
-use checker::engine::{Compact, CompactReport, CompactVerdict, Stopped};
-use checker::quorum::{Grain, Reduced, Searched, Step, Subject, Voters};
+use checker::engine::{Compact, CompactReport, CompactVerdict};
+use checker::quorum::{Grain, Reduced, Subject, Voters};
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
 use scenarios::input::spelling::did_you_mean;
-use sim_core::Budget;
 
-use super::only_own;
+use super::quorum_report::QuorumReport;
+use super::quorum_report::{Bounds, Off, properties};
+use super::search::only_own;
 use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
-use crate::commands::check::report::{became, word, wrapped};
 use crate::exit::{CallError, Ended, Exit};
 use crate::interrupt;
-use crate::output::{Format, Tone, counted, grouped};
+use crate::output::grouped;
 use crate::progress::Progress;
 
 /// The models of a quorum with their descriptions.
@@ -48,19 +48,6 @@ pub fn given(args: &Spec) -> Vec<(&'static str, Option<()>)> {
         ("--reduce", is(!args.reduce.is_empty())),
         ("--max-states", args.max_states.map(drop)),
     ]
-}
-
-/// The bounds of a search, for its report.
-struct Bounds {
-    voters: usize,
-    observers: usize,
-    entries: u8,
-    faults: Faults,
-    off: Off,
-    reduced: Reduced,
-    flushing: Flushing,
-    client: Layer,
-    max_states: u64,
 }
 
 /// Searches a quorum.
@@ -105,19 +92,15 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     drop(progress);
     let searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
     let exit = exit(&searched.report);
-    match call.out.format {
-        Format::Human => human(call, args, &bounds, &searched),
-        Format::Json | Format::Jsonl => json::print(call, args, &bounds, &searched, exit),
-    }
-    Ok(exit)
-}
-
-/// Returns the properties of a model with their descriptions.
-fn properties(variant: &str) -> &'static [(&'static str, &'static str)] {
-    match variant {
-        "raft" => checker::quorum::raft::ABOUT,
-        _ => checker::quorum::zab::ABOUT,
-    }
+    let variant = &args.variant;
+    call.answer(
+        &QuorumReport {
+            variant,
+            bounds,
+            searched,
+        },
+        exit,
+    )
 }
 
 /// Returns the exit code of `sim check` without a claim: a violation is unexpected.
@@ -196,9 +179,6 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
     Ok((subject, bounds(off)))
 }
 
-/// Switches that differ from the newest rules, with their values.
-type Off = Vec<(String, String)>;
-
 /// Returns the configuration of a ZooKeeper ensemble.
 fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, Off), CallError> {
     let mut rules = zab::Rules::ALL_ON;
@@ -269,13 +249,7 @@ fn switched(
         let name = name.replace('-', "_");
         let Some((known, words)) = values.iter().find(|(known, _)| *known == name) else {
             let names: Vec<&str> = values.iter().map(|(name, _)| *name).collect();
-            let refusal = CallError::usage(format!("{} has no switch `{name}`", args.variant));
-            return Err(
-                match scenarios::scenario::names::did_you_mean(&name, names.iter().copied()) {
-                    Some(meant) => refusal.help(format!("did you mean `{meant}`?")),
-                    None => refusal.help(format!("its switches are {}", names.join(", "))),
-                },
-            );
+            return Err(unknown(&args.variant, "switch", &name, &names, "switches"));
         };
         let value = value.unwrap_or(words[0]);
         if set(known, value).is_err() {
@@ -296,278 +270,11 @@ fn faults(args: &Spec, entries: u8) -> Result<Faults, CallError> {
         };
         let kind = kind.trim().replace('_', "-");
         let Some(known) = Kind::named(&kind) else {
-            let refusal = CallError::usage(format!("a quorum has no fault `{kind}`"));
-            return Err(
-                match scenarios::scenario::names::did_you_mean(&kind, names.iter().copied()) {
-                    Some(meant) => refusal.help(format!("did you mean `{meant}`?")),
-                    None => refusal.help(format!("its faults are {}", names.join(", "))),
-                },
-            );
+            return Err(unknown("a quorum", "fault", &kind, &names, "faults"));
         };
         let number = number.trim().parse();
         let left = number.map_err(|_| CallError::usage(format!("a budget is a number from 0 to 255, got `{word}`")))?;
         faults = faults.with(known, left);
     }
     Ok(faults)
-}
-
-impl Bounds {
-    fn text(&self) -> String {
-        let mut parts = vec![format!("voters {}", self.voters)];
-        if self.observers > 0 {
-            parts.push(format!("observers {}", self.observers));
-        }
-        if self.client == Layer::Attached {
-            parts.push("a client".to_owned());
-        }
-        parts.push(format!("entries {}", self.entries));
-        parts.extend(self.spent().map(|(kind, left)| format!("{kind}<={left}")));
-        let rules = match &self.off[..] {
-            [] => "newest".to_owned(),
-            off => {
-                let off: Vec<String> = off.iter().map(|(name, value)| format!("{name}={value}")).collect();
-                format!("newest but {}", off.join(", "))
-            }
-        };
-        format!("{}   rules {rules}", parts.join(", "))
-    }
-
-    /// Returns the kinds of faults that may happen, with their limits.
-    fn spent(&self) -> impl Iterator<Item = (&'static str, u8)> + '_ {
-        self.faults.iter().filter_map(|(kind, left)| match left {
-            Budget::Left(0) | Budget::Unlimited => None,
-            Budget::Left(left) => Some((kind.name(), left)),
-        })
-    }
-
-    fn reductions(&self) -> Vec<&'static str> {
-        let all = [
-            ("coarse", self.reduced.grain == Grain::RoundTrips),
-            ("flush", self.flushing == Flushing::AtOnce),
-            ("alike", self.reduced.voters == Voters::Alike),
-        ];
-        all.iter().filter(|(_, is)| *is).map(|(name, _)| *name).collect()
-    }
-}
-
-fn human(call: &mut Call<'_>, args: &Spec, bounds: &Bounds, searched: &Searched) {
-    let report = &searched.report;
-    call.out.line(format_args!("bounds     {}", bounds.text()));
-    let frontier = match report.verdict {
-        CompactVerdict::Violated { .. } if report.frontier > 0 => "ended at the first violation".to_owned(),
-        CompactVerdict::Inconclusive(_) => format!("frontier {}", grouped(report.frontier)),
-        CompactVerdict::Holds | CompactVerdict::Violated { .. } => "frontier empty".to_owned(),
-    };
-    let (states, transitions) = (
-        counted(report.states, "state"),
-        counted(report.transitions, "transition"),
-    );
-    let depth = report.depth();
-    call.out.line(format_args!(
-        "explored   {states}, {transitions}, depth {depth}, {frontier}"
-    ));
-    let reductions = match &bounds.reductions()[..] {
-        [] => "none".to_owned(),
-        some => some.join(", "),
-    };
-    let (slot, count) = (&searched.widest.0, grouped(searched.widest.1 as u64));
-    call.out.line(format_args!(
-        "           reductions {reductions}   most values of one slot: {count} ({slot})"
-    ));
-    verdict(call, report);
-    let width = report
-        .properties
-        .iter()
-        .map(|property| property.name.len())
-        .max()
-        .unwrap_or(0)
-        .max(21)
-        + 3;
-    for property in &report.properties {
-        let became = became(property, &report.verdict);
-        call.out
-            .line(format_args!("             {:width$}{became}", property.name));
-    }
-    let never: Vec<&str> = report.unreached().collect();
-    let names = report
-        .witnesses
-        .iter()
-        .map(|(name, _)| *name)
-        .filter(|name| !never.contains(name));
-    let names: Vec<String> = names.map(|name| format!("\"{}\"", name.replace('-', " "))).collect();
-    let (some, all) = (names.len(), report.witnesses.len());
-    wrapped(
-        call.out,
-        "reached    ",
-        &format!("{some} of {all} witnesses: {}", names.join(", ")),
-    );
-    if let CompactVerdict::Violated { property, trace } = &report.verdict {
-        counterexample(call, trace, searched.reason.as_deref());
-        let claim = properties(&args.variant).iter().find(|(name, _)| name == property);
-        if let Some((name, claim)) = claim {
-            call.out.line(format_args!("\n  {name}: {claim}"));
-        }
-    }
-}
-
-fn verdict(call: &mut Call<'_>, report: &CompactReport<Step>) {
-    let (tone, text) = match &report.verdict {
-        CompactVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
-        CompactVerdict::Violated { property, trace } => {
-            let steps = counted(trace.len() as u64, "step");
-            (
-                Tone::Bad,
-                format!("VIOLATED: {property}, in {steps}, the fewest possible"),
-            )
-        }
-        CompactVerdict::Inconclusive(stopped) => {
-            let why = match stopped {
-                Stopped::MaxStates => " (--max-states)",
-                Stopped::MaxDepth | Stopped::MaxMemory | Stopped::Interrupted => "",
-            };
-            let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
-            let states = grouped(report.states);
-            let text = format!("INCONCLUSIVE: stopped at {states} states{why}, deepest level complete {deepest}");
-            (Tone::Open, text)
-        }
-    };
-    let text = call.out.paint(tone, &text);
-    call.out.line(format_args!("verdict    {text}"));
-}
-
-fn counterexample(call: &mut Call<'_>, trace: &[Step], reason: Option<&str>) {
-    call.out.line("");
-    for (at, step) in (1..).zip(trace) {
-        call.out.line(format_args!("  {at:>3}  {}", step.action));
-        for fact in &step.facts {
-            call.out.line(format_args!("         {fact}"));
-        }
-    }
-    if let Some(reason) = reason {
-        call.out.line(format_args!("\n      {reason}"));
-    }
-}
-
-mod json {
-    //! Prints the answer as one JSON object, `sim.spec/1`.
-
-    use std::collections::BTreeMap;
-
-    use super::{Bounds, Call, CompactVerdict, Exit, Searched, Spec, word};
-    use serde::Serialize;
-
-    #[derive(Serialize)]
-    struct Json<'s> {
-        schema: &'static str,
-        variant: &'s str,
-        verdict: &'static str,
-        distinct: u64,
-        transitions: u64,
-        depth: usize,
-        levels: &'s [u64],
-        frontier: u64,
-        bounds: JsonBounds<'s>,
-        properties: Vec<JsonProperty>,
-        witnesses: Vec<JsonWitness>,
-        property: Option<&'s str>,
-        steps: Option<usize>,
-        reason: Option<&'s str>,
-        trace: Option<Vec<JsonStep<'s>>>,
-        exit: u8,
-    }
-
-    #[derive(Serialize)]
-    struct JsonBounds<'s> {
-        voters: usize,
-        observers: usize,
-        #[serde(skip_serializing_if = "std::ops::Not::not")]
-        client: bool,
-        entries: u8,
-        faults: BTreeMap<&'static str, u8>,
-        off: BTreeMap<&'s str, &'s str>,
-        reductions: Vec<&'static str>,
-        max_states: u64,
-    }
-
-    #[derive(Serialize)]
-    struct JsonProperty {
-        name: &'static str,
-        verdict: &'static str,
-        violating_states: u64,
-        violating_steps: u64,
-    }
-
-    #[derive(Serialize)]
-    struct JsonWitness {
-        name: &'static str,
-        reached: bool,
-        depth: Option<usize>,
-    }
-
-    #[derive(Serialize)]
-    struct JsonStep<'s> {
-        action: &'s str,
-        facts: &'s [String],
-    }
-
-    /// Prints the whole answer.
-    pub fn print(call: &mut Call<'_>, args: &Spec, bounds: &Bounds, searched: &Searched, exit: Exit) {
-        let report = &searched.report;
-        let violated = match &report.verdict {
-            CompactVerdict::Violated { property, trace } => Some((*property, trace)),
-            CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
-        };
-        let properties = report.properties.iter().map(|property| JsonProperty {
-            name: property.name,
-            verdict: word(property, &report.verdict),
-            violating_states: property.violating_states,
-            violating_steps: property.violating_steps,
-        });
-        let witnesses = report.witnesses.iter().map(|(name, depth)| JsonWitness {
-            name,
-            reached: depth.is_some(),
-            depth: *depth,
-        });
-        let step = |step: &'_ super::Step| (step.action.clone(), step.facts.clone());
-        let steps: Option<Vec<_>> = violated.map(|(_, trace)| trace.iter().map(step).collect());
-        let trace = steps.as_ref().map(|steps| {
-            let step = steps.iter().map(|(action, facts)| JsonStep { action, facts });
-            step.collect()
-        });
-        call.out.json(&Json {
-            schema: "sim.spec/1",
-            variant: &args.variant,
-            verdict: match report.verdict {
-                CompactVerdict::Holds => "holds",
-                CompactVerdict::Violated { .. } => "violated",
-                CompactVerdict::Inconclusive(_) => "inconclusive",
-            },
-            distinct: report.states,
-            transitions: report.transitions,
-            depth: report.depth(),
-            levels: &report.levels,
-            frontier: report.frontier,
-            bounds: JsonBounds {
-                voters: bounds.voters,
-                observers: bounds.observers,
-                client: bounds.client == super::Layer::Attached,
-                entries: bounds.entries,
-                faults: bounds.spent().collect(),
-                off: bounds
-                    .off
-                    .iter()
-                    .map(|(name, value)| (name.as_str(), value.as_str()))
-                    .collect(),
-                reductions: bounds.reductions(),
-                max_states: bounds.max_states,
-            },
-            properties: properties.collect(),
-            witnesses: witnesses.collect(),
-            property: violated.map(|(property, _)| property),
-            steps: violated.map(|(_, trace)| trace.len()),
-            reason: searched.reason.as_deref(),
-            trace,
-            exit: exit.code(),
-        });
-    }
 }

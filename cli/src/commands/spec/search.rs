@@ -10,7 +10,7 @@ use crate::args::Spec;
 use crate::commands::Call;
 use crate::exit::{CallError, Ended, Exit};
 use crate::interrupt;
-use crate::output::{Format, grouped};
+use crate::output::grouped;
 use crate::progress::Progress;
 
 /// A name with its description and its search.
@@ -38,7 +38,7 @@ pub fn only_flags(args: &Spec, own: &[&str]) -> Result<(), CallError> {
         ("--reduce", args.reduce.first().map(|_| 0)),
     ];
     let foreign: Vec<(&str, Option<usize>)> = given.into_iter().filter(|(flag, _)| !own.contains(flag)).collect();
-    super::only_own(&args.variant, &foreign)
+    only_own(&args.variant, &foreign)
 }
 
 /// Returns a bound from 1 to `max`.
@@ -91,10 +91,7 @@ where
     S: System<State: Send + Sync> + Sync,
     S::Action: std::fmt::Display,
 {
-    if call.out.format != Format::Human {
-        let refusal = CallError::usage(format!("sim spec {} prints text only", args.variant));
-        return Err(refusal.help("remove --format"));
-    }
+    call.text_only(&format!("sim spec {}", args.variant))?;
     call.out.note(format_args!("searching {}", args.variant));
     let search = Search {
         max_states: args.max_states,
@@ -122,4 +119,12 @@ where
     }
     call.out.text(&report);
     Ok(exit)
+}
+
+/// Refuses a flag that does not apply to the specification.
+pub(super) fn only_own<T>(variant: &str, foreign: &[(&str, Option<T>)]) -> Result<(), CallError> {
+    match foreign.iter().find(|(_, value)| value.is_some()) {
+        Some((flag, _)) => Err(CallError::usage(format!("{variant} has no bound {flag}"))),
+        None => Ok(()),
+    }
 }

@@ -1,0 +1,108 @@
+//! The parts of an answer that `sim check` and `sim spec` share.
+
+use checker::engine::CompactReport;
+use checker::engine::{CompactVerdict, Counted};
+use scenarios::input::wrap;
+use serde_json::{Value, json};
+
+use crate::output::Output;
+use crate::output::counted;
+use crate::output::grouped;
+use crate::report::each;
+
+/// Describes the verdict of a property.
+fn became<A>(property: &Counted, verdict: &CompactVerdict<A>) -> String {
+    let (states, steps) = (
+        counted(property.violating_states, "state"),
+        counted(property.violating_steps, "step"),
+    );
+    match (property.violating_states, property.violating_steps, verdict) {
+        (0, 0, CompactVerdict::Holds) => "holds".to_owned(),
+        (0, 0, CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(_)) => "no violation seen".to_owned(),
+        (_, 0, _) => format!("violated in {states}"),
+        (0, _, _) => format!("violated by {steps}"),
+        (_, _, _) => format!("violated in {states}, by {steps}"),
+    }
+}
+
+/// Returns the verdict of a property in one word.
+fn word<A>(property: &Counted, verdict: &CompactVerdict<A>) -> &'static str {
+    match (property.violating_states + property.violating_steps, verdict) {
+        (0, CompactVerdict::Holds) => "holds",
+        (0, CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(_)) => "inconclusive",
+        (_, _) => "violated",
+    }
+}
+
+/// Prints text in lines of at most 100 columns, indented under its heading. A terminal has its own width.
+pub fn wrapped(out: &mut Output, heading: &str, text: &str) {
+    if out.wraps() {
+        return writeln!(out, "{heading}{text}");
+    }
+    let indent = format!("\n{:1$}", "", heading.len());
+    let lines = wrap::lines(text, 100 - heading.len());
+    writeln!(out, "{heading}{}", lines.join(&indent));
+}
+
+/// Prints the numbers of states and steps.
+pub fn print_explored<A>(out: &mut Output, report: &CompactReport<A>) {
+    let frontier = match report.verdict {
+        CompactVerdict::Holds => "frontier empty".to_owned(),
+        CompactVerdict::Violated { .. } if report.frontier == 0 => "frontier empty".to_owned(),
+        CompactVerdict::Violated { .. } => "ended at the first violation".to_owned(),
+        CompactVerdict::Inconclusive(_) => format!("frontier {}", grouped(report.frontier)),
+    };
+    let (states, transitions) = (
+        counted(report.states, "state"),
+        counted(report.transitions, "transition"),
+    );
+    writeln!(
+        out,
+        "explored   {states}, {transitions}, depth {}, {frontier}",
+        report.depth()
+    );
+}
+
+/// Prints the verdict of each property.
+pub fn print_properties<A>(out: &mut Output, report: &CompactReport<A>) {
+    let width = report
+        .properties
+        .iter()
+        .map(|property| property.name.len())
+        .fold(21, usize::max)
+        + 3;
+    for property in &report.properties {
+        writeln!(
+            out,
+            "             {:width$}{}",
+            property.name,
+            became(property, &report.verdict)
+        );
+    }
+}
+
+pub fn verdict_word<A>(verdict: &CompactVerdict<A>) -> &'static str {
+    match verdict {
+        CompactVerdict::Holds => "holds",
+        CompactVerdict::Violated { .. } => "violated",
+        CompactVerdict::Inconclusive(_) => "inconclusive",
+    }
+}
+
+pub fn properties_json<A>(report: &CompactReport<A>) -> Value {
+    each(&report.properties, |property| {
+        json!({
+            "name": property.name,
+            "verdict": word(property, &report.verdict),
+            "violating_states": property.violating_states,
+            "violating_steps": property.violating_steps,
+        })
+    })
+}
+
+pub fn witnesses_json<A>(report: &CompactReport<A>) -> Value {
+    each(
+        &report.witnesses,
+        |(name, depth)| json!({ "name": name, "reached": depth.is_some(), "depth": depth }),
+    )
+}

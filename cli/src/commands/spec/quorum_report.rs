@@ -1,0 +1,205 @@
+//! Prints the answer of `sim spec raft` and `sim spec zab`.
+
+use std::collections::BTreeMap;
+
+use checker::engine::{CompactReport, CompactVerdict, Stopped};
+use checker::quorum::{Grain, Reduced, Searched, Step, Voters};
+use models::consensus::net::{Faults, Layer};
+use models::consensus::raft::Flushing;
+use serde_json::{Value, json};
+use sim_core::Budget;
+
+use crate::commands::search_report::{
+    print_explored, print_properties, properties_json, verdict_word, witnesses_json, wrapped,
+};
+use crate::output::Output;
+use crate::output::{Tone, counted, grouped};
+use crate::report::{Report, each, sparse};
+
+/// The bounds of a search, for its report.
+pub(super) struct Bounds {
+    pub(super) voters: usize,
+    pub(super) observers: usize,
+    pub(super) entries: u8,
+    pub(super) faults: Faults,
+    pub(super) off: Off,
+    pub(super) reduced: Reduced,
+    pub(super) flushing: Flushing,
+    pub(super) client: Layer,
+    pub(super) max_states: u64,
+}
+
+/// Returns the properties of a model with their descriptions.
+pub(super) fn properties(variant: &str) -> &'static [(&'static str, &'static str)] {
+    match variant {
+        "raft" => checker::quorum::raft::ABOUT,
+        _ => checker::quorum::zab::ABOUT,
+    }
+}
+
+/// Switches that differ from the newest rules, with their values.
+pub(super) type Off = Vec<(String, String)>;
+
+impl Bounds {
+    pub(super) fn text(&self) -> String {
+        let mut parts = vec![format!("voters {}", self.voters)];
+        if self.observers > 0 {
+            parts.push(format!("observers {}", self.observers));
+        }
+        if self.client == Layer::Attached {
+            parts.push("a client".to_owned());
+        }
+        parts.push(format!("entries {}", self.entries));
+        parts.extend(self.spent().map(|(kind, left)| format!("{kind}<={left}")));
+        let rules = match &self.off[..] {
+            [] => "newest".to_owned(),
+            off => {
+                let off: Vec<String> = off.iter().map(|(name, value)| format!("{name}={value}")).collect();
+                format!("newest but {}", off.join(", "))
+            }
+        };
+        format!("{}   rules {rules}", parts.join(", "))
+    }
+
+    /// Returns the kinds of faults that may happen, with their limits.
+    pub(super) fn spent(&self) -> impl Iterator<Item = (&'static str, u8)> + '_ {
+        self.faults.iter().filter_map(|(kind, left)| match left {
+            Budget::Left(0) | Budget::Unlimited => None,
+            Budget::Left(left) => Some((kind.name(), left)),
+        })
+    }
+
+    pub(super) fn reductions(&self) -> Vec<&'static str> {
+        let all = [
+            ("coarse", self.reduced.grain == Grain::RoundTrips),
+            ("flush", self.flushing == Flushing::AtOnce),
+            ("alike", self.reduced.voters == Voters::Alike),
+        ];
+        all.iter().filter(|(_, is)| *is).map(|(name, _)| *name).collect()
+    }
+}
+
+/// A finished search of a quorum.
+pub(super) struct QuorumReport<'a> {
+    pub(super) variant: &'a str,
+    pub(super) bounds: Bounds,
+    pub(super) searched: Searched,
+}
+
+impl Report for QuorumReport<'_> {
+    const SCHEMA: &'static str = "sim.spec/1";
+
+    fn text(&self, out: &mut Output) {
+        let QuorumReport {
+            variant,
+            bounds,
+            searched,
+        } = self;
+        let report = &searched.report;
+        out.line(format_args!("bounds     {}", bounds.text()));
+        print_explored(out, report);
+        let reductions = match &bounds.reductions()[..] {
+            [] => "none".to_owned(),
+            some => some.join(", "),
+        };
+        let (slot, count) = (&searched.widest.0, grouped(searched.widest.1 as u64));
+        out.line(format_args!(
+            "           reductions {reductions}   most values of one slot: {count} ({slot})"
+        ));
+        verdict(out, report);
+        print_properties(out, report);
+        let never: Vec<&str> = report.unreached().collect();
+        let names = report
+            .witnesses
+            .iter()
+            .map(|(name, _)| *name)
+            .filter(|name| !never.contains(name));
+        let names: Vec<String> = names.map(|name| format!("\"{}\"", name.replace('-', " "))).collect();
+        let (some, all) = (names.len(), report.witnesses.len());
+        wrapped(
+            out,
+            "reached    ",
+            &format!("{some} of {all} witnesses: {}", names.join(", ")),
+        );
+        if let CompactVerdict::Violated { property, trace } = &report.verdict {
+            counterexample(out, trace, searched.reason.as_deref());
+            let claim = properties(variant).iter().find(|(name, _)| name == property);
+            if let Some((name, claim)) = claim {
+                out.line(format_args!("\n  {name}: {claim}"));
+            }
+        }
+    }
+
+    fn json(&self) -> Value {
+        let (bounds, report) = (&self.bounds, &self.searched.report);
+        let violated = match &report.verdict {
+            CompactVerdict::Violated { property, trace } => Some((*property, trace)),
+            CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+        };
+        let bounds = json!({
+            "voters": bounds.voters,
+            "observers": bounds.observers,
+            "client": (bounds.client == Layer::Attached).then_some(true),
+            "entries": bounds.entries,
+            "faults": BTreeMap::from_iter(bounds.spent()),
+            "off": BTreeMap::from_iter(bounds.off.clone()),
+            "reductions": bounds.reductions(),
+            "max_states": bounds.max_states,
+        });
+        let step = |step: &Step| json!({ "action": step.action, "facts": step.facts });
+        json!({
+            "variant": self.variant,
+            "verdict": verdict_word(&report.verdict),
+            "distinct": report.states,
+            "transitions": report.transitions,
+            "depth": report.depth(),
+            "levels": report.levels,
+            "frontier": report.frontier,
+            "bounds": sparse(&["client"], bounds),
+            "properties": properties_json(report),
+            "witnesses": witnesses_json(report),
+            "property": violated.map(|(property, _)| property),
+            "steps": violated.map(|(_, trace)| trace.len()),
+            "reason": self.searched.reason,
+            "trace": violated.map(|(_, trace)| each(trace, step)),
+        })
+    }
+}
+
+pub(super) fn verdict(out: &mut Output, report: &CompactReport<Step>) {
+    let (tone, text) = match &report.verdict {
+        CompactVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
+        CompactVerdict::Violated { property, trace } => {
+            let steps = counted(trace.len() as u64, "step");
+            (
+                Tone::Bad,
+                format!("VIOLATED: {property}, in {steps}, the fewest possible"),
+            )
+        }
+        CompactVerdict::Inconclusive(stopped) => {
+            let why = match stopped {
+                Stopped::MaxStates => " (--max-states)",
+                Stopped::MaxDepth | Stopped::MaxMemory | Stopped::Interrupted => "",
+            };
+            let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
+            let states = grouped(report.states);
+            let text = format!("INCONCLUSIVE: stopped at {states} states{why}, deepest level complete {deepest}");
+            (Tone::Open, text)
+        }
+    };
+    let text = out.paint(tone, &text);
+    out.line(format_args!("verdict    {text}"));
+}
+
+pub(super) fn counterexample(out: &mut Output, trace: &[Step], reason: Option<&str>) {
+    out.line("");
+    for (at, step) in (1..).zip(trace) {
+        out.line(format_args!("  {at:>3}  {}", step.action));
+        for fact in &step.facts {
+            out.line(format_args!("         {fact}"));
+        }
+    }
+    if let Some(reason) = reason {
+        out.line(format_args!("\n      {reason}"));
+    }
+}

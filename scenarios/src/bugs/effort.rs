@@ -1,0 +1,56 @@
+//! The limits of a trial, and the ways in which it ends early.
+
+use std::ops::ControlFlow;
+
+use checker::compact::Trouble;
+use checker::explore::SamplerKind;
+
+use crate::build::Refusal;
+
+/// Limits of a trial.
+#[derive(Clone, Copy, Debug)]
+pub struct Effort {
+    /// Number of series, each with its own seeds.
+    pub seeds: u64,
+    /// Maximum number of events in a series.
+    pub events: u64,
+    /// Maximum number of steps in a run.
+    pub steps: usize,
+    /// Sampling strategy.
+    pub sampler: SamplerKind,
+    /// Maximum number of states in each exhaustive search. The search still finishes the round that exceeds it.
+    pub check_states: u64,
+    /// States that each exhaustive search stores.
+    pub check_reduction: Reduction,
+    /// Memory limit of each exhaustive search, in bytes.
+    pub check_memory: u64,
+    /// Maximum number of events in all control runs together.
+    pub control_events: u64,
+    /// Number of threads. It affects only the speed.
+    pub jobs: usize,
+}
+
+/// States that an exhaustive search stores.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Reduction {
+    /// All states.
+    None,
+    /// No states before steps that commute with all others, where the scenario has such steps.
+    Eager,
+    /// As `Eager`, and steps that no property observes go first. A trial searches with and without that rule.
+    First,
+}
+
+/// Reason why a trial did not finish.
+#[derive(Debug)]
+pub enum Unfinished {
+    /// The caller interrupted it.
+    Interrupted,
+    /// The scenario cannot be simulated.
+    Refused(Refusal),
+    /// The search could not write to disk.
+    Trouble(Trouble),
+}
+
+/// Progress callback. It gets the current phase with its number of events or states, and can interrupt the trial.
+pub type Watching<'w> = dyn FnMut(&'static str, u64) -> ControlFlow<()> + Send + 'w;
