@@ -1,4 +1,4 @@
-//! Checks that the files and the layers of `models`, and the layers of `scenarios` and `cli`, have no import circles.
+//! Checks that the files and the layers of `models`, `scenarios` and `cli` have no import circles.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -24,29 +24,45 @@ struct Sources(BTreeMap<Module, Source>);
 /// The modules that each module needs.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
+/// Folders whose files are the methods of one type, `Cluster` or `SimulatedCluster`. Each counts as one file.
+const ONE_TYPE: [&str; 2] = ["cluster", "conform"];
+
 #[test]
-fn files_of_the_models_have_no_import_circles() {
-    assert_no_circles("files", &graph_of("models"));
+fn files_have_no_import_circles() {
+    for name in ["models", "scenarios", "cli"] {
+        let unit = |file: &str| {
+            if name == "scenarios" && ONE_TYPE.contains(&layer(file)) {
+                layer(file).into()
+            } else {
+                file.into()
+            }
+        };
+        assert_no_circles(&format!("files of {name}"), &grouped(name, unit));
+    }
 }
 
 #[test]
 fn layers_have_no_import_circles() {
     for name in ["models", "scenarios", "cli"] {
-        assert_no_circles(&format!("layers of {name}"), &layers_of(name));
+        assert_no_circles(&format!("layers of {name}"), &grouped(name, |file| layer(file).into()));
     }
 }
 
-fn layers_of(name: &str) -> Graph {
-    let mut layers = Graph::new();
-    let layer = |file: &String| file.split("::").next().unwrap_or(file).to_string();
+fn layer(file: &str) -> &str {
+    file.split("::").next().unwrap_or(file)
+}
+
+/// Returns the imports between the units that the files of a crate belong to.
+fn grouped(name: &str, unit: impl Fn(&str) -> String) -> Graph {
+    let mut units = Graph::new();
     for (file, needs) in graph_of(name) {
-        let (own, needs) = (layer(&file), needs.iter().map(layer));
-        layers
+        let (own, needs) = (unit(&file), needs.iter().map(|needed| unit(needed)));
+        units
             .entry(own.clone())
             .or_default()
             .extend(needs.filter(|needed| *needed != own));
     }
-    layers
+    units
 }
 
 fn graph_of(name: &str) -> Graph {

@@ -8,17 +8,18 @@ use models::config::{Config, Pace, UncleanElection};
 use models::rules::PRESETS;
 use models::terms::ids::RecordId;
 use scenarios::build::build;
-use scenarios::cause::{Cause, Causes, causes};
+use scenarios::cause::{Causes, causes};
 use scenarios::compare::under_preset;
 use scenarios::input::quote::quoted;
-use serde::Serialize;
+use serde_json::{Value, json};
 use wire::Purpose;
 
 use super::Call;
 use super::replay::{self, Opened};
 use crate::args::Explain;
 use crate::exit::{CallError, Ended};
-use crate::output::Format;
+use crate::output::Output;
+use crate::report::{Report, each};
 
 /// Explains a trace.
 pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
@@ -88,71 +89,68 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
             sections.push(("counterfactuals", otherwise(&opened, &tale, &explanation)?));
         }
     }
-    print(call, args, &sections, found.as_ref(), &opened);
+    let (opened, causes) = (&opened, found);
+    call.answer(
+        &Story {
+            args,
+            opened,
+            sections,
+            causes,
+        },
+        opened.exit(),
+    )?;
     Ok(opened.end(call))
 }
 
-fn print(
-    call: &mut Call<'_>,
-    args: &Explain,
-    sections: &[(&'static str, String)],
-    causes: Option<&Causes>,
-    opened: &Opened,
-) {
-    if call.out.format != Format::Human {
-        let sections = sections.iter().map(|(name, text)| Section { name, text }).collect();
-        call.out.json(&Json {
-            schema: "sim.explain/1",
-            trace: &args.trace,
-            sections,
-            causes: causes.map(|causes| causes.found.as_slice()),
-            exit: opened.exit().code(),
-        });
-        return;
-    }
-    for (at, (_, text)) in sections.iter().enumerate() {
-        if at > 0 {
-            call.out.line("");
-        }
-        if args.dot {
-            call.out.verbatim(text);
-        } else {
-            call.out.text(text);
-        }
-    }
-    if !args.dot && args.trace != "-" {
-        let trace = quoted(&args.trace);
-        let window = opened
-            .extent
-            .as_ref()
-            .map(replay::window::selection)
-            .unwrap_or_default();
-        let subject = opened
-            .violation_of_clients()
-            .and_then(|(violated, log)| log.subject(violated));
-        let flags = match subject {
-            Some(name) => format!("--only {}", quoted(&format!("client:{name}"))),
-            None => "--diff".to_owned(),
-        };
-        call.out
-            .line(format_args!("\n  see it      sim replay {trace}{window} {flags}"));
-    }
+/// The sections of an explanation, each with its name.
+struct Story<'a> {
+    args: &'a Explain,
+    opened: &'a Opened,
+    sections: Vec<(&'static str, String)>,
+    causes: Option<Causes>,
 }
 
-#[derive(Serialize)]
-struct Json<'a> {
-    schema: &'static str,
-    trace: &'a str,
-    sections: Vec<Section<'a>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    causes: Option<&'a [Cause]>,
-    exit: u8,
-}
+impl Report for Story<'_> {
+    const SCHEMA: &'static str = "sim.explain/1";
 
-#[derive(Serialize)]
-struct Section<'a> {
-    name: &'a str,
-    text: &'a str,
+    fn text(&self, out: &mut Output) {
+        let (args, opened, sections) = (self.args, self.opened, &self.sections);
+        for (at, (_, text)) in sections.iter().enumerate() {
+            if at > 0 {
+                out.line("");
+            }
+            if args.dot {
+                out.verbatim(text);
+            } else {
+                out.text(text);
+            }
+        }
+        if !args.dot && args.trace != "-" {
+            let trace = quoted(&args.trace);
+            let window = opened
+                .extent
+                .as_ref()
+                .map(replay::window::selection)
+                .unwrap_or_default();
+            let subject = opened
+                .violation_of_clients()
+                .and_then(|(violated, log)| log.subject(violated));
+            let flags = match subject {
+                Some(name) => format!("--only {}", quoted(&format!("client:{name}"))),
+                None => "--diff".to_owned(),
+            };
+            writeln!(out, "\n  see it      sim replay {trace}{window} {flags}");
+        }
+    }
+
+    fn json(&self) -> Value {
+        let sections = each(&self.sections, |(name, text)| json!({ "name": name, "text": text }));
+        let mut json = json!({ "trace": self.args.trace, "sections": sections });
+        if let Some(causes) = &self.causes {
+            json["causes"] = json!(causes.found);
+        }
+        json
+    }
 }
 
 fn of_clients(opened: &Opened, tale: &Tale<'_>, causality: &Causality) -> Option<String> {

@@ -4,18 +4,19 @@ use checker::explore::Found;
 use checker::shrink::{Minimal, Shrinker, Shrunk};
 use checker::watch::Violation;
 use models::config::Pace;
-use scenarios::build::Refusal;
 use scenarios::input::quote::quoted;
 use scenarios::play::{FailingPlay, Removable};
 use scenarios::scenario::load::event_to_ron;
 use scenarios::trace::{Replay, Run, TraceFile};
-use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::Call;
 use super::replay::{self, Opened};
 use crate::args::Shrink;
 use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, counted, grouped};
+use crate::output::Output;
+use crate::output::{counted, grouped};
+use crate::report::{Report, each};
 use crate::traces;
 
 /// Makes a trace smaller.
@@ -33,10 +34,7 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> Ended {
     // Prints the answer even if the trace cannot be written.
     let kept = keep(call, args, &opened, &shrunk);
     let path = kept.as_deref().ok();
-    match call.out.format {
-        Format::Human => human(call, &opened, &shrunk, path),
-        Format::Json | Format::Jsonl => json(call, &opened, &shrunk, path, exit),
-    }
+    call.answer(&Reduced { opened, shrunk, path }, exit)?;
     kept.map(|_| exit)
 }
 
@@ -53,7 +51,6 @@ fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
     let (trace, built) = (&opened.trace, &opened.built);
     let replayed = Replay::new(trace, built).finish();
     let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
-    let refused = |problem: Refusal| CallError::from(*problem);
     let Some((step, violation)) = replayed.violation.filter(|_| opened.violation_of_clients().is_none()) else {
         let is_play = trace.pace() == Pace::Clock && trace.header.violated.is_some();
         let failing = is_play
@@ -61,7 +58,7 @@ fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
             .flatten();
         let failing = failing.ok_or_else(|| CallError::usage("this trace has no violation, so it cannot be shrunk"))?;
         let shrunk = failing.shrink(Removable::All, tries);
-        let trace = shrunk.found.play().trace().map_err(refused)?;
+        let trace = shrunk.found.play().trace()?;
         return Ok(shrunk.map(|found| Smaller {
             violation: found.violation,
             trace,
@@ -80,7 +77,7 @@ fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
         decisions: &shrunk.found.decisions,
         violation: Some(&shrunk.found.violation),
     };
-    let trace = TraceFile::record(&run).map_err(refused)?;
+    let trace = TraceFile::record(&run)?;
     Ok(shrunk.map(|found| Smaller {
         violation: found.violation,
         trace,
@@ -115,90 +112,66 @@ fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk<Sma
     }
 }
 
-fn human(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk<Smaller>, path: Option<&str>) {
-    let violation = &shrunk.found.violation;
-    let (property, about) = (violation.property, &violation.failure.about);
-    let steps = counted(opened.trace.steps.len() as u64, "step");
-    call.out.line(format_args!(
-        "{}   violates {property} of {about}   {steps}",
-        opened.name
-    ));
-    call.out.line("");
-    let width = shrunk.passes.iter().map(|pass| pass.what.len()).max().unwrap_or(0) + 3;
-    call.out.line(format_args!(
-        "  {:width$}{:>6}{:>8}",
-        "pass: leave out", "before", "after"
-    ));
-    for pass in &shrunk.passes {
-        let (before, after) = (grouped(pass.before as u64), grouped(pass.after as u64));
-        call.out
-            .line(format_args!("  {:width$}{before:>6}{after:>8}", pass.what));
-    }
-    call.out.line("");
-    if shrunk.found.is_play {
-        call.out
-            .line("The passes count the events of the scenario. These are left:");
-        for event in shrunk.found.trace.scenario.events() {
-            call.out.line(format_args!("  {}", event_to_ron(event)));
+/// A trace before and after the passes.
+struct Reduced<'p> {
+    opened: Opened,
+    shrunk: Shrunk<Smaller>,
+    /// The file of the smaller trace, unless it cannot be written.
+    path: Option<&'p str>,
+}
+
+impl Report for Reduced<'_> {
+    const SCHEMA: &'static str = "sim.shrink/1";
+
+    fn text(&self, out: &mut Output) {
+        let Reduced { opened, shrunk, path } = self;
+        let violation = &shrunk.found.violation;
+        let (property, about) = (violation.property, &violation.failure.about);
+        let steps = counted(opened.trace.steps.len(), "step");
+        writeln!(out, "{}   violates {property} of {about}   {steps}", opened.name);
+        out.line("");
+        let width = shrunk.passes.iter().map(|pass| pass.what.len()).max().unwrap_or(0) + 3;
+        writeln!(out, "  {:width$}{:>6}{:>8}", "pass: leave out", "before", "after");
+        for pass in &shrunk.passes {
+            let (before, after) = (grouped(pass.before), grouped(pass.after));
+            writeln!(out, "  {:width$}{before:>6}{after:>8}", pass.what);
+        }
+        out.line("");
+        if shrunk.found.is_play {
+            out.line("The passes count the events of the scenario. These are left:");
+            for event in shrunk.found.trace.scenario.events() {
+                writeln!(out, "  {}", event_to_ron(event));
+            }
+        }
+        match shrunk.minimal {
+            Minimal::Proved => {
+                out.line("Every remaining event is necessary: removing any one of them loses the violation.")
+            }
+            Minimal::Unknown => out.line("Stopped at --max-tries: some remaining events may not be necessary."),
+        }
+        let left = counted(shrunk.found.trace.steps.len(), "step");
+        writeln!(out, "{left} left, {} replayed.", counted(shrunk.tries, "candidate"));
+        if let Some(path) = path.map(quoted) {
+            writeln!(out, "\n  see it      sim replay {path} --diff");
+            writeln!(out, "  why         sim explain {path}");
         }
     }
-    match shrunk.minimal {
-        Minimal::Proved => call
-            .out
-            .line("Every remaining event is necessary: removing any one of them loses the violation."),
-        Minimal::Unknown => call
-            .out
-            .line("Stopped at --max-tries: some remaining events may not be necessary."),
+
+    fn json(&self) -> Value {
+        let (shrunk, violation) = (&self.shrunk, &self.shrunk.found.violation);
+        let passes = each(
+            &shrunk.passes,
+            |pass| json!({ "what": pass.what, "before": pass.before, "after": pass.after }),
+        );
+        json!({
+            "property": violation.property,
+            "about": violation.failure.about,
+            "steps_before": self.opened.trace.steps.len(),
+            "steps": shrunk.found.trace.steps.len(),
+            "minimal": shrunk.minimal == Minimal::Proved,
+            "passes": passes,
+            "tries": shrunk.tries,
+            "trace": self.path,
+        })
     }
-    let left = counted(shrunk.found.trace.steps.len() as u64, "step");
-    call.out.line(format_args!(
-        "{left} left, {} replayed.",
-        counted(shrunk.tries, "candidate")
-    ));
-    if let Some(path) = path.map(quoted) {
-        call.out.line(format_args!("\n  see it      sim replay {path} --diff"));
-        call.out.line(format_args!("  why         sim explain {path}"));
-    }
-}
-
-#[derive(Serialize)]
-struct Json<'s> {
-    schema: &'static str,
-    property: &'s str,
-    about: &'s str,
-    steps_before: usize,
-    steps: usize,
-    minimal: bool,
-    passes: Vec<JsonPass>,
-    tries: u64,
-    trace: Option<&'s str>,
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct JsonPass {
-    what: &'static str,
-    before: usize,
-    after: usize,
-}
-
-fn json(call: &mut Call<'_>, opened: &Opened, shrunk: &Shrunk<Smaller>, path: Option<&str>, exit: Exit) {
-    let violation = &shrunk.found.violation;
-    let pass = |pass: &checker::shrink::Pass| JsonPass {
-        what: pass.what,
-        before: pass.before,
-        after: pass.after,
-    };
-    call.out.json(&Json {
-        schema: "sim.shrink/1",
-        property: violation.property,
-        about: &violation.failure.about,
-        steps_before: opened.trace.steps.len(),
-        steps: shrunk.found.trace.steps.len(),
-        minimal: shrunk.minimal == Minimal::Proved,
-        passes: shrunk.passes.iter().map(pass).collect(),
-        tries: shrunk.tries,
-        trace: path,
-        exit: exit.code(),
-    });
 }

@@ -314,7 +314,7 @@ fn refusal(trouble: Trouble) -> CallError {
 }
 
 fn told(come: Come, seconds: u64) -> String {
-    let (states, frontier) = (grouped(come.states as u64), grouped(come.frontier as u64));
+    let (states, frontier) = (grouped(come.states), grouped(come.frontier));
     let speed = grouped(come.states as u64 / seconds);
     format!(
         "{states} states, frontier {frontier}, depth {}, {speed} states/s, {} MiB",

@@ -182,7 +182,7 @@ fn save_scenario(call: &mut Call<'_>, played: &Played, name: &str) -> SavedPlay 
 }
 
 fn save_trace(call: &mut Call<'_>, played: &Played, name: &str) -> Result<String, CallError> {
-    let trace = played.trace().map_err(|problem| CallError::from(*problem))?;
+    let trace = played.trace()?;
     let folder = call.settings.out().to_owned();
     traces::keep(&trace, &folder, name, call.out)
 }

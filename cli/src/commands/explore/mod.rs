@@ -2,6 +2,7 @@
 //! catalogued bug, searches its small world.
 
 mod keep;
+mod limits;
 mod parts;
 mod plane;
 mod report;
@@ -12,7 +13,7 @@ mod small;
 use std::fmt::Display;
 use std::time::Duration;
 
-use checker::explore::{FromState, OnViolation, Part, Plan, SAMPLERS, SamplerKind, Source, Tried, explore_source};
+use checker::explore::{FromState, OnViolation, Part, Plan, Source, Tried, explore_source};
 use models::config::Pace;
 use models::settle::settled;
 use scenarios::build::{Built, build, names};
@@ -27,19 +28,13 @@ use crate::expected::worst;
 use crate::output::grouped;
 use crate::parts::Parts;
 use crate::progress::Progress;
-use crate::settings;
 use crate::{crash, input, interrupt, traces};
 
 use report::Row;
 use rules::RuleSet;
 
+use limits::{STEPS_MAX, sampler, seeds};
 pub use rules::{TOUR, expected_on_tour, suits_a_search};
-
-/// Maximum steps of a run, unless the scenario sets another limit.
-const STEPS_MAX: u64 = 1_000;
-
-/// Number of plays if neither flag nor setting gives one. A play takes a hundred times as long as a run without a clock.
-const PLAYS: u64 = 200;
 
 /// Number of runs before a small world is searched, if the call limits the time and not the runs.
 const RUNS_BEFORE_SEARCH: u64 = 1_000;
@@ -120,7 +115,14 @@ fn answer(
     let kept = || rows.iter().filter_map(|row| Some(&row.lost.as_ref()?.trace));
     let missing = kept().find(|trace| trace.is_err());
     let exit = traces::exit_with(missing, exit);
-    report::print(call, args, &rows, exit, elapsed);
+    let settings = &call.settings;
+    let sampled = report::Sampled {
+        args,
+        settings,
+        rows: &rows,
+        elapsed,
+    };
+    crate::report::print(call.out, &sampled, Some(exit));
     if let Some(Err(refusal)) = missing {
         call.out.problems(&refusal.0);
     }
@@ -236,14 +238,6 @@ fn sample_or_search(
     Ok((part, searched))
 }
 
-/// Returns the number of seeds of a call without a time limit.
-fn seeds(call: &Call<'_>, set: &RuleSet) -> u64 {
-    match *call.settings.source("runs") == settings::Source::Default && set.has_script() {
-        true => PLAYS,
-        false => call.settings.number("runs"),
-    }
-}
-
 fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) -> Plan<'b> {
     let steps_max = set.scenario.bounds.steps.unwrap_or(STEPS_MAX);
     Plan {
@@ -252,7 +246,7 @@ fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) ->
         runs: match args.budget {
             _ if built.checks_nothing() => 0,
             Some(_) => u64::MAX,
-            None => seeds(call, set),
+            None => seeds(&call.settings, set),
         },
         steps_max: usize::try_from(steps_max).unwrap_or(usize::MAX),
         jobs: call.settings.jobs(),
@@ -264,11 +258,6 @@ fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) ->
         shard: args.shard.unwrap_or((0, 1)),
         ..built.plan()
     }
-}
-
-fn sampler(call: &Call<'_>) -> SamplerKind {
-    let named = SAMPLERS.iter().find(|(name, ..)| *name == call.settings.sampler());
-    named.map_or(SamplerKind::Swarm, |(_, kind, _)| *kind)
 }
 
 fn sampled(

@@ -11,18 +11,21 @@ use scenarios::bugs::Catalogue;
 use scenarios::build::{corrected, uncounted_losses};
 use scenarios::losses::Loss;
 use scenarios::scenario::load::event_to_ron;
-use serde::Serialize;
 
 use super::keep::{Lost, Notable, SavedPlay, is_loss};
 use super::rules::CLAIMED;
 use super::small::Searched;
-use super::{Call, RuleSet, seeds};
+use super::{RuleSet, seeds};
 use crate::args::Explore;
 use crate::exit::Exit;
-use crate::output::{Format, Tone, counted, grouped};
+use crate::output::Output;
+use crate::output::{Tone, counted, grouped};
 use crate::overrides;
+use crate::report::{Report, each, sparse};
+use crate::settings::Settings;
 use crate::settings::Timing;
 use scenarios::input::quote::quoted;
+use serde_json::{Value, json};
 
 /// The result for one set of rules.
 pub struct Row {
@@ -52,29 +55,59 @@ impl Row {
     }
 }
 
-/// Prints the whole answer.
-pub fn print(call: &mut Call<'_>, args: &Explore, rows: &[Row], exit: Exit, elapsed: Duration) {
-    if call.out.format != Format::Human {
-        return json(call, rows, exit, elapsed);
-    }
-    head(call, args, rows);
-    table(call, rows);
-    rows.iter().for_each(|row| needed_faults(call, row));
-    verdicts(call, rows);
-    rows.iter().for_each(|row| notable_plays(call, row));
-    thoroughness(call, rows);
-    if call.settings.timing == Timing::Shown {
-        let events: u64 = rows.iter().map(|row| row.tried.events).sum();
-        let speed = grouped(events * 1000 / (elapsed.as_millis() as u64).max(1));
-        call.out.line(format_args!(
-            "Time (differs from run to run): {} ms, {speed} events/s.",
-            elapsed.as_millis()
-        ));
-    }
-    next(call, args, rows);
+/// The results for all sets of rules.
+pub struct Sampled<'r> {
+    pub args: &'r Explore,
+    pub settings: &'r Settings,
+    pub rows: &'r [Row],
+    pub elapsed: Duration,
 }
 
-fn head(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
+impl Sampled<'_> {
+    /// Returns the milliseconds of the runs, if the call asks for them.
+    fn milliseconds(&self) -> Option<u64> {
+        (self.settings.timing == Timing::Shown).then_some(self.elapsed.as_millis() as u64)
+    }
+
+    fn events(&self) -> u64 {
+        self.rows.iter().map(|row| row.tried.events).sum()
+    }
+}
+
+impl Report for Sampled<'_> {
+    const SCHEMA: &'static str = "sim.explore/1";
+
+    fn text(&self, out: &mut Output) {
+        let (args, rows) = (self.args, self.rows);
+        head(out, self.settings, args, rows);
+        table(out, rows);
+        rows.iter().for_each(|row| needed_faults(out, row));
+        verdicts(out, rows);
+        rows.iter().for_each(|row| notable_plays(out, row));
+        thoroughness(out, rows);
+        if let Some(milliseconds) = self.milliseconds() {
+            let speed = grouped(self.events() * 1000 / milliseconds.max(1));
+            writeln!(
+                out,
+                "Time (differs from run to run): {milliseconds} ms, {speed} events/s."
+            );
+        }
+        next(out, args, rows);
+    }
+
+    fn json(&self) -> Value {
+        let json = json!({
+            "scenario": self.rows.first().map_or("", |row| &row.set.scenario.name),
+            "results": each(self.rows, row_json),
+            "runs": self.rows.iter().map(|row| row.tried.runs).sum::<u64>(),
+            "events": self.events(),
+            "timing": self.milliseconds().map(|milliseconds| json!({ "milliseconds": milliseconds })),
+        });
+        sparse(&["timing"], json)
+    }
+}
+
+fn head(out: &mut Output, settings: &Settings, args: &Explore, rows: &[Row]) {
     let Some(first) = rows.first() else { return };
     let scenario = &first.set.scenario;
     let about = scenario
@@ -89,7 +122,7 @@ fn head(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
         .flat_map(char::to_lowercase)
         .chain(letters)
         .collect();
-    let runs = seeds(call, &first.set);
+    let runs = seeds(settings, &first.set);
     let seeds = match args.budget {
         Some(_) => format!("{}..", args.seed),
         None => format!("{}..={}", args.seed, args.seed.wrapping_add(runs - 1)),
@@ -99,17 +132,17 @@ fn head(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
         .map(|(part, of)| format!(", part {part} of {of}"))
         .unwrap_or_default();
     let about = corrected(&about, scenario);
-    let changed = overrides::in_heading(&call.settings, &args.faults, |key| about.contains(&format!("{key}=")));
+    let changed = overrides::in_heading(settings, &args.faults, |key| about.contains(&format!("{key}=")));
     let name = match about.is_empty() {
         true => format!("{}{changed}", scenario.name),
         false => format!("{}: {about}{changed}", scenario.name),
     };
-    call.out.line(format_args!("{name}      seeds {seeds}{part}"));
-    call.out.line("");
+    writeln!(out, "{name}      seeds {seeds}{part}");
+    out.line("");
 }
 
 /// Prints the table. Pads all columns but the last.
-fn table(call: &mut Call<'_>, rows: &[Row]) {
+fn table(out: &mut Output, rows: &[Row]) {
     let lost = rows
         .iter()
         .filter_map(|row| row.lost.as_ref())
@@ -140,7 +173,7 @@ fn table(call: &mut Call<'_>, rows: &[Row]) {
             Some(lost) => {
                 let verdict = if is_loss(lost.property) { "LOST" } else { "VIOLATED" };
                 let seed = lost.seed.map_or("-".to_owned(), |seed| seed.to_string());
-                let before = grouped(lost.steps_before as u64);
+                let before = grouped(lost.steps_before);
                 let events = if lost.shrunk && lost.steps < lost.steps_before {
                     format!("{before:>8} -> {}", lost.steps)
                 } else {
@@ -162,13 +195,9 @@ fn table(call: &mut Call<'_>, rows: &[Row]) {
         for (column, cell) in cells.iter().enumerate() {
             let padded = format!("{cell:<width$}", width = widths[column]);
             let verdict = column == 1 && at > 0;
-            line.push_str(&if verdict {
-                call.out.paint(*tone, &padded)
-            } else {
-                padded
-            });
+            line.push_str(&if verdict { out.paint(*tone, &padded) } else { padded });
         }
-        call.out.line(line);
+        out.line(line);
     }
 }
 
@@ -187,58 +216,57 @@ fn width(table: &[Cells], column: usize) -> usize {
 }
 
 /// Prints the faults with which a script has its violation.
-fn needed_faults(call: &mut Call<'_>, row: &Row) {
+fn needed_faults(out: &mut Output, row: &Row) {
     let Some((lost, play)) = row.lost.as_ref().and_then(|lost| Some((lost, lost.play.as_ref()?))) else {
         return;
     };
     let needs = match (play.events.len(), play.before) {
         (0, _) => "the script needs no fault for that.".to_owned(),
         (left, before) if left < before => format!("it needs {left} of {before} events:"),
-        (all, _) => format!("it has {}:", counted(all as u64, "event")),
+        (all, _) => format!("it has {}:", counted(all, "event")),
     };
-    let (word, seed) = (call.out.paint(Tone::Bad, "VIOLATED"), lost.seed.unwrap_or_default());
-    call.out
-        .line(format_args!("\n{word} {}, seed {seed}; {needs}", lost.property));
+    let (word, seed) = (out.paint(Tone::Bad, "VIOLATED"), lost.seed.unwrap_or_default());
+    writeln!(out, "\n{word} {}, seed {seed}; {needs}", lost.property);
     for event in &play.events {
-        call.out.line(format_args!("  {}", event_to_ron(event)));
+        writeln!(out, "  {}", event_to_ron(event));
     }
     if let Some((first, others)) = play.unclean_elections.split_first() {
         let others = match others.len() {
             0 => String::new(),
-            count => format!(" and {}", counted(count as u64, "other partition")),
+            count => format!(" and {}", counted(count, "other partition")),
         };
-        call.out.line(format_args!(
+        writeln!(
+            out,
             "Kafka allows losses here: the election of {first}{others} was unclean."
-        ));
+        );
     }
 }
 
 /// Prints the lost and the repeated records of plays, and the plays that did not settle.
-fn notable_plays(call: &mut Call<'_>, row: &Row) {
+fn notable_plays(out: &mut Output, row: &Row) {
     if let (Some((play, losses, _)), Some((losing, _))) = (&row.notable.lost, row.tried.losing) {
         let (losing, runs, seed) = (grouped(losing), counted(row.tried.runs, "play"), play.seed);
-        call.out.line(format_args!(
+        writeln!(
+            out,
             "Acknowledged records are gone in {losing} of {runs}, most of them with seed {seed}:"
-        ));
+        );
         for line in losses.iter().flat_map(Loss::sentences) {
-            call.out.line(format_args!("  {line}"));
+            writeln!(out, "  {line}");
         }
     }
     if let Some((SavedPlay { seed, .. }, (group, count), _)) = &row.notable.repeated {
         let records = counted(*count, "record");
-        call.out.line(format_args!(
-            "Group {group} has read up to {records} again, with seed {seed}."
-        ));
+        writeln!(out, "Group {group} has read up to {records} again, with seed {seed}.");
     }
     if row.notable.restless > 0 {
         let restless = counted(row.notable.restless, "play");
-        call.out.line(format_args!("The cluster did not settle in {restless}."));
+        writeln!(out, "The cluster did not settle in {restless}.");
     }
 }
 
 /// Prints whether each violation was expected.
-fn verdicts(call: &mut Call<'_>, rows: &[Row]) {
-    call.out.line("");
+fn verdicts(out: &mut Output, rows: &[Row]) {
+    out.line("");
     let found: Vec<&Row> = rows.iter().filter(|row| row.lost.is_some()).collect();
     let (expected, others): (Vec<&Row>, Vec<&Row>) = found.iter().partition(|row| row.exit == Exit::Expected);
     let reasons: Vec<String> = expected
@@ -247,44 +275,43 @@ fn verdicts(call: &mut Call<'_>, rows: &[Row]) {
         .collect();
     match expected.len() {
         0 => {}
-        1 if found.len() == 1 => call.out.line(format_args!("This was expected: {}.", reasons[0])),
-        2 if others.is_empty() => call
-            .out
-            .line(format_args!("Both losses were expected: {}.", reasons.join(", "))),
-        _ => call.out.line(format_args!("Expected: {}.", reasons.join(", "))),
+        1 if found.len() == 1 => writeln!(out, "This was expected: {}.", reasons[0]),
+        2 if others.is_empty() => writeln!(out, "Both losses were expected: {}.", reasons.join(", ")),
+        _ => writeln!(out, "Expected: {}.", reasons.join(", ")),
     }
     for row in others {
         let property = row.lost.as_ref().map_or("", |lost| lost.property);
-        call.out
-            .line(format_args!("NOT expected: {} violates {property}.", subject(row)));
+        writeln!(out, "NOT expected: {} violates {property}.", subject(row));
     }
     for row in rows {
         if !row.not_applicable.is_empty() {
             let (label, summary) = (&row.set.label, summary(&row.not_applicable));
-            call.out.line(format_args!("{label}: {summary}."));
+            writeln!(out, "{label}: {summary}.");
         }
         if let Some((losing, seed)) = row.tried.losing.filter(|_| row.notable.lost.is_none()) {
             let (label, losing, runs) = (&row.set.label, grouped(losing), grouped(row.tried.runs));
             let property = no_acked_loss::ABOUT.name;
-            call.out.line(format_args!(
+            writeln!(
+                out,
                 "{label}: acknowledged records are gone in {losing} of {runs} runs, first with seed {seed}. \
                  `--property {property}` counts them."
-            ));
+            );
         } else if let Some(sentence) = row.not_counted() {
-            call.out
-                .line(format_args!("{}: none found; {sentence}.", row.set.label));
+            writeln!(out, "{}: none found; {sentence}.", row.set.label);
         }
     }
     let unsettled = |row: &&Row| row.exit == Exit::Unsettled && !row.checks_nothing;
     for row in rows.iter().filter(unsettled) {
-        call.out.line(format_args!(
+        writeln!(
+            out,
             "Inconclusive: {} should violate a property, but no run did.",
             subject(row)
-        ));
+        );
     }
     if found.is_empty() && rows.iter().all(|row| row.exit == Exit::Expected) {
         let runs: u64 = rows.iter().map(|row| row.tried.runs).sum();
-        call.out.line(format_args!(
+        writeln!(
+            out,
             "No violation found in {} {}. This is not a proof: other runs exist.",
             grouped(runs),
             if rows.iter().any(|row| row.set.has_script()) {
@@ -292,17 +319,14 @@ fn verdicts(call: &mut Call<'_>, rows: &[Row]) {
             } else {
                 "runs"
             }
-        ));
+        );
     }
     for searched in rows.iter().filter_map(|row| row.searched.as_ref()) {
-        call.out.line(searched);
+        out.line(searched);
     }
     for row in rows.iter().filter(|row| row.tried.failing > 1) {
         let (failing, runs) = (grouped(row.tried.failing), grouped(row.tried.runs));
-        call.out.line(format_args!(
-            "{}: {failing} of {runs} seeds have a violation.",
-            row.set.label
-        ));
+        writeln!(out, "{}: {failing} of {runs} seeds have a violation.", row.set.label);
     }
 }
 
@@ -315,7 +339,7 @@ fn subject(row: &Row) -> &str {
     }
 }
 
-fn thoroughness(call: &mut Call<'_>, rows: &[Row]) {
+fn thoroughness(out: &mut Output, rows: &[Row]) {
     let has = |fault: &Fault, fired: bool| {
         let listed = |row: &Row| {
             row.tried
@@ -339,7 +363,7 @@ fn thoroughness(call: &mut Call<'_>, rows: &[Row]) {
         witness::ALL.len()
     );
     // Plays count neither their kinds of faults nor their states.
-    call.out.line(match rows.iter().any(|row| row.set.has_script()) {
+    out.line(match rows.iter().any(|row| row.set.has_script()) {
         true => format!("How thorough: {covered}."),
         false => format!(
             "How thorough: {fired} of {budget} fault kinds fired, {covered}, {} new states per 1,000 runs at the end.",
@@ -352,14 +376,14 @@ fn thoroughness(call: &mut Call<'_>, rows: &[Row]) {
         .filter(|(at, _)| reached & (1 << at) == 0)
         .map(|(_, (name, _))| *name)
         .collect();
-    call.out.note(format_args!(
+    out.note(format_args!(
         "witnesses never reached: {}",
         if never.is_empty() { "-".into() } else { never.join(", ") }
     ));
 }
 
 /// Suggests the next commands. Each of them exists and exits with 0.
-fn next(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
+fn next(out: &mut Output, args: &Explore, rows: &[Row]) {
     let first = rows.iter().find_map(|row| Some((row, row.lost.as_ref()?)));
     let mut commands = match first {
         Some((row, lost)) => about_violation(args, row, lost),
@@ -385,10 +409,10 @@ fn next(call: &mut Call<'_>, args: &Explore, rows: &[Row]) {
         }
     }
     if first.is_some() || !commands.is_empty() {
-        call.out.line("");
+        out.line("");
     }
     for (label, command) in commands {
-        call.out.line(format_args!("  {label:<11} {command}"));
+        writeln!(out, "  {label:<11} {command}");
     }
 }
 
@@ -429,110 +453,46 @@ fn search_for_sure(args: &Explore, rows: &[Row]) -> Option<(&'static str, String
     is_open.then(|| ("for sure", format!("sim check {} --small", quoted(name))))
 }
 
-#[derive(Serialize)]
-pub struct Json<'r> {
-    pub schema: &'static str,
-    pub scenario: &'r str,
-    pub results: Vec<JsonRow<'r>>,
-    pub runs: u64,
-    pub events: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub timing: Option<JsonTiming>,
-    pub exit: u8,
-}
-
-#[derive(Serialize)]
-pub struct JsonTiming {
-    pub milliseconds: u64,
-}
-
-#[derive(Serialize)]
-pub struct JsonRow<'r> {
-    pub rule_set: &'r str,
-    pub verdict: &'static str,
-    pub expected: bool,
-    pub seed: Option<u64>,
-    pub property: Option<&'r str>,
-    pub steps: Option<usize>,
-    pub steps_before: Option<usize>,
-    pub trace: Option<&'r str>,
-    pub token: Option<&'r str>,
-    /// The saved scenario of a script with random faults.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub file: Option<&'r str>,
-    /// The seed with which `sim run` shows the violation.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub play_seed: Option<u64>,
-    /// Number of runs without a violation in which acknowledged records are gone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub losing_runs: Option<u64>,
-    /// The seed of one of them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub losing_seed: Option<u64>,
-    /// Its lost records, for a script.
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub losses: &'r [Loss],
-    /// Partitions with an unclean election, so that Kafka allows losses.
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub unclean_elections: &'r [String],
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub not_applicable: &'r [NotApplicable],
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub not_counted: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub search: Option<JsonSearch>,
-}
-
-#[derive(Serialize)]
-pub struct JsonSearch {
-    distinct_states: u64,
-    complete: bool,
-}
-
-fn json(call: &mut Call<'_>, rows: &[Row], exit: Exit, elapsed: Duration) {
-    let results = rows.iter().map(|row| {
-        let lost = row.lost.as_ref();
-        let (play, most_lost) = (lost.and_then(|lost| lost.play.as_ref()), row.notable.lost.as_ref());
-        JsonRow {
-            rule_set: &row.set.label,
-            verdict: match lost {
-                Some(_) => "violated",
-                None if row.checks_nothing => "not-applicable",
-                None => "none-found",
-            },
-            expected: row.exit == Exit::Expected,
-            seed: lost.and_then(|lost| lost.seed),
-            property: lost.map(|lost| lost.property),
-            steps: lost.map(|lost| lost.steps),
-            steps_before: lost.map(|lost| lost.steps_before),
-            trace: lost.and_then(|lost| lost.trace.as_deref().ok()),
-            not_applicable: &row.not_applicable,
-            not_counted: row.not_counted(),
-            losing_runs: row.tried.losing.map(|(runs, _)| runs),
-            losing_seed: most_lost
-                .map(|(play, ..)| play.seed)
-                .or(row.tried.losing.map(|(_, seed)| seed)),
-            losses: most_lost.map_or(&[], |(_, losses, _)| losses),
-            file: play.and_then(|play| play.scenario.file.as_deref()),
-            play_seed: play.map(|play| play.scenario.seed),
-            unclean_elections: play.map_or(&[], |play| &play.unclean_elections),
-            search: row.searched.as_ref().map(|searched| JsonSearch {
-                distinct_states: searched.states,
-                complete: searched.is_complete,
-            }),
-            token: None,
-        }
+fn row_json(row: &Row) -> Value {
+    let lost = row.lost.as_ref();
+    let (play, most_lost) = (lost.and_then(|lost| lost.play.as_ref()), row.notable.lost.as_ref());
+    let search = |searched: &Searched| json!({ "distinct_states": searched.states, "complete": searched.is_complete });
+    let json = json!({
+        "rule_set": row.set.label,
+        "verdict": match lost {
+            Some(_) => "violated",
+            None if row.checks_nothing => "not-applicable",
+            None => "none-found",
+        },
+        "expected": row.exit == Exit::Expected,
+        "seed": lost.and_then(|lost| lost.seed),
+        "property": lost.map(|lost| lost.property),
+        "steps": lost.map(|lost| lost.steps),
+        "steps_before": lost.map(|lost| lost.steps_before),
+        "trace": lost.and_then(|lost| lost.trace.as_deref().ok()),
+        "token": null,
+        "file": play.and_then(|play| play.scenario.file.as_deref()),
+        "play_seed": play.map(|play| play.scenario.seed),
+        "losing_runs": row.tried.losing.map(|(runs, _)| runs),
+        "losing_seed": most_lost.map(|(play, ..)| play.seed).or(row.tried.losing.map(|(_, seed)| seed)),
+        "losses": most_lost.map(|(_, losses, _)| losses),
+        "unclean_elections": play.map(|play| &play.unclean_elections),
+        "not_applicable": row.not_applicable,
+        "not_counted": row.not_counted(),
+        "search": row.searched.as_ref().map(search),
     });
-    let timing = (call.settings.timing == Timing::Shown).then_some(JsonTiming {
-        milliseconds: elapsed.as_millis() as u64,
-    });
-    call.out.json(&Json {
-        schema: "sim.explore/1",
-        scenario: rows.first().map_or("", |row| &row.set.scenario.name),
-        results: results.collect(),
-        runs: rows.iter().map(|row| row.tried.runs).sum(),
-        events: rows.iter().map(|row| row.tried.events).sum(),
-        timing,
-        exit: exit.code(),
-    });
+    sparse(&OPTIONAL, json)
 }
+
+/// The keys that the JSON of a row has only with a value.
+const OPTIONAL: [&str; 9] = [
+    "file",
+    "play_seed",
+    "losing_runs",
+    "losing_seed",
+    "losses",
+    "unclean_elections",
+    "not_applicable",
+    "not_counted",
+    "search",
+];

@@ -26,19 +26,20 @@ pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> Ended {
         let outcome = moved.outcome().map_err(refused)?;
         runs += 1;
         if !known.contains(&outcome) {
-            call.out.line(format_args!("{what}: {outcome}"));
+            writeln!(call.out, "{what}: {outcome}");
         }
         if outcome.violation.is_some() {
             let folder = call.settings.out().to_owned();
             let path = traces::keep_session(&moved, &folder, "moved", call.out)?;
-            call.out.line(format_args!("session: {path}"));
+            writeln!(call.out, "session: {path}");
             return Ok(Exit::Unexpected);
         }
         known.push(outcome);
     }
     let runs = counted(runs, "run");
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "no violation in {runs}; clients send the same requests in each, whatever the responses"
-    ));
+    );
     Ok(Exit::Expected)
 }

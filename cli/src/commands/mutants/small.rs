@@ -245,7 +245,7 @@ pub fn print(out: &mut Output, rows: &[Small]) {
             format!("{} {}", row.model, row.rule),
             row.property.to_owned(),
             row.shortest_steps.map_or("none".to_owned(), |steps| steps.to_string()),
-            grouped(row.distinct_states as u64),
+            grouped(row.distinct_states),
             if row.clean { "clean" } else { "NOT CLEAN" }.to_owned(),
         ]
     });

@@ -57,7 +57,7 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
     let mut shell = Shell::new(&scenario, |name| input::text(name, Kind::Io, NOTES_BYTES_MAX).ok());
     let mut exit = Exit::Expected;
     for command in entered.iter().filter(|command| !command.is_remark()) {
-        call.out.line(format_args!("$ {}", command.lines.join("\n")));
+        writeln!(call.out, "$ {}", command.lines.join("\n"));
         call.out.flush();
         let shown = shell.run(command, &mut recorder);
         if interrupt::asked() {
@@ -73,7 +73,7 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
         }
     }
     let path = keep(call, &recorder.finish())?;
-    call.out.line(format_args!("\nrecording  {path}"));
+    writeln!(call.out, "\nrecording  {path}");
     call.out
         .hint(format_args!("`sim conform {path}` compares it with the model"));
     Ok(exit)

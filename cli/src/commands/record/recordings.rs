@@ -119,28 +119,23 @@ impl Report for Changes {
         } in same
         {
             let count = changes.len();
-            out.line(format_args!("{old} and {new}: {count} of {compared} steps differ"));
+            writeln!(out, "{old} and {new}: {count} of {compared} steps differ");
             for change in changes {
-                out.line(format_args!("  {}", change.step));
+                writeln!(out, "  {}", change.step);
                 if listed.contains(&change) {
                     out.line("    as above");
                     continue;
                 }
-                change
-                    .old
-                    .iter()
-                    .for_each(|line| out.line(format_args!("    - {line}")));
-                change
-                    .new
-                    .iter()
-                    .for_each(|line| out.line(format_args!("    + {line}")));
+                change.old.iter().for_each(|line| writeln!(out, "    - {line}"));
+                change.new.iter().for_each(|line| writeln!(out, "    + {line}"));
                 listed.push(change);
             }
         }
         for Comparison { old, new, .. } in other {
-            out.line(format_args!(
+            writeln!(
+                out,
                 "{old} and {new}: not compared, because their commands or settings differ"
-            ));
+            );
         }
     }
 

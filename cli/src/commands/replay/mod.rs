@@ -7,6 +7,7 @@ mod renew;
 mod report;
 pub mod window;
 
+use checker::narrate::Tale;
 use checker::narrate::{Diff, Glyphs, Layout, Messages};
 use scenarios::trace::TraceFile;
 use wire::Purpose;
@@ -63,7 +64,7 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
     let tale = opened.outline()?;
     let shown = shown(args, (from, to), &only);
     match args.onward {
-        None => report::print(call, &opened, &tale, &shown),
+        None => print(call, &opened, &tale, &shown),
         Some(Onward::Quiet) => return onward::quiet(call, &opened, &tale, &shown),
         Some(Onward::Explore) => return onward::explore(call, &opened, &tale, &shown),
     }
@@ -89,8 +90,12 @@ fn run_window(call: &mut Call<'_>, args: &Replay) -> Ended {
         None => Only::parse(&args.only)?,
     };
     let tale = opened.outline()?;
-    report::print(call, &opened, &tale, &shown(args, (1, tale.last()), &only));
+    print(call, &opened, &tale, &shown(args, (1, tale.last()), &only));
     Ok(opened.end(call))
+}
+
+fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &report::Shown<'_>) {
+    crate::report::print(call.out, &report::Steps { opened, tale, shown }, Some(opened.exit()));
 }
 
 fn shown<'s>(args: &Replay, (from, to): (usize, usize), only: &'s Only) -> report::Shown<'s> {

@@ -34,16 +34,16 @@ pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
         to: all.len(),
         ..*shown
     };
-    report::head(call, opened);
-    report::steps(call, opened, &longer, &shown, shown.from..=shown.to);
+    report::head(call.out, opened);
+    report::steps(call.out, opened, &longer, &shown, shown.from..=shown.to);
     let sentence = format!(
         "({} after step {}, until the cluster is quiescent)",
-        counted(added as u64, "step"),
+        counted(added, "step"),
         all.len() - added
     );
-    call.out.line(format_args!("      {sentence}"));
+    writeln!(call.out, "      {sentence}");
     if let Some(violation) = broken {
-        report::violation(call, &violation.failure.reason, violation.property);
+        report::violation(call.out, &violation.failure.reason, violation.property);
     }
     shown.history(&longer).iter().for_each(|history| history.text(call.out));
     Ok(Exit::Expected)
@@ -91,14 +91,15 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Sh
         ..opened.built.plan()
     };
     let tried = explore_from(&plan, &initial, &mut |_, _| interrupt::flow());
-    report::head(call, opened);
-    report::steps(call, opened, tale, shown, shown.from..=shown.to);
+    report::head(call.out, opened);
+    report::steps(call.out, opened, tale, shown, shown.from..=shown.to);
     let runs = counted(tried.runs, "run");
     let Some((seed, found)) = tried.first else {
-        call.out.line(format_args!(
+        writeln!(
+            call.out,
             "      searched onward from step {}: none found in {runs}",
             shown.to
-        ));
+        );
         return Ok(if interrupt::asked() {
             Exit::Interrupted
         } else {
@@ -112,14 +113,15 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Sh
     trace.header.parent = Some(format!("{} at step {}", opened.name, shown.to));
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, &format!("{}-from-{}", opened.name, shown.to), call.out);
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "      searched onward from step {}: found in {runs}",
         shown.to
-    ));
-    report::violation(call, &found.violation.failure.reason, found.violation.property);
+    );
+    report::violation(call.out, &found.violation.failure.reason, found.violation.property);
     let path = quoted(&path?);
-    call.out.line(format_args!("\n  see it      sim replay {path} --diff"));
-    call.out.line(format_args!("  smaller     sim shrink {path}"));
+    writeln!(call.out, "\n  see it      sim replay {path} --diff");
+    writeln!(call.out, "  smaller     sim shrink {path}");
     Ok(Exit::Expected)
 }
 

@@ -60,7 +60,7 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
         "{} of the trace {given}, rules {}",
         trace.scenario.name, trace.header.preset
     ));
-    let built = trace.built().map_err(|problem| CallError::from(*problem))?;
+    let built = trace.built()?;
     let mut reach = trace.reach(&built);
     let clients = (reach.steps == trace.steps.len())
         .then(|| ClientLog::of(&trace, &built))
@@ -89,7 +89,7 @@ pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &st
     Ok(Opened {
         name: traces::stem(given).to_owned(),
         given: given.to_owned(),
-        built: trace.built().map_err(|problem| CallError::from(*problem))?,
+        built: trace.built()?,
         reach: Reach {
             steps: trace.steps.len(),
             parting: None,

@@ -36,9 +36,10 @@ pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
     }
     let property = &violated.property;
     if opened.reach.parting.is_none() {
-        call.out.line(format_args!(
+        writeln!(
+            call.out,
             "This build repeats the whole trace: {property} is violated as before."
-        ));
+        );
         return Ok(Exit::Expected);
     }
     let search = Search::of(&opened.trace.scenario, property)?;
@@ -59,12 +60,13 @@ pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
             return Ok(Exit::Interrupted);
         }
     }
-    call.out.line(format_args!(
+    writeln!(
+        call.out,
         "Not found: {} from {} places of the trace do not violate {property} under the rules of {}.",
         counted(runs, "run"),
         places(repeated).count(),
         opened.trace.header.preset
-    ));
+    );
     Ok(Exit::Unsettled)
 }
 
@@ -82,7 +84,7 @@ impl Search {
             expect: Expectation::Violates(property.to_owned()),
             ..scenario.clone()
         };
-        let built = build(&scenario, Some(Pace::Free)).map_err(|problem| CallError::from(*problem))?;
+        let built = build(&scenario, Some(Pace::Free))?;
         Ok(Self { scenario, built })
     }
 
@@ -118,14 +120,14 @@ impl Search {
         trace.header.why.clone_from(&opened.trace.header.why);
         let folder = call.settings.out().to_owned();
         let path = traces::keep(&trace, &folder, &format!("{}-renewed", opened.name), call.out)?;
-        call.out.line(format_args!(
+        writeln!(
+            call.out,
             "Found in {}: {} is violated in {}.",
             counted(runs, "run"),
             small.violation.property,
-            counted(small.decisions.len() as u64, "step")
-        ));
-        call.out
-            .line(format_args!("\n  see it      sim replay {} --diff", quoted(&path)));
+            counted(small.decisions.len(), "step")
+        );
+        writeln!(call.out, "\n  see it      sim replay {} --diff", quoted(&path));
         Ok(Exit::Expected)
     }
 }

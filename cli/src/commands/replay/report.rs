@@ -6,15 +6,17 @@ use std::ops::RangeInclusive;
 
 use checker::narrate::{Layout, Messages, Tale, entry};
 
-use scenarios::trace::{Parting, TraceStep, Violated};
+use scenarios::trace::{Parting, TraceStep};
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::Opened;
 use super::only::Only;
-use crate::commands::Call;
 use crate::commands::history::History;
 
-use crate::output::{Format, Tone, counted};
+use crate::output::Output;
+use crate::output::{Tone, counted};
+use crate::report::{Report, sparse};
 
 /// Selects the steps to show, and their layout.
 pub struct Shown<'s> {
@@ -34,67 +36,94 @@ impl Shown<'_> {
     }
 }
 
-/// Prints the shown part of the trace.
-pub fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) {
-    match call.out.format {
-        Format::Human => {
-            head(call, opened);
-            let violated = opened.trace.header.violated.as_ref();
-            let violated = violated.filter(|violated| violated.step <= shown.to);
-            // A script continues after a violation.
-            let broken = violated.map_or(shown.to, |violated| violated.step);
-            steps(call, opened, tale, shown, shown.from..=broken);
-            recorded(call, opened, shown, shown.from..=broken);
-            if let Some(violated) = violated {
-                violation(call, &violated.reason, &violated.property);
-                if let Some(Parting::Verdict { .. }) = &opened.reach.parting {
-                    call.out.line("      (as recorded: this build does not reproduce it)");
-                }
-            }
-            let rest = shown.from.max(broken + 1)..=shown.to;
-            steps(call, opened, tale, shown, rest.clone());
-            recorded(call, opened, shown, rest);
-            shown.history(tale).iter().for_each(|history| history.text(call.out));
-            let known = opened.reach.steps;
-            if shown.history && known < shown.to {
-                call.out.line(format_args!(
-                    "The history ends at step {known}: this build does not reproduce later steps."
-                ));
+/// The shown part of a trace.
+pub struct Steps<'a> {
+    pub opened: &'a Opened,
+    pub tale: &'a Tale<'a>,
+    pub shown: &'a Shown<'a>,
+}
+
+impl Report for Steps<'_> {
+    const SCHEMA: &'static str = "sim.replay/1";
+
+    fn text(&self, out: &mut Output) {
+        let Steps { opened, tale, shown } = *self;
+        head(out, opened);
+        let violated = opened.trace.header.violated.as_ref();
+        let violated = violated.filter(|violated| violated.step <= shown.to);
+        // A script continues after a violation.
+        let broken = violated.map_or(shown.to, |violated| violated.step);
+        steps(out, opened, tale, shown, shown.from..=broken);
+        recorded(out, opened, shown, shown.from..=broken);
+        if let Some(violated) = violated {
+            violation(out, &violated.reason, &violated.property);
+            if let Some(Parting::Verdict { .. }) = &opened.reach.parting {
+                out.line("      (as recorded: this build does not reproduce it)");
             }
         }
-        Format::Json => call.out.json(&whole(opened, tale, shown)),
-        Format::Jsonl => {
-            for step in all(opened, tale, shown) {
-                call.out.json(&step);
-            }
-            if let Some(history) = shown.history(tale) {
-                call.out.json(&serde_json::json!({ "history": history.json() }));
-            }
+        let rest = shown.from.max(broken + 1)..=shown.to;
+        steps(out, opened, tale, shown, rest.clone());
+        recorded(out, opened, shown, rest);
+        shown.history(tale).iter().for_each(|history| history.text(out));
+        let known = opened.reach.steps;
+        if shown.history && known < shown.to {
+            writeln!(
+                out,
+                "The history ends at step {known}: this build does not reproduce later steps."
+            );
         }
+    }
+
+    fn json(&self) -> Value {
+        let Steps { opened, tale, shown } = *self;
+        let header = &opened.trace.header;
+        let differs = opened.reach.parting.as_ref().map(Parting::difference);
+        let json = json!({
+            "trace": opened.name,
+            "scenario": opened.trace.scenario.name,
+            "preset": header.preset,
+            "steps": all(opened, tale, shown),
+            "violated": header.violated.as_ref().filter(|violated| violated.step <= shown.to),
+            "history": shown.history(tale).map(|history| history.json()),
+            "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),
+        });
+        sparse(&["history", "differs"], json)
+    }
+
+    fn lines(&self) -> Option<Vec<Value>> {
+        let steps = all(self.opened, self.tale, self.shown)
+            .into_iter()
+            .map(|step| json!(step));
+        let history = self
+            .shown
+            .history(self.tale)
+            .map(|history| json!({ "history": history.json() }));
+        Some(steps.chain(history).collect())
     }
 }
 
 /// Prints `NAME   preset P   13 steps   violates no-committed-loss`.
-pub fn head(call: &mut Call<'_>, opened: &Opened) {
+pub fn head(out: &mut Output, opened: &Opened) {
     let violates = match &opened.trace.header.violated {
         Some(violated) => format!("violates {}", violated.property),
         None => "violates nothing".to_owned(),
     };
-    let steps = counted(opened.trace.steps.len() as u64, "step");
-    call.out.line(format_args!(
+    let steps = counted(opened.trace.steps.len(), "step");
+    writeln!(
+        out,
         "{}   preset {}   {steps}   {violates}",
         opened.name, opened.trace.header.preset
-    ));
-    call.out.line("");
+    );
+    out.line("");
 }
 
 /// Prints the shown steps of a range.
-pub fn steps(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>, range: RangeInclusive<usize>) {
+pub fn steps(out: &mut Output, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>, range: RangeInclusive<usize>) {
     let mut requests = requests(opened, shown);
     tale.walk(range, |tale, step, _| {
         let is_shown = shown.only.shows(tale, step);
         if is_shown {
-            call.out.text(entry(tale, step).render(tale, shown.layout));
+            out.text(entry(tale, step).render(tale, shown.layout));
         }
         for line in requests.remove(&step.number).unwrap_or_default() {
             let number = if is_shown {
@@ -102,7 +131,7 @@ pub fn steps(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
             } else {
                 step.number.to_string()
             };
-            call.out.line(format_args!("{number:>4}  * {line}"));
+            writeln!(out, "{number:>4}  * {line}");
         }
     });
 }
@@ -116,18 +145,19 @@ fn requests(opened: &Opened, shown: &Shown<'_>) -> BTreeMap<usize, Vec<String>> 
 }
 
 /// Prints the steps of a range that this build does not repeat, with their recorded descriptions.
-fn recorded(call: &mut Call<'_>, opened: &Opened, shown: &Shown<'_>, range: RangeInclusive<usize>) {
+fn recorded(out: &mut Output, opened: &Opened, shown: &Shown<'_>, range: RangeInclusive<usize>) {
     let width = opened.trace.steps.len().to_string().len().max(2);
     let first = opened.reach.steps + 1;
     let is_said = *range.start() > first.max(shown.from);
     let mut heading = (!is_said).then_some(first);
     for (number, step) in later(opened, shown).filter(|(number, _)| range.contains(number)) {
         if let Some(first) = heading.take() {
-            call.out.line(format_args!(
+            writeln!(
+                out,
                 "      (as recorded from here on: step {first} no longer fits this build)"
-            ));
+            );
         }
-        call.out.line(format_args!("{number:>width$}  {}", step.what));
+        writeln!(out, "{number:>width$}  {}", step.what);
     }
 }
 
@@ -141,33 +171,10 @@ fn later<'o>(opened: &'o Opened, shown: &'o Shown<'_>) -> impl Iterator<Item = (
 }
 
 /// Prints the reason of a violation and the name of the property.
-pub fn violation(call: &mut Call<'_>, reason: &str, property: &str) {
-    call.out.line(format_args!("      check: {reason}"));
-    let text = call.out.paint(Tone::Bad, &format!("VIOLATED {property}"));
-    call.out.line(format_args!("      {text}"));
-}
-
-#[derive(Serialize)]
-struct Whole<'f> {
-    schema: &'static str,
-    trace: &'f str,
-    scenario: &'f str,
-    preset: &'f str,
-    steps: Vec<JsonStep>,
-    violated: Option<&'f Violated>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    history: Option<serde_json::Value>,
-    /// The first difference between the trace and this build. Later steps have only their recorded data.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    differs: Option<Differs>,
-    exit: u8,
-}
-
-#[derive(Serialize)]
-struct Differs {
-    step: usize,
-    recorded: String,
-    now: String,
+pub fn violation(out: &mut Output, reason: &str, property: &str) {
+    writeln!(out, "      check: {reason}");
+    let text = out.paint(Tone::Bad, &format!("VIOLATED {property}"));
+    writeln!(out, "      {text}");
 }
 
 #[derive(Serialize)]
@@ -183,24 +190,6 @@ struct JsonStep {
     /// The requests, responses and events of groups and transactions before the next step.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     requests: Vec<String>,
-}
-
-fn whole<'f>(opened: &'f Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Whole<'f> {
-    let header = &opened.trace.header;
-    Whole {
-        schema: "sim.replay/1",
-        trace: &opened.name,
-        scenario: &opened.trace.scenario.name,
-        preset: &header.preset,
-        steps: all(opened, tale, shown),
-        violated: header.violated.as_ref().filter(|violated| violated.step <= shown.to),
-        history: shown.history(tale).map(|history| history.json()),
-        differs: opened.reach.parting.as_ref().map(|parting| {
-            let (step, recorded, now) = parting.difference();
-            Differs { step, recorded, now }
-        }),
-        exit: opened.exit().code(),
-    }
 }
 
 /// Returns the shown steps: first those that this build repeats, then the recorded ones.

@@ -72,7 +72,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     let report = run_spec_on(call.settings.jobs(), &spec, &mut |at| {
         progress.tick(|seconds| {
             let speed = grouped(at.states as u64 / seconds);
-            let (states, frontier) = (grouped(at.states as u64), grouped(at.frontier as u64));
+            let (states, frontier) = (grouped(at.states), grouped(at.frontier));
             format!(
                 "{states} states, frontier {frontier}, depth {}, {speed} states/s",
                 at.depth

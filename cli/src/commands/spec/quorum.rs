@@ -80,7 +80,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     let mut progress = Progress::new(call.settings.talk);
     let searched = subject.search(args.property.as_deref(), bounds.reduced, &search, &mut |come| {
         progress.tick(|seconds| {
-            let (states, frontier) = (grouped(come.states as u64), grouped(come.frontier as u64));
+            let (states, frontier) = (grouped(come.states), grouped(come.frontier));
             let speed = grouped(come.states as u64 / seconds);
             format!(
                 "{states} states, frontier {frontier}, depth {}, {speed} states/s",

@@ -96,16 +96,17 @@ impl Report for QuorumReport<'_> {
             searched,
         } = self;
         let report = &searched.report;
-        out.line(format_args!("bounds     {}", bounds.text()));
+        writeln!(out, "bounds     {}", bounds.text());
         print_explored(out, report);
         let reductions = match &bounds.reductions()[..] {
             [] => "none".to_owned(),
             some => some.join(", "),
         };
-        let (slot, count) = (&searched.widest.0, grouped(searched.widest.1 as u64));
-        out.line(format_args!(
+        let (slot, count) = (&searched.widest.0, grouped(searched.widest.1));
+        writeln!(
+            out,
             "           reductions {reductions}   most values of one slot: {count} ({slot})"
-        ));
+        );
         verdict(out, report);
         print_properties(out, report);
         let never: Vec<&str> = report.unreached().collect();
@@ -125,7 +126,7 @@ impl Report for QuorumReport<'_> {
             counterexample(out, trace, searched.reason.as_deref());
             let claim = properties(variant).iter().find(|(name, _)| name == property);
             if let Some((name, claim)) = claim {
-                out.line(format_args!("\n  {name}: {claim}"));
+                writeln!(out, "\n  {name}: {claim}");
             }
         }
     }
@@ -170,7 +171,7 @@ pub(super) fn verdict(out: &mut Output, report: &CompactReport<Step>) {
     let (tone, text) = match &report.verdict {
         CompactVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
         CompactVerdict::Violated { property, trace } => {
-            let steps = counted(trace.len() as u64, "step");
+            let steps = counted(trace.len(), "step");
             (
                 Tone::Bad,
                 format!("VIOLATED: {property}, in {steps}, the fewest possible"),
@@ -188,18 +189,18 @@ pub(super) fn verdict(out: &mut Output, report: &CompactReport<Step>) {
         }
     };
     let text = out.paint(tone, &text);
-    out.line(format_args!("verdict    {text}"));
+    writeln!(out, "verdict    {text}");
 }
 
 pub(super) fn counterexample(out: &mut Output, trace: &[Step], reason: Option<&str>) {
     out.line("");
     for (at, step) in (1..).zip(trace) {
-        out.line(format_args!("  {at:>3}  {}", step.action));
+        writeln!(out, "  {at:>3}  {}", step.action);
         for fact in &step.facts {
-            out.line(format_args!("         {fact}"));
+            writeln!(out, "         {fact}");
         }
     }
     if let Some(reason) = reason {
-        out.line(format_args!("\n      {reason}"));
+        writeln!(out, "\n      {reason}");
     }
 }

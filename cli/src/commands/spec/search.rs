@@ -100,7 +100,7 @@ where
     };
     let mut progress = Progress::new(call.settings.talk);
     let report = search.run_on(call.settings.jobs(), system, &mut |at| {
-        progress.tick(|_| format!("{} states, depth {}", grouped(at.states as u64), at.depth));
+        progress.tick(|_| format!("{} states, depth {}", grouped(at.states), at.depth));
         match interrupt::asked() {
             true => ControlFlow::Break(()),
             false => ControlFlow::Continue(()),
@@ -113,9 +113,9 @@ where
         Verdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
         Verdict::Inconclusive(_) => Exit::Unsettled,
     };
-    call.out.line(format_args!("bounds     {bounds}"));
+    writeln!(call.out, "bounds     {bounds}");
     if !args.off.is_empty() {
-        call.out.line(format_args!("off        {}", args.off.join(", ")));
+        writeln!(call.out, "off        {}", args.off.join(", "));
     }
     call.out.text(&report);
     Ok(exit)
