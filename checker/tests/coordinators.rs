@@ -6,7 +6,7 @@ use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, W
 use models::config::{
     ClientConfig, ClientKind, Config, ConsumerConfig, Coordination, PartitionConfig, Reset, TopicConfig, Wants,
 };
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
 use models::fact::Ending;
@@ -102,7 +102,7 @@ pub fn transaction(fault: Fault) -> Config {
     let workload = Workload {
         id: TransactionIndex(0),
         records: 1,
-        ends: vec![Outcome::Commit],
+        ends: vec![TxnResult::Commit],
     };
     let mut coordination = numbering(1, Some(workload));
     coordination.transactions.push(id);

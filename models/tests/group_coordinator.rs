@@ -8,7 +8,7 @@ use models::coordinator::group::{
     Client, Commit, Committed, Config, Context, Effect, Entry, Expiry, Group, Input, Membership, Migration, Phase,
     Request, Response, Sender, Timer,
 };
-use models::coordinator::{CoordinatorError, Outcome, RequestId, TopicPartition};
+use models::coordinator::{CoordinatorError, RequestId, TopicPartition, TxnResult};
 use sim_core::{Instant, Span};
 
 const WEEK: u64 = 7 * 24 * 3_600;
@@ -375,7 +375,7 @@ fn an_offset_in_a_transaction_is_unstable_until_its_marker() {
             .map(|found| found.map(|found| found.offset))
     };
     let mut host = Host::default();
-    for (outcome, expected) in [(Outcome::Abort, None), (Outcome::Commit, Some(3))] {
+    for (outcome, expected) in [(TxnResult::Abort, None), (TxnResult::Commit, Some(3))] {
         host.commit(Sender::default(), Some(7), "t", 3);
         host.fail_over();
         assert_eq!(fetch(&mut host), Err(CoordinatorError::UnstableOffsetCommit));

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use bytes::{Buf, Bytes, BytesMut};
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
 use scenarios::cluster::outside::BATCH_RECORDS_MAX;
@@ -32,7 +32,7 @@ pub(crate) struct Batch {
     /// The id and the numbers of an idempotent producer.
     pub(crate) producer: Option<(i64, Numbered)>,
     /// The end of a transaction, with the epoch of its coordinator.
-    pub(crate) marker: Option<(Outcome, i32)>,
+    pub(crate) marker: Option<(TxnResult, i32)>,
     /// The virtual time at which a leader has got it from a producer.
     pub(crate) appended: Option<Span>,
 }
@@ -120,7 +120,7 @@ impl Batch {
         time: sim_core::Instant,
     ) -> Self {
         // Key and value begin with version 0.
-        let key = vec![0, 0, 0, u8::from(outcome == Outcome::Commit)];
+        let key = vec![0, 0, 0, u8::from(outcome == TxnResult::Commit)];
         let value = [&[0, 0][..], &coordinator_epoch.to_be_bytes()].concat();
         let record = Record {
             transactional: true,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::coordinator::txn::ProducerEntry;
 use models::decisions::sequence::{BATCHES_RETAINED, Numbered, place};
 use models::message::Sequence;
@@ -48,7 +48,7 @@ pub(crate) struct Ended {
     pub(crate) producer: i64,
     pub(crate) first: i64,
     marker: Offset,
-    outcome: Outcome,
+    outcome: TxnResult,
 }
 
 impl Edge {
@@ -106,7 +106,7 @@ impl Producers {
         let later = self
             .ended
             .range(self.ended.partition_point(|one| one.marker < offsets.start)..);
-        later.filter(move |one| one.outcome == Outcome::Abort && one.first < offsets.end.0.into())
+        later.filter(move |one| one.outcome == TxnResult::Abort && one.first < offsets.end.0.into())
     }
 
     /// Applies the new batches of a log. Begins again if the log has lost one that is applied.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use models::Kafka;
 use models::config::Config;
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::decisions::producers::decided;
 use models::fact::{Ending, Polled};
 use models::state::remarks::Commits;
@@ -78,14 +78,14 @@ impl Property<Kafka> for ExactlyOnce {
         let visible = || {
             decided
                 .iter()
-                .filter(|(_, outcome)| *outcome == Outcome::Commit)
+                .filter(|(_, outcome)| *outcome == TxnResult::Commit)
                 .map(|(record, _)| *record)
         };
         for (record, outcome) in &decided {
             let own = transaction(config, *record);
             let ending = own.and_then(|own| at.ledger.commits().transactions.get(&own));
             let wrong = match (ending, visible().filter(|other| other == record).count()) {
-                (_, 0) if *outcome == Outcome::Abort && at.ledger.commits().read.contains(record) => {
+                (_, 0) if *outcome == TxnResult::Abort && at.ledger.commits().read.contains(record) => {
                     "was aborted, but a consumer has got it"
                 }
                 (Some(Ending::Confirmed), 0) => "was committed, but consumers do not get it",

@@ -2,7 +2,7 @@
 
 use models::config::Config;
 use models::config::coordination::Workload;
-use models::coordinator::{Outcome, txn};
+use models::coordinator::{TxnResult, txn};
 use models::decisions::producers::decided;
 use models::message::coordination::Call;
 use models::rules::coordination::{MarkerEpoch, Rules};
@@ -104,7 +104,7 @@ impl Hosted for Transactions {
     const PLANS: u8 = 2;
 
     fn config(&self, plan: u8) -> Config {
-        let mut ends = vec![Outcome::Commit, Outcome::Abort];
+        let mut ends = vec![TxnResult::Commit, TxnResult::Abort];
         ends.rotate_left(plan.into());
         let workload = Workload {
             id: ID,
@@ -185,7 +185,11 @@ impl Hosted for Transactions {
         }
         if let Value::Log(log) = after.get(Slot::Log(LEADER, DATA)) {
             for (_, outcome) in decided(log.batches(), log.end()) {
-                found.reached(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
+                found.reached(if outcome == TxnResult::Commit {
+                    COMMITTED
+                } else {
+                    ABORTED
+                });
             }
         }
         let count = |world: &World<'_>, partition| ledger(world).promises(partition).committed.len();

@@ -9,7 +9,7 @@ use crate::Context;
 use crate::config::Config;
 use crate::coordinator::group::{Commit, Committed, Response, Sender};
 use crate::coordinator::txn::Version;
-use crate::coordinator::{CoordinatorError, Outcome};
+use crate::coordinator::{CoordinatorError, TxnResult};
 use crate::fact::{Fact, Polled, Progress};
 use crate::message::Msg;
 use crate::message::coordination::Call;
@@ -86,7 +86,7 @@ fn advance(
     let (config, numbering) = (cx.config(), &mut own.numbering);
     let coordination = config.coordination();
     match (stage, numbering.request) {
-        (_, Some(TxnRequest::Abandon)) => Some(Processing::End(Outcome::Abort)),
+        (_, Some(TxnRequest::Abandon)) => Some(Processing::End(TxnResult::Abort)),
         (Processing::Records, None) if numbering.batches.is_empty() => {
             if !producer::has_taken_all(config, me, numbering) {
                 producer::take(numbering, cx, me);
@@ -98,7 +98,7 @@ fn advance(
             }
             Some(Processing::Offsets)
         }
-        (Processing::End(Outcome::Commit), None) => {
+        (Processing::End(TxnResult::Commit), None) => {
             let group = coordination.members[&me].group;
             cx.announce(Fact::Progress(Progress::OffsetCommitted(
                 group,
@@ -108,7 +108,7 @@ fn advance(
             None
         }
         // The member returns to the committed offset.
-        (Processing::End(Outcome::Abort), None | Some(TxnRequest::Init)) => {
+        (Processing::End(TxnResult::Abort), None | Some(TxnRequest::Init)) => {
             let position = own.subscriber.positions.entry(polled.partition);
             position.and_modify(|position| *position = Position::Unknown);
             None

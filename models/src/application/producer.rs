@@ -11,7 +11,7 @@ use sim_core::Span;
 use crate::Context;
 use crate::config::Config;
 use crate::config::coordination::Workload;
-use crate::coordinator::Outcome;
+use crate::coordinator::TxnResult;
 use crate::coordinator::txn::{Producer, Request, Response, Version};
 use crate::fact::{Ending, Fact, Progress};
 use crate::message::Msg;
@@ -173,11 +173,11 @@ pub(super) fn has_taken_all(config: &Config, me: ClientId, own: &Numbering) -> b
 }
 
 /// Requests the end that the workload plans for the open transaction, and returns it.
-pub(super) fn end(own: &mut Numbering, cx: &mut Context<'_>, me: ClientId) -> Outcome {
+pub(super) fn end(own: &mut Numbering, cx: &mut Context<'_>, me: ClientId) -> TxnResult {
     let workload = workload(cx.config(), me).expect("only a transactional producer has transactions");
     let outcome = workload.ends[usize::from(own.ended)];
     own.request = Some(TxnRequest::End(outcome));
-    if outcome == Outcome::Commit {
+    if outcome == TxnResult::Commit {
         cx.announce(Fact::Progress(Progress::Commit(own.ended, Ending::Requested)));
     }
     outcome
@@ -275,7 +275,7 @@ fn ask_coordinator(own: &Numbering, network: &mut Network, cx: &mut Context<'_>,
         },
         (TxnRequest::Add(partition), Some(own)) => Request::Add(own, [config.topic_partition(partition)].into()),
         (TxnRequest::End(outcome), Some(own)) => Request::End(own, outcome, coordination.version()),
-        (TxnRequest::Abandon, Some(own)) => Request::End(own, Outcome::Abort, coordination.version()),
+        (TxnRequest::Abandon, Some(own)) => Request::End(own, TxnResult::Abort, coordination.version()),
     };
     network.call(cx, broker, |turn| Call::Transaction(workload.id, turn, request));
 }
@@ -300,7 +300,7 @@ fn on_coordinator(own: &mut Numbering, network: &mut Network, cx: &mut Context<'
     let Some(request @ (TxnRequest::End(_) | TxnRequest::Abandon)) = own.request.take() else {
         return;
     };
-    if request == TxnRequest::End(Outcome::Commit) {
+    if request == TxnRequest::End(TxnResult::Commit) {
         cx.announce(Fact::Progress(Progress::Commit(own.ended, Ending::Confirmed)));
     }
     own.ended += 1;

@@ -4,7 +4,7 @@ use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use crate::coordinator::Outcome;
+use crate::coordinator::TxnResult;
 use crate::coordinator::group::member::Strategy;
 use crate::coordinator::{group, txn};
 use crate::rules::coordination::{OffsetExpiry, Rules};
@@ -99,7 +99,7 @@ pub struct Workload {
     /// The number of records in each transaction.
     pub records: u32,
     /// The end that the producer requests for each transaction.
-    pub ends: Vec<Outcome>,
+    pub ends: Vec<TxnResult>,
 }
 
 impl Coordination {

@@ -9,4 +9,4 @@ mod terms;
 pub mod txn;
 
 pub use error::CoordinatorError;
-pub use terms::{Outcome, PartitionCounts, Partitions, RequestId, TopicPartition};
+pub use terms::{PartitionCounts, Partitions, RequestId, TopicPartition, TxnResult};

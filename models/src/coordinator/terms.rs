@@ -39,12 +39,12 @@ pub type PartitionCounts = BTreeMap<String, u32>;
 
 /// The end of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Outcome {
+pub enum TxnResult {
     Commit,
     Abort,
 }
 
-impl Outcome {
+impl TxnResult {
     /// Returns the type of the marker, as `kafka-dump-log` prints it.
     pub const fn marker(self) -> &'static str {
         match self {

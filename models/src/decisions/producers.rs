@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use super::sequence::{BATCHES_RETAINED, Numbered, place};
 use crate::coordinator::txn::{Marker, ProducerEntry};
-use crate::coordinator::{CoordinatorError, Outcome};
+use crate::coordinator::{CoordinatorError, TxnResult};
 use crate::message::Sequence;
 use crate::rules::coordination::{MarkerEpoch, Rules, UnknownProducer};
 use crate::terms::{Batch, Code, Header, LeaderEpoch, Offset, RecordId, Stamp};
@@ -107,7 +107,7 @@ pub fn last_stable_offset(batches: &[Batch], high_watermark: Offset) -> Offset {
 }
 
 /// Returns each record of a transaction whose marker is below `end`, with the outcome.
-pub fn decided(batches: &[Batch], end: Offset) -> Vec<(RecordId, Outcome)> {
+pub fn decided(batches: &[Batch], end: Offset) -> Vec<(RecordId, TxnResult)> {
     let (mut open, mut decided) = (BTreeMap::<i64, Vec<RecordId>>::new(), Vec::new());
     for batch in batches.iter().filter(|batch| batch.end() <= end) {
         match batch.header.as_deref() {
@@ -131,7 +131,7 @@ pub fn aborted(batches: &[Batch]) -> Vec<Offset> {
             Some(Header::Marker(marker, _)) if marker.producer.id == id => Some(marker.outcome),
             Some(_) | None => None,
         });
-        end == Some(Outcome::Abort)
+        end == Some(TxnResult::Abort)
     };
     let own = batches.iter().enumerate().filter(|(at, batch)| {
         matches!(batch.header.as_deref(), Some(Header::Data(stamp)) if stamp.transactional && is_aborted(*at, stamp.producer.id))
@@ -190,7 +190,7 @@ mod tests {
     fn commit(epoch: i16) -> Marker {
         Marker {
             producer: Producer { id: 7, epoch },
-            outcome: Outcome::Commit,
+            outcome: TxnResult::Commit,
         }
     }
 
@@ -238,6 +238,6 @@ mod tests {
         let stable = |high_watermark| last_stable_offset(&log, Offset(high_watermark)).0;
         assert_eq!([stable(0), stable(1), stable(2)], [0, 0, 2]);
         assert_eq!(decided(&log, Offset(1)), []);
-        assert_eq!(decided(&log, Offset(2)), [(RecordId(1), Outcome::Commit)]);
+        assert_eq!(decided(&log, Offset(2)), [(RecordId(1), TxnResult::Commit)]);
     }
 }

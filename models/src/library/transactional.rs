@@ -5,7 +5,7 @@ use sim_core::Span;
 use crate::coordinator::group::assignor::Library;
 use crate::coordinator::group::{Commit, Committed};
 use crate::coordinator::txn::{Producer, Request, Response, Version};
-use crate::coordinator::{CoordinatorError, Outcome, TopicPartition};
+use crate::coordinator::{CoordinatorError, TopicPartition, TxnResult};
 use crate::state::application::Numbering;
 use crate::terms::Partition;
 
@@ -91,7 +91,7 @@ pub struct Transactional {
     numbering: Numbering,
     has_begun: bool,
     /// The end of the transaction that got no response. The client can only repeat it.
-    unfinished: Option<Outcome>,
+    unfinished: Option<TxnResult>,
     /// The error of all further calls. An abort clears [`CallResult::MustAbort`].
     error: Option<CallResult>,
 }
@@ -159,9 +159,9 @@ impl Transactional {
     }
 
     /// `commitTransaction` and `abortTransaction`
-    pub fn end(&mut self, host: &mut impl Host, outcome: Outcome) -> Result<(), CallResult> {
+    pub fn end(&mut self, host: &mut impl Host, outcome: TxnResult) -> Result<(), CallResult> {
         self.error
-            .take_if(|error| (*error, outcome) == (CallResult::MustAbort, Outcome::Abort));
+            .take_if(|error| (*error, outcome) == (CallResult::MustAbort, TxnResult::Abort));
         self.check()?;
         if !self.has_begun {
             return Err(CallResult::NoTransaction);
@@ -178,13 +178,13 @@ impl Transactional {
     }
 
     /// Flushes or drops the records, and sends `EndTxn`. Returns the producer of the next transaction.
-    fn send_end(&mut self, host: &mut impl Host, outcome: Outcome) -> Result<Producer, CallResult> {
+    fn send_end(&mut self, host: &mut impl Host, outcome: TxnResult) -> Result<Producer, CallResult> {
         match outcome {
-            Outcome::Commit if !host.flush() => return Err(CallResult::TimedOut),
-            Outcome::Commit => self.check_records(host)?,
-            Outcome::Abort => host.drop_records(),
+            TxnResult::Commit if !host.flush() => return Err(CallResult::TimedOut),
+            TxnResult::Commit => self.check_records(host)?,
+            TxnResult::Abort => host.drop_records(),
         }
-        if self.numbering.added.is_empty() && (self.version, outcome) != (Version::Two, Outcome::Abort) {
+        if self.numbering.added.is_empty() && (self.version, outcome) != (Version::Two, TxnResult::Abort) {
             return Ok(self.producer());
         }
         let response = host.ask(Request::End(self.producer(), outcome, self.version));

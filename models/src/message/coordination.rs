@@ -5,7 +5,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::coordinator::group::{self, Request, Response};
-use crate::coordinator::{Outcome, Partitions, txn};
+use crate::coordinator::{Partitions, TxnResult, txn};
 use crate::terms::{
     ClientId, Code, GroupIndex, Lane, LeaderEpoch, Offset, Partition, RecordId, Stamp, TransactionIndex,
 };
@@ -206,8 +206,8 @@ fn transaction_request(request: &txn::Request, f: &mut fmt::Formatter<'_>) -> fm
         }
         txn::Request::End(producer, outcome, _) => {
             f.write_str(match outcome {
-                Outcome::Commit => "EndTxn commit",
-                Outcome::Abort => "EndTxn abort",
+                TxnResult::Commit => "EndTxn commit",
+                TxnResult::Abort => "EndTxn abort",
             })?;
             producer
         }

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::coordinator::Outcome;
+use crate::coordinator::TxnResult;
 use crate::coordinator::group::member::Member;
 use crate::coordinator::txn::Producer;
 use crate::fact::Polled;
@@ -64,7 +64,7 @@ pub enum Processing {
     /// `sendOffsetsToTransaction`
     Offsets,
     /// It has requested this end.
-    End(Outcome),
+    End(TxnResult),
 }
 
 impl Job {
@@ -198,7 +198,7 @@ pub enum TxnRequest {
     /// `AddPartitionsToTxn`
     Add(Partition),
     /// `EndTxn` as the workload plans it.
-    End(Outcome),
+    End(TxnResult),
     /// `EndTxn` after a batch has failed. The next transaction needs a new epoch.
     Abandon,
 }

@@ -17,7 +17,7 @@ use super::transactions::{Mark, Producer};
 use crate::command::tools::admin::Position;
 use crate::losses::{Loss, losses};
 use crate::tools::TopicPartition;
-use crate::tools::transactions::Outcome;
+use crate::tools::transactions::TxnResult;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns all groups and the records of all transactions. Leaves out partitions without a leader, and those whose high watermark
@@ -107,8 +107,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 partition: name(config, record.partition).to_string(),
                 transaction: record.transaction,
                 result: record.result.map(|outcome| match outcome {
-                    Outcome::Commit => TransactionResult::Committed,
-                    Outcome::Abort => TransactionResult::Aborted,
+                    TxnResult::Commit => TransactionResult::Committed,
+                    TxnResult::Abort => TransactionResult::Aborted,
                 }),
                 visible: visible.get(&(record.producer, record.sequence)).copied().unwrap_or(0),
             })
@@ -124,7 +124,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Some(Mark::Written(producer, sequence, _)) => {
                 let mut written = self.transactions.written.iter();
                 let own = written.find(|known| (known.producer, known.sequence) == (producer, sequence));
-                own.is_some_and(|known| known.result == Some(Outcome::Commit))
+                own.is_some_and(|known| known.result == Some(TxnResult::Commit))
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The output of `kafka-transactions`, as recorded in `transactions-combined-4.3` and `transactions-failover-combined-4.4`.
 
-pub use models::coordinator::Outcome;
+pub use models::coordinator::TxnResult;
 pub use models::coordinator::txn::TransactionState;
 pub use models::library::transactional::CallResult as Answer;
 

@@ -12,7 +12,7 @@ use kafka_protocol::messages::{
     DescribeProducersRequest, DescribeProducersResponse, DescribeTransactionsRequest, DescribeTransactionsResponse,
     ListTransactionsRequest, ListTransactionsResponse, WriteTxnMarkersRequest, WriteTxnMarkersResponse,
 };
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Metadata, Producer};
 use models::message::{Code, Msg};
 use scenarios::cluster::outside::is_internal;
@@ -184,9 +184,9 @@ fn write_marker(call: &mut Call<'_>, wanted: &WritableTxnMarker, topic: &str, in
             epoch: wanted.producer_epoch,
         },
         outcome: if wanted.transaction_result {
-            Outcome::Commit
+            TxnResult::Commit
         } else {
-            Outcome::Abort
+            TxnResult::Abort
         },
     };
     let written = call

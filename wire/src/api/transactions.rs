@@ -14,7 +14,7 @@ use kafka_protocol::messages::{
 };
 use models::coordinator::group::{self, Commit};
 use models::coordinator::txn::{Producer, Request, Version};
-use models::coordinator::{CoordinatorError, Outcome, Partitions, TopicPartition};
+use models::coordinator::{CoordinatorError, Partitions, TopicPartition, TxnResult};
 use scenarios::cluster::outside::OFFSETS_TOPIC;
 
 use super::group_offsets::{offered, unknown};
@@ -213,9 +213,9 @@ pub(super) fn commit_offsets(
 
 pub(super) fn end(call: &mut Call<'_>, header: &Header, request: EndTxnRequest) -> Reply<EndTxnResponse> {
     let outcome = if request.committed {
-        Outcome::Commit
+        TxnResult::Commit
     } else {
-        Outcome::Abort
+        TxnResult::Abort
     };
     let version = if header.version >= 5 {
         Version::Two

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
 use crate::coordinator::error::CoordinatorError;
-use crate::coordinator::terms::{Outcome, Partitions, TopicPartition};
+use crate::coordinator::terms::{Partitions, TopicPartition, TxnResult};
 
 /// The protocol type of consumers. The coordinator reads the metadata of no other type.
 pub const CONSUMER_TYPE: &str = "consumer";
@@ -44,7 +44,7 @@ pub enum Request {
     /// `DeleteGroups`
     Delete,
     /// `WriteTxnMarkers` for the offsets of this producer id.
-    EndTransaction(i64, Outcome),
+    EndTransaction(i64, TxnResult),
 }
 
 /// A response. A request without a response of its own gets [`Response::Done`], and each may get [`Response::Refused`].

@@ -9,7 +9,7 @@ use super::effect::{Handled, Outbox};
 use super::message::{Commit, Committed, Response, Sender};
 use super::state::{ClassicGroup, ConsumerMember, Entry, Group, Membership, Offsets, Phase};
 use crate::coordinator::error::CoordinatorError;
-use crate::coordinator::terms::{Outcome, Partitions, RequestId, TopicPartition};
+use crate::coordinator::terms::{Partitions, RequestId, TopicPartition, TxnResult};
 
 /// The time of an offset that has expired when it is loaded.
 const EXPIRED: Instant = Instant::from_us(u64::MAX);
@@ -56,7 +56,7 @@ impl Offsets {
                 offsets.insert(partition.clone(), Some(committed.clone()));
             }
             Entry::Marker(producer, outcome) => {
-                let offsets = self.pending.remove(producer).filter(|_| *outcome == Outcome::Commit);
+                let offsets = self.pending.remove(producer).filter(|_| *outcome == TxnResult::Commit);
                 for (partition, committed) in offsets.into_iter().flatten() {
                     let is_later =
                         |new: &Committed| self.committed.get(&partition).is_none_or(|old| old.time <= new.time);

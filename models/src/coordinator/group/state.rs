@@ -9,7 +9,7 @@ use sim_core::{Instant, Span};
 
 use super::assignor::Assignor;
 use super::message::{Assignment, CONSUMER_TYPE, Client, Committed, Metadata, Protocol, Response};
-use crate::coordinator::terms::{Outcome, PartitionCounts, Partitions, RequestId, TopicPartition};
+use crate::coordinator::terms::{PartitionCounts, Partitions, RequestId, TopicPartition, TxnResult};
 
 /// A `group.id` at its coordinator. The default is a group that does not exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -157,7 +157,7 @@ pub enum Entry {
     /// An offset in the transaction of a producer id.
     PendingOffset(i64, TopicPartition, Committed),
     /// The end of the transaction of a producer id.
-    Marker(i64, Outcome),
+    Marker(i64, TxnResult),
     Group(Membership),
 }
 

@@ -5,7 +5,7 @@ use sim_core::{Instant, Span};
 
 use super::state::{Metadata, Producer};
 use crate::coordinator::error::CoordinatorError;
-use crate::coordinator::terms::{Outcome, Partitions, RequestId, TopicPartition};
+use crate::coordinator::terms::{Partitions, RequestId, TopicPartition, TxnResult};
 
 /// The version of the protocol of transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -78,7 +78,7 @@ pub enum Request {
     /// A leader asks whether the open transaction has its partition (KIP-890, part 1).
     Verify(Producer, TopicPartition),
     /// `EndTxn`, in the version of the client.
-    End(Producer, Outcome, Version),
+    End(Producer, TxnResult, Version),
 }
 
 /// The producer that the client continues with, or the error.
@@ -127,5 +127,5 @@ pub enum Timer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Marker {
     pub producer: Producer,
-    pub outcome: Outcome,
+    pub outcome: TxnResult,
 }

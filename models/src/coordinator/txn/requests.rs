@@ -5,7 +5,7 @@ use sim_core::Span;
 use super::message::{Context, Response, Version};
 use super::state::{Metadata, Producer, TransactionState};
 use crate::coordinator::error::CoordinatorError;
-use crate::coordinator::terms::{Outcome, Partitions, TopicPartition};
+use crate::coordinator::terms::{Partitions, TopicPartition, TxnResult};
 
 /// The result of a request that is not refused at once.
 pub(super) enum Decision {
@@ -64,7 +64,7 @@ pub(super) fn fence(own: &Metadata, epochs: i16, context: &Context<'_>) -> Optio
         producer: Producer { epoch, ..own.producer },
         previous: None,
         next_id: (epoch == i16::MAX).then_some(context.next_producer_id),
-        state: TransactionState::Prepared(Outcome::Abort),
+        state: TransactionState::Prepared(TxnResult::Abort),
         ..own.clone()
     })
 }
@@ -103,7 +103,7 @@ pub(super) fn verify(own: &Metadata, producer: Producer, partition: &TopicPartit
 pub(super) fn end(
     own: &Metadata,
     producer: Producer,
-    outcome: Outcome,
+    outcome: TxnResult,
     version: Version,
     context: &Context<'_>,
 ) -> Decided {
@@ -112,7 +112,7 @@ pub(super) fn end(
         Version::One => is_current,
         Version::Two => !is_current && (producer.bumped() == own.producer || producer.id != own.producer.id),
     };
-    let may_abort_nothing = version == Version::Two && outcome == Outcome::Abort;
+    let may_abort_nothing = version == Version::Two && outcome == TxnResult::Abort;
     match own.state {
         // Kafka 4.x checks for a pending transition first. The completion is pending while markers are written.
         TransactionState::Prepared(_) if version == Version::Two => {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use sim_core::{Instant, Span};
 
-use crate::coordinator::terms::{Outcome, Partitions};
+use crate::coordinator::terms::{Partitions, TxnResult};
 
 /// The id and the epoch of a producer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -33,9 +33,9 @@ pub enum TransactionState {
     /// A transaction is open.
     Ongoing,
     /// The result is stored, but not all markers are written.
-    Prepared(Outcome),
+    Prepared(TxnResult),
     /// The last transaction has ended.
-    Complete(Outcome),
+    Complete(TxnResult),
 }
 
 impl TransactionState {
@@ -44,10 +44,10 @@ impl TransactionState {
         match self {
             Self::Empty => "Empty",
             Self::Ongoing => "Ongoing",
-            Self::Prepared(Outcome::Commit) => "PrepareCommit",
-            Self::Prepared(Outcome::Abort) => "PrepareAbort",
-            Self::Complete(Outcome::Commit) => "CompleteCommit",
-            Self::Complete(Outcome::Abort) => "CompleteAbort",
+            Self::Prepared(TxnResult::Commit) => "PrepareCommit",
+            Self::Prepared(TxnResult::Abort) => "PrepareAbort",
+            Self::Complete(TxnResult::Commit) => "CompleteCommit",
+            Self::Complete(TxnResult::Abort) => "CompleteAbort",
         }
     }
 }

@@ -3,7 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use crate::coordinator::Outcome;
+use crate::coordinator::TxnResult;
 
 /// Bytes of a batch without records.
 pub const BATCH_BYTES: u64 = 61;
@@ -35,7 +35,7 @@ pub struct StoredBatch {
     /// Id and first sequence number of an idempotent producer without a transaction. Its epoch is 0.
     pub idempotent: Option<(u32, u32)>,
     /// The outcome, if this is the end of a transaction.
-    pub ends: Option<Outcome>,
+    pub ends: Option<TxnResult>,
     /// The time from which a compaction removes its tombstones or its marker.
     pub horizon: Option<i64>,
     /// Its records. A compaction removes some of them. A marker has none.

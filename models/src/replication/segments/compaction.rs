@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use super::settings::WHOLE;
 use super::{LogFiles, LogSettings, Segment, StoredBatch, StoredRecord};
-use crate::coordinator::Outcome;
+use crate::coordinator::TxnResult;
 
 /// Batches of transactions that are not ordinary records, by their base offsets.
 #[derive(Debug, Default)]
@@ -174,10 +174,10 @@ impl LogFiles {
                 None => of_producer.push(batch.base),
                 Some(outcome) => {
                     let bases = core::mem::take(of_producer);
-                    if bases.is_empty() || outcome == Outcome::Abort {
+                    if bases.is_empty() || outcome == TxnResult::Abort {
                         found.ended.insert(batch.base);
                     }
-                    if outcome == Outcome::Abort {
+                    if outcome == TxnResult::Abort {
                         found.aborted.extend(bases);
                     }
                 }

@@ -5,7 +5,7 @@ use alloc::format;
 
 use super::retention::Bounds;
 use super::*;
-use crate::coordinator::Outcome;
+use crate::coordinator::TxnResult;
 
 /// Returns a batch with a record for each key and value.
 fn batch(base: i64, time: i64, records: &[(Option<&str>, Option<&str>)]) -> StoredBatch {
@@ -225,7 +225,7 @@ fn records_of_aborted_transactions_are_removed_and_their_markers_later() {
     };
     let marker = StoredBatch {
         producer,
-        ends: Some(Outcome::Abort),
+        ends: Some(TxnResult::Abort),
         last: 2,
         ..batch(2, 0, &[])
     };
@@ -253,7 +253,7 @@ fn batches_have_the_sizes_of_a_real_log() {
     let bytes = |value: &str| batch(0, 0, &[(None, Some(value))]).bytes();
     assert_eq!((bytes("a1"), bytes("plain"), bytes(&"x".repeat(100))), (70, 73, 170));
     let marker = StoredBatch {
-        ends: Some(Outcome::Commit),
+        ends: Some(TxnResult::Commit),
         ..batch(0, 0, &[])
     };
     assert_eq!(marker.bytes(), 78);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Stop, Workload};
 use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Wants};
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
 use models::message::Acks;
@@ -324,9 +324,9 @@ fn producer(name: &str, partition: Partition, records: u32) -> ClientConfig {
     ClientConfig { name, kind }
 }
 
-fn outcome(end: TransactionEnd) -> Outcome {
+fn outcome(end: TransactionEnd) -> TxnResult {
     match end {
-        TransactionEnd::Commit => Outcome::Commit,
-        TransactionEnd::Abort => Outcome::Abort,
+        TransactionEnd::Commit => TxnResult::Commit,
+        TransactionEnd::Abort => TxnResult::Abort,
     }
 }

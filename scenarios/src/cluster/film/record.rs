@@ -23,7 +23,7 @@ use crate::cluster::transactions::Mark;
 use crate::cluster::view::controlled;
 use crate::cluster::{Cluster, Journal, TRANSACTION_STATE};
 use crate::losses::State;
-use crate::tools::transactions::Outcome;
+use crate::tools::transactions::TxnResult;
 
 /// The interval in milliseconds at which the recorder looks at the parts that no single step announces.
 const INTERVAL: u64 = 250;
@@ -285,7 +285,7 @@ impl<'c> Cluster<'c, Journal<'c, '_>> {
         }
         let records = log.records(before_end(RECORDS_MAX), log.end());
         let records = records.map(|(offset, record, _)| match self.clients.marked(record) {
-            Some(Mark::Ended(_, Outcome::Commit, ..)) => (offset.0, "COMMIT".to_owned()),
+            Some(Mark::Ended(_, TxnResult::Commit, ..)) => (offset.0, "COMMIT".to_owned()),
             Some(Mark::Ended(..)) => (offset.0, "ABORT".to_owned()),
             Some(Mark::Written(..)) | None => (offset.0, shortened(&self.text(record))),
         });

@@ -7,7 +7,7 @@ use crate::cluster::{Cluster, NotModelled};
 use crate::command::client::Properties;
 use crate::groups::Library;
 use crate::scenario::event::Transacting;
-use crate::tools::transactions::{Answer, Outcome};
+use crate::tools::transactions::{Answer, TxnResult};
 use crate::tools::{ToolOutput, TopicPartition};
 
 /// `transaction.timeout.ms`
@@ -55,8 +55,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 let place = TopicPartition::new(topic, *partition);
                 self.add_offset(client, group, place, i64::from(*offset))
             }
-            Transacting::Commit => self.end_transaction(client, Outcome::Commit, limit),
-            Transacting::Abort => self.end_transaction(client, Outcome::Abort, limit),
+            Transacting::Commit => self.end_transaction(client, TxnResult::Commit, limit),
+            Transacting::Abort => self.end_transaction(client, TxnResult::Abort, limit),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use models::coordinator::group::{self, Commit};
 use models::coordinator::txn::{Request, Response, Version};
-use models::coordinator::{Outcome, TopicPartition as Requested};
+use models::coordinator::{TopicPartition as Requested, TxnResult};
 use models::library::transactional::{Host, Transactional};
 use models::terms::ids::Partition;
 use sim_core::{Instant, Span};
@@ -233,7 +233,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     ///
     /// # Errors
     /// If the client has no `transactional.id`.
-    pub fn end_transaction(&mut self, client: &str, outcome: Outcome, limit: Span) -> Result<Answer, NotModelled> {
+    pub fn end_transaction(&mut self, client: &str, outcome: TxnResult, limit: Span) -> Result<Answer, NotModelled> {
         self.call(client, |producer, host| {
             host.end = Some(host.cluster.now() + limit);
             producer.end(host, outcome)?;

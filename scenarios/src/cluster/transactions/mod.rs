@@ -12,7 +12,7 @@ mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::coordinator::Outcome;
+use models::coordinator::TxnResult;
 use models::library::transactional::Transactional;
 use models::terms::ids::{Node, Partition, RecordId};
 use sim_core::{Instant, Span};
@@ -34,7 +34,7 @@ pub(crate) enum Mark {
     /// A record of a transaction, with its sequence number.
     Written(Producer, u32, Instant),
     /// The end of a transaction, with the epoch of its coordinator.
-    Ended(Producer, Outcome, i32, Instant),
+    Ended(Producer, TxnResult, i32, Instant),
 }
 
 /// A record that a client has written in a transaction.
@@ -49,7 +49,7 @@ pub(crate) struct Written {
     /// The offset that its leader has acknowledged.
     pub(crate) offset: Option<i64>,
     /// The acknowledged end of the transaction.
-    pub(crate) result: Option<Outcome>,
+    pub(crate) result: Option<TxnResult>,
 }
 
 /// All transactions of a cluster.

@@ -16,7 +16,7 @@ use crate::cluster::names;
 use crate::cluster::operator::SOME_TIME;
 use crate::cluster::view::controlled;
 use crate::command::tools::groups::TransactionVerb;
-use crate::tools::transactions::{Described, Hanging, Listed, Outcome, ProducerState};
+use crate::tools::transactions::{Described, Hanging, Listed, ProducerState, TxnResult};
 use crate::tools::{ToolOutput, TopicPartition, transactions};
 
 /// The time in milliseconds, as the tools print it.
@@ -50,7 +50,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 Some(Mark::Written(producer, ..)) => open.entry(producer.id).or_default().push(offset),
                 Some(Mark::Ended(producer, outcome, ..)) => {
                     let written = open.remove(&producer.id).unwrap_or_default();
-                    visible.extend(written.into_iter().filter(|_| outcome == Outcome::Commit));
+                    visible.extend(written.into_iter().filter(|_| outcome == TxnResult::Commit));
                 }
             }
         }
@@ -323,7 +323,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         };
         let marker = Marker {
             producer: own,
-            outcome: Outcome::Abort,
+            outcome: TxnResult::Abort,
         };
         let end = self.timed.now() + TIMEOUT;
         let number = self.request(Sender::Tool, place, Call::Mark(marker, epoch), Tries::Until(end));
