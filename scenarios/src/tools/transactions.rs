@@ -1,6 +1,10 @@
 //! The output of `kafka-transactions`, as recorded in `transactions-combined-4.3` and `transactions-failover-combined-4.4`.
 
 pub use models::coordinator::TxnResult;
+
+/// The name of [`TxnResult`] in earlier releases.
+#[deprecated(note = "renamed to `TxnResult`")]
+pub type Outcome = TxnResult;
 pub use models::coordinator::txn::TransactionState;
 pub use models::library::transactional::CallResult as Answer;
 

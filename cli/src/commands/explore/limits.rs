@@ -1,10 +1,14 @@
-//! The seeds, the steps and the sampler of a call.
+//! The threads, the seeds, the steps and the sampler of a call.
 
 use checker::explore::{SAMPLERS, SamplerKind};
+use scenarios::build::names;
 
 use super::rules::RuleSet;
+use crate::args::Explore;
 use crate::commands::Call;
+use crate::exit::CallError;
 use crate::settings::{Settings, Source};
+use crate::{input, traces};
 
 /// Maximum steps of a run, unless the scenario sets another limit.
 pub(super) const STEPS_MAX: u64 = 1_000;
@@ -23,4 +27,15 @@ pub(super) fn seeds(settings: &Settings, set: &RuleSet) -> u64 {
 pub(super) fn sampler(call: &Call<'_>) -> SamplerKind {
     let named = SAMPLERS.iter().find(|(name, ..)| *name == call.settings.sampler());
     named.map_or(SamplerKind::Swarm, |(_, kind, _)| *kind)
+}
+
+pub(super) fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), CallError> {
+    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("runs", args.runs.map(|runs| runs.to_string()));
+    call.settings.flag("out", args.out.clone());
+    if let Some(sampler) = &args.sampler {
+        input::known("sampler", "samplers", sampler, names().samplers)?;
+        call.settings.flag("sampler", Some(sampler.clone()));
+    }
+    traces::check_folder(&call.settings)
 }

@@ -5,6 +5,7 @@ mod keep;
 mod limits;
 mod parts;
 mod plane;
+mod plane_report;
 mod report;
 mod rules;
 mod session;
@@ -16,7 +17,7 @@ use std::time::Duration;
 use checker::explore::{FromState, OnViolation, Part, Plan, Source, Tried, explore_source};
 use models::config::Pace;
 use models::settle::settled;
-use scenarios::build::{Built, build, names};
+use scenarios::build::{Built, build};
 use scenarios::expect::Verdict;
 use scenarios::input::diagnostic::Diagnostic;
 use scenarios::play::Script;
@@ -33,6 +34,7 @@ use crate::{crash, input, interrupt, traces};
 use report::Row;
 use rules::RuleSet;
 
+use limits::apply_flags;
 use limits::{STEPS_MAX, sampler, seeds};
 pub use rules::{TOUR, expected_on_tour, suits_a_search};
 
@@ -78,17 +80,6 @@ enum Runs<'p> {
 fn prepare(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
     apply_flags(call, args)?;
     rules::of(call, args)
-}
-
-fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), CallError> {
-    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
-    call.settings.flag("runs", args.runs.map(|runs| runs.to_string()));
-    call.settings.flag("out", args.out.clone());
-    if let Some(sampler) = &args.sampler {
-        input::known("sampler", "samplers", sampler, names().samplers)?;
-        call.settings.flag("sampler", Some(sampler.clone()));
-    }
-    traces::check_folder(&call.settings)
 }
 
 /// Explores all sets of rules, and prints the answer.

@@ -11,14 +11,15 @@ use real::plane::{Compared, Difference, Part, Processes, assignors, controller, 
 use scenarios::build::{Built, build};
 use scenarios::scenario::schema::Scenario;
 use scenarios::trace::{Run, TraceFile};
-use serde::Serialize;
 use sim_core::trace::Decision;
 
-use super::{STEPS_MAX, rules, sampler};
+use super::limits::{STEPS_MAX, apply_flags, sampler};
+use super::plane_report::{Differences, Found, Searched};
+use super::rules;
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
-use crate::output::{Format, Output, Talk, counted, grouped};
+use crate::exit::{CallError, Ended};
+use crate::output::{Talk, grouped};
 use crate::progress::Progress;
 use crate::{input, interrupt, traces};
 
@@ -31,60 +32,16 @@ const STATES_MAX: u64 = 1_000_000;
 /// The name of the random clusters in messages.
 const RANDOM: &str = "a random cluster";
 
-#[derive(Serialize)]
-struct Report {
-    schema: &'static str,
-    kafka: String,
-    preset: String,
-    runs: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    searched: Option<Searched>,
-    decisions: BTreeMap<Part, u64>,
-    differences: Vec<Found>,
-    exit: u8,
-}
-
-/// The extent of an exhaustive comparison.
-#[derive(Default, Serialize)]
-struct Searched {
-    states: u64,
-    /// The number of steps in the histories of groups. `None` if there are none.
-    steps: Option<u8>,
-    /// False if a limit or a difference has ended a search.
-    complete: bool,
-}
-
-/// The first difference of its kind.
-#[derive(Serialize)]
-struct Found {
-    seed: u64,
-    /// The number of differences of this kind.
-    count: u64,
-    #[serde(flatten)]
-    difference: Difference,
-    /// `None` for a new difference.
-    cause: Option<&'static str>,
-    trace: Option<String>,
-}
-
-impl Report {
-    fn has_new_difference(&self) -> bool {
-        self.differences.iter().any(|found| found.cause.is_none())
-    }
-}
-
 struct Comparison<'a> {
     args: &'a Explore,
-    /// Whether known differences are shrunk and printed in full, too.
-    shows_known: bool,
     plane: Processes,
     progress: Progress,
-    report: Report,
+    report: Differences,
 }
 
 /// Compares the controller in the runs of a scenario. Without one, compares all parts in random worlds.
 pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
-    super::apply_flags(call, args)?;
+    apply_flags(call, args)?;
     let given = args
         .scenario
         .as_deref()
@@ -98,11 +55,9 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
     let release = kafka.release();
     let mut comparison = Comparison {
         args,
-        shows_known: call.settings.talk >= Talk::Verbose,
         plane: Processes::of(kafka.clone())?,
         progress: Progress::new(call.settings.talk),
-        report: Report {
-            schema: "sim.control-plane/1",
+        report: Differences {
             kafka: kafka.version().to_owned(),
             preset: given
                 .as_ref()
@@ -111,7 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
             searched: None,
             decisions: BTreeMap::new(),
             differences: Vec::new(),
-            exit: 0,
+            shows_known: call.settings.talk >= Talk::Verbose,
         },
     };
     let compared = match args.exhaustive {
@@ -123,7 +78,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
         compared?;
     }
     drop(comparison.progress);
-    Ok(print(call, comparison.report, comparison.shows_known))
+    call.answer(&comparison.report, comparison.report.exit())
 }
 
 /// Returns the preset of the command line, or else that of the release.
@@ -232,7 +187,7 @@ impl Comparison<'_> {
 
     fn built(&self, scenario: &Scenario) -> Result<Built, CallError> {
         let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
-        build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given).into())
+        build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))
     }
 
     fn note_history(
@@ -299,7 +254,7 @@ impl Comparison<'_> {
                 decisions: &decisions,
                 violation: None,
             };
-            let trace = TraceFile::record(&run).map_err(|problem| CallError::from(*problem))?;
+            let trace = TraceFile::record(&run)?;
             let folder = call.settings.out().to_owned();
             Ok((
                 difference,
@@ -327,7 +282,7 @@ impl Comparison<'_> {
                 same.count += 1;
             } else if self.args.keep_going || !report.has_new_difference() {
                 let cause = found.1.cause();
-                let (difference, trace) = match cause.is_none() || self.shows_known {
+                let (difference, trace) = match cause.is_none() || report.shows_known {
                     true => keep(&mut self.plane, found)?,
                     false => (found.1.clone(), None),
                 };
@@ -342,100 +297,4 @@ impl Comparison<'_> {
         }
         Ok(())
     }
-}
-
-fn print(call: &mut Call<'_>, mut report: Report, shows_known: bool) -> Exit {
-    let exit = match report.has_new_difference() {
-        _ if interrupt::asked() => Exit::Interrupted,
-        true => Exit::Unexpected,
-        false if report.searched.as_ref().is_some_and(|searched| !searched.complete) => Exit::Unsettled,
-        false => Exit::Expected,
-    };
-    report.exit = exit.code();
-    let out = &mut *call.out;
-    if out.format != Format::Human {
-        out.json(&report);
-        return exit;
-    }
-    let extent = match &report.searched {
-        None => counted(report.runs, "seed"),
-        Some(searched) if !searched.complete => {
-            format!("{}, not searched to the end", counted(searched.states, "state"))
-        }
-        Some(searched) => {
-            let steps = searched
-                .steps
-                .map(|steps| format!(", with histories of {}", counted(u64::from(steps), "step")));
-            format!("all {}{}", counted(searched.states, "state"), steps.unwrap_or_default())
-        }
-    };
-    out.line(format_args!(
-        "The rules {} against the classes of Kafka {}, {extent}",
-        report.preset, report.kafka
-    ));
-    let mut rows = vec![
-        ["part", "decisions", "known differences", "new differences"]
-            .map(str::to_owned)
-            .to_vec(),
-    ];
-    for (part, decisions) in &report.decisions {
-        let own = || report.differences.iter().filter(|found| found.difference.part == *part);
-        let count = |is_known: bool| {
-            own()
-                .filter(|found| found.cause.is_some() == is_known)
-                .map(|found| found.count)
-                .sum::<u64>()
-        };
-        rows.push(vec![
-            part.name().to_owned(),
-            grouped(*decisions),
-            grouped(count(true)),
-            grouped(count(false)),
-        ]);
-    }
-    out.line("");
-    out.columns(&rows);
-    report
-        .differences
-        .sort_by_key(|found| (found.cause.is_none(), found.difference.part));
-    for found in &report.differences {
-        print_difference(out, found, shows_known, report.searched.is_none());
-    }
-    exit
-}
-
-fn print_difference(out: &mut Output, found: &Found, shows_known: bool, has_seed: bool) {
-    let Found {
-        seed,
-        count,
-        difference,
-        cause,
-        trace,
-    } = found;
-    let (word, times) = (
-        if cause.is_some() { "known" } else { "DIFFERS" },
-        counted(*count, "time"),
-    );
-    out.line("");
-    let seed = if has_seed {
-        format!("seed {seed}, ")
-    } else {
-        String::new()
-    };
-    out.line(format_args!("{word}  {} ({seed}{times})", difference.kind));
-    cause.iter().for_each(|cause| out.line(format_args!("  {cause}")));
-    if cause.is_some() && !shows_known {
-        return;
-    }
-    difference
-        .before
-        .iter()
-        .for_each(|line| out.line(format_args!("  {line}")));
-    out.line(format_args!("> {}", difference.request));
-    for field in &difference.fields {
-        out.line(format_args!("  {}", field.name));
-        out.line(format_args!("    model: {}", field.model));
-        out.line(format_args!("    Kafka: {}", field.kafka));
-    }
-    trace.iter().for_each(|path| out.line(format_args!("  trace: {path}")));
 }
