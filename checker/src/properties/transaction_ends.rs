@@ -4,6 +4,7 @@
 use models::World;
 use models::coordinator::txn::{Metadata, Transaction, TransactionState};
 use models::decisions::producers::{last_stable_offset, states};
+use models::state::coordinator::Leftover;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
 use sim_core::Failure;
@@ -51,8 +52,17 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
         .filter(|home| coordination.transactions_in(*home).next().is_some())
     {
         if let Value::Coordinator(own) = world.get(Slot::Coordinator(quiet.writable_leader(home)?, home)) {
-            let each = own.transactions.iter();
             let name = |id| &coordination.transaction(id).name;
+            if own.slot.leftover == Some(Leftover::Load) {
+                let id = name(coordination.transactions_in(home).next()?);
+                let reason = format!("no transaction of {id} can begin or end: its coordinator never ends its load");
+                return Some(Failure::new(id.clone(), reason));
+            }
+            // Kafka repeats an append after its timeout. A search has no such timer, so the append may wait at the end of a run.
+            if !own.writes.is_empty() {
+                return None;
+            }
+            let each = own.transactions.iter();
             known.extend(each.map(|(id, own)| (name(*id), &own.transaction)));
         }
     }

@@ -3,7 +3,7 @@
 use super::runtime::Host;
 use super::side::InSlots;
 use crate::rules::coordination::Loading;
-use crate::state::coordinator::{HostedGroup, Owner};
+use crate::state::coordinator::{HostedGroup, Leftover, Owner};
 
 /// Lets the coordinator follow the role of its replica. `has_read` is true in the action that ends a load.
 ///
@@ -14,6 +14,10 @@ pub(super) fn follow(own: &mut InSlots<'_, '_>, has_read: bool) {
     let epoch = leadership.map(|leadership| leadership.epoch);
     let is_elected = epoch.is_some() && epoch != own.state.epoch;
     let loads = is_elected && own.state.groups.is_empty();
+    if loads && own.state.slot.leftover.is_some() {
+        own.state.slot.leftover = Some(Leftover::Load);
+        return own.resign();
+    }
     own.state.slot.loading = loads
         && match rules.coordinator_load {
             Loading::AtOnce => false,

@@ -11,6 +11,7 @@
 //! | `groups` | the requests of members, and the timers that stand for their heartbeats |
 //! | `transactions` | the requests of producers and leaders, and the timers of transactional ids |
 //! | `loading` | the load of a new coordinator |
+//! | [`unloading`] | an unload that needs a ZooKeeper session |
 //! | [`offsets`] | offsets in transactions, and their markers |
 //! | `coordinator` | passes each input to them |
 //! | [`leader`] | a partition with transactions: the verification of batches, and markers |
@@ -23,6 +24,7 @@ pub mod offsets;
 pub mod runtime;
 mod side;
 mod transactions;
+pub mod unloading;
 
 pub use coordinator::{on_call, on_replica_changed, on_storage_failed, on_timer, on_unanswered, timers};
 pub use groups::stored_group;

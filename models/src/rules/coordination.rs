@@ -128,6 +128,8 @@ switch_table! {
         fence_bumps_once: Switch, "KAFKA-19367";
         /// A producer numbers its batches again in the order of their sequence numbers, not in that of a heap.
         renumber_in_order: Switch, "KAFKA-8483";
+        /// A transaction coordinator that becomes a follower drops its state without a read from ZooKeeper.
+        unload_without_zk: Switch, "KAFKA-9307";
     }
 }
 
@@ -162,6 +164,7 @@ impl Rules {
         failed_fence_keeps_epoch: Switch::On,
         fence_bumps_once: Switch::On,
         renumber_in_order: Switch::On,
+        unload_without_zk: Switch::On,
     };
 
     /// Returns the rules of the release that a preset names, or those of 3.9 if it names none.
@@ -202,6 +205,11 @@ impl Rules {
             failed_expiry_ends: since((2, 0)),
             failed_fence_keeps_epoch: since((2, 6)),
             renumber_in_order: since((2, 3)),
+            unload_without_zk: match release >= (1, 1) {
+                true => since((2, 4)),
+                // The ZooKeeper client of these releases repeats a read in the next session.
+                false => Switch::On,
+            },
             ..Self::NEWEST
         }
     }

@@ -1,5 +1,6 @@
 //! The volatile state of a coordinator on one partition of an internal topic, and the requests that wait at a leader for transactions.
 
+use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -57,6 +58,17 @@ pub struct InSlot {
     pub commits: Vec<HeldCommit>,
     /// The markers for offsets that wait for the high watermark.
     pub purgatory: Purgatory,
+    /// The result of an unload that has failed. It lasts at most until the process ends.
+    pub leftover: Option<Leftover>,
+}
+
+/// The result of an exception in a transaction coordinator that becomes a follower (KAFKA-9307).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum Leftover {
+    /// The cache is still there after the transition to follower in this leader epoch.
+    Cache(LeaderEpoch),
+    /// A load has found that cache and has failed. The partition stays in `loadingPartitions`.
+    Load,
 }
 
 /// The canonical bytes of [`InSlot`]. With `frozen` alone they are those of one `bool`, because stored runs contain such digests.
@@ -65,10 +77,14 @@ enum Written {
     Running,
     Frozen,
     All(bool, bool, BTreeSet<ClientId>, Vec<HeldCommit>, Purgatory),
+    Left(Leftover, Box<Written>),
 }
 
 impl From<InSlot> for Written {
-    fn from(own: InSlot) -> Self {
+    fn from(mut own: InSlot) -> Self {
+        if let Some(leftover) = own.leftover.take() {
+            return Self::Left(leftover, Box::new(own.into()));
+        }
         let is_plain = own
             == InSlot {
                 frozen: own.frozen,
@@ -96,6 +112,11 @@ impl From<Written> for InSlot {
                 stopped,
                 commits,
                 purgatory,
+                leftover: None,
+            },
+            Written::Left(leftover, rest) => Self {
+                leftover: Some(leftover),
+                ..Self::from(*rest)
             },
         }
     }

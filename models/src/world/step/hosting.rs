@@ -7,6 +7,7 @@ use crate::broker::ImageSide;
 use crate::client::{ClientSide, Work};
 use crate::config::Config;
 use crate::hosting::leader::{self, PurgatorySide};
+use crate::hosting::unloading::{self, UnloadSide};
 use crate::hosting::{self, CoordinatorSide, offsets};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Marking, Verification};
@@ -99,6 +100,9 @@ fn local(config: &Config, me: BrokerId, what: Local, stage: &mut Stage<'_>) -> b
         }
         Local::Lookup(client, partition) => {
             stage.run::<ImageSide>((me,), |at, cx| application::on_lookup(at, cx, client, partition));
+        }
+        Local::Follow(partition) if unloading::reads_zookeeper(config, partition) => {
+            stage.run::<UnloadSide>((me, partition), unloading::on_replica_changed);
         }
         Local::Follow(partition) if is_home(partition) => {
             stage.run::<CoordinatorSide>((me, partition), hosting::on_replica_changed);
