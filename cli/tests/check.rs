@@ -243,3 +243,30 @@ fn headings_show_the_settings_that_were_used_and_verdicts_the_losses_that_they_a
     let ran = folder.line(&format!("run {changed}")).stdout;
     assert_eq!(ran.lines().nth(1), Some("settings  min.insync.replicas=1"), "{ran}");
 }
+
+#[test]
+fn a_member_that_its_twin_has_fenced_needs_no_partition() {
+    let folder = Folder::new();
+    let member = |id: &str, more: &str| format!(r#"Member(id: "{id}", group: "g", topic: "t", instance: "i", {more})"#);
+    let cluster = r#"control: Kraft(controllers: [101]), brokers: [1], topics: [(name: "t")], faults: (kill: 1)"#;
+    let clients = [member("a", "stops: Exit"), member("b", "")].join(", ");
+    folder.write(
+        "twins.ron",
+        format!(r#"(name: "twins", {cluster}, clients: [{clients}])"#),
+    );
+    let ran = folder.line("check twins.ron");
+    assert!(ran.stdout.contains("HOLDS"), "{}{}", ran.stdout, ran.stderr);
+}
+
+#[test]
+fn a_replay_shows_the_steps_of_one_client_of_a_search() {
+    let folder = Folder::with_scenarios();
+    let steps = |client: &str| {
+        let ran = folder.line(&format!(
+            "replay scenarios/bugs/kafka-16352/regression.trace.ron --only client:{client} --format jsonl"
+        ));
+        ran.stdout.lines().count()
+    };
+    let (own, faults) = (steps("p"), steps("other"));
+    assert!(faults < own && own < 18, "{faults} and {own} of 18 steps");
+}

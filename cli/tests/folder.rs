@@ -34,6 +34,7 @@ impl Folder {
         let folder = Folder::new();
         copy(&root().join("scenarios"), &folder.path().join("scenarios"));
         copy(&root().join("docs/incident"), &folder.path().join("docs/incident"));
+        copy(&root().join("docs/findings"), &folder.path().join("docs/findings"));
         folder
     }
 

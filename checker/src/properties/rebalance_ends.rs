@@ -62,7 +62,19 @@ pub(crate) fn check_world(world: &World<'_>) -> Result<(), Failure> {
             .filter(|(_, own, state)| own == index && state.has_stopped());
         stopped.any(|(id, ..)| coordination.members[id].stops == Some(Stop::Hang))
     };
-    for (id, index, _) in running.iter().filter(|(.., state)| !state.has_stopped()) {
+    // Kafka ends one of two processes with the same `group.instance.id` on purpose.
+    let has_twin = |id| {
+        let own = &coordination.members[id];
+        let same = coordination
+            .members
+            .values()
+            .filter(|one| one.group == own.group && one.instance == own.instance);
+        own.instance.is_some() && same.count() > 1
+    };
+    for (id, index, state) in &running {
+        if state.has_stopped() || matches!(state.member.stage, Stage::Failed(_)) && has_twin(id) {
+            continue;
+        }
         let group = coordination.group(*index);
         // A member that sends heartbeats keeps the partitions that a complete rebalance has given it.
         if hangs(index) && is_stable(&quiet, *index) {

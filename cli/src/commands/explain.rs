@@ -26,35 +26,9 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
     let opened = replay::open_window(call, &args.trace, &args.window, Purpose::Explanation)?;
     let tale = opened.tale()?;
     let causality = Causality::of(&tale);
-    let mut sections = Vec::new();
+    let mut sections = requested(args, &opened, &tale, &causality)?;
     let mut found = None;
     let asked = args.why.is_some() || args.message.is_some() || args.step.is_some();
-    if args.dot {
-        let all: BTreeSet<usize> = (1..=tale.last()).collect();
-        sections.push(("dot", causality.to_dot(&tale, &all)));
-    }
-    if let Some(path) = &args.why {
-        let answer = why(&tale, &causality, path).map_err(|error| CallError::usage(error.to_string()))?;
-        let mut text = answer.text(&tale);
-        if tale.last() < opened.trace.steps.len() {
-            text.push_str(&format!(
-                "\n(after step {}, the last step that this build reproduces)\n",
-                tale.last()
-            ));
-        }
-        sections.push(("why", text));
-    }
-    if let Some(record) = &args.message {
-        let only = replay::only(&[format!("message:{record}")])?;
-        let text = steps_about(&opened, &tale, &only);
-        if text.is_empty() {
-            return Err(CallError::usage(format!("no step of this trace is about `{record}`")));
-        }
-        sections.push(("message", format!("what happened to {record}\n\n{text}")));
-    }
-    if let Some(step) = args.step {
-        sections.push(("step", of_step(&opened, &tale, &causality, step)?));
-    }
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
         sections.push(("story", as_recorded(&opened, &tale)?));
@@ -100,6 +74,43 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
         opened.exit(),
     )?;
     Ok(opened.end(call))
+}
+
+/// Returns the sections that `--dot`, `--why`, `--message` and `--step` ask for.
+fn requested(
+    args: &Explain,
+    opened: &Opened,
+    tale: &Tale<'_>,
+    causality: &Causality,
+) -> Result<Vec<(&'static str, String)>, CallError> {
+    let mut sections = Vec::new();
+    if args.dot {
+        let all: BTreeSet<usize> = (1..=tale.last()).collect();
+        sections.push(("dot", causality.to_dot(tale, &all)));
+    }
+    if let Some(path) = &args.why {
+        let answer = why(tale, causality, path).map_err(|error| CallError::usage(error.to_string()))?;
+        let mut text = answer.text(tale);
+        if tale.last() < opened.trace.steps.len() {
+            text.push_str(&format!(
+                "\n(after step {}, the last step that this build reproduces)\n",
+                tale.last()
+            ));
+        }
+        sections.push(("why", text));
+    }
+    if let Some(record) = &args.message {
+        let only = replay::only(&[format!("message:{record}")])?;
+        let text = steps_about(opened, tale, &only);
+        if text.is_empty() {
+            return Err(CallError::usage(format!("no step of this trace is about `{record}`")));
+        }
+        sections.push(("message", format!("what happened to {record}\n\n{text}")));
+    }
+    if let Some(step) = args.step {
+        sections.push(("step", of_step(opened, tale, causality, step)?));
+    }
+    Ok(sections)
 }
 
 /// The sections of an explanation, each with its name.

@@ -30,6 +30,8 @@ enum Move {
     Leaves,
     /// A new process takes its place, and joins. This happens once.
     Restarts,
+    /// The same with the other protocol.
+    Migrates,
     /// It adds the second topic. This happens once.
     Subscribes,
 }
@@ -96,9 +98,9 @@ impl<'h> SmallGroups<'h> {
 
     /// Returns the histories that are one step longer than that of the next state. `None` at the end of the search.
     pub fn expand(&mut self) -> Option<Vec<Vec<Step>>> {
-        use Move::{Commits, Leaves, MissesResponse, Restarts, Sends, Subscribes};
+        use Move::{Commits, Leaves, Migrates, MissesResponse, Restarts, Sends, Subscribes};
         let (state, left) = self.frontier.pop_front()?;
-        let moves = [Sends, MissesResponse, Commits, Leaves, Restarts, Subscribes];
+        let moves = [Sends, MissesResponse, Commits, Leaves, Restarts, Migrates, Subscribes];
         let of_members = moves
             .into_iter()
             .flat_map(|one| [0, 1].map(|at| state.moved(at, one).map(|next| (next, one != MissesResponse))));
@@ -147,12 +149,13 @@ impl State<'_> {
 
     /// Returns `None` if the member cannot make this move.
     fn moved(&self, at: usize, one: Move) -> Option<Self> {
-        if self.awaited[at].is_some() && !matches!(one, Move::Restarts | Move::Leaves) {
+        if self.awaited[at].is_some() && !matches!(one, Move::Restarts | Move::Migrates | Move::Leaves) {
             return None;
         }
         let mut next = self.clone();
         let request = next.processes[at].request(at, one)?;
-        next.awaited[at] = matches!(one, Move::Sends | Move::Restarts | Move::Subscribes).then_some(self.steps.len());
+        next.awaited[at] =
+            matches!(one, Move::Sends | Move::Restarts | Move::Migrates | Move::Subscribes).then_some(self.steps.len());
         Some(next.played(Step::Request(Box::new(request))))
     }
 }
@@ -203,8 +206,11 @@ impl Process {
                 });
             }
             Move::Leaves => return self.member.leave(&self.settings(at)),
-            Move::Restarts if self.has_restarted || self.ids == 0 => return None,
-            Move::Restarts => (self.member, self.has_restarted) = (Member::default(), true),
+            Move::Restarts | Move::Migrates if self.has_restarted || self.ids == 0 => return None,
+            Move::Restarts | Move::Migrates => {
+                (self.member, self.has_restarted) = (Member::default(), true);
+                self.kind.is_classic ^= one == Move::Migrates;
+            }
             Move::Subscribes if self.has_both_topics || self.member.stage != Stage::Stable => return None,
             Move::Subscribes => (self.member.stage, self.has_both_topics) = (Stage::Joining, true),
         }

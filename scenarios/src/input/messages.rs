@@ -150,6 +150,8 @@ messages! {
     CONSUMER_UNKNOWN "consumer-unknown" "{what} consumer `{id}`, which nothing starts";
     CLIENT_NO_PRODUCER "client-no-producer" "{what} client `{id}`, which is no producer";
     CLIENT_WITH_TIME "client-with-time" "client `{id}` runs only in a scenario without a script and without a clock";
+    CLIENT_TOO_NEW "client-too-new" "{feature} needs Kafka {since}, so a verdict says nothing about a real {preset}";
+    JOIN_VERSION "join-version" "`JoinGroup` has the versions 0 to 9, not {given}";
     IN_FLIGHT "in-flight" "an idempotent producer has 1 to {most} requests in flight, not {given}";
     TRANSACTION_EMPTY "transaction-empty" "a transactional producer needs at least one transaction, with at least one record";
     GROUP_ID_EMPTY "group-id-empty" "the id of a group or of a transaction is empty";

@@ -134,6 +134,21 @@ fn a_topic_without_a_size_has_the_defaults_of_the_brokers() {
 }
 
 #[test]
+fn clients_of_a_search_fit_their_release() {
+    let problems = |preset: &str, client: &str| {
+        said(&pair_with(&format!(
+            r#"preset: "{preset}", topics: [(name: "t")], clients: [{client}],"#
+        )))
+    };
+    let member = |more: &str| format!(r#"Member(id: "a", group: "g", topic: "t", {more})"#);
+    assert_eq!(problems("kraft-4.3", &member("protocol: Consumer")), "");
+    assert!(problems("kraft-3.9", &member("protocol: Consumer")).contains("needs Kafka 4.0"));
+    assert!(problems("kraft-4.3", &member("join_version: 10")).contains("versions 0 to 9"));
+    let reader = r#"Transactional(id: "p", topic: "t", records: 1, reads: (group: "g", topic: "u"))"#;
+    assert!(problems("kraft-4.3", reader).contains("reads topic `u`, but"));
+}
+
+#[test]
 fn min_insync_replicas_may_come_from_the_cluster() {
     check_pair(
         "topics: [(name: \"orders\", replication: 2)], settings: {\"min.insync.replicas\": 3},",

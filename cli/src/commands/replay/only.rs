@@ -7,7 +7,7 @@ use models::config::Config;
 use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::actions::Event;
-use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use scenarios::play;
 use scenarios::trace::TraceStep;
 use sim_core::Action;
@@ -21,7 +21,7 @@ enum About {
     Broker(u32),
     Partition(String),
     Record(String),
-    /// A client, a group or a `transactional.id` of a play. The faults are shown with it.
+    /// A client, a group or a `transactional.id`. The faults are shown with it.
     Client(String),
     Fault,
 }
@@ -109,7 +109,8 @@ impl About {
                 partitions.any(|partition| tale.config().partition_name(partition) == *name)
             }
             About::Record(name) => mentions(tale, step, name),
-            About::Fault | About::Client(_) => step.is_fault(),
+            About::Client(name) => step.is_fault() || clients(step).any(|id| is_called(tale.config(), id, name)),
+            About::Fault => step.is_fault(),
         }
     }
 }
@@ -120,6 +121,23 @@ fn brokers(config: &Config, step: &Step) -> BTreeSet<BrokerId> {
     let nodes = acting.chain(slots(step).filter_map(|slot| owner(config, slot)));
     let broker = |node| if let Node::Broker(id) = node { Some(id) } else { None };
     nodes.filter_map(broker).collect()
+}
+
+/// Returns the clients whose state or connections a step changes.
+fn clients(step: &Step) -> impl Iterator<Item = ClientId> + '_ {
+    slots(step).filter_map(|slot| match slot {
+        Slot::Client(id) | Slot::Queue(Node::Client(id), ..) | Slot::Queue(_, Node::Client(id), _) => Some(id),
+        _ => None,
+    })
+}
+
+/// Returns true if a client or its group has this name.
+fn is_called(config: &Config, id: ClientId, name: &str) -> bool {
+    let group = config
+        .coordination
+        .as_ref()
+        .and_then(|all| Some(all.group(all.members.get(&id)?.group)));
+    config.clients[usize::from(id.0)].name == name || group.is_some_and(|group| group.name == name)
 }
 
 fn partitions(step: &Step) -> BTreeSet<Partition> {

@@ -1,10 +1,12 @@
 //! Validates clients: their names, their topics, and conflicting settings.
 
 use super::{Finding, Judge, error, meant, name_list, topics, warning};
+use crate::groups::Protocol;
 use crate::input::messages as say;
 use crate::input::path::Path;
 use crate::scenario::schema::{Acks, Client, IN_FLIGHT_MAX};
 use crate::scenario::settings::{RACK_AWARE, SELECTOR};
+use crate::tools::edition::Edition;
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let clients = &judge.scenario.clients;
@@ -65,7 +67,38 @@ fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut 
             ));
         }
     }
+    if let Client::Transactional {
+        reads: Some(source), ..
+    } = client
+    {
+        let what = format!("{path} reads");
+        findings.extend(topics::reference(
+            judge,
+            &what,
+            &source.topic,
+            None,
+            &path.child("reads"),
+        ));
+    }
     findings.extend(workload(client, path));
+    findings.extend(too_new(&judge.scenario.preset, client, path));
+}
+
+/// Warns about a client that needs a later release than the preset.
+fn too_new(preset: &str, client: &Client, path: &Path) -> Option<Finding> {
+    let (feature, (major, minor)) = match client {
+        Client::Member {
+            protocol: Protocol::Consumer,
+            ..
+        } => ("the consumer protocol", (4, 0)),
+        Client::Member { instance: Some(_), .. } => ("a static member", (2, 3)),
+        Client::Transactional { .. } => ("a transaction", (0, 11)),
+        Client::Idempotent { .. } => ("an idempotent producer", (0, 11)),
+        _ => return None,
+    };
+    let since = format!("{major}.{minor}");
+    let message = say::CLIENT_TOO_NEW.with(&[("feature", &feature), ("since", &since), ("preset", &preset)]);
+    (Edition::version_of_preset(preset)? < (major, minor)).then(|| warning(path.clone(), message))
 }
 
 /// Reports the values of members and numbering producers that Kafka's clients refuse.
@@ -77,6 +110,13 @@ fn workload(client: &Client, path: &Path) -> Option<Finding> {
             let message = say::IN_FLIGHT.with(&[("most", &IN_FLIGHT_MAX), ("given", given)]);
             Some(error(path.child("in_flight"), message))
         }
+        Client::Member {
+            join_version: Some(given @ 10..),
+            ..
+        } => Some(error(
+            path.child("join_version"),
+            say::JOIN_VERSION.with(&[("given", given)]),
+        )),
         Client::Transactional { records: 0, .. } => Some(error(path.child("records"), &say::TRANSACTION_EMPTY)),
         Client::Transactional { ends, .. } if ends.is_empty() => {
             Some(error(path.child("ends"), &say::TRANSACTION_EMPTY))
