@@ -1,4 +1,4 @@
-//! Runs notes and scripts with the syntax of Bash. Each program for the cluster becomes a [`Command`].
+//! Runs notes and scripts with the syntax of Bash. Each program for the cluster becomes a [`Command`](crate::command::Command).
 //!
 //! | module | job |
 //! |---|---|

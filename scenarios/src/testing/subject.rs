@@ -10,7 +10,7 @@ use crate::input::diagnostic::Diagnostic;
 use crate::scenario::load::{check, load_file};
 use crate::scenario::schema::Scenario;
 
-/// Subject of [`check_seeds`]: a scenario, the path of its file, or the name of an embedded scenario.
+/// Subject of [`check_seeds`](super::check_seeds): a scenario, the path of its file, or the name of an embedded scenario.
 #[derive(Clone, Debug)]
 pub struct Subject {
     pub(super) scenario: Result<Scenario, Unusable>,

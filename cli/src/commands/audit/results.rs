@@ -22,7 +22,7 @@ pub(super) struct Layout {
 /// A group of partitions with its answers.
 pub(super) struct Answered {
     pub(super) group: Group,
-    /// The answers in the order of [`Question::WITH_STOPS`], with the files of their traces.
+    /// The answers in the order of `Question::WITH_STOPS`, with the files of their traces.
     pub(super) answers: Vec<(Answer, Option<String>)>,
     /// The changes of `--fixes`, the best first.
     pub(super) changes: Vec<Changed>,

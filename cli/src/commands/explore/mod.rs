@@ -139,10 +139,10 @@ fn row(
         .has_script()
         .then(|| Script::new(&set.scenario, plan.sampler, args.seed));
     let script = script.transpose().map_err(|problem| refused(args, *problem))?;
-    let initial = script
-        .is_none()
-        .then(|| settled(&built.config).into_values())
-        .unwrap_or_default();
+    let initial = match script {
+        None => settled(&built.config).into_values(),
+        Some(_) => Vec::new(),
+    };
     let world = FromState(&plan, &initial);
     let source = script.as_ref().map_or::<&dyn Source, _>(&world, |script| script);
     let (part, searched) = sample_or_search(call, args, &set, (&plan, source), runs, progress)?;
