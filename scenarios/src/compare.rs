@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 use checker::losses::Acknowledged;
 use checker::narrate::{Diff, Layout, Step, Tale, entry};
 use checker::watch::Violation;
-use models::Kafka;
 use models::config::Pace;
+use models::{Kafka, World};
 use serde::{Deserialize, Serialize};
 use sim_core::trace::Decision;
-use sim_core::{Action, Recorded, Scratch, Span};
+use sim_core::{Action, Enabled, Recorded, Scratch, Span};
 
 use crate::build::{Refusal, build};
 use crate::input::diagnostic::{Diagnostic, Kind};
@@ -106,7 +106,8 @@ pub fn follow(name: &str, scenario: &Scenario, pace: Pace, decisions: &[Decision
     let mut scratch = Scratch::watching(built.step_properties.clone());
     let (mut fitted, mut impossible, mut violation) = (Vec::new(), Vec::new(), None);
     let mut acknowledged = Acknowledged::default();
-    let mut been = vec![world.fingerprint()];
+    // Each state of the run, with the number of steps before it.
+    let mut been = vec![(world.fingerprint(), 0)];
     for (decision, step) in decisions.iter().zip(1..) {
         let Some(offer) = world.find(&decision.action) else {
             impossible.push(step);
@@ -117,14 +118,14 @@ pub fn follow(name: &str, scenario: &Scenario, pace: Pace, decisions: &[Decision
         acknowledged.note(&world, &scratch, &decision.action);
         violation = violation.or_else(|| Some((step, watch.after(&world, &scratch)?)));
         if pace == Pace::Free {
-            been.push(world.fingerprint());
+            been.push((world.fingerprint(), fitted.len()));
         }
     }
     if pace == Pace::Free {
-        been.dedup();
-        let last = been.pop();
-        let missing = match last.is_some_and(|last| been.contains(&last)) {
-            // The run is back in an earlier state and can repeat this cycle forever.
+        been.dedup_by_key(|(state, _)| *state);
+        let last = been.pop().map(|(state, _)| state);
+        let start = been.iter().find(|(state, _)| Some(*state) == last);
+        let missing = match start.is_some_and(|(_, start)| is_fair(&world, &fitted[*start..])) {
             true => watch.in_the_end(&world),
             false => watch.for_good(&world),
         };
@@ -300,4 +301,14 @@ fn separate(brokers: &[NodeId], controllers: usize) -> Control {
     Control::Kraft {
         controllers: free.take(controllers).collect(),
     }
+}
+
+/// Returns true if a cycle that ends in this world delivers from each queue with a message. Otherwise it cannot repeat without end.
+fn is_fair(world: &World<'_>, cycle: &[Decision<Kafka>]) -> bool {
+    let (enabled, mut candidates) = (Enabled::new(world), Vec::new());
+    enabled.affordable(world, &mut candidates);
+    let mut deliveries = candidates
+        .iter()
+        .filter(|one| one.spends.is_none() && matches!(one.action, Action::Deliver(_)));
+    deliveries.all(|one| cycle.iter().any(|taken| taken.action == one.action))
 }

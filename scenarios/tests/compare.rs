@@ -31,10 +31,9 @@ fn a_trace_parts_where_the_safeguard_acts_and_only_one_side_loses() {
         }
         let on = follow("on", &control(&bug), Pace::Free, &decisions).expect("it can be played");
         assert!(on.violation.is_none(), "{}", bug.name);
-        // A liveness violation may appear only after the last step, and no step shows the state of a controller or of markers.
+        // A liveness violation may appear only after the last step, and no step shows the state of a controller.
         let property = find(&bug.card.property).expect("a card names a property");
-        let untold =
-            property.end.is_some() || bug.card.property == "transaction-ends" || property.needs.contains(&Need::Quorum);
+        let untold = property.end.is_some() || property.hosted.end.is_some() || property.needs.contains(&Need::Quorum);
         assert!(untold || !steps_apart(&[off, on]).is_empty(), "{}", bug.name);
     }
 }
