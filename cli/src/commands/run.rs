@@ -275,13 +275,14 @@ impl Report for PlayReport<'_> {
     }
 
     fn lines(&self) -> Option<Vec<Value>> {
-        let whole = self.json();
+        let mut whole = self.json();
+        let events = std::mem::take(whole["events"].as_array_mut()?);
         let tables = (!self.args.show.is_empty()).then_some("tables");
         let keys = tables
             .into_iter()
             .chain(["stopped", "losses", "history", "differences"]);
         let rest = keys.filter_map(|key| Some(json!({ key: whole.get(key)? })));
-        Some(self.played.entries.iter().map(event).chain(rest).collect())
+        Some(events.into_iter().chain(rest).collect())
     }
 }
 
