@@ -15,25 +15,10 @@ impl Thread<'_, '_> {
     /// Lists the moves of a slot.
     #[inline]
     fn moves_of(&mut self, slot: u16) {
-        let offers = loop {
-            match self.moves.offers(slot, &self.state) {
-                Some(offers) => break offers,
-                None => self.learn(|learning, state| _ = learning.offers(slot, state)),
-            }
-        };
+        let value = |slot: u16| self.state[usize::from(slot)];
+        let offers = self.offers(slot, value(slot), value(self.shared.budget));
         for at in offers.range() {
             self.look_up(self.moves.listed[at]);
-        }
-    }
-
-    /// Returns the move of an offer in the current state.
-    #[inline]
-    pub(super) fn move_of(&mut self, offer: u32) -> u32 {
-        loop {
-            match self.moves.find(offer, &self.state) {
-                Some(number) => return number,
-                None => self.learn(|learning, state| learning.perform(offer, state)),
-            }
         }
     }
 

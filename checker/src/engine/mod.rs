@@ -13,7 +13,8 @@
 //! | file | job |
 //! |---|---|
 //! | `source` | interface of the worlds that can be searched |
-//! | `moves`, `learning` | known moves, their outcomes and verdicts; new ones from the world |
+//! | `moves` | known moves, their outcomes and verdicts |
+//! | `learning`, `register` | new ones: each thread asks the world, and then adds them under a lock |
 //! | `listing` | the moves of a new state |
 //! | `chain` | steps that go first, whose states are not stored |
 //! | `memo` | hash table from the values of some slots to a number |
@@ -45,6 +46,7 @@ mod moves;
 mod parents;
 mod phases;
 mod recent;
+mod register;
 mod report;
 mod shared;
 pub(crate) mod source;

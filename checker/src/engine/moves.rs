@@ -93,6 +93,20 @@ pub(super) struct MoveOutcome {
 /// Marks the number of a node. Other numbers are those of moves.
 pub(super) const NODE: u32 = 1 << 31;
 
+/// Consecutive nodes that read the same slots. The list of these slots is therefore short, and stays in the cache of the processor.
+pub(super) const NODES_IN_RUN: u32 = 256;
+
+/// An offer of a value of a slot.
+#[derive(Clone, Copy)]
+pub(super) struct Origin {
+    /// The slots that each execution reads, without the offering slot.
+    pub(super) reads: Span,
+    /// Its place among the offers of the value.
+    pub(super) place: u32,
+    pub(super) slot: u16,
+    pub(super) may_go_first: bool,
+}
+
 /// Moves, outcomes and verdicts. The tables only grow, so that a number has the same meaning in all copies.
 pub(super) struct Moves {
     pub(super) moves: Vec<Move>,
@@ -105,16 +119,19 @@ pub(super) struct Moves {
     pub(super) opened: Vec<(u16, u32)>,
     /// Lists of offers.
     pub(super) listed: Vec<u32>,
-    /// The slots to read next. The first node of an offer has its number.
-    pub(super) nodes: Vec<Span>,
+    pub(super) offers: Vec<Origin>,
+    /// By run of nodes: the slots that they read.
+    pub(super) runs: Vec<Span>,
     width: usize,
     /// The slot of the fault budget.
     pub(super) budget: u16,
     /// By value of the budget and slot, then by value: the offers that the budget permits, in `listed`.
     offered: Vec<Vec<Span>>,
     offered_log: Vec<(u32, u32, Span)>,
-    /// From a node and the values of its slots to the next node or the move.
-    pub(super) next: Memo,
+    /// For offers and for nodes: from their number and the values of their slots to the next node or the move.
+    pub(super) next: [Memo; 2],
+    /// From an offer and a hash of a move to that move.
+    pub(super) alike: Memo,
     /// From an outcome and the values of its `judged_with` to the violated properties.
     pub(super) verdicts: Memo,
 }
@@ -129,25 +146,24 @@ impl Moves {
             slots: Vec::new(),
             opened: Vec::new(),
             listed: Vec::new(),
-            nodes: Vec::new(),
+            offers: Vec::new(),
+            runs: Vec::new(),
             width,
             budget,
             offered: Vec::new(),
             offered_log: Vec::new(),
-            next: Memo::new(),
+            next: [Memo::new(), Memo::new()],
+            alike: Memo::new(),
             verdicts: Memo::new(),
         }
-    }
-
-    /// Increases with each addition.
-    pub(super) fn version(&self) -> usize {
-        self.offered_log.len() + self.next.len() + self.verdicts.len()
     }
 
     /// Copies the additions that only `newer` has.
     pub(super) fn catch_up(&mut self, newer: &Moves) {
         fn tail<T: Copy>(old: &mut Vec<T>, newer: &[T]) {
-            old.extend_from_slice(&newer[old.len()..]);
+            if old.len() < newer.len() {
+                old.extend_from_slice(&newer[old.len()..]);
+            }
         }
         tail(&mut self.moves, &newer.moves);
         tail(&mut self.outcomes, &newer.outcomes);
@@ -156,24 +172,21 @@ impl Moves {
         tail(&mut self.slots, &newer.slots);
         tail(&mut self.opened, &newer.opened);
         tail(&mut self.listed, &newer.listed);
-        tail(&mut self.nodes, &newer.nodes);
+        tail(&mut self.offers, &newer.offers);
+        tail(&mut self.runs, &newer.runs);
         for at in self.offered_log.len()..newer.offered_log.len() {
             self.enter_offers(newer.offered_log[at]);
         }
-        self.next.catch_up(&newer.next);
+        self.next[0].catch_up(&newer.next[0]);
+        self.next[1].catch_up(&newer.next[1]);
+        self.alike.catch_up(&newer.alike);
         self.verdicts.catch_up(&newer.verdicts);
     }
 
-    /// Completes [`catch_up`](Self::catch_up) without the original.
-    pub(super) fn place(&mut self) {
-        self.next.place();
-        self.verdicts.place();
-    }
-
-    /// Adds the offers of a slot in this state.
-    pub(super) fn add_offers(&mut self, slot: u16, state: &[u32], offers: Vec<u32>) -> Span {
+    /// Adds the offers of a value of a slot under a value of the budget.
+    pub(super) fn add_offers(&mut self, (slot, value, budget): (u16, u32, u32), offers: Vec<u32>) -> Span {
         let span = append(&mut self.listed, offers);
-        self.enter_offers((self.row(slot, state) as u32, state[usize::from(slot)], span));
+        self.enter_offers((self.row(slot, budget) as u32, value, span));
         span
     }
 
@@ -190,40 +203,28 @@ impl Moves {
         self.offered_log.push(entry);
     }
 
-    /// Returns the offers of a slot in this state, if they are known.
+    /// Returns the offers of a value of a slot under a value of the budget, if they are known.
     #[inline]
-    pub(super) fn offers(&self, slot: u16, state: &[u32]) -> Option<Span> {
-        let known = self.offered.get(self.row(slot, state))?;
-        let known = known.get(state[usize::from(slot)] as usize);
+    pub(super) fn offered(&self, slot: u16, value: u32, budget: u32) -> Option<Span> {
+        let known = self.offered.get(self.row(slot, budget))?.get(value as usize);
         known.copied().filter(|span| *span != Span::UNKNOWN)
     }
 
     #[inline]
-    fn row(&self, slot: u16, state: &[u32]) -> usize {
-        state[usize::from(self.budget)] as usize * self.width + usize::from(slot)
+    fn row(&self, slot: u16, budget: u32) -> usize {
+        budget as usize * self.width + usize::from(slot)
     }
 
-    /// Returns the move of an offer in this state, if it is known.
+    /// Returns the move of an offer in this state, if it is known. The shared rows can name a node or a move that this copy lacks.
     #[inline]
     pub(super) fn find(&self, offer: u32, state: &[u32]) -> Option<u32> {
-        let mut node = offer;
-        loop {
-            let slots = &self.slots[self.nodes[node as usize].range()];
-            let next = self.next.get(node, slots, state)?;
-            if next & NODE == 0 {
-                return Some(next);
-            }
-            node = next & !NODE;
+        let slots = &self.slots[self.offers[offer as usize].reads.range()];
+        let mut next = self.next[0].get(offer, slots, state)?;
+        while next & NODE != 0 {
+            let node = next & !NODE;
+            let reads = self.runs.get((node / NODES_IN_RUN) as usize)?;
+            next = self.next[1].get(node, &self.slots[reads.range()], state)?;
         }
-    }
-
-    /// Returns the properties that a state violates after this outcome, if they are known. The state before it must not
-    /// violate any.
-    #[inline]
-    pub(super) fn verdict(&self, number: u32, outcome: &MoveOutcome, state: &[u32]) -> Option<u32> {
-        match outcome.judged_with {
-            None => Some(0),
-            Some(slots) => self.verdicts.get(number, &self.slots[slots.range()], state),
-        }
+        ((next as usize) < self.moves.len()).then_some(next)
     }
 }

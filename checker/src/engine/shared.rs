@@ -1,16 +1,16 @@
 //! The data that the threads of a search share. At any time, one thread uses each part of it.
 
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicUsize};
+use std::sync::atomic::AtomicBool;
 
 use super::block::Block;
 use super::fingerprints::PARTITIONS;
 use super::known::Known;
-use super::learning::Learning;
 use super::moves::Moves;
 use super::parents::Siblings;
 use super::phases::Phases;
-use super::source::{JudgeAtRest, Visit, World};
+use super::register::Register;
+use super::source::{JudgeAtRest, NewSource, Visit, World};
 use super::tally::Counts;
 
 /// A successor that may be new.
@@ -70,6 +70,10 @@ pub(super) struct Asked {
     pub(super) is_new: Vec<Vec<bool>>,
 }
 
+/// Data that threads write often. It has its own lines in the cache of a processor, so that reading its neighbours stays quick.
+#[repr(align(128))]
+pub(super) struct Apart<T>(pub(super) T);
+
 /// Everything that the threads share.
 pub(super) struct Shared<'w> {
     pub(super) width: usize,
@@ -83,9 +87,8 @@ pub(super) struct Shared<'w> {
     pub(super) is_exact: bool,
     pub(super) visit: Option<Visit<'w>>,
     pub(super) at_rest: Option<JudgeAtRest<'w>>,
-    pub(super) learning: Mutex<Learning<'w>>,
-    /// The version of the moves in `learning`.
-    pub(super) version: AtomicUsize,
+    pub(super) source: NewSource<'w>,
+    pub(super) register: Apart<Mutex<Register>>,
     pub(super) desks: Vec<Mutex<Desk>>,
     /// By block and partition: fingerprints with the numbers of their candidates.
     pub(super) sorted: Vec<Mutex<Vec<(u64, u32)>>>,
@@ -100,7 +103,6 @@ pub(super) struct Shared<'w> {
 impl<'w> Shared<'w> {
     /// Prepares a search with at most this many blocks in a round. `exact` compares whole states.
     pub(super) fn new(world: World<'w>, threads: usize, exact: bool, blocks: usize) -> Self {
-        let learning = Learning::new(world.source, Moves::new(world.width, world.budget), world.has_chains);
         let desk = |_| {
             Mutex::new(Desk {
                 block: Block::default(),
@@ -121,8 +123,8 @@ impl<'w> Shared<'w> {
             is_exact: exact,
             visit: world.visit,
             at_rest: world.at_rest,
-            learning: Mutex::new(learning),
-            version: AtomicUsize::new(0),
+            source: world.source,
+            register: Apart(Mutex::new(Register::new(Moves::new(world.width, world.budget)))),
             desks: (0..blocks).map(desk).collect(),
             sorted: (0..blocks * PARTITIONS).map(|_| Mutex::default()).collect(),
             seen: (0..PARTITIONS).map(|_| Mutex::new(Known::new(exact))).collect(),

@@ -24,6 +24,9 @@ pub(crate) type JudgeAtRest<'w> = &'w (dyn Fn(&[u32]) -> u32 + Sync);
 /// Receives each stored state.
 pub(crate) type Visit<'w> = &'w (dyn Fn(&[u32]) + Sync);
 
+/// Creates the source of one thread. All sources of a world have the same IDs.
+pub(crate) type NewSource<'w> = Box<dyn Fn() -> Box<dyn Source + 'w> + Sync + 'w>;
+
 /// A world to search.
 pub(crate) struct World<'w> {
     /// Number of slots.
@@ -42,19 +45,19 @@ pub(crate) struct World<'w> {
     /// `None` without properties of quiescent states.
     pub(crate) at_rest: Option<JudgeAtRest<'w>>,
     /// Answers all other questions.
-    pub(crate) source: Box<dyn Source + 'w>,
+    pub(crate) source: NewSource<'w>,
 }
 
 /// Answers questions about moves and properties. States are arrays of value IDs, one for each slot.
-pub(crate) trait Source: Send {
+pub(crate) trait Source {
     /// Returns the initial state with its fingerprint.
     fn initial(&mut self) -> (Vec<u32>, Sums);
 
     /// Returns the offers of a value of a slot that this value of the fault budget permits, in canonical order.
     fn offers(&mut self, slot: u16, value: u32, budget: u32) -> Vec<Offered>;
 
-    /// Performs an offer of this slot in all ways.
-    fn perform(&mut self, slot: u16, offer: u32, state: &[u32]) -> Performed;
+    /// Performs the offer with this [place](Offered::place) in all ways.
+    fn perform(&mut self, slot: u16, place: u32, state: &[u32]) -> Performed;
 
     /// Returns the slots that affect the properties that read one of these changed slots, in ascending order.
     fn judged_with(&self, changes: &[Change]) -> Vec<u16>;
@@ -103,8 +106,8 @@ impl Sums {
 
 /// An offer of a slot.
 pub(crate) struct Offered {
-    /// Its number, unique in the world.
-    pub(crate) number: u32,
+    /// Its place among all offers of the value, whatever the budget permits.
+    pub(crate) place: u32,
     /// Whether it goes first in some states.
     pub(crate) may_go_first: bool,
     /// The slots that each execution reads, without the offering slot.
@@ -119,7 +122,7 @@ pub(crate) struct Performed {
     pub(crate) goes_on: bool,
     /// Whether all other steps of the state wait for it. It then has one outcome, and no property sees its effect.
     pub(crate) goes_first: bool,
-    /// The slots that determine the result.
+    /// The slots that determine the result, with the offering slot.
     pub(crate) reads: Vec<u16>,
     /// One outcome for each combination of choices.
     pub(crate) outcomes: Vec<SourceOutcome>,

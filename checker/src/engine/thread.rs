@@ -7,13 +7,12 @@ use super::block::{Block, Head};
 use super::chain::Chain;
 use super::fingerprints::{Fingerprints, PARTITIONS, partition};
 use super::known::Known;
-use super::learning::Learning;
 use super::listing::SLEEPERS;
 use super::moves::{MoveOutcome, Moves};
 use super::parents::Siblings;
-use super::phases::{BLOCK, Phase, lock, lock_soon};
+use super::phases::{BLOCK, Phase, lock};
 use super::shared::{Asked, Candidate, Chains, Desk, Shared};
-use super::source::{Renumbered, Sums};
+use super::source::{Renumbered, Source, Sums};
 use super::tally::Counts;
 
 /// Fingerprints that are read from memory together.
@@ -23,6 +22,7 @@ const BATCH: usize = 64;
 pub(super) struct Thread<'s, 'w> {
     pub(super) shared: &'s Shared<'w>,
     pub(super) moves: Moves,
+    pub(super) source: Box<dyn Source + 'w>,
     parent: Vec<u32>,
     /// The state to create.
     pub(super) state: Vec<u32>,
@@ -42,6 +42,7 @@ impl<'s, 'w> Thread<'s, 'w> {
         Thread {
             shared,
             moves: Moves::new(shared.width, shared.budget),
+            source: (shared.source)(),
             parent: vec![0; shared.width],
             state: vec![0; shared.width],
             list: Vec::new(),
@@ -68,21 +69,7 @@ impl<'s, 'w> Thread<'s, 'w> {
 
     /// Copies the moves that other threads have added.
     fn refresh(&mut self) {
-        if self.shared.version.load(Ordering::Acquire) != self.moves.version() {
-            self.learn(|_, _| ());
-        }
-    }
-
-    /// Adds moves for the state to create.
-    #[cold]
-    #[inline(never)]
-    pub(super) fn learn(&mut self, add: impl FnOnce(&mut Learning<'w>, &[u32])) {
-        let mut learning = lock_soon(&self.shared.learning);
-        add(&mut learning, &self.state);
-        self.moves.catch_up(&learning.moves);
-        self.shared.version.store(learning.moves.version(), Ordering::Release);
-        drop(learning);
-        self.moves.place();
+        self.register(|_, _| ());
     }
 
     /// Calculates the fingerprints of all successors of a block, sorted by partition.
@@ -372,19 +359,8 @@ impl<'s, 'w> Thread<'s, 'w> {
         }
     }
 
-    fn judge_all(&self) -> u32 {
-        lock(&self.shared.learning).source.violated(&self.state, None)
-    }
-
-    /// Returns the properties that the new state violates after this outcome.
-    #[inline]
-    fn judge(&mut self, number: u32, outcome: &MoveOutcome) -> u32 {
-        loop {
-            match self.moves.verdict(number, outcome, &self.state) {
-                Some(violated) => return violated,
-                None => self.learn(|learning, state| learning.judge(number, state)),
-            }
-        }
+    fn judge_all(&mut self) -> u32 {
+        self.source.violated(&self.state, None)
     }
 
     /// Returns the properties that the new state violates if it is quiescent.

@@ -177,7 +177,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
         out.record(&self.name(to))?;
         out.record(&self.tally.expanded)?;
         out.record(&self.strips)?;
-        out.bytes(&lock(&self.shared.learning).source.save())?;
+        out.bytes(&self.thread.source.save())?;
         out.record(&(
             self.tally.states,
             self.tally.begun,
@@ -215,7 +215,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     fn read(&mut self, input: &mut Reader) -> io::Result<()> {
         self.tally.expanded = input.record()?;
         self.strips = input.record()?;
-        let restored = lock(&self.shared.learning).source.restore(&input.bytes()?);
+        let restored = self.thread.source.restore(&input.bytes()?);
         let ids = restored.map_err(io::Error::other)?;
         (
             self.tally.states,
@@ -239,7 +239,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     }
 
     pub(super) fn begin(&mut self) {
-        let (state, sums) = lock(&self.shared.learning).source.initial();
+        let (state, sums) = self.thread.source.initial();
         let (fingerprint, block, violated) = self.thread.initial(&state, sums);
         if violated != 0 {
             self.tally.violation = Some(Counts::tally(&mut self.tally.counts.states, violated, 0, None));
@@ -347,7 +347,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
             let (_, path) = parents::path(violation.source, |state| self.parent(state, mesh.as_deref_mut()))?;
             steps.extend(path.into_iter().chain(violation.step).map(|step| step as u16));
             if self.shared.has_chains {
-                let (initial, _) = lock(&self.shared.learning).source.initial();
+                let (initial, _) = self.thread.source.initial();
                 steps = self.thread.with_chains(&initial, &steps);
             }
         }

@@ -1,101 +1,124 @@
-//! Assigns IDs to values, operations and steps. All threads share it behind one lock, which they need only for new entries.
+//! Assigns IDs to values, operations and steps. All threads share it. They read without a lock, and lock one list to add to it.
 
-use indexmap::IndexSet;
+use std::hash::{BuildHasher, Hash};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, PoisonError};
+
+use hashbrown::HashTable;
 use rustc_hash::FxBuildHasher;
 use serde::de::DeserializeOwned;
 use sim_core::{Input, Model, Op, content, slot_mix};
 
-type Set<T> = IndexSet<T, FxBuildHasher>;
-
 /// All values, operations and steps with an ID.
 pub(super) struct Arena<M: Model> {
-    slots: Vec<OfSlot<M>>,
-    ops: Set<(u16, Vec<Op<M>>)>,
-    steps: Set<(M::Node, Input<M>)>,
-    bytes: Vec<u8>,
-    pub(super) handler_runs: u64,
-    pub(super) op_runs: u64,
-    pub(super) property_runs: u64,
+    /// By slot: its values, each with its share in a fingerprint.
+    slots: Vec<Distinct<M::Value, u64>>,
+    ops: Distinct<(u16, Vec<Op<M>>)>,
+    steps: Distinct<(M::Node, Input<M>)>,
+    runs: [AtomicU64; 3],
 }
 
-/// The values of one slot.
-struct OfSlot<M: Model> {
-    values: Set<M::Value>,
-    /// The share of each value in a fingerprint.
-    mixes: Vec<u64>,
+/// Code of a model whose calls are counted.
+#[derive(Clone, Copy)]
+pub(super) enum Code {
+    Handler,
+    Operation,
+    Property,
+}
+
+/// Distinct items in the order of their IDs, each with data that follows from it.
+struct Distinct<T, D = ()> {
+    items: boxcar::Vec<(T, D)>,
+    /// The hash and the ID of each item.
+    ids: Mutex<HashTable<(u64, u32)>>,
+}
+
+impl<T: Eq + Hash, D> Distinct<T, D> {
+    fn new() -> Self {
+        Distinct {
+            items: boxcar::Vec::new(),
+            ids: Mutex::default(),
+        }
+    }
+
+    /// Returns the ID of an item. The list stays consistent after a panic of `derive`.
+    fn id(&self, item: T, derive: impl FnOnce(&T) -> D) -> u32 {
+        let hash = FxBuildHasher.hash_one(&item);
+        let mut ids = self.ids.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, id)) = ids.find(hash, |(other, id)| *other == hash && self.get(*id).0 == item) {
+            return *id;
+        }
+        let data = derive(&item);
+        let id = self.items.push((item, data)) as u32;
+        ids.insert_unique(hash, (hash, id), |(hash, _)| *hash);
+        id
+    }
+
+    fn get(&self, id: u32) -> &(T, D) {
+        &self.items[id as usize]
+    }
 }
 
 impl<M: Model> Arena<M> {
     pub(super) fn new(slots: &[M::Slot]) -> Self {
-        let empty = |_| OfSlot {
-            values: Set::default(),
-            mixes: Vec::new(),
-        };
         Self {
-            slots: slots.iter().map(empty).collect(),
-            ops: Set::default(),
-            steps: Set::default(),
-            bytes: Vec::new(),
-            handler_runs: 0,
-            op_runs: 0,
-            property_runs: 0,
+            slots: slots.iter().map(|_| Distinct::new()).collect(),
+            ops: Distinct::new(),
+            steps: Distinct::new(),
+            runs: Default::default(),
         }
     }
 
     /// Returns the ID of a value of this slot.
-    pub(super) fn value(&mut self, at: usize, value: M::Value) -> u32 {
-        let slot = &mut self.slots[at];
-        if let Some(id) = slot.values.get_index_of(&value) {
-            return id as u32;
-        }
-        slot.mixes.push(slot_mix(at, content(&value, &mut self.bytes)));
-        slot.values.insert_full(value).0 as u32
+    pub(super) fn value(&self, at: usize, value: M::Value) -> u32 {
+        self.slots[at].id(value, |value| Self::worth(at, value))
     }
 
     /// Returns the value with this ID.
     pub(super) fn get(&self, at: usize, id: u32) -> &M::Value {
-        &self.slots[at].values[id as usize]
+        &self.slots[at].get(id).0
     }
 
     /// Returns the share of this value in a fingerprint.
     pub(super) fn mix(&self, at: usize, id: u32) -> u64 {
-        self.slots[at].mixes[id as usize]
+        self.slots[at].get(id).1
     }
 
     /// Returns the share of a value in a fingerprint, without giving it an ID.
-    pub(super) fn worth(&mut self, at: usize, value: &M::Value) -> u64 {
-        slot_mix(at, content(value, &mut self.bytes))
+    pub(super) fn worth(at: usize, value: &M::Value) -> u64 {
+        slot_mix(at, content(value, &mut Vec::new()))
     }
 
     /// Returns the ID of a sequence of operations on one slot.
-    pub(super) fn ops(&mut self, at: usize, ops: Vec<Op<M>>) -> u32 {
-        self.ops.insert_full((at as u16, ops)).0 as u32
+    pub(super) fn ops(&self, at: usize, ops: Vec<Op<M>>) -> u32 {
+        self.ops.id((at as u16, ops), |_| ())
     }
 
     /// Returns the slot and the operations with this ID.
     pub(super) fn ops_of(&self, id: u32) -> (usize, &[Op<M>]) {
-        let (at, ops) = &self.ops[id as usize];
+        let (at, ops) = &self.ops.get(id).0;
         (usize::from(*at), ops)
     }
 
     /// Returns the ID of a step.
-    pub(super) fn step(&mut self, node: M::Node, input: Input<M>) -> u32 {
-        self.steps.insert_full((node, input)).0 as u32
+    pub(super) fn step(&self, node: M::Node, input: Input<M>) -> u32 {
+        self.steps.id((node, input), |_| ())
     }
 
     /// Returns the step with this ID.
     pub(super) fn step_of(&self, id: u32) -> &(M::Node, Input<M>) {
-        &self.steps[id as usize]
+        &self.steps.get(id).0
     }
 
     /// Returns all values in the order of their IDs.
     pub(super) fn save(&self) -> Vec<u8> {
-        let values: Vec<Vec<&M::Value>> = self.slots.iter().map(|slot| slot.values.iter().collect()).collect();
-        postcard::to_allocvec(&values).expect("values can be written to memory")
+        let slots = self.slots.iter();
+        let values = slots.map(|slot| slot.items.iter().map(|(_, (value, _))| value).collect());
+        postcard::to_allocvec(&values.collect::<Vec<Vec<_>>>()).expect("values can be written to memory")
     }
 
     /// Adds the values that [`save`](Self::save) returned. Returns their IDs, by slot.
-    pub(super) fn restore(&mut self, bytes: &[u8]) -> Result<Vec<Vec<u32>>, String>
+    pub(super) fn restore(&self, bytes: &[u8]) -> Result<Vec<Vec<u32>>, String>
     where
         M::Value: DeserializeOwned,
     {
@@ -111,10 +134,14 @@ impl<M: Model> Arena<M> {
     }
 
     pub(super) fn values_per_slot(&self) -> impl Iterator<Item = usize> {
-        self.slots.iter().map(|slot| slot.values.len())
+        self.slots.iter().map(|slot| slot.items.count())
+    }
+
+    pub(super) fn count(&self, code: Code, runs: usize) {
+        self.runs[code as usize].fetch_add(runs as u64, Ordering::Relaxed);
     }
 
     pub(super) fn runs(&self) -> (u64, u64, u64) {
-        (self.handler_runs, self.op_runs, self.property_runs)
+        self.runs.each_ref().map(|runs| runs.load(Ordering::Relaxed)).into()
     }
 }

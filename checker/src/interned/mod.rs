@@ -31,7 +31,6 @@ mod system;
 mod worker;
 
 use std::ops::ControlFlow;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::de::DeserializeOwned;
 use sim_core::trace::Decision;
@@ -52,21 +51,21 @@ pub use worker::Worker;
 /// Names of the kinds of actions, in the order of [`Action`].
 pub(crate) const KINDS: [&str; 5] = ["deliver", "deliver late", "fire", "command", "environment"];
 
-/// A model whose values can be sent to another thread.
+/// A model whose values all threads can read.
 pub trait Shareable:
     Model<
         Config: Send + Sync,
-        Node: Send,
+        Node: Send + Sync,
         Slot: Send + Sync,
         Value: Send + Sync + DeserializeOwned,
-        Msg: Send,
-        Fact: Send,
-        Command: Send,
-        Event: Send,
-        Timer: Send,
-        Fault: Send,
-        Local: Send,
-        Mark: Send,
+        Msg: Send + Sync,
+        Fact: Send + Sync,
+        Command: Send + Sync,
+        Event: Send + Sync,
+        Timer: Send + Sync,
+        Fault: Send + Sync,
+        Local: Send + Sync,
+        Mark: Send + Sync,
     >
 {
 }
@@ -74,17 +73,17 @@ pub trait Shareable:
 impl<M> Shareable for M where
     M: Model<
             Config: Send + Sync,
-            Node: Send,
+            Node: Send + Sync,
             Slot: Send + Sync,
             Value: Send + Sync + DeserializeOwned,
-            Msg: Send,
-            Fact: Send,
-            Command: Send,
-            Event: Send,
-            Timer: Send,
-            Fault: Send,
-            Local: Send,
-            Mark: Send,
+            Msg: Send + Sync,
+            Fact: Send + Sync,
+            Command: Send + Sync,
+            Event: Send + Sync,
+            Timer: Send + Sync,
+            Fault: Send + Sync,
+            Local: Send + Sync,
+            Mark: Send + Sync,
         >
 {
 }
@@ -152,7 +151,7 @@ pub struct Interned<'c, M: Model> {
     dead: Option<(Box<dyn DeadParts<M> + 'c>, Vec<u16>)>,
     /// The symmetry, and the place of each slot in the image.
     mirror: Option<(Mirror<M>, Vec<usize>)>,
-    arena: Mutex<Arena<M>>,
+    arena: Arena<M>,
 }
 
 impl<'c, M: Shareable> Interned<'c, M> {
@@ -196,7 +195,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
             }
         }
         Self {
-            arena: Mutex::new(Arena::new(initial.slots())),
+            arena: Arena::new(initial.slots()),
             initial,
             names,
             witnesses,
@@ -310,10 +309,9 @@ impl<'c, M: Shareable> Interned<'c, M> {
 
     /// Returns the world with these values.
     fn world(&self, state: &[u32]) -> World<'c, M> {
-        let arena = self.arena();
+        let arena = &self.arena;
         let values = state.iter().enumerate().map(|(at, id)| arena.get(at, *id).clone());
         let values: Vec<M::Value> = values.collect();
-        drop(arena);
         let mut world = self.initial.clone();
         world.set_values(values);
         world
@@ -321,12 +319,12 @@ impl<'c, M: Shareable> Interned<'c, M> {
 
     /// Returns the shares of a value in the fingerprints of a state and of its image. Without a mirror, the second one is 0.
     fn mixes(&self, at: usize, id: u32) -> (u64, u64) {
-        let mut arena = self.arena();
+        let arena = &self.arena;
         let Some((mirror, places)) = &self.mirror else {
             return (arena.mix(at, id), 0);
         };
         let (plain, image) = ((mirror.plain)(arena.get(at, id)), (mirror.value)(arena.get(at, id)));
-        (arena.worth(at, &plain), arena.worth(places[at], &image))
+        (Arena::<M>::worth(at, &plain), Arena::<M>::worth(places[at], &image))
     }
 
     /// Returns the names of the properties in this set.
@@ -340,7 +338,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
 
     /// Returns the number of distinct values of each slot, highest first.
     pub fn values_per_slot(&self) -> Vec<(M::Slot, usize)> {
-        let arena = self.arena();
+        let arena = &self.arena;
         let counts = self.initial.slots().iter().zip(arena.values_per_slot());
         let mut counts: Vec<_> = counts.map(|(slot, count)| (*slot, count)).collect();
         counts.sort_by_key(|(slot, count)| (std::cmp::Reverse(*count), *slot));
@@ -349,12 +347,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
 
     /// Returns the numbers of calls of handlers, operations and properties.
     pub fn runs(&self) -> (u64, u64, u64) {
-        self.arena().runs()
-    }
-
-    /// Locks the arena. It stays consistent after a panic, because values are added whole.
-    fn arena(&self) -> MutexGuard<'_, Arena<M>> {
-        self.arena.lock().unwrap_or_else(PoisonError::into_inner)
+        self.arena.runs()
     }
 }
 
@@ -390,16 +383,13 @@ impl<M: Shareable> Interned<'_, M> {
 
     /// Returns the initial state with its fingerprint, and the steps at once that lead to it.
     fn start(&self) -> (Vec<u32>, u64, Vec<Decision<M>>) {
-        let mut arena = self.arena();
+        let arena = &self.arena;
         let values = self.initial.values().iter().enumerate();
         let mut state: Vec<u32> = values.map(|(at, value)| arena.value(at, value.clone())).collect();
-        drop(arena);
         let mut worker = self.worker();
         let decisions = worker.settle(self, &mut state);
-        let arena = self.arena();
         let mixes = state.iter().enumerate().map(|(at, id)| arena.mix(at, *id));
         let fingerprint = mixes.fold(0, u64::wrapping_add);
-        drop(arena);
         let fingerprint = match &self.mirror {
             None => fingerprint,
             Some(_) => worker.common(self, &state),

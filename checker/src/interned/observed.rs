@@ -79,7 +79,7 @@ impl<M: Shareable> Interned<'_, M> {
             return None;
         }
         let (worker, _, quiescent) = &mut *locked();
-        let arena = self.arena();
+        let arena = &self.arena;
         let judges = |op: &Op<M>| matches!(op, Op::Record(_, fact) if is_judged(fact));
         let facts = worker
             .operated()

@@ -21,7 +21,7 @@ pub(super) struct Plan<M: Model> {
 impl<M: Shareable> Plan<M> {
     /// Returns all offers of a value of a slot.
     pub(super) fn of(space: &Interned<'_, M>, at: usize, id: u32) -> Vec<Plan<M>> {
-        let mut arena = space.arena();
+        let arena = &space.arena;
         let mut offers: Vec<Offer<M>> = Vec::new();
         let value = arena.get(at, id);
         M::offers(
@@ -32,11 +32,11 @@ impl<M: Shareable> Plan<M> {
         );
         offers
             .into_iter()
-            .map(|offer| Plan::new(space, &mut arena, (at, id), offer))
+            .map(|offer| Plan::new(space, arena, (at, id), offer))
             .collect()
     }
 
-    fn new(space: &Interned<'_, M>, arena: &mut Arena<M>, (at, id): (usize, u32), offer: Offer<M>) -> Plan<M> {
+    fn new(space: &Interned<'_, M>, arena: &Arena<M>, (at, id): (usize, u32), offer: Offer<M>) -> Plan<M> {
         let faults = space.initial.index(M::faults());
         let kind = kind(&offer.action);
         let spend = offer.spends.map(|fault| arena.ops(faults, vec![Op::Spend(fault)]));
@@ -67,7 +67,7 @@ impl<M: Shareable> Plan<M> {
 /// Returns one ID for the operations on each slot. Operations on different slots are independent.
 pub(super) fn ops<M: Shareable>(
     space: &Interned<'_, M>,
-    arena: &mut Arena<M>,
+    arena: &Arena<M>,
     ops: impl IntoIterator<Item = (M::Slot, Op<M>)>,
 ) -> Vec<u32> {
     let mut by_slot: Vec<(M::Slot, Vec<Op<M>>)> = Vec::new();

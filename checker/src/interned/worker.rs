@@ -1,4 +1,4 @@
-//! The cache of one thread, from which it calculates successors. It locks the arena only for new entries.
+//! The cache of one thread, from which it calculates successors.
 
 mod chains;
 mod dead;
@@ -9,6 +9,7 @@ use rustc_hash::FxHashMap;
 use sim_core::trace::Decision;
 use sim_core::{Action, Offer, Op, outcome};
 
+use super::arena::Code;
 use super::at_once::READS_MAX;
 use super::memory::{FOOTPRINT_MAX, Key, Run, Steps, entry, pooled};
 use super::plan::{self, Plan};
@@ -475,7 +476,7 @@ impl<M: Shareable> Worker<M> {
 
     fn affords_with(&mut self, space: &Interned<'_, M>, value: u32, spend: u32) -> bool {
         let known = entry(entry(&mut self.affords, spend), value);
-        *known.get_or_insert_with(|| plan::affords(&space.arena(), value, spend))
+        *known.get_or_insert_with(|| plan::affords(&space.arena, value, spend))
     }
 
     fn footprint(&mut self, space: &Interned<'_, M>, step: u32) -> Run {
@@ -498,7 +499,7 @@ impl<M: Shareable> Worker<M> {
     }
 }
 
-/// Fills the cache: locks the arena, and runs handlers and operations.
+/// Fills the cache: runs handlers and operations.
 impl<M: Shareable> Worker<M> {
     #[cold]
     fn offer(&mut self, space: &Interned<'_, M>, at: usize, id: u32) -> Run {
@@ -526,8 +527,8 @@ impl<M: Shareable> Worker<M> {
 
     #[cold]
     fn operate_first(&mut self, space: &Interned<'_, M>, op: u32) -> (u16, u32, Operated) {
-        let mut arena = space.arena();
-        arena.op_runs += 1;
+        let arena = &space.arena;
+        arena.count(Code::Operation, 1);
         let (at, contents) = arena.ops_of(op);
         let value = self.making.words[at];
         let (mut after, mut violated, mut reached) = (arena.get(at, value).clone(), 0, 0);
@@ -553,7 +554,7 @@ impl<M: Shareable> Worker<M> {
 
     #[cold]
     fn footprint_first(&mut self, space: &Interned<'_, M>, step: u32) -> Run {
-        let arena = space.arena();
+        let arena = &space.arena;
         let (node, input) = arena.step_of(step);
         let mut slots = Vec::new();
         outcome::footprint(space.initial.config(), *node, input, &mut slots);
@@ -570,13 +571,13 @@ impl<M: Shareable> Worker<M> {
     /// Runs the handler of a step for all answers to its choices.
     #[cold]
     fn outcomes_first(&mut self, space: &Interned<'_, M>, places: Run, key: &Key) -> Run {
-        let mut arena = space.arena();
-        let (node, input) = arena.step_of(key[0]).clone();
+        let arena = &space.arena;
+        let (node, input) = arena.step_of(key[0]);
         let places: Vec<usize> = self.ids[places.range()].iter().map(|place| *place as usize).collect();
         let before = places.iter().zip(&key[1..]);
         let values: Vec<M::Value> = before.map(|(place, id)| arena.get(*place, *id).clone()).collect();
-        let all = outcome::outcomes(space.initial.config(), node, &input, &values);
-        arena.handler_runs += all.len() as u64;
+        let all = outcome::outcomes(space.initial.config(), *node, input, &values);
+        arena.count(Code::Handler, all.len());
         let mut outcomes = Vec::new();
         for outcome in all {
             let mut gain = 0_u64;
@@ -590,7 +591,7 @@ impl<M: Shareable> Worker<M> {
                 }
             }
             let changes = pooled(&mut self.ids, changes);
-            let ops = pooled(&mut self.ids, plan::ops(space, &mut arena, outcome.ops));
+            let ops = pooled(&mut self.ids, plan::ops(space, arena, outcome.ops));
             let choices = pooled(&mut self.ids, outcome.choices.iter().map(|choice| choice.taken));
             outcomes.push(StepOutcome {
                 changes,
@@ -642,8 +643,8 @@ impl<M: Shareable> Worker<M> {
             *word = state[usize::from(*place)];
         }
         let holds = *self.verdicts[at as usize].entry(key).or_insert_with(|| {
-            let mut arena = space.arena();
-            arena.property_runs += 1;
+            let arena = &space.arena;
+            arena.count(Code::Property, 1);
             let values = placed.places.iter().zip(key);
             let values: Vec<&M::Value> = values.map(|(place, id)| arena.get(usize::from(*place), id)).collect();
             (placed.instance.check)(space.initial.config(), &values).is_ok()

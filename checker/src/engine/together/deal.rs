@@ -126,8 +126,8 @@ impl Walk<'_, '_, '_> {
         let (own, count) = (mesh.own, mesh.count());
         let cut = Cut::new(self.strips.len(), count);
         let mut stock = self.stock(self.strips.of(own, count).into());
-        let values = lock(&self.shared.learning).source.save();
-        let restore = |values: &Vec<u8>| lock(&self.shared.learning).source.restore(values);
+        let values = self.thread.source.save();
+        let restore = |values: &Vec<u8>| self.thread.source.restore(values);
         let ids: Result<Vec<Renumbered>, String> = mesh.share(&values)?.iter().map(restore).collect();
         let ids = ids.map_err(Trouble::Process)?;
         let mut own_blocks = VecDeque::new();

@@ -210,11 +210,11 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Learns the values that the other processes have seen.
-    pub(super) fn learn_all_values(&self, mesh: &mut Mesh) -> Result<(), Trouble> {
-        let own = lock(&self.shared.learning).source.save();
+    pub(super) fn learn_all_values(&mut self, mesh: &mut Mesh) -> Result<(), Trouble> {
+        let own = self.thread.source.save();
         for (process, values) in mesh.share(&own)?.iter().enumerate() {
             if process != mesh.own {
-                let restored = lock(&self.shared.learning).source.restore(values);
+                let restored = self.thread.source.restore(values);
                 restored.map_err(Trouble::Process)?;
             }
         }

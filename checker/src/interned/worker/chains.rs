@@ -26,8 +26,8 @@ impl<M: Shareable> Worker<M> {
 
     /// Whether a step is part of a chain. `reads` has the slots that the step touches. Adds the other slots that decide.
     pub(super) fn goes_first(&self, space: &Interned<'_, M>, step: &Performance<'_>, reads: &mut Vec<u16>) -> bool {
-        let touched = reads.clone();
-        self.is_taken_at_once(space, step, reads) || self.is_unobserved(space, step, &touched, reads)
+        let touched = reads.len();
+        self.is_taken_at_once(space, step, reads) || self.is_unobserved(space, step, touched, reads)
     }
 
     fn is_taken_at_once(&self, space: &Interned<'_, M>, step: &Performance<'_>, reads: &mut Vec<u16>) -> bool {
@@ -36,11 +36,10 @@ impl<M: Shareable> Worker<M> {
             return false;
         };
         reads.extend(places.iter().map(|place| *place as u16));
-        let arena = space.arena();
+        let arena = &space.arena;
         let value = |place: &u32| arena.get(*place as usize, step.state[*place as usize]);
         let values: Vec<&M::Value> = places.iter().map(value).collect();
         let holds = steps.holds(&self.contents[step.offer as usize], &values);
-        drop(arena);
         assert!(
             !holds || is_invisible(space, step, |_| true),
             "`{}` has one outcome, changes no slot that a property reads, and records no fact",
@@ -53,7 +52,7 @@ impl<M: Shareable> Worker<M> {
         &self,
         space: &Interned<'_, M>,
         step: &Performance<'_>,
-        touched: &[u16],
+        touched: usize,
         reads: &mut Vec<u16>,
     ) -> bool {
         let Some(rule) = self.rule_for(space, step.offer) else {
@@ -62,7 +61,7 @@ impl<M: Shareable> Worker<M> {
         if !is_invisible(space, step, |fact| rule.is_judged(fact)) || step.outcomes[0].changes.is_empty() {
             return false;
         }
-        let (arena, slots, reads) = (space.arena(), space.initial.slots(), RefCell::new(reads));
+        let (arena, slots, reads) = (&space.arena, space.initial.slots(), RefCell::new(reads));
         let value = |place: u16, id: u32| (slots[usize::from(place)], arena.get(usize::from(place), id));
         let before = |place: &u16| value(*place, step.state[usize::from(*place)]);
         let read = |slot: M::Slot| {
@@ -71,9 +70,10 @@ impl<M: Shareable> Worker<M> {
             before(&place).1
         };
         let changes = step.outcomes[0].changes.iter();
+        let touched = reads.borrow()[..touched].iter().map(before).collect();
         rule.goes_first(&Unobserved {
             offer: &self.contents[step.offer as usize],
-            touched: touched.iter().map(before).collect(),
+            touched,
             changed: changes.map(|change| value(change.at, change.word)).collect(),
             reader: &read,
         })
@@ -95,7 +95,7 @@ fn is_invisible<M: Shareable>(
     is_judged: impl Fn(&M::Fact) -> bool,
 ) -> bool {
     let [outcome] = step.outcomes else { return false };
-    let arena = space.arena();
+    let arena = &space.arena;
     let mut operations = step.operations.iter().flat_map(|id| arena.ops_of(*id).1);
     let mut places = outcome.changes.iter().map(|change| usize::from(change.at));
     outcome.marks.violated == 0

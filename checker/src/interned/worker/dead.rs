@@ -12,7 +12,7 @@ impl<M: Shareable> Worker<M> {
         };
         let known = entry(entry(entry(&mut self.alive, budget), at.into()), id);
         *known.get_or_insert_with(|| {
-            let mut arena = space.arena();
+            let arena = &space.arena;
             let mut value = arena.get(at.into(), id).clone();
             dead.reset(arena.get(self.faults, budget), &mut value);
             arena.value(at.into(), value)

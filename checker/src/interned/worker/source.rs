@@ -6,27 +6,39 @@ use crate::engine::source::{JudgeAtRest, Offered, Performed, Renumbered, Source,
 use crate::engine::{Change, Marks};
 use crate::interned::{Interned, KINDS, Shareable, Successors};
 
+/// Room for the slots that most offers touch, with repetitions.
+const SLOTS_USUAL: usize = 32;
+
 /// A world with the memory of its handlers.
 struct WorkerSource<'s, 'c, M: Shareable> {
     space: &'s Interned<'c, M>,
     worker: Worker<M>,
+    /// The outcomes of the last offer.
+    out: Successors,
 }
 
 impl<'c, M: Shareable> Interned<'c, M> {
     /// Returns this world for a search. `at_rest` is [`violated_at_rest`](Self::violated_at_rest).
     pub(crate) fn searched<'s>(&'s self, at_rest: JudgeAtRest<'s>) -> World<'s> {
-        let mut worker = self.plain_worker();
-        worker.log = Some(Vec::new());
+        let source = move || -> Box<dyn Source + 's> {
+            let (mut worker, out) = (self.plain_worker(), Successors::default());
+            worker.log = Some(Vec::new());
+            Box::new(WorkerSource {
+                space: self,
+                worker,
+                out,
+            })
+        };
         World {
             width: self.width(),
-            budget: worker.faults as u16,
+            budget: self.initial.index(M::faults()) as u16,
             properties: self.names.len(),
             kinds: KINDS.len(),
             has_images: self.mirror.is_some(),
             has_chains: self.at_once.is_some() || self.first.is_some(),
             visit: None,
             at_rest: (!self.at_rest.is_empty()).then_some(at_rest),
-            source: Box::new(WorkerSource { space: self, worker }),
+            source: Box::new(source),
         }
     }
 }
@@ -47,7 +59,7 @@ impl<M: Shareable> Worker<M> {
 
 impl<M: Shareable> WorkerSource<'_, '_, M> {
     fn add_slots_of_operations(&self, operations: std::ops::Range<usize>, slots: &mut Vec<u16>) {
-        let arena = self.space.arena();
+        let arena = &self.space.arena;
         let ids = &self.worker.ids[operations];
         slots.extend(ids.iter().map(|id| arena.ops_of(*id).0 as u16));
     }
@@ -67,9 +79,9 @@ impl<M: Shareable> WorkerSource<'_, '_, M> {
     }
 
     /// Performs an offer in all ways. Fingerprints are relative to that of the state.
-    fn successors(&mut self, slot: u16, offer: u32, state: &[u32]) -> Successors {
+    fn successors(&mut self, slot: u16, offer: u32, state: &[u32]) {
         let (space, worker) = (self.space, &mut self.worker);
-        let mut out = Successors::default();
+        self.out.clear();
         worker.making.words.clear();
         worker.making.words.extend_from_slice(state);
         worker.making.fingerprint = 0;
@@ -80,14 +92,13 @@ impl<M: Shareable> WorkerSource<'_, '_, M> {
         {
             worker.operate(space, spend);
         }
-        worker.take(space, slot, offer, Follow::Answer(offer), &mut out);
+        worker.take(space, slot, offer, Follow::Answer(offer), &mut self.out);
         worker.making.back_to(start);
-        out
     }
 
     /// Returns the slots that these offers and outcomes touch, and the IDs of their operations.
     fn touched(&mut self, log: &[Taken]) -> (Vec<u16>, Vec<u32>) {
-        let (mut slots, mut operations) = (Vec::new(), Vec::new());
+        let (mut slots, mut operations) = (Vec::with_capacity(SLOTS_USUAL), Vec::new());
         for taken in log {
             let run = match taken {
                 Taken::Offer(number) => {
@@ -132,7 +143,7 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
             reads.dedup();
             reads.retain(|read| *read != slot);
             Offered {
-                number,
+                place: number - offers.first,
                 may_go_first: self.worker.may_go_first(self.space, number),
                 reads,
             }
@@ -140,10 +151,13 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
         affordable.into_iter().map(offered).collect()
     }
 
-    fn perform(&mut self, slot: u16, offer: u32, state: &[u32]) -> Performed {
+    fn perform(&mut self, slot: u16, place: u32, state: &[u32]) -> Performed {
+        let at = usize::from(slot);
+        let offer = self.worker.offers_of(self.space, at, state[at]).first + place;
         let offered = self.worker.offers[offer as usize];
-        let out = self.successors(slot, offer, state);
-        let log = self.worker.log.as_mut().map(std::mem::take).unwrap_or_default();
+        self.successors(slot, offer, state);
+        let out = &self.out;
+        let mut log = self.worker.log.as_mut().map(std::mem::take).unwrap_or_default();
         let outcome = |number| {
             let mut changes = out.get(number).1.to_vec();
             self.worker.reset_dead_parts(self.space, (offer, state), &mut changes);
@@ -163,6 +177,8 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
         };
         let outcomes: Vec<SourceOutcome> = (0..out.len()).map(outcome).collect();
         let (mut reads, operations) = self.touched(&log);
+        log.clear();
+        self.worker.log = Some(log);
         let step = Performance {
             offer,
             state,
@@ -195,11 +211,11 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
     }
 
     fn save(&self) -> Vec<u8> {
-        self.space.arena().save()
+        self.space.arena.save()
     }
 
     fn restore(&mut self, values: &[u8]) -> Result<Renumbered, String> {
-        self.space.arena().restore(values).map(Renumbered)
+        self.space.arena.restore(values).map(Renumbered)
     }
 
     fn violated(&mut self, state: &[u32], changes: Option<&[Change]>) -> u32 {

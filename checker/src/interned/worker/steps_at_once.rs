@@ -53,7 +53,7 @@ impl<M: Shareable> Worker<M> {
                 }
                 let (contents, ids) = (&self.contents, &self.ids);
                 let holds = *self.at_once.entry((number, key)).or_insert_with(|| {
-                    let arena = space.arena();
+                    let arena = &space.arena;
                     let values = ids[reads.range()].iter().zip(key);
                     let values: Vec<&M::Value> = values.map(|(place, id)| arena.get(*place as usize, id)).collect();
                     steps.holds(&contents[number as usize], &values)
