@@ -2,7 +2,7 @@
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
-use std::sync::atomic::{AtomicU8, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU8, AtomicUsize, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 use super::fingerprints::PARTITIONS;
@@ -107,33 +107,36 @@ pub(super) struct Phases {
     /// Number of blocks in this round.
     blocks: AtomicUsize,
     phase: AtomicU8,
-    claimed: AtomicUsize,
+    /// By block or partition.
+    claimed: Vec<AtomicBool>,
     gate: Gate,
     panic: Mutex<Option<Box<dyn Any + Send>>>,
 }
 
 impl Phases {
-    pub(super) fn new(threads: usize) -> Phases {
+    /// Prepares rounds with at most this many blocks.
+    pub(super) fn new(threads: usize, blocks: usize) -> Phases {
         let threads = threads.max(1);
         Phases {
             threads,
             blocks: AtomicUsize::new(0),
             phase: AtomicU8::new(END),
-            claimed: AtomicUsize::new(0),
+            claimed: (0..blocks.max(PARTITIONS)).map(|_| AtomicBool::new(false)).collect(),
             gate: Gate::new(threads),
             panic: Mutex::new(None),
         }
     }
 
-    /// Runs `search` on this thread. Each other thread calls `helper` once, and the function that it returns in each phase.
+    /// Runs `search` on this thread, which has number 0. Each other thread calls `helper` with its number, and then the result in each phase.
     pub(super) fn with_threads<T, W: FnMut(Phase)>(
         &self,
-        helper: impl Fn() -> W + Sync,
+        helper: impl Fn(usize) -> W + Sync,
         search: impl FnOnce() -> T,
     ) -> T {
         let found = std::thread::scope(|scope| {
-            for _ in 1..self.threads {
-                scope.spawn(|| self.help(helper()));
+            for thread in 1..self.threads {
+                let helper = &helper;
+                scope.spawn(move || self.help(helper(thread)));
             }
             let found = catch_unwind(AssertUnwindSafe(search));
             self.phase.store(END, Ordering::Relaxed);
@@ -155,7 +158,9 @@ impl Phases {
 
     /// Runs a phase on all threads, and returns after it. `work` is the share of this thread.
     pub(super) fn run(&self, phase: Phase, work: impl FnOnce()) {
-        self.claimed.store(0, Ordering::Relaxed);
+        for claimed in &self.claimed {
+            claimed.store(false, Ordering::Relaxed);
+        }
         // One block takes less time than waking the other threads.
         if self.threads == 1 || (self.blocks() <= 1 && phase != Phase::Answer) {
             return work();
@@ -168,14 +173,17 @@ impl Phases {
         }
     }
 
-    /// Returns the next block or partition of this phase.
-    pub(super) fn claim(&self, phase: Phase) -> Option<usize> {
+    /// Claims blocks or partitions for a thread, one at a time. It first gets its own range, whose data is in the cache of its
+    /// processor. It then helps the others, from the ends of their ranges.
+    pub(super) fn claims(&self, phase: Phase, thread: usize) -> impl Iterator<Item = usize> {
         let all = match phase {
             Phase::Expand | Phase::Create => self.blocks(),
             Phase::Filter | Phase::Answer => PARTITIONS,
         };
-        let at = self.claimed.fetch_add(1, Ordering::Relaxed);
-        (at < all).then_some(at)
+        let [start, end] = [thread, thread + 1].map(|thread| thread * all / self.threads);
+        let others = (end..all).chain(0..start).rev();
+        let claim = |at: &usize| !self.claimed[*at].swap(true, Ordering::Relaxed);
+        (start..end).chain(others).filter(claim)
     }
 
     /// Takes part in the phases that another thread starts.

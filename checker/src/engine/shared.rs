@@ -130,7 +130,7 @@ impl<'w> Shared<'w> {
             seen: (0..PARTITIONS).map(|_| Mutex::new(Known::new(exact))).collect(),
             asked: (0..PARTITIONS).map(|_| Mutex::default()).collect(),
             is_last_level: AtomicBool::new(false),
-            phases: Phases::new(threads),
+            phases: Phases::new(threads, blocks),
         }
     }
 }

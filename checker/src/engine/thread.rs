@@ -21,6 +21,7 @@ const BATCH: usize = 64;
 /// A thread with its copy of the moves.
 pub(super) struct Thread<'s, 'w> {
     pub(super) shared: &'s Shared<'w>,
+    number: usize,
     pub(super) moves: Moves,
     pub(super) source: Box<dyn Source + 'w>,
     parent: Vec<u32>,
@@ -38,9 +39,10 @@ pub(super) struct Thread<'s, 'w> {
 }
 
 impl<'s, 'w> Thread<'s, 'w> {
-    pub(super) fn new(shared: &'s Shared<'w>) -> Self {
+    pub(super) fn new(shared: &'s Shared<'w>, number: usize) -> Self {
         Thread {
             shared,
+            number,
             moves: Moves::new(shared.width, shared.budget),
             source: (shared.source)(),
             parent: vec![0; shared.width],
@@ -56,7 +58,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     /// Works on a phase until nothing is left of it.
     pub(super) fn work(&mut self, phase: Phase) {
         self.refresh();
-        while let Some(at) = self.shared.phases.claim(phase) {
+        for at in self.shared.phases.claims(phase, self.number) {
             match phase {
                 Phase::Expand if self.shared.has_chains => self.expand::<true>(at),
                 Phase::Expand => self.expand::<false>(at),

@@ -27,8 +27,8 @@ pub(super) fn search(bounds: &Compact, world: World<'_>, watch: &mut Watch<'_>) 
     let mesh = bounds.processes.as_ref().map(Mesh::connect).transpose()?;
     let blocks = if mesh.is_some() { STRIP_BLOCKS } else { ROUND };
     let shared = Shared::new(world, bounds.threads, bounds.exact, blocks);
-    let helper = || {
-        let mut thread = Thread::new(&shared);
+    let helper = |number| {
+        let mut thread = Thread::new(&shared, number);
         move |phase| thread.work(phase)
     };
     shared.phases.with_threads(helper, || {
@@ -124,7 +124,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
         Walk {
             bounds,
             shared,
-            thread: Thread::new(shared),
+            thread: Thread::new(shared, 0),
             now: Level::default(),
             next: Level::default(),
             tally,

@@ -345,7 +345,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         counts
     }
 
-    /// Returns the numbers of calls of handlers, operations and properties.
+    /// Returns the numbers of calls of handlers, operations and properties, by all threads.
     pub fn runs(&self) -> (u64, u64, u64) {
         self.arena.runs()
     }

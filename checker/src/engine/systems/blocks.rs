@@ -60,7 +60,7 @@ struct Sorted<T> {
 }
 
 /// All known states, while no thread adds any.
-pub(super) struct States<'b, T>([RwLockReadGuard<'b, Known<T>>; PARTITIONS]);
+pub(super) struct States<'b, T>(Vec<RwLockReadGuard<'b, Known<T>>>);
 
 impl<T: Eq> States<'_, T> {
     #[inline]
@@ -69,7 +69,7 @@ impl<T: Eq> States<'_, T> {
     }
 
     pub(super) fn contains(&self, fingerprint: u64, state: &T) -> bool {
-        self.0[partition_of(fingerprint)].contains(fingerprint, state)
+        self.0[partition_of(fingerprint, self.0.len())].contains(fingerprint, state)
     }
 }
 
@@ -81,7 +81,8 @@ pub(super) struct Blocks<'s, S: System> {
     pub(super) desks: Vec<Mutex<Desk>>,
     /// By block and partition.
     sorted: Vec<Mutex<Sorted<S::State>>>,
-    known: [RwLock<Known<S::State>>; PARTITIONS],
+    /// By partition. One thread has one partition, so that it reads and writes the states in the order of the search.
+    known: Vec<RwLock<Known<S::State>>>,
 }
 
 impl<'s, S: System> Blocks<'s, S> {
@@ -90,35 +91,46 @@ impl<'s, S: System> Blocks<'s, S> {
             let (candidates, new) = (Vec::new(), Vec::new());
             Mutex::new(Sorted { candidates, new })
         };
+        let partitions = if threads > 1 { PARTITIONS } else { 1 };
         Blocks {
             system,
             search,
-            phases: Phases::new(threads),
+            phases: Phases::new(threads, ROUND),
             desks: (0..ROUND).map(|_| Mutex::default()).collect(),
-            sorted: (0..ROUND * PARTITIONS).map(sorted).collect(),
-            known: std::array::from_fn(|_| RwLock::new(Known::new())),
+            sorted: (0..ROUND * partitions).map(sorted).collect(),
+            known: (0..partitions).map(|_| RwLock::new(Known::new())).collect(),
         }
     }
 
     pub(super) fn states(&self) -> States<'_, S::State> {
-        let known = self.known.each_ref();
-        States(known.map(|known| known.read().unwrap_or_else(PoisonError::into_inner)))
+        let known = self.known.iter();
+        States(
+            known
+                .map(|known| known.read().unwrap_or_else(PoisonError::into_inner))
+                .collect(),
+        )
+    }
+
+    /// Returns the successors of a block, by partition.
+    fn sorted(&self, block: usize) -> &[Mutex<Sorted<S::State>>] {
+        &self.sorted[block * self.known.len()..][..self.known.len()]
     }
 
     /// Adds an initial state. Returns its place if it is new.
     pub(super) fn insert(&self, fingerprint: u64, state: S::State) -> Option<Stored> {
-        let partition = partition_of(fingerprint);
+        let partition = partition_of(fingerprint, self.known.len());
         let mut known = self.known[partition].write().unwrap_or_else(PoisonError::into_inner);
         let (partition, index) = (partition as u8, known.insert(fingerprint, state)?);
         Some(Stored { partition, index })
     }
 
     /// Works on a phase until nothing is left of it.
-    pub(super) fn work(&self, phase: Phase) {
-        while let Some(at) = self.phases.claim(phase) {
+    pub(super) fn work(&self, phase: Phase, thread: usize) {
+        for at in self.phases.claims(phase, thread) {
             match phase {
                 Phase::Expand => self.expand(at),
-                Phase::Filter => self.filter(at),
+                Phase::Filter if at < self.known.len() => self.filter(at),
+                Phase::Filter => return,
                 Phase::Create => self.judge(at),
                 Phase::Answer => unreachable!("one process searches a system"),
             }
@@ -131,8 +143,7 @@ impl<'s, S: System> Blocks<'s, S> {
         let Desk {
             block, kinds, notes, ..
         } = &mut *lock(&self.desks[at]);
-        let mut sorted: [_; PARTITIONS] =
-            std::array::from_fn(|partition| lock(&self.sorted[at * PARTITIONS + partition]));
+        let mut sorted: Vec<_> = self.sorted(at).iter().map(lock).collect();
         let (system, states, mut steps) = (self.system, self.states(), Steps::default());
         kinds.clear();
         notes.clear();
@@ -157,8 +168,8 @@ impl<'s, S: System> Blocks<'s, S> {
                 let fingerprint = system.fingerprint(&state);
                 // Many steps of specifications change nothing.
                 if fingerprint != own || state != *parent {
-                    let candidates = &mut sorted[partition_of(fingerprint)].candidates;
-                    candidates.push(Successor {
+                    let partition = partition_of(fingerprint, sorted.len());
+                    sorted[partition].candidates.push(Successor {
                         turn,
                         fingerprint,
                         state,
@@ -172,15 +183,10 @@ impl<'s, S: System> Blocks<'s, S> {
     #[inline(never)]
     fn filter(&self, partition: usize) {
         let mut known = self.known[partition].write().unwrap_or_else(PoisonError::into_inner);
-        let blocks = 0..self.phases.blocks();
-        let mut lists: Vec<_> = blocks
-            .map(|at| lock(&self.sorted[at * PARTITIONS + partition]))
-            .collect();
-        let candidates = lists.iter().flat_map(|list| &list.candidates);
-        let rows = candidates.map(|candidate| known.touch(candidate.fingerprint));
-        black_box(rows.fold(0, u32::wrapping_add));
-        for list in &mut lists {
-            let Sorted { candidates, new } = &mut **list;
+        for at in 0..self.phases.blocks() {
+            let Sorted { candidates, new } = &mut *lock(&self.sorted(at)[partition]);
+            let rows = candidates.iter().map(|candidate| known.touch(candidate.fingerprint));
+            black_box(rows.fold(0, u32::wrapping_add));
             for Successor {
                 turn,
                 fingerprint,
@@ -204,7 +210,7 @@ impl<'s, S: System> Blocks<'s, S> {
     fn judge(&self, at: usize) {
         let Desk { new, notes, .. } = &mut *lock(&self.desks[at]);
         new.clear();
-        for sorted in &self.sorted[at * PARTITIONS..][..PARTITIONS] {
+        for sorted in self.sorted(at) {
             new.append(&mut lock(sorted).new);
         }
         new.sort_unstable_by_key(|new| u64::from(new.turn.source) << 32 | u64::from(new.turn.step));

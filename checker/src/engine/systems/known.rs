@@ -14,9 +14,10 @@ fn spread(fingerprint: u64) -> u64 {
     (fingerprint ^ fingerprint >> 32).wrapping_mul(MULTIPLIER)
 }
 
+/// Returns the partition of a fingerprint. Their number is a power of two.
 #[inline]
-pub(super) fn partition_of(fingerprint: u64) -> usize {
-    partition(spread(fingerprint))
+pub(super) fn partition_of(fingerprint: u64, partitions: usize) -> usize {
+    partition(spread(fingerprint)) & (partitions - 1)
 }
 
 /// Returns the bits of a fingerprint that a row stores. They follow those of the partition.

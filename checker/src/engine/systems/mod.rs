@@ -39,8 +39,9 @@ where
         return depth_first::search(system, search, watch);
     }
     let blocks = Blocks::new(system, search, threads);
-    let helper = || |phase| blocks.work(phase);
-    blocks.phases.with_threads(helper, || rounds::search(&blocks, watch))
+    let blocks = &blocks;
+    let helper = |thread| move |phase| blocks.work(phase, thread);
+    blocks.phases.with_threads(helper, || rounds::search(blocks, watch))
 }
 
 /// The result of a search of a system.

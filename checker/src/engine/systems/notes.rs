@@ -43,7 +43,7 @@ impl Notes {
             kinds: Kinds {
                 steps: vec![0; names.len()],
                 names,
-                last: 0,
+                ..Kinds::default()
             },
         };
         (tally, notes)
@@ -92,22 +92,34 @@ fn index(names: &[&str], name: &str) -> usize {
 }
 
 /// Number of steps of each kind. Kinds that a system does not list follow in the order of their first steps.
-#[derive(Default)]
 pub(super) struct Kinds {
     pub(super) names: Vec<&'static str>,
     pub(super) steps: Vec<u64>,
-    /// The kind of the last step. Steps are sorted, so the next one often has the same.
-    last: usize,
+    /// By a hash of its address: the last text that was looked up, with its place.
+    recent: [(&'static str, usize); RECENT_KINDS],
+}
+
+const RECENT_KINDS: usize = 128;
+
+impl Default for Kinds {
+    fn default() -> Self {
+        Kinds {
+            names: Vec::new(),
+            steps: Vec::new(),
+            recent: [("", usize::MAX); RECENT_KINDS],
+        }
+    }
 }
 
 impl Kinds {
     #[inline]
     pub(super) fn add(&mut self, kind: &'static str, steps: u64) {
-        let is_same = |name: &&str| std::ptr::eq(*name, kind);
-        if !self.names.get(self.last).is_some_and(is_same) {
-            self.last = self.names.iter().position(is_same).unwrap_or_else(|| self.place(kind));
+        let row = kind.as_ptr().addr() / 2 % RECENT_KINDS;
+        let (text, place) = self.recent[row];
+        if !std::ptr::eq(text, kind) || place >= self.steps.len() {
+            self.recent[row] = (kind, self.place(kind));
         }
-        self.steps[self.last] += steps;
+        self.steps[self.recent[row].1] += steps;
     }
 
     /// Finds or adds a kind by its text. Equal texts can have different addresses.
@@ -124,8 +136,8 @@ impl Kinds {
         self.names.iter().copied().zip(self.steps.iter().copied())
     }
 
+    /// Resets the counts, and keeps the names.
     pub(super) fn clear(&mut self) {
-        self.names.clear();
-        self.steps.clear();
+        self.steps.fill(0);
     }
 }

@@ -156,7 +156,7 @@ impl<S: System> Rounds<'_, '_, S> {
         if let Some(cut) = cut {
             self.count_again(desk, cut.turn);
         }
-        for (kind, steps) in desk.kinds.listed() {
+        for (kind, steps) in desk.kinds.listed().filter(|(_, steps)| *steps > 0) {
             self.notes.kinds.add(kind, steps);
             self.tally.counts.transitions += steps;
         }
@@ -204,7 +204,7 @@ impl<S: System> Frontier for Rounds<'_, '_, S> {
         }
         blocks.phases.begin(desks.len());
         for phase in [Phase::Expand, Phase::Filter, Phase::Create] {
-            blocks.phases.run(phase, || blocks.work(phase));
+            blocks.phases.run(phase, || blocks.work(phase, 0));
         }
         for desk in desks {
             let desk = &mut *lock(desk);
