@@ -521,7 +521,12 @@ fn a_transaction_expires_while_its_client_waits() {
     let script = r#"Transaction(client: "a", does: Init(id: "x")), Transaction(client: "a", does: Write(topic: "t", value: "a")),
         Wait("120s"), Transaction(client: "a", does: Commit)"#;
     let lines = client_lines(script);
-    assert!(lines.iter().any(|line| line.starts_with("a is fenced")), "{lines:#?}");
+    assert!(
+        lines
+            .iter()
+            .any(|line| line.starts_with("a is refused with INVALID_TXN_STATE")),
+        "{lines:#?}"
+    );
 }
 
 #[test]

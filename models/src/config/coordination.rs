@@ -184,6 +184,7 @@ impl Coordination {
                 pending_keeps_group: self.rules.pending_keeps_group.is_on(),
             },
             release: group::Release::SEARCHED,
+            assignment_interval: sim_core::Span::ZERO,
             ..group::Config::default()
         }
     }

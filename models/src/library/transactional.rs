@@ -28,6 +28,10 @@ pub enum CallResult {
     MustAbort,
     /// Its `transaction.timeout.ms` is longer than the coordinator allows.
     InvalidTimeout,
+    /// It has begun a transaction already.
+    InTransaction,
+    /// Its transaction has ended with the other result, for example after its timeout.
+    OtherResult,
 }
 
 impl CallResult {
@@ -37,7 +41,8 @@ impl CallResult {
             Self::Done => "ok",
             Self::Fenced => "_FENCED",
             Self::TimedOut => "_TIMED_OUT",
-            Self::NoTransaction | Self::Unfinished => "_STATE",
+            Self::NoTransaction | Self::Unfinished | Self::InTransaction => "_STATE",
+            Self::OtherResult => "INVALID_TXN_STATE",
             Self::Unknown => "INVALID_PRODUCER_ID_MAPPING",
             Self::MustAbort => "INVALID_PRODUCER_EPOCH",
             Self::InvalidTimeout => "INVALID_TRANSACTION_TIMEOUT",
@@ -48,10 +53,10 @@ impl CallResult {
     pub fn java_name(self) -> &'static str {
         match self {
             Self::Fenced => "PRODUCER_FENCED",
-            Self::TimedOut => "TimeoutException",
-            Self::NoTransaction | Self::Unfinished => "IllegalStateException",
+            Self::TimedOut => "REQUEST_TIMED_OUT",
+            Self::NoTransaction | Self::Unfinished | Self::InTransaction => "IllegalStateException",
             Self::InvalidTimeout => "KafkaException",
-            Self::Done | Self::Unknown | Self::MustAbort => self.name(),
+            Self::Done | Self::Unknown | Self::MustAbort | Self::OtherResult => self.name(),
         }
     }
 }
@@ -124,13 +129,20 @@ impl Transactional {
 
     /// `beginTransaction`: sends no request.
     pub fn begin(&mut self) -> Result<(), CallResult> {
-        self.has_begun = true;
-        self.check()
+        self.check()?;
+        match core::mem::replace(&mut self.has_begun, true) {
+            true => Err(CallResult::InTransaction),
+            false => Ok(()),
+        }
     }
 
     /// `send`: the first record begins the transaction.
     pub fn send(&mut self, host: &mut impl Host, partition: Partition, value: &str) -> Result<(), CallResult> {
-        self.add(host, partition)?;
+        let refuser = match self.version {
+            Version::One => Refuser::Coordinator,
+            Version::Two => Refuser::Leader,
+        };
+        self.add(host, partition, refuser)?;
         let admitted = host.admit(partition, self.producer(), self.version);
         self.take(admitted, Refuser::Leader)?;
         let sequence = self.numbering.take_sequence(partition);
@@ -148,7 +160,7 @@ impl Transactional {
     ) -> Result<(), CallResult> {
         // The coordinator of the group checks the producer like the leader of any partition.
         self.numbering.added.remove(&home);
-        self.add(host, home)?;
+        self.add(host, home, Refuser::Coordinator)?;
         let commit = Commit {
             producer: Some(self.producer().id),
             offsets: [(partition, Committed::at(offset))].into(),
@@ -184,7 +196,7 @@ impl Transactional {
             TxnResult::Commit => self.check_records(host)?,
             TxnResult::Abort => host.drop_records(),
         }
-        if self.numbering.added.is_empty() && (self.version, outcome) != (Version::Two, TxnResult::Abort) {
+        if self.numbering.added.is_empty() {
             return Ok(self.producer());
         }
         let response = host.ask(Request::End(self.producer(), outcome, self.version));
@@ -192,17 +204,18 @@ impl Transactional {
     }
 
     /// Begins a transaction if there is none, and adds a partition to it. With version 2 the leader asks the coordinator.
-    fn add(&mut self, host: &mut impl Host, partition: Partition) -> Result<(), CallResult> {
-        self.begin()?;
+    fn add(&mut self, host: &mut impl Host, partition: Partition, refuser: Refuser) -> Result<(), CallResult> {
+        self.has_begun = true;
+        self.check()?;
         if self.unfinished.is_some() {
             return Err(CallResult::Unfinished);
         }
         if !self.numbering.added.contains(&partition) {
             let response = host.ask(Request::Add(self.producer(), [host.name(partition)].into()));
-            let refuser = match self.version {
-                Version::One => Refuser::Coordinator,
-                Version::Two => Refuser::Leader,
-            };
+            // With version 2 the client counts the partition before any response, so that an abort reaches the coordinator.
+            if self.version == Version::Two {
+                self.numbering.added.insert(partition);
+            }
             self.take(response, refuser)?;
             self.numbering.added.insert(partition);
         }
@@ -225,6 +238,7 @@ impl Transactional {
     fn fail(&mut self, error: CoordinatorError, refuser: Refuser) -> CallResult {
         *self.error.insert(match (error, refuser, self.library) {
             (CoordinatorError::InvalidProducerIdMapping, ..) => CallResult::Unknown,
+            (CoordinatorError::InvalidTxnState, Refuser::Coordinator, _) => CallResult::OtherResult,
             (_, Refuser::Leader, Library::Java) => CallResult::MustAbort,
             (_, Refuser::Leader | Refuser::Coordinator, _) => CallResult::Fenced,
         })

@@ -33,6 +33,7 @@ impl Histories {
         Self {
             config: Config {
                 release: Release::of(release),
+                assignment_interval: sim_core::Span::ZERO,
                 ..Config::default()
             },
         }

@@ -241,6 +241,17 @@ pub trait Guide<'c>: Sized {
         None
     }
 
+    /// Returns the time that a tool needs until its first request, if it may be shorter than that of a new JVM.
+    fn tool_start(&self) -> Option<Span> {
+        None
+    }
+
+    /// Returns the periodic check that aborts a transaction which expires at `due`. With `None`, the period begins with the first
+    /// request to a coordinator.
+    fn timeout_check(&self, _broker: BrokerId, _due: Instant, _interval: Span) -> Option<Instant> {
+        None
+    }
+
     /// Returns true if a tool finds no controller, rather than one that does not respond.
     fn finds_no_controller(&mut self, _line: usize) -> bool {
         false

@@ -56,7 +56,14 @@ fn table(head: &[&str], rows: Vec<Vec<String>>) -> ToolOutput {
 /// Returns the output of `list`.
 pub fn list(mut transactions: Vec<Listed>) -> ToolOutput {
     // Kafka: `TransactionStateManager.listTransactionStates` reads a hash table of ids for each of its partitions.
-    transactions.sort_by_key(|one| (one.coordinator, one.partition, bucket(string_hash(&one.id), 16)));
+    transactions.sort_by_key(|one| {
+        (
+            one.coordinator,
+            one.partition,
+            bucket(string_hash(&one.id), 16),
+            one.producer,
+        )
+    });
     let row = |one: Listed| {
         let numbers = [one.coordinator.to_string(), one.producer.to_string()];
         let [coordinator, producer] = numbers;
@@ -140,7 +147,11 @@ pub fn describe_producers(producers: &[ProducerState], first_time: i64) -> ToolO
         "LastTimestamp",
         "CurrentTransactionStartOffset",
     ];
-    table(&head, producers.iter().map(row).collect())
+    // Kafka: `ProducerStateManager.activeProducers`.
+    let producers = hash_map_order(producers.iter().collect(), InitialTable::Default, |one| {
+        one.id.cast_signed()
+    });
+    table(&head, producers.into_iter().map(row).collect())
 }
 
 /// An open transaction without a coordinator that will end it.
@@ -192,6 +203,15 @@ pub fn nothing_to_abort(partition: &TopicPartition, start: i64) -> ToolOutput {
     refused(format!(
         "Could not find any open transactions starting at offset {start} on partition {partition}"
     ))
+}
+
+/// Returns the output of `find-hanging` without a topic: it has no scope, or only a broker and a partition.
+pub fn unscoped(has_broker: bool) -> ToolOutput {
+    refused(match has_broker {
+        true => "The --partition argument requires --topic to be provided".to_owned(),
+        false => "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search"
+            .to_owned(),
+    })
 }
 
 fn refused(why: String) -> ToolOutput {

@@ -17,6 +17,9 @@ pub struct Config {
     pub consumer_session: Span,
     /// `group.consumer.heartbeat.interval.ms`
     pub consumer_heartbeat: Span,
+    /// `group.consumer.assignment.interval.ms`: the least time between two targets of a group (KIP-1263). It is 0 before 4.3, and
+    /// without a clock.
+    pub assignment_interval: Span,
     /// `group.consumer.migration.policy`
     pub migration: Migration,
     pub release: Release,
@@ -34,6 +37,7 @@ impl Default for Config {
             session_max: Span::from_s(1_800),
             consumer_session: Span::from_s(45),
             consumer_heartbeat: Span::from_s(5),
+            assignment_interval: Span::from_s(1),
             migration: Migration::Bidirectional,
             release: Release::LATEST,
             retention: Span::from_s(7 * 24 * 3_600),

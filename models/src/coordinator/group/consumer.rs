@@ -5,6 +5,8 @@
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
 
+use sim_core::Span;
+
 use super::assignor::{Assignor, Subscriber};
 use super::effect::{Handled, Outbox, Timer};
 use super::message::{ConsumerHeartbeat, Reconciled, Response, STATIC_LEAVE_EPOCH};
@@ -84,6 +86,9 @@ impl Group {
         }
         group.topics = group.subscribed(out);
         group.epoch += 1;
+        if group.members.is_empty() && out.context.config.release.settles_when_empty {
+            (group.target_epoch, group.targeted) = (group.epoch, None);
+        }
         group.store(out);
     }
 }
@@ -161,16 +166,21 @@ impl ConsumerGroup {
         self.members.entry(id.into()).or_default().client.instance = instance.cloned();
     }
 
-    /// Raises the epoch if subscriptions or topics have changed, and computes the target of the epoch. Returns true if the target is new.
+    /// Raises the epoch if subscriptions or topics have changed, and computes the target of the epoch, unless the last one is
+    /// too recent. Returns true if the epoch or the target is new.
     pub(super) fn update_target(&mut self, has_changed: bool, out: &Outbox<'_>) -> bool {
-        let topics = self.subscribed(out);
+        let (before, topics) = (self.epoch, self.subscribed(out));
         if has_changed || topics != self.topics {
             self.topics = topics;
             self.epoch += 1;
         }
-        if self.target_epoch == self.epoch {
-            return false;
+        let (now, interval) = (out.context.now, out.context.config.assignment_interval);
+        // Kafka: `canComputeNextTargetAssignment`.
+        let is_early = self.targeted.is_some_and(|last| now.saturating_since(last) < interval);
+        if self.target_epoch == self.epoch || is_early {
+            return self.epoch != before;
         }
+        self.targeted = (interval > Span::ZERO).then_some(now);
         let subscriber = |(id, member): (&String, &ConsumerMember)| {
             let subscriber = Subscriber {
                 instance: member.client.instance.clone(),

@@ -93,7 +93,7 @@ impl ClassicGroup {
         self.leader.get_or_insert_with(|| id.clone());
         out.set(Timer::Session(id.clone()), NEW_MEMBER_SESSION);
         let member = self.members.entry(id).or_default();
-        member.is_new = true;
+        (member.is_new, member.client) = (true, join.client.clone());
         member.update(request, join, out);
         self.rebalance(out);
     }
@@ -261,11 +261,11 @@ impl ClassicGroup {
 }
 
 impl ClassicMember {
-    /// Takes the settings of a `JoinGroup`, which then waits.
+    /// Takes the settings of a `JoinGroup`, which then waits. The successor of a static member keeps its `client.id` (KAFKA-15704).
     fn update(&mut self, request: RequestId, join: Join, out: &mut Outbox<'_>) {
         // Differs from Kafka: a replaced request gets an error. Kafka never responds to it.
         out.refuse(self.joining.replace(request), CoordinatorError::RebalanceInProgress);
         (self.session, self.rebalance) = (join.session, join.rebalance);
-        (self.client, self.protocols) = (join.client, join.protocols);
+        self.protocols = join.protocols;
     }
 }

@@ -25,6 +25,8 @@ pub struct Release {
     pub accepts_older_epochs: bool,
     /// 4.4: another preferred assignor raises the epoch of the group. Kafka: `hasPreferredServerAssignorChanged`.
     pub follows_assignor: bool,
+    /// 4.4: the target of a group reaches its epoch when the last member leaves. Kafka: `consumerGroupFenceMembers`.
+    pub settles_when_empty: bool,
 }
 
 impl Release {
@@ -54,6 +56,7 @@ impl Release {
             follows_target_epoch: since(version, 3),
             accepts_older_epochs: since(version, 3),
             follows_assignor: since(version, 4),
+            settles_when_empty: since(version, 4),
         }
     }
 }

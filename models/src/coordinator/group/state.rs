@@ -101,6 +101,8 @@ pub struct ConsumerGroup {
     pub epoch: i32,
     /// The group epoch for which the targets were computed.
     pub target_epoch: i32,
+    /// The time at which the targets were computed, if it delays the next ones.
+    pub(super) targeted: Option<Instant>,
     /// The subscribed topics at this epoch.
     pub topics: PartitionCounts,
     pub members: BTreeMap<String, ConsumerMember>,

@@ -27,6 +27,8 @@ pub struct Config {
     ///
     /// It is 2 in Kafka 4.0, so that a producer cannot continue after a timeout. Before KAFKA-6119 it was 0 for a timeout.
     pub fence_epochs: i16,
+    /// Whether `InitProducerId` leaves the start time of the last transaction in place, as it does before 4.0.
+    pub keeps_start: bool,
     pub safeguards: Safeguards,
 }
 
@@ -49,6 +51,7 @@ impl Default for Config {
             timeout_max: Span::from_s(900),
             expiration: Span::from_s(7 * 24 * 3_600),
             fence_epochs: 1,
+            keeps_start: false,
             safeguards: Safeguards {
                 storage_error_retried: true,
                 failed_expiry_ends: true,

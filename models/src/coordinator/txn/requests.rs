@@ -52,6 +52,7 @@ pub(super) fn init(own: Option<&Metadata>, timeout: Span, current: Option<Produc
         producer,
         previous: current.filter(|_| own.is_some()),
         timeout,
+        begun: own.and_then(|own| own.begun).filter(|_| context.config.keeps_start),
         ..Metadata::default()
     };
     Ok(Decision::Store(next, Ok(producer)))

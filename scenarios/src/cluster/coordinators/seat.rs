@@ -137,7 +137,9 @@ impl<'c, G: Guide<'c>> Host for Seat<'_, 'c, G> {
         };
         let first = self.cluster.coordinators.first_check.unwrap_or_default();
         let interval = configured.max(Span::from_ms(1));
-        first + interval * due.saturating_since(first).as_us().div_ceil(interval.as_us())
+        let chosen = self.cluster.guide.timeout_check(self.place.0, due, interval);
+        let periodic = first + interval * due.saturating_since(first).as_us().div_ceil(interval.as_us());
+        chosen.filter(|_| timer == txn::Timer::Timeout).unwrap_or(periodic)
     }
 
     fn respond_for_group(&mut self, _: &mut HostedGroup, request: RequestId, response: group::Response) {
@@ -188,6 +190,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             } else {
                 today.fence_epochs
             },
+            keeps_start: self.version() < (4, 0),
             ..today
         }
     }

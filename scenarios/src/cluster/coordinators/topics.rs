@@ -92,26 +92,41 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if self.guide.plan().is_some() {
             self.producer(COORDINATOR, false)?;
         }
-        self.note_missing_brokers();
-        match self.create_internal(GROUP_OFFSETS, &OFFSETS_SETTINGS) {
+        match self.lacks_brokers(GROUP_OFFSETS, "offsets.topic.replication.factor")
+            || self.create_internal(GROUP_OFFSETS, &OFFSETS_SETTINGS)
+        {
             true => Ok(()),
             false => Err(NotModelled("this cluster has no consumer groups".to_owned())),
         }
     }
 
-    /// Notes that a real cluster of this size could not create `__consumer_offsets`.
-    fn note_missing_brokers(&mut self) {
-        let wanted = self.given.of_file("offsets.topic.replication.factor");
-        let wanted = wanted.and_then(|factor| factor.parse().ok()).unwrap_or(3);
-        if !self.has_topic(GROUP_OFFSETS) && self.timed.world.config().broker_ids().count() < wanted {
-            let text = format!(
-                "{GROUP_OFFSETS} gets fewer than {wanted} replicas; on a real cluster groups wait until offsets.topic.replication.factor is lower"
-            );
-            if self.guide.plan().is_some() {
-                self.jobs.note(&text);
-            }
-            self.guide.noted(self.timed.now(), text);
+    /// Returns true, and notes it, if a topic of a coordinator needs more replicas than the cluster has brokers. Its clients then wait.
+    ///
+    /// Differs from Kafka: in the script of a scenario file, the topic gets one replica on each broker.
+    fn lacks_brokers(&mut self, topic: &str, setting: &str) -> bool {
+        let session = self.guide.plan().filter(|(_, scenario)| scenario.script.is_empty());
+        let planned = session.map(|(_, scenario)| scenario.number(setting));
+        let given = || self.given.of_file(setting)?.parse().ok();
+        let (wanted, brokers) = (
+            planned.flatten().or_else(given).unwrap_or(3),
+            self.timed.world.config().brokers.len(),
+        );
+        if self.has_topic(topic) || brokers >= wanted as usize {
+            return false;
         }
+        let text = match planned {
+            Some(_) => format!(
+                "{topic} needs {wanted} brokers, so clients wait for a coordinator: start with --set {setting}={brokers}"
+            ),
+            None => format!(
+                "{topic} gets fewer than {wanted} replicas; on a real cluster clients wait until {setting} is lower"
+            ),
+        };
+        if planned.is_some() {
+            self.jobs.note(&text);
+        }
+        self.guide.noted(self.timed.now(), text);
+        planned.is_some()
     }
 
     /// Returns the partition of `__consumer_offsets` that stores a group.
@@ -127,7 +142,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         };
         let min_isr = config.topics[usize::from(index.0)].settings.min_isr.to_string();
         let settings = STATE_SETTINGS.into_iter().chain([(MIN_ISR, min_isr.as_str())]);
-        self.create_internal(TRANSACTION_STATE, &settings.collect::<Vec<_>>())
+        self.lacks_brokers(TRANSACTION_STATE, "transaction.state.log.replication.factor")
+            || self.create_internal(TRANSACTION_STATE, &settings.collect::<Vec<_>>())
     }
 
     /// Creates a topic of a coordinator, if a client uses it for the first time. Returns false if the cluster cannot have it.

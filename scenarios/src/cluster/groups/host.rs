@@ -101,14 +101,25 @@ impl<'c, G: Guide<'c>> Host for ConsumerHost<'_, 'c, G> {
         let is_upgraded = matches!(membership, Some(Membership::Consumer(group)) if !group.members.is_empty());
         cluster.groups.ids += 1;
         let number = cluster.groups.ids;
-        if settings.protocol == Protocol::Classic && !is_upgraded {
-            return uuid(number);
-        }
         let rank = cluster.guide.member_rank(&settings.group, &settings.client);
-        base64(number, rank.unwrap_or(number))
+        match settings.protocol == Protocol::Classic && !is_upgraded {
+            true => uuid(number, rank),
+            false => base64(number, rank.unwrap_or(number)),
+        }
     }
 
-    fn send(&mut self, purpose: Purpose, request: Request, delivery: Delivery) {
+    fn send(&mut self, purpose: Purpose, mut request: Request, delivery: Delivery) {
+        // Only a position behind a record that was read has a leader epoch. An application names none for its own offsets.
+        if let (Request::Commit(commit), false) = (&mut request, self.process.settings.commits_records) {
+            for (partition, own) in &mut commit.offsets {
+                let (partition, mut readings) = (
+                    responded(partition),
+                    self.cluster.readings(&self.process.settings.group),
+                );
+                let has_read = readings.any(|(name, reading)| *name == partition && reading.first < own.offset);
+                own.leader_epoch = self.cluster.epoch_before(&partition, own.offset).filter(|_| has_read);
+            }
+        }
         let tries = match delivery {
             Delivery::Once => Tries::Once,
             Delivery::Repeated => Tries::Until(self.now() + COMMIT_TIMEOUT),
@@ -220,10 +231,10 @@ fn base64(number: u32, rank: u32) -> String {
     first.into_iter().chain(rest).collect()
 }
 
-/// Returns the random part of a member id in a classic group.
-fn uuid(number: u32) -> String {
+/// Returns the random part of a member id in a classic group. Ids with ranks are in their order.
+fn uuid(number: u32, rank: Option<u32>) -> String {
     let mixed = u64::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    let (first, rest) = (number.wrapping_mul(0x0d35_79b1), mixed >> 16);
+    let (first, rest) = (rank.unwrap_or(number.wrapping_mul(0x0d35_79b1)), mixed >> 16);
     format!(
         "{first:08x}-{:04x}-4{:03x}-9{:03x}-{rest:012x}",
         mixed & 0xffff,

@@ -169,6 +169,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             session_max: self.millis("group.max.session.timeout.ms", since((2, 3), today.session_max, 300)),
             consumer_session: self.millis("group.consumer.session.timeout.ms", today.consumer_session),
             consumer_heartbeat: self.millis("group.consumer.heartbeat.interval.ms", today.consumer_heartbeat),
+            assignment_interval: self.millis(
+                "group.consumer.assignment.interval.ms",
+                since((4, 3), today.assignment_interval, 0),
+            ),
             migration: match policy.map(str::to_lowercase).as_deref() {
                 Some("upgrade") => Migration::Upgrade,
                 Some("downgrade") => Migration::Downgrade,

@@ -33,14 +33,15 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns a group as the tools show it, if it exists.
     pub fn group(&self, name: &str) -> Option<GroupView> {
-        let membership = &self.current_group(name)?.membership;
+        let group = self.current_group(name)?;
+        let membership = &group.membership;
         let (phase, members, committed) = (membership.phase()?, members(membership), self.committed(name));
         let owned = members.iter().flat_map(|member| &member.partitions);
         let progress = |partition: &TopicPartition| {
-            let committed = committed.get(partition).copied();
+            let stored = group.offsets.committed.get(&super::requested(partition));
             let progress = Progress {
-                committed,
-                epoch: committed.and_then(|offset| self.epoch_before(partition, offset)),
+                committed: stored.map(|own| own.offset),
+                epoch: stored.and_then(|own| own.leader_epoch).map(i64::from),
                 end: self.offset_at(partition, Position::End),
             };
             (partition.clone(), progress)
@@ -60,19 +61,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 Phase::Empty => GroupState::Empty,
                 Phase::PreparingRebalance => GroupState::PreparingRebalance,
                 Phase::CompletingRebalance => GroupState::CompletingRebalance,
-                // From 4.4 on the coordinator shows a group as reconciling as soon as a member has left, as recorded.
-                Phase::Assigning if self.version() < (4, 4) => GroupState::Assigning,
-                Phase::Assigning | Phase::Reconciling => GroupState::Reconciling,
+                Phase::Assigning => GroupState::Assigning,
+                Phase::Reconciling => GroupState::Reconciling,
                 Phase::Stable => GroupState::Stable,
             },
             coordinator: address.unwrap_or_default(),
             epoch: membership.generation().unsigned_abs(),
-            target_epoch: if self.version() < (4, 4) {
-                target_epoch
-            } else {
-                membership.generation()
-            }
-            .unsigned_abs(),
+            target_epoch: target_epoch.unsigned_abs(),
             is_classic: matches!(membership, Membership::Classic(_)),
             strategy: strategy.map(Assignor::name),
             partitions: owned.chain(committed.keys()).map(progress).collect(),
@@ -123,11 +118,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// Returns the leader epoch of the last record before this offset.
-    fn epoch_before(&self, partition: &TopicPartition, offset: i64) -> Option<i64> {
+    pub(super) fn epoch_before(&self, partition: &TopicPartition, offset: i64) -> Option<i32> {
         let (leader, place) = self.leader_of(partition)?;
         let epochs = self.log(leader, place)?.epochs().iter();
         let known = epochs.rev().find(|(_, start)| i64::from(start.0) < offset);
-        known.map(|(epoch, _)| i64::from(epoch.0))
+        known.map(|(epoch, _)| i32::from(epoch.0))
     }
 
     /// Returns the offsets that a group has committed.

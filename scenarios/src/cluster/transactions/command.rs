@@ -70,6 +70,10 @@ pub(in crate::cluster) fn problem(client: &str, answer: Answer) -> ToolOutput {
         }
         Answer::TimedOut => format!("{client} got no response in time: its coordinator does not work"),
         Answer::NoTransaction => format!("{client} has no open transaction"),
+        Answer::InTransaction => format!("{client} has an open transaction already"),
+        Answer::OtherResult => format!(
+            "{client} is refused with INVALID_TXN_STATE, and cannot go on: its transaction has expired, or has ended otherwise"
+        ),
         Answer::Unfinished => format!("{client} must first repeat the end of its last transaction"),
         Answer::Unknown => format!(
             "{client} is refused with INVALID_PRODUCER_ID_MAPPING: the coordinator does not know its transactional.id"

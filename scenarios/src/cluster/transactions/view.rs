@@ -96,11 +96,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 duration_filter,
                 transactional_id_pattern: pattern,
             } => {
+                // An id without a transaction has the start time -1.
                 let is_old = |id: &str, least: u64| {
                     let stored = self.current_transaction(id);
                     stored
                         .and_then(|(_, stored)| stored.begun)
-                        .is_some_and(|begun| begun + Span::from_ms(least) < now)
+                        .is_none_or(|begun| begun + Span::from_ms(least) < now)
                 };
                 let mut listed = self.listed_transactions();
                 listed.retain(|one| duration_filter.is_none_or(|least| is_old(&one.id, least)));
@@ -111,10 +112,16 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 let described = self.describe_transaction(transactional_id, first_time);
                 described.ok_or(NoOutput::Unanswered)?
             }
-            TransactionVerb::DescribeProducers { topic, partition } => transactions::describe_producers(
+            TransactionVerb::DescribeProducers { topic, partition, .. } => transactions::describe_producers(
                 &self.unexpired_producers(&TopicPartition::new(topic, *partition)),
                 first_time,
             ),
+            TransactionVerb::FindHanging {
+                broker_id,
+                topic: None,
+                partition,
+                ..
+            } if broker_id.is_none() || partition.is_some() => transactions::unscoped(broker_id.is_some()),
             TransactionVerb::FindHanging {
                 broker_id,
                 topic,
@@ -133,9 +140,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 partition,
                 start_offset,
             } => self.abort_at(&TopicPartition::new(topic, *partition), *start_offset),
-            // Kafka: `Admin.forceTerminateTransaction` registers the id, as a new producer does.
+            // Kafka: `Admin.forceTerminateTransaction` registers the id as a new producer does, with its request timeout.
             TransactionVerb::ForceTerminate { transactional_id } => {
-                match self.init_transactions("kafka-transactions", transactional_id, TIMEOUT)? {
+                match self.init_transactions("kafka-transactions", transactional_id, Span::from_s(30))? {
                     transactions::Answer::Done => ToolOutput::default(),
                     _ => return Err(NoOutput::Unanswered),
                 }

@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::coordinator::terms::{PartitionCounts, Partitions, TopicPartition};
 
+/// The length of the random part of a classic member's id.
+const UUID_LEN: usize = 36;
+
 /// The client library. The sticky assignors of the libraries differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Library {
@@ -47,6 +50,8 @@ pub(super) struct Topic<'a> {
 /// An assignment in progress. Members and topics are indices, in the order of their names.
 pub(super) struct Division<'a> {
     pub(super) members: Vec<&'a Subscriber>,
+    /// The members by the UUID at the end of their ids. This order stands for a hash map of the ids.
+    pub(super) hashed: Vec<usize>,
     pub(super) topics: Vec<Topic<'a>>,
     pub(super) owners: BTreeMap<Place, usize>,
     /// The number of partitions of each member.
@@ -55,6 +60,8 @@ pub(super) struct Division<'a> {
 
 impl<'a> Division<'a> {
     pub(super) fn new(members: &'a BTreeMap<String, Subscriber>, counts: &'a PartitionCounts) -> Self {
+        let mut hashed: Vec<(usize, &String)> = members.keys().enumerate().collect();
+        hashed.sort_by_key(|(_, id)| id.get(id.len().checked_sub(UUID_LEN)?..));
         let members: Vec<&Subscriber> = members.values().collect();
         let topics = counts.iter().map(|(name, count)| Topic {
             name,
@@ -67,6 +74,7 @@ impl<'a> Division<'a> {
             topics: topics
                 .filter(|topic| topic.count > 0 && !topic.readers.is_empty())
                 .collect(),
+            hashed: hashed.into_iter().map(|(at, _)| at).collect(),
             owners: BTreeMap::new(),
             sizes: vec![0; members.len()],
             members,

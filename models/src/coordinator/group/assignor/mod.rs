@@ -1,7 +1,7 @@
 //! Divides the partitions of topics among the members of a group.
 //!
 //! Differs from Kafka: members have no racks. Where Kafka follows the order of a hash map of random ids, members are in the order of
-//! their ids.
+//! the random parts of their ids.
 
 mod balance;
 mod division;

@@ -32,7 +32,11 @@ impl Division<'_> {
     pub(super) fn sticky(&mut self, library: Library) {
         let (total, members) = (self.places().len(), self.members.len().max(1));
         let (least, mut larger) = (total / members, total % members);
-        for (member, mut owned) in self.claims().into_iter().enumerate() {
+        let mut claims: Vec<(usize, Vec<Place>)> = self.claims().into_iter().enumerate().collect();
+        if library == Library::Java {
+            claims = self.hashed.iter().map(|at| core::mem::take(&mut claims[*at])).collect();
+        }
+        for (member, mut owned) in claims {
             match library {
                 // A member keeps the same share of each topic (KAFKA-16277).
                 Library::Java => owned.sort_by_key(|(topic, number)| (*number, *topic)),
