@@ -12,8 +12,8 @@ use super::{Cluster, NotModelled};
 use crate::command::client::Properties;
 use crate::command::tools::admin::Position;
 use crate::command::tools::clients::{ConsoleConsumer, First, VerifiableConsumer};
-use crate::groups::Protocol;
-use crate::tools::records::{RecordForm, protocol_notice};
+use crate::groups::{Library, Protocol};
+use crate::tools::records::{RecordForm, consumer_timeout, protocol_notice};
 use crate::tools::verifiable::Events;
 use crate::tools::{ToolOutput, TopicPartition};
 
@@ -42,8 +42,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             topics: topics.to_vec(),
             ..self.settings_with(name, "", set)?
         };
+        // Only the Java client has `allow.auto.create.topics` by default.
+        let missing = topics.iter().filter(|_| settings.library == Library::Java);
+        let warnings: Vec<String> = missing
+            .filter_map(|topic| self.create_for_consumer(&settings, topic))
+            .collect();
         self.start_consumer(name, settings)?;
-        Ok(ToolOutput::default())
+        Ok(ToolOutput::default().after(warnings))
     }
 
     /// Creates the topic of a consumer if it does not exist. Returns the warning of the consumer.
@@ -98,6 +103,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         } else {
             flags.timeout_ms.map(Span::from_ms)
         };
+        job.at_timeout
+            .extend(flags.timeout_ms.iter().flat_map(|_| consumer_timeout(self.edition)));
         job.output.stderr.extend(notice.into_iter().chain(warning));
         self.run_job(job, is_background)
     }

@@ -84,6 +84,8 @@ pub(super) struct Job {
     most: Option<usize>,
     /// `--timeout-ms`
     pub(super) timeout: Option<Span>,
+    /// The lines that it prints when this time has passed.
+    pub(super) at_timeout: Vec<String>,
     /// The number of printed records.
     count: usize,
     /// The time of the last record, or of the start.
@@ -101,6 +103,7 @@ impl Job {
             printer,
             most: most.and_then(|most| usize::try_from(most).ok()),
             timeout: None,
+            at_timeout: Vec::new(),
             count: 0,
             last_record: now,
             is_paused: false,
@@ -210,6 +213,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             .is_some_and(|timeout| self.now() >= job.last_record + timeout);
         if error.is_none() && !is_late && job.left() > 0 {
             return false;
+        }
+        if error.is_none() && job.left() > 0 {
+            job.output.stderr.append(&mut job.at_timeout);
         }
         job.output.stderr.extend(error);
         if is_member {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use super::groups::{GroupState, cells, hashed, table};
+use super::groups::{GroupState, cells, hashed, table, timed_out};
 use super::java_hash::{InitialTable, hash_map_order, string_hash};
 use super::output::comma_list;
+use super::usage::{CONSUMER_GROUPS, misused};
 use super::{Edition, PartitionIndex, Release, ToolOutput, TopicPartition};
 
 /// The offsets of each group.
@@ -17,6 +18,12 @@ const UNKNOWN_PARTITION: &str = "This server does not host this topic-partition.
 /// Returns partitions in the order in which the tool handles them.
 pub fn in_tool_order(edition: Edition, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
     hashed(edition, partitions)
+}
+
+/// Returns groups in the order of the admin client's result, a hash map that is sized for them.
+pub fn in_admin_order(groups: &[String]) -> Vec<&String> {
+    let table = InitialTable::SizedFor(groups.len() * 4 / 3 + 1);
+    hash_map_order(groups.iter().collect(), table, |name| string_hash(name))
 }
 
 /// Returns group, topic, partition and offset of each new offset.
@@ -54,6 +61,9 @@ fn padded(edition: Edition, widths: &[usize], mut rows: Vec<Vec<String>>) -> Vec
 
 /// Returns the table of `--reset-offsets`.
 pub fn reset(edition: Edition, new: &GroupOffsets) -> Vec<String> {
+    if new.is_empty() {
+        return vec![String::new()];
+    }
     let head = cells(["GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"]);
     let rows: Vec<Vec<String>> = [head].into_iter().chain(rows(edition, new)).collect();
     match edition.release() >= Release::V4_2 {
@@ -77,6 +87,11 @@ pub fn not_inactive(group: &str, state: GroupState) -> [String; 2] {
     [String::new(), sentence]
 }
 
+/// Returns the lines for a group that the file of `--from-file` does not name.
+pub fn not_planned(group: &str) -> [String; 2] {
+    [String::new(), format!("Error: No reset plan for group {group} found.")]
+}
+
 /// Returns the lines for a partition without a record at or after a time.
 pub fn falls_back(name: &TopicPartition) -> [String; 2] {
     let TopicPartition { topic, partition } = name;
@@ -90,8 +105,6 @@ pub fn falls_back(name: &TopicPartition) -> [String; 2] {
 pub enum Unreset {
     /// No flag names the new offsets.
     NoTarget,
-    /// These two flags both name the new offsets.
-    TwoTargets(&'static str, &'static str),
     /// Neither `--topic` nor `--all-topics`.
     NoScope,
     /// `--shift-by` finds no committed offset of this partition.
@@ -108,13 +121,13 @@ pub enum Unreset {
     UnknownTopic,
     /// These partitions do not exist.
     UnknownPartitions(Vec<TopicPartition>),
+    /// These partitions have no leader.
+    Leaderless(Vec<TopicPartition>),
 }
 
 /// Returns the output of a reset that fails.
-///
-/// Differs from Kafka: the list of all flags does not follow an error of usage; `--help` prints it.
 pub fn not_reset(edition: Edition, why: &Unreset) -> ToolOutput {
-    let usage = |sentence: String| ToolOutput::failure(Vec::new(), vec![sentence]);
+    let usage = |sentence: String| misused(edition, CONSUMER_GROUPS, sentence);
     let unknown = format!("{ERRORS}.UnknownTopicOrPartitionException");
     let is_unwrapped = edition.release() >= Release::V4_2;
     match why {
@@ -123,7 +136,6 @@ pub fn not_reset(edition: Edition, why: &Unreset) -> ToolOutput {
              [from-file], [by-duration], [to-earliest], [to-latest], [shift-by]]"
                 .to_owned(),
         ),
-        Unreset::TwoTargets(one, other) => usage(format!(r#"Option "[{one}]" can't be used with option "[{other}]""#)),
         Unreset::NoScope => usage("One of the reset scopes should be defined: --all-topics, --topic.".to_owned()),
         Unreset::NotCommitted(name) => usage(format!(
             "Cannot shift offset for partition {name} since there is no current committed offset"
@@ -139,10 +151,18 @@ pub fn not_reset(edition: Edition, why: &Unreset) -> ToolOutput {
             let cause = format!("{unknown}: {UNKNOWN_PARTITION}");
             wrapped(&[&format!("{EXECUTION}: {cause}"), &cause])
         }
-        // Differs from Kafka: before 4.2 the tool asks for the leaders of these partitions until its timeout.
+        // Differs from Kafka: the tool fails at once. Before 4.2 it asks for the leaders until its timeout.
+        Unreset::UnknownPartitions(_) if !is_unwrapped => {
+            let cause = timed_out("listOffsets(api=METADATA)");
+            wrapped(&[&format!("{EXECUTION}: {cause}"), &cause])
+        }
         Unreset::UnknownPartitions(names) => {
             thrown(&unknown, &format!(r#"The partitions "{}" do not exist"#, comma_list(names)))
         }
+        Unreset::Leaderless(names) => thrown(
+            &format!("{ERRORS}.LeaderNotAvailableException"),
+            &format!(r#"The partitions "{}" have no leader"#, comma_list(names)),
+        ),
     }
 }
 
@@ -175,9 +195,9 @@ pub enum Undeletable {
 /// A topic, the number of a partition unless the topic is unknown, and the error of its deletion.
 pub type DeletedOffset = (String, Option<PartitionIndex>, Option<Undeletable>);
 
-/// Returns the output of `--delete-offsets`. 4.0 and 4.1 were not recorded.
+/// Returns the output of `--delete-offsets`.
 pub fn offsets_deleted(edition: Edition, group: &str, topics: &[&str], mut results: Vec<DeletedOffset>) -> ToolOutput {
-    let is_new = edition.release() >= Release::V4_2;
+    let is_new = edition.release() >= Release::V4_1;
     let either = |old: &str, new: &str| if is_new { new.to_owned() } else { old.to_owned() };
     let error = results.iter().find_map(|(_, number, error)| number.and(*error));
     let sentence = match error {

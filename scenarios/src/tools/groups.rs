@@ -105,7 +105,7 @@ fn is_new(edition: Edition) -> bool {
     edition.release() >= Release::V4_0
 }
 
-/// Returns the partitions in the order of their rows. 4.1 was not recorded.
+/// Returns the partitions in the order of their rows.
 fn in_rows(edition: Edition, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
     match edition.release() >= Release::V4_2 {
         true => partitions,
@@ -150,10 +150,31 @@ fn or_dash(number: Option<i64>) -> String {
     number.map_or_else(|| "-".to_owned(), |number| number.to_string())
 }
 
+/// Returns the output of `--describe` for several groups. From 4.0 on, an unknown one ends the tool before its first table.
+pub fn describe_all(edition: Edition, groups: &BTreeMap<&str, Option<GroupView>>, wanted: GroupTable) -> ToolOutput {
+    if let Some((name, _)) = groups.iter().find(|(_, group)| group.is_none() && is_new(edition)) {
+        return unknown(edition, name, wanted);
+    }
+    // 3.8 and 3.9 print no line end after a table of offsets, so the next empty line is missing.
+    let lacks_line_end = matches!(edition.release(), Release::V3_8 | Release::V3_9)
+        && matches!(wanted, GroupTable::Offsets | GroupTable::OffsetsWithEpochs);
+    let (mut output, mut is_line_open) = (ToolOutput::default(), false);
+    for (name, group) in groups {
+        let next = describe(edition, name, group.as_ref(), wanted);
+        let skipped = usize::from(is_line_open);
+        if !next.stdout.is_empty() {
+            is_line_open = lacks_line_end && group.is_some();
+        }
+        output.stdout.extend(next.stdout.into_iter().skip(skipped));
+        output.stderr.extend(next.stderr);
+    }
+    output
+}
+
 /// Returns the output of `--describe --group`. `None` is a group that does not exist.
 pub fn describe(edition: Edition, name: &str, group: Option<&GroupView>, wanted: GroupTable) -> ToolOutput {
     let Some(group) = group else {
-        return unknown(edition, name);
+        return unknown(edition, name, wanted);
     };
     let mut output = ToolOutput::default();
     let notice = match group.state {
@@ -169,22 +190,32 @@ pub fn describe(edition: Edition, name: &str, group: Option<&GroupView>, wanted:
         .extend(notice.into_iter().flat_map(|notice| [String::new(), notice]));
     let lines = match wanted {
         GroupTable::Offsets | GroupTable::OffsetsWithEpochs => offsets(edition, group, wanted),
-        GroupTable::Members | GroupTable::Assignments => members(edition, group, wanted),
+        GroupTable::Members | GroupTable::Assignments => {
+            members(edition, (name, group.target_epoch), &group.members, wanted)
+        }
         GroupTable::State | GroupTable::Epochs => state(edition, group, wanted),
     };
-    // Kafka: `ConsumerGroupCommand.shouldPrintMemberState`. From 3.8 on, a table of no members has a head.
-    let has_members = matches!(wanted, GroupTable::Members | GroupTable::Assignments);
-    if lines.len() > 1 || has_members && edition.release() >= Release::V3_8 {
+    if lines.len() > 1 || prints_empty_table(edition, wanted) {
         output.stdout.push(String::new());
         output.stdout.extend(lines);
     }
     output
 }
 
-fn unknown(edition: Edition, name: &str) -> ToolOutput {
+/// From 3.8 on, a table of no members has a head. Kafka: `ConsumerGroupCommand.printMembers`.
+fn prints_empty_table(edition: Edition, wanted: GroupTable) -> bool {
+    matches!(wanted, GroupTable::Members | GroupTable::Assignments) && edition.release() >= Release::V3_8
+}
+
+fn unknown(edition: Edition, name: &str, wanted: GroupTable) -> ToolOutput {
     if !is_new(edition) {
         let sentence = format!("Error: Consumer group '{name}' does not exist.");
-        return ToolOutput::success(vec![String::new(), sentence]);
+        let mut lines = vec![String::new(), sentence];
+        if prints_empty_table(edition, wanted) {
+            lines.push(String::new());
+            lines.extend(members(edition, (name, 0), &[], wanted));
+        }
+        return ToolOutput::success(lines);
     }
     let exception = format!("org.apache.kafka.common.errors.GroupIdNotFoundException: Group {name} not found.");
     failed(&exception)
@@ -208,10 +239,15 @@ fn failed(exception: &str) -> ToolOutput {
 /// Returns the output of a command whose group has no coordinator, because the partition that stores it has no leader.
 /// Recorded for 4.4. Only the form of the numbers matters.
 pub fn without_coordinator() -> ToolOutput {
-    let exception = "org.apache.kafka.common.errors.TimeoutException: \
-                     Call(callName=describeConsumerGroups(api=FIND_COORDINATOR), deadlineMs=1600000000000, tries=60000, \
-                     nextAllowedTryMs=1600000001000) timed out at 1600000000000 after 60000 attempt(s)";
-    failed(exception)
+    failed(&timed_out("describeConsumerGroups(api=FIND_COORDINATOR)"))
+}
+
+/// Returns the exception of an admin call that was repeated until its timeout.
+pub(super) fn timed_out(call: &str) -> String {
+    format!(
+        "org.apache.kafka.common.errors.TimeoutException: Call(callName={call}, deadlineMs=1600000000000, tries=60000, \
+         nextAllowedTryMs=1600000001000) timed out at 1600000000000 after 60000 attempt(s)"
+    )
 }
 
 fn offsets(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<String> {
@@ -263,8 +299,13 @@ fn offsets(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<Strin
     table(&widths, &rows)
 }
 
-fn members(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<String> {
-    let has_instance = group.members.iter().any(|member| member.instance.is_some());
+fn members(
+    edition: Edition,
+    (name, target_epoch): (&str, u32),
+    members: &[MemberView],
+    wanted: GroupTable,
+) -> Vec<String> {
+    let has_instance = members.iter().any(|member| member.instance.is_some());
     let is_verbose = wanted == GroupTable::Assignments;
     let row = |first: [&str; 2], instance: &str, rest: [&str; 3], assignment: &str, target: [&str; 3]| {
         let mut row = cells(first);
@@ -285,25 +326,25 @@ fn members(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<Strin
     let rest = ["HOST", "CLIENT-ID", "#PARTITIONS"];
     let names = ["CURRENT-EPOCH", "TARGET-EPOCH", "TARGET-ASSIGNMENT"];
     let mut rows = vec![row(["GROUP", "CONSUMER-ID"], "GROUP-INSTANCE-ID", rest, head, names)];
-    for member in &group.members {
+    for member in members {
         let count = member.partitions.len().to_string();
         let instance = member.instance.as_deref().unwrap_or_default();
         let rest = [HOST, &member.client, &count];
         let assignment = assignment(edition, &member.partitions);
         let target = member.target.as_ref().map(|(epoch, target)| {
             let partitions = self::assignment(edition, target);
-            [epoch.to_string(), group.target_epoch.to_string(), partitions]
+            [epoch.to_string(), target_epoch.to_string(), partitions]
         });
         let target = target.unwrap_or_else(|| ["-"; 3].map(str::to_owned));
         let target = target.each_ref().map(String::as_str);
-        rows.push(row([&group.name, &member.id], instance, rest, &assignment, target));
+        rows.push(row([name, &member.id], instance, rest, &assignment, target));
     }
     let mut widths = vec![15, 15];
     widths.extend(has_instance.then_some(17));
     widths.extend([15, 15, 15]);
     if is_verbose && is_new(edition) {
         widths.extend([15, 20, 15, 19]);
-        let upgraded = || group.members.iter().map(|member| member.is_upgraded);
+        let upgraded = || members.iter().map(|member| member.is_upgraded);
         if upgraded().any(|is| is) && !upgraded().all(|is| is) {
             let column = ["UPGRADED".to_owned()]
                 .into_iter()
@@ -331,7 +372,8 @@ fn assignment(edition: Edition, partitions: &BTreeSet<TopicPartition>) -> String
         release if release < Release::V3_8 => format!("{topic}({})", comma_list(&numbers)),
         _ => format!("{topic}:{}", comma_list(&numbers)),
     });
-    let topics: Vec<String> = topics.collect();
+    let mut topics: Vec<String> = topics.collect();
+    topics.sort_unstable();
     match topics.is_empty() {
         true => "-".to_owned(),
         false => topics.join(if is_new(edition) { ";" } else { ", " }),
@@ -370,7 +412,7 @@ fn state(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<String>
             group.members.len().to_string(),
         ],
     ];
-    if wanted == GroupTable::State {
+    if wanted == GroupTable::State || !is_new(edition) {
         return table(&[width.0, 25, 20, width.1], &rows);
     }
     let epoch = |epoch: u32| match group.is_classic {

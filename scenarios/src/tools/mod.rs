@@ -27,6 +27,7 @@ pub mod records;
 pub mod storage;
 pub mod topics;
 pub mod transactions;
+pub mod usage;
 pub mod verifiable;
 pub mod view;
 

@@ -59,6 +59,23 @@ pub fn protocol_notice(edition: Edition) -> Option<String> {
     (edition.release() >= Release::V4_4).then(|| notice.to_owned())
 }
 
+/// Returns the lines with which `kafka-console-consumer` ends after its `--timeout-ms`.
+pub fn consumer_timeout(edition: Edition) -> [String; 2] {
+    let class = match edition.release() >= Release::V3_8 {
+        true => "org.apache.kafka.tools.consumer.ConsoleConsumer",
+        false => "kafka.tools.ConsoleConsumer$",
+    };
+    let message = if edition.release() >= Release::V4_0 {
+        ": null"
+    } else {
+        ""
+    };
+    [
+        format!("ERROR Error processing message, terminating consumer process:  ({class})"),
+        format!("org.apache.kafka.common.errors.TimeoutException{message}"),
+    ]
+}
+
 /// Returns the lines that a console client prints first about the flags that KIP-1147 has renamed in 4.2.
 pub fn renamed_flags(edition: Edition, program: &str, is_given: impl Fn(&str) -> bool) -> Vec<String> {
     let (start, client, property) = match program {

@@ -8,19 +8,36 @@ use crate::cluster::execute::{Executed, NoOutput};
 use crate::command::tools::groups::ConsumerGroups;
 use crate::tools::ToolOutput;
 use crate::tools::group_offsets::{Undeleted, groups_deleted};
-use crate::tools::groups::{describe, list, without_coordinator};
+use crate::tools::groups::{describe_all, list, without_coordinator};
+use crate::tools::usage::{CONSUMER_GROUPS, misused};
 
 /// `--timeout` of the tool.
 const TIMEOUT: Span = Span::from_s(30);
 
+/// The values of `--list --state`.
+const STATES: [&str; 7] = [
+    "PreparingRebalance",
+    "CompletingRebalance",
+    "Stable",
+    "Dead",
+    "Empty",
+    "Assigning",
+    "Reconciling",
+];
+
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// `kafka-consumer-groups`
     pub(in crate::cluster) fn consumer_groups(&mut self, flags: &ConsumerGroups) -> Executed {
+        if let Some(sentence) = flags.misuse(self.edition.release()) {
+            return Ok(misused(self.edition, CONSUMER_GROUPS, sentence));
+        }
         if flags.list {
             return Ok(self.list_groups(flags));
         }
         // The first request for a coordinator creates the topic.
-        self.create_offsets_topic()?;
+        if !flags.group.is_empty() {
+            self.create_offsets_topic()?;
+        }
         if !self.find_group_coordinators(&flags.group, TIMEOUT) {
             return Ok(without_coordinator());
         }
@@ -35,18 +52,27 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         } else if flags.delete {
             self.delete_groups(groups)
         } else {
-            let mut output = ToolOutput::default();
-            for name in &groups {
-                let next = describe(self.edition, name, self.group(name).as_ref(), flags.table());
-                output.stdout.extend(next.stdout);
-                output.stderr.extend(next.stderr);
-            }
-            Ok(output)
+            let views = groups.iter().map(|name| (name.as_str(), self.group(name)));
+            Ok(describe_all(self.edition, &views.collect(), flags.table()))
         }
     }
 
     /// `--list`. The values of `--state` and `--type` select groups.
     fn list_groups(&self, flags: &ConsumerGroups) -> ToolOutput {
+        let wrong = |what, wanted: &Option<Vec<String>>, valid: &[&str]| {
+            let is_valid = |name: &String| valid.iter().any(|own| own.eq_ignore_ascii_case(name.trim()));
+            let wanted = wanted.as_ref().filter(|names| !names.iter().all(is_valid))?;
+            let (list, kinds) = what;
+            Some(format!(
+                "Invalid {list} list '{}'. Valid {kinds} are: {}",
+                wanted.join(","),
+                valid.join(", ")
+            ))
+        };
+        let wrong_type = wrong(("types", "types"), &flags.kind, &["Consumer", "Classic"]);
+        if let Some(sentence) = wrong_type.or_else(|| wrong(("state", "states"), &flags.state, &STATES)) {
+            return misused(self.edition, CONSUMER_GROUPS, sentence);
+        }
         let selects = |wanted: &Option<Vec<String>>, own: &str| {
             let wanted = wanted.as_deref().unwrap_or_default();
             wanted.is_empty() || wanted.iter().any(|name| name.trim().eq_ignore_ascii_case(own))

@@ -60,7 +60,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Starts a tool. Its request reaches the cluster a little later.
     pub(crate) fn start_tool(&mut self, order: Order) {
-        self.schedule(TOOL_START, Work::Order(order));
+        let start = self
+            .guide
+            .tool_start()
+            .map_or(TOOL_START, |start| start.min(TOOL_START));
+        self.schedule(start, Work::Order(order));
     }
 
     /// Makes room for what a tool creates.

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 
 use jiff::{SpanRelativeTo, Timestamp};
 
-use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
 use crate::cluster::execute::{Executed, NoOutput};
+use crate::cluster::view::controlled;
+use crate::cluster::{Cluster, names};
 use crate::command::tools::admin::Position;
 use crate::command::tools::groups::{ConsumerGroups, ResetTarget};
 use crate::command::tools::values::Scope;
@@ -42,10 +43,8 @@ impl From<Unreset> for Stopped {
 impl Target {
     /// `now` is in milliseconds since 1970.
     fn of(flags: &ResetTarget, now: i64) -> Result<Self, Unreset> {
-        match flags.given()[..] {
-            [] => return Err(Unreset::NoTarget),
-            [one, other, ..] => return Err(Unreset::TwoTargets(one, other)),
-            [_] => {}
+        if flags.given().is_empty() {
+            return Err(Unreset::NoTarget);
         }
         Ok(if let Some(text) = &flags.to_datetime {
             Self::At(Position::Time(datetime(text)?))
@@ -105,7 +104,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             output.stderr.push(text::reset_unsaid(self.edition));
         }
         let mut new = GroupOffsets::new();
-        for group in groups {
+        for group in text::in_admin_order(groups) {
             match self.new_offsets(flags, group, &mut output) {
                 Ok(offsets) => new.insert(group.clone(), offsets),
                 Err(Stopped::Wrong(why)) => return Ok(text::not_reset(self.edition, &why).after(output.stderr)),
@@ -145,6 +144,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Target::Listed(lines) => {
                 let own = lines.iter().filter(|(of, ..)| of.as_ref().is_none_or(|of| of == group));
                 planned.extend(own.map(|(_, name, offset)| (name.clone(), *offset)));
+                if planned.is_empty() {
+                    output.stdout.extend(text::not_planned(group));
+                }
                 planned.keys().cloned().collect()
             }
             _ if flags.all_topics => committed.keys().cloned().collect(),
@@ -154,14 +156,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 named.ok_or(Unreset::UnknownTopic)?.concat()
             }
         };
-        let missing: Vec<TopicPartition> = partitions
-            .iter()
-            .filter(|name| !self.has_partition(name))
-            .cloned()
-            .collect();
-        if !missing.is_empty() {
-            return Err(Unreset::UnknownPartitions(missing).into());
-        }
+        self.check_partitions(&partitions)?;
         if let (Target::Shift(_), Some(name)) = (&target, partitions.iter().find(|name| !committed.contains_key(name)))
         {
             return Err(Unreset::NotCommitted(name.clone()).into());
@@ -187,6 +182,24 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             offsets.insert(name, offset);
         }
         Ok(offsets)
+    }
+
+    /// Kafka: `checkAllTopicPartitionsValid`. Before 4.2 the tool waits for a leader.
+    fn check_partitions(&self, partitions: &[TopicPartition]) -> Result<(), Unreset> {
+        let (known, missing): (Vec<_>, Vec<_>) = partitions.iter().cloned().partition(|name| self.has_partition(name));
+        if !missing.is_empty() {
+            return Err(Unreset::UnknownPartitions(missing));
+        }
+        let is_leaderless = |name: &TopicPartition| {
+            let place = names::partition(self.timed.world.config(), name);
+            let state = place.and_then(|place| controlled(&self.timed.world).partition(place));
+            state.is_some_and(|state| state.leader.is_none())
+        };
+        let leaderless: Vec<_> = known.into_iter().filter(is_leaderless).collect();
+        match leaderless.is_empty() || self.version() < (4, 2) {
+            true => Ok(()),
+            false => Err(Unreset::Leaderless(leaderless)),
+        }
     }
 
     /// Returns the partitions that a `--topic` names. Returns `None` if it names all partitions of an unknown topic.

@@ -14,6 +14,7 @@ use crate::cluster::driver::Guide;
 use crate::cluster::execute::{Executed, NoOutput};
 use crate::cluster::view::{CLUSTER_ID, Hosts, quorum, quorum_of, unchanged};
 use crate::command::tools::nodes::{MetadataQuorum, QuorumVerb};
+use crate::ids::DirectoryId;
 use crate::tools::quorum::{FetchTimes, VoterChange};
 
 /// The fetches that the latest leader of the quorum has got. Kafka: `LeaderState.ReplicaState`.
@@ -42,6 +43,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 for observer in quorum.observers.iter_mut().filter(|_| known.epoch == quorum.leader.1) {
                     let fetched = known.ends.get(&observer.id).map(|(offset, _)| offset.0.into());
                     observer.log_end = observer.log_end.or(fetched);
+                }
+                // Each fetch names the directory of its sender, also if the configuration lists the voters.
+                for observer in &mut quorum.observers {
+                    observer
+                        .directory
+                        .get_or_insert(DirectoryId::of_node(observer.id.cast_unsigned(), 0));
                 }
                 let own = known.times.iter().filter(|_| known.epoch == quorum.leader.1);
                 let times = own

@@ -2,16 +2,14 @@
 
 use clap::{Args, Subcommand};
 
-use super::admin::one_of;
 use super::values::{Pattern, Scope};
 use super::{FILE, no_effect, refused};
 use crate::ids::NodeId;
+use crate::tools::Release;
 use crate::tools::groups::GroupTable;
 
 /// `kafka-consumer-groups`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(group = one_of("verb", ["list", "describe", "reset_offsets", "delete", "delete_offsets"]))]
-#[command(group = one_of("groups", ["list", "group", "all_groups"]))]
 #[command(args = no_effect("timeout= new-consumer"))]
 #[command(args = refused("validate-regex=", "try the pattern with kafka-topics --list --topic"))]
 pub struct ConsumerGroups {
@@ -28,7 +26,7 @@ pub struct ConsumerGroups {
     #[arg(long)]
     pub delete: bool,
     /// Deletes the offsets of a group for some topics.
-    #[arg(long, requires_all = ["group", "topic"])]
+    #[arg(long)]
     pub delete_offsets: bool,
     /// The id of a group.
     #[arg(long)]
@@ -61,7 +59,7 @@ pub struct ConsumerGroups {
     #[command(flatten)]
     pub target: ResetTarget,
     /// Stores the new offsets.
-    #[arg(long, conflicts_with = "dry_run")]
+    #[arg(long)]
     pub execute: bool,
     /// Only prints the new offsets.
     #[arg(long)]
@@ -72,6 +70,62 @@ pub struct ConsumerGroups {
 }
 
 impl ConsumerGroups {
+    /// Returns the first complaint of the tool about the combination of its flags. Kafka: `ConsumerGroupCommandOptions.checkArgs`.
+    pub fn misuse(&self, release: Release) -> Option<String> {
+        let (has_group, has_topic) = (!self.group.is_empty(), !self.topic.is_empty());
+        let lacks_groups = !has_group && !self.all_groups;
+        let tables = [self.members, self.offsets, self.state.is_some()];
+        let verbs = [
+            self.list,
+            self.describe,
+            self.delete,
+            self.reset_offsets,
+            self.delete_offsets,
+        ];
+        let several = |flags: &[bool]| flags.iter().filter(|is_given| **is_given).count() > 1;
+        let needs_group = |verb: &str| format!("Option [{verb}] takes one of these options: [all-groups], [group]");
+        let clash = |one: &str, other: &str| format!(r#"Option "[{one}]" can't be used with option "[{other}]""#);
+        let newest_verb = if release >= Release::V4_0 {
+            ", --validate-regex"
+        } else {
+            ""
+        };
+        Some(match self.target.given()[..] {
+            // Up to 3.9 two sentences list the wrong flags.
+            _ if self.describe && lacks_groups && release < Release::V4_0 => {
+                "Option [describe] takes one of these options: [list], [describe], [delete], [reset-offsets]".to_owned()
+            }
+            _ if self.describe && lacks_groups => needs_group("describe"),
+            _ if self.describe && several(&tables) => {
+                "Option [describe] takes at most one of these options: [members], [offsets], [state]".to_owned()
+            }
+            _ if self.describe && self.state.as_ref().is_some_and(|states| !states.is_empty()) => {
+                "Option [describe] does not take a value for [state]".to_owned()
+            }
+            _ if self.delete && lacks_groups => needs_group("delete"),
+            _ if self.delete && has_topic => {
+                "The consumer does not support topic-specific offset deletion from a consumer group.".to_owned()
+            }
+            _ if self.delete_offsets && !(has_group && has_topic) => {
+                let other = if release < Release::V4_0 { "all-groups" } else { "topic" };
+                format!("Option [delete-offsets] takes the following options: [group], [{other}]")
+            }
+            _ if self.reset_offsets && self.execute && self.dry_run => {
+                "Option [reset-offsets] only accepts one of [execute] and [dry-run]".to_owned()
+            }
+            _ if self.reset_offsets && lacks_groups => needs_group("reset-offsets"),
+            [one, other, ..] if self.reset_offsets => clash(one, other),
+            _ if has_group && self.all_groups => clash("group", "all-groups"),
+            _ if has_group && self.list => clash("group", "list"),
+            _ if has_topic && self.list => clash("topic", "list"),
+            _ if has_topic && self.describe => clash("topic", "describe"),
+            _ if several(&verbs) || !verbs.contains(&true) => format!(
+                "Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets{newest_verb}"
+            ),
+            _ => return None,
+        })
+    }
+
     /// Returns the table of `--describe`.
     pub fn table(&self) -> GroupTable {
         match (self.state.is_some(), self.members, self.verbose) {
@@ -168,9 +222,11 @@ pub enum TransactionVerb {
         /// The number of the partition.
         #[arg(long)]
         partition: u32,
+        /// Asks this replica instead of the leader.
+        #[arg(long)]
+        broker_id: Option<NodeId>,
     },
     /// Prints open transactions that their coordinator will not end.
-    #[command(group = one_of("scope", ["broker_id", "topic"]).multiple(true))]
     FindHanging {
         /// Searches the replicas of this broker.
         #[arg(long)]
@@ -179,7 +235,7 @@ pub enum TransactionVerb {
         #[arg(long)]
         topic: Option<String>,
         /// Searches this partition of the topic.
-        #[arg(long, requires = "topic")]
+        #[arg(long)]
         partition: Option<u32>,
         /// The age in minutes from which a transaction counts.
         #[arg(long, default_value_t = 15)]
