@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
+use super::plain::MASK;
 use crate::recording::NodeId;
 
 /// The kind of a cell.
@@ -159,6 +160,11 @@ impl Row {
         }
     }
 
+    /// Returns the cells that count if they are equal. A masked cell counts only if it differs.
+    pub(crate) fn counted(&self) -> impl Iterator<Item = &(String, String)> {
+        self.cells.iter().filter(|(_, value)| value != MASK)
+    }
+
     /// The value of a field.
     pub(crate) fn value(&self, field: &str) -> Option<&str> {
         self.cells
@@ -173,7 +179,7 @@ impl Row {
             true => value.clone(),
             false => format!("{field} {value}"),
         };
-        let cells: Vec<String> = self.cells.iter().map(cell).collect();
+        let cells: Vec<String> = self.counted().map(cell).collect();
         let text = cells.join(", ");
         if self.variant.is_empty() {
             text

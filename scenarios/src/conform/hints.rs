@@ -2,6 +2,7 @@
 
 mod members;
 mod outputs;
+mod timeouts;
 
 use std::collections::BTreeMap;
 
@@ -44,6 +45,11 @@ pub struct Hints {
     /// The end of each partition, as `kafka-get-offsets` showed it last.
     ends: BTreeMap<TopicPartition, Offset>,
     members: members::Ranks,
+    checks: timeouts::Checks,
+    /// The shortest time from the start of a tool to the next step. Some recordings run their tools in a JVM that has started already.
+    pub(super) quickest_tool: Option<Span>,
+    /// The leader of the quorum in each recorded epoch.
+    quorum: BTreeMap<i64, NodeId>,
     used: usize,
 }
 
@@ -69,7 +75,10 @@ impl Hints {
     pub fn of(recording: &Recording) -> Self {
         let mut hints = Self {
             controllers: controllers(recording),
-            members: members::ranks(&recording.blocks),
+            members: members::ranks(recording),
+            checks: timeouts::Checks::of(&recording.blocks),
+            quickest_tool: quickest_tool(&recording.blocks),
+            quorum: quorum_leaders(recording),
             ..Self::default()
         };
         hints.read_brokers(recording);
@@ -139,6 +148,11 @@ impl Hints {
     /// Returns the same node as [`Self::next_controller`] without a change.
     pub fn next_to_control(&self, among: &[NodeId]) -> Option<NodeId> {
         self.controllers.iter().find(|node| among.contains(node)).copied()
+    }
+
+    /// Returns true if a candidate of the quorum leads in the recording only one epoch later, so that this election can have failed.
+    pub fn wins_next_election(&self, candidate: NodeId, epoch: i64) -> bool {
+        self.quorum.range(epoch..).next() == Some((&(epoch + 1), &candidate))
     }
 
     /// Returns the same broker as [`Self::first_to_unfence`] without a change.
@@ -243,9 +257,17 @@ impl Hints {
 
     /// Returns the place of the random id of a member in its group.
     pub fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
-        let rank = self.members.get(&(group.to_owned(), client.to_owned())).copied()?;
+        let ranks = self.members.get_mut(&(group.to_owned(), client.to_owned()))?;
         self.used += 1;
-        Some(rank)
+        match ranks.len() {
+            1 => ranks.front().copied(),
+            _ => ranks.pop_front(),
+        }
+    }
+
+    /// Returns the time at which the coordinator on a broker aborts a transaction that expires at `due`.
+    pub fn timeout_check(&self, broker: NodeId, due: Span, interval: Span) -> Option<Span> {
+        self.checks.next(broker, due, interval)
     }
 
     /// Returns the number of choices so far.
@@ -352,45 +374,55 @@ fn disturbed(block: &Block) -> Vec<NodeId> {
     processes.iter().filter_map(node).collect()
 }
 
+/// Returns the shortest time from a tool that asks the cluster to the next tool or client.
+fn quickest_tool(blocks: &[Block]) -> Option<Span> {
+    let gap = |pair: &[Block]| {
+        let asks = |tool: &ToolRun| tool.words.has("--bootstrap-server") && !tool.words.is_background;
+        let is_tool = matches!(&pair[0].content, Content::Command(tool) if asks(tool));
+        let is_step = matches!(pair[1].content, Content::Command(_) | Content::Client(_));
+        (is_tool && is_step && pair[1].at > pair[0].at).then(|| pair[1].at.saturating_sub(pair[0].at))
+    };
+    blocks.windows(2).filter_map(gap).min()
+}
+
+/// Returns the leaders of the quorum that tools and files show, by epoch.
+fn quorum_leaders(recording: &Recording) -> BTreeMap<i64, NodeId> {
+    let shown = |block: &Block| match &block.content {
+        Content::Command(command) if command.words.program == "kafka-metadata-quorum" => {
+            let number = |name: &str| {
+                let line = command.stdout.iter().find_map(|line| line.strip_prefix(name));
+                line.and_then(|value| value.trim().parse::<i64>().ok())
+            };
+            number("LeaderEpoch:").zip(number("LeaderId:"))
+        }
+        Content::Disk(Disk::QuorumState { fields, .. }) => {
+            let number = |name: &str| fields.get(name).and_then(serde_json::Value::as_i64);
+            number("leaderEpoch").zip(number("leaderId"))
+        }
+        _ => None,
+    };
+    let all = recording.blocks.iter().filter_map(shown);
+    all.filter_map(|(epoch, leader)| Some((epoch, Leader::of(leader).0?)))
+        .collect()
+}
+
 /// Returns all controllers in order: as brokers reported them, or by the epoch of the quorum.
 fn controllers(recording: &Recording) -> Vec<NodeId> {
     let mut seen: Vec<Leader> = Vec::new();
-    let mut quorum: BTreeMap<i64, NodeId> = BTreeMap::new();
     for block in &recording.blocks {
-        match &block.content {
-            Content::Observed(Observed::Controller { old, new, .. }) => {
-                seen.extend(seen.is_empty().then_some(*old));
-                // A broker that lags reports a change that is in the list already.
-                let from = seen.iter().rposition(|node| node == old).unwrap_or(0);
-                if !seen[from..].contains(new) {
-                    seen.push(*new);
-                }
+        if let Content::Observed(Observed::Controller { old, new, .. }) = &block.content {
+            seen.extend(seen.is_empty().then_some(*old));
+            // A broker that lags reports a change that is in the list already.
+            let from = seen.iter().rposition(|node| node == old).unwrap_or(0);
+            if !seen[from..].contains(new) {
+                seen.push(*new);
             }
-            Content::Command(command) if command.words.program == "kafka-metadata-quorum" => {
-                let number = |name: &str| {
-                    let line = command.stdout.iter().find_map(|line| line.strip_prefix(name));
-                    line.and_then(|value| value.trim().parse::<i64>().ok())
-                };
-                if let (Some(leader), Some(epoch)) = (number("LeaderId:"), number("LeaderEpoch:")) {
-                    quorum.extend(Leader::of(leader).0.map(|leader| (epoch, leader)));
-                }
-            }
-            Content::Disk(Disk::QuorumState { fields, .. }) => {
-                let number = |name: &str| fields.get(name).and_then(serde_json::Value::as_i64);
-                if let (Some(epoch), Some(leader)) = (number("leaderEpoch"), number("leaderId")) {
-                    quorum.extend(Leader::of(leader).0.map(|leader| (epoch, leader)));
-                }
-            }
-            _ => {}
         }
     }
-    if seen.is_empty() && recording.head.mode == Mode::Zk {
-        return first_controller(recording).into_iter().collect();
-    }
-    if seen.is_empty() {
-        quorum.into_values().collect()
-    } else {
-        seen.into_iter().filter_map(|leader| leader.0).collect()
+    match seen.is_empty() {
+        true if recording.head.mode == Mode::Zk => first_controller(recording).into_iter().collect(),
+        true => quorum_leaders(recording).into_values().collect(),
+        false => seen.into_iter().filter_map(|leader| leader.0).collect(),
     }
 }
 

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::cells::{Kind, Row, Thing};
-use super::plain::{MASK, plain};
+use super::plain::{masked, plain};
 use crate::recording::{Exit, ToolRun};
 use crate::tools::ToolOutput;
 
@@ -39,7 +39,7 @@ impl From<ToolOutput> for Output {
     }
 }
 
-/// Columns and fields that are random ids, times or metadata offsets. Only a missing value is a cell, so that it differs from any value.
+/// Columns and fields that are random ids, times or metadata offsets.
 const MASKED: [&str; 15] = [
     "TopicId",
     "ClusterId",
@@ -58,13 +58,12 @@ const MASKED: [&str; 15] = [
     "TransactionDurationMs",
 ];
 
-/// The ways in which tools print that a value is missing.
-const NO_VALUE: [&str; 6] = ["", "-", "-1", "None", "null", "AAAAAAAAAAAAAAAAAAAAAA"];
+/// The recorder keeps so many lines of standard error.
+const STDERR_LINES_MAX: usize = 12;
 
 /// Returns the value of a column as it is compared.
 fn compared(name: &str, value: &str) -> String {
-    let is_masked = MASKED.contains(&name) && !NO_VALUE.contains(&value);
-    if is_masked { MASK } else { value }.to_owned()
+    if MASKED.contains(&name) { masked(value) } else { value }.to_owned()
 }
 
 /// The table that a command prints, if any.
@@ -103,8 +102,12 @@ pub(crate) fn output_rows(line: usize, command: &ToolRun, output: &Output, about
     }
     let first = first + output.stdout.len();
     let tool = &command.words.program;
-    // Recordings leave out empty lines of standard error.
-    for (i, text) in output.stderr.iter().enumerate().filter(|(_, text)| !text.is_empty()) {
+    // Recordings leave out empty lines of standard error, and stack frames except for the line that counts further ones.
+    let lines = output.stderr.iter().enumerate().filter(|(_, text)| !text.is_empty());
+    for (i, text) in lines
+        .take(STDERR_LINES_MAX)
+        .filter(|(_, text)| !text.starts_with("\t... "))
+    {
         rows.push(Row::new(number(first + i), Kind::Tool, format!("{tool} stderr"), about).with("", plain(text)));
     }
     rows.push(Row::new(number(0), Kind::Tool, format!("{tool} exit"), about).with("", output.exit));
@@ -133,11 +136,7 @@ fn stdout_row(line: usize, command: &ToolRun, text: &str, table: &mut Table, abo
         Table::Transactions(columns) => tabbed_row(line, ("transactions of", text), columns, about),
         Table::Groups(columns) => group_row(line, text, columns, about),
     };
-    let mut row = row.or_else(|| object_row(line, command, text, about));
-    if let Some(row) = &mut row {
-        row.cells.retain(|(_, value)| value != MASK);
-    }
-    row.or_else(|| {
+    row.or_else(|| object_row(line, command, text, about)).or_else(|| {
         Some(Row::new(line, Kind::Tool, format!("{} stdout", command.words.program), about).with("", plain(text)))
     })
 }
@@ -316,7 +315,7 @@ mod tests {
         let rows = output_rows(3, command, &output, &[]);
         let cells = rows
             .iter()
-            .flat_map(|r| r.cells.iter().map(|(f, v)| format!("{} {} = {v}", r.line, r.what(f))));
+            .flat_map(|r| r.counted().map(|(f, v)| format!("{} {} = {v}", r.line, r.what(f))));
         assert_eq!(cells.collect::<Vec<_>>(), expected);
     }
 

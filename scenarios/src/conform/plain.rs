@@ -2,6 +2,8 @@
 
 /// Replaces a number that is not compared.
 pub(super) const MASK: &str = "#";
+/// The ways in which tools print that a value is missing.
+const NO_VALUE: [&str; 6] = ["", "-", "-1", "None", "null", "AAAAAAAAAAAAAAAAAAAAAA"];
 /// Words before a number that is an id, a metadata offset or a checksum.
 const NUMBERS: [&str; 5] = [
     "console-consumer-",
@@ -10,8 +12,15 @@ const NUMBERS: [&str; 5] = [
     "crc: ",
     "  Epoch: ",
 ];
-/// Words before a list of partitions in the order of a hash set.
-const LISTS: [&str; 1] = [" for partitions "];
+/// Words before a list in the order of a hash set.
+const LISTS: [&str; 6] = [
+    " for partitions ",
+    "one of these options: ",
+    "the following options: ",
+    "the following scenarios: [",
+    "Valid states are: ",
+    "Valid types are: ",
+];
 /// Words before the id of a directory, and what ends it.
 const DIRECTORIES: [(&str, char); 3] = [
     ("\"directoryId\": \"", '"'),
@@ -23,17 +32,30 @@ const MEMBERS: [(&str, &str); 2] = [("[{\"id\": ", "}"), ("[ReplicaKey(", ")")];
 /// Milliseconds since 1970 have this many digits.
 const TIME_DIGITS: usize = 13;
 
+/// Returns [`MASK`] for a random value. A missing value stays, so that it differs from any other.
+pub(super) fn masked(value: &str) -> &str {
+    if NO_VALUE.contains(&value) { value } else { MASK }
+}
+
 /// A line of a tool as it is compared.
 pub(crate) fn plain(line: &str) -> String {
     let mut text = masked_times(line.trim_end());
     for word in NUMBERS {
         text = masked_after(&text, word);
     }
+    // A client that retries until its timeout makes as many attempts as the machine allows.
+    if let Some((_, rest)) = text.split_once("tries=").filter(|(_, rest)| digits_at(rest) > 2) {
+        let tries = &rest[..digits_at(rest)];
+        text = text
+            .replace(&format!("={tries},"), "=#,")
+            .replace(&format!(" {tries} attempt"), " # attempt");
+    }
     for word in LISTS {
         if let Some((before, list)) = text.split_once(word) {
-            let mut items: Vec<&str> = list.split(", ").collect();
+            let end = if word.ends_with('[') { "]" } else { "" };
+            let mut items: Vec<&str> = list.strip_suffix(end).unwrap_or(list).split(", ").collect();
             items.sort_unstable();
-            text = format!("{before}{word}{}", items.join(", "));
+            text = format!("{before}{word}{}{end}", items.join(", "));
         }
     }
     let text = DIRECTORIES
@@ -80,7 +102,7 @@ fn masked_ids(line: &str, word: &str, end: char) -> String {
     let mut out = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let end = part.find(end).unwrap_or(part.len());
-        out = out + word + MASK + &part[end..];
+        out = out + word + masked(&part[..end]) + &part[end..];
     }
     out
 }
@@ -119,6 +141,7 @@ mod tests {
             "deadlineMs=1795256083256, tries=1) after 1 attempt(s)",
             "deadlineMs=#, tries=1) after 1 attempt(s)",
         );
+        check("tries=16914, after 16914 attempt(s)", "tries=#, after # attempt(s)");
         check(
             "request with correlation id 7 due to node 1",
             "request with correlation id # due to node 1",
@@ -135,6 +158,13 @@ mod tests {
             "[{\"id\": 1, \"directoryId\": null}]",
             "[{\"id\": 1, \"directoryId\": null}]",
         );
+    }
+
+    #[test]
+    fn a_missing_id_is_not_masked() {
+        check("ReplicaKey(id=3, directoryId=)", "ReplicaKey(id=3, directoryId=)");
+        let unassigned = "with directory id AAAAAAAAAAAAAAAAAAAAAA ";
+        check(unassigned, unassigned.trim_end());
     }
 
     #[test]

@@ -76,7 +76,7 @@ pub fn not_modelled(file: &str, recording: &Recording, only: &Kinds, why: &str) 
 pub fn cells(recording: &Recording) -> BTreeMap<Kind, usize> {
     let mut counts = BTreeMap::new();
     for row in all_rows(recording) {
-        *counts.entry(row.kind).or_default() += row.cells.len();
+        *counts.entry(row.kind).or_default() += row.counted().count();
     }
     counts
 }

@@ -4,12 +4,30 @@ use serde_json::Value;
 
 use super::cells::{Kind, Row, Thing};
 use super::output_rows::scalar;
-use super::plain::MASK;
+use super::plain::masked;
 use crate::recording::{Batch, EpochEntry, Fields, MetadataRecord, NodeId, Offset, RecordKey, TopicPartition};
-use crate::tools::DirectoryId;
 
 /// The value of a read without records.
 pub(crate) const EMPTY: &str = "(empty)";
+
+/// Fields of records and files whose values are random ids, times or metadata offsets.
+const MASKED: [&str; 5] = [
+    "brokerEpoch",
+    "timestamp",
+    "clusterId",
+    "appliedOffset",
+    "votedDirectoryId",
+];
+
+/// Adds a cell for each field.
+fn with_fields(row: Row, fields: &Fields) -> Row {
+    fields
+        .iter()
+        .fold(row, |row, (name, value)| match MASKED.contains(&name.as_str()) {
+            true => row.with(name, masked(&scalar(value))),
+            false => row.with(name, scalar(value)),
+        })
+}
 
 /// A topic and a node.
 fn replica(node: NodeId, partition: &TopicPartition) -> [Thing; 2] {
@@ -59,7 +77,7 @@ pub(crate) fn file_rows(line: usize, node: NodeId, partition: &TopicPartition, f
     files.iter().map(row).collect()
 }
 
-/// A metadata record: a cell for each field, without broker epochs, which are metadata offsets.
+/// A metadata record: a cell for each field.
 pub(crate) fn metadata_row(line: usize, record: &MetadataRecord) -> Row {
     let key = record.key();
     let about = match &key {
@@ -70,11 +88,10 @@ pub(crate) fn metadata_row(line: usize, record: &MetadataRecord) -> Row {
     };
     let mut row = Row::new(line, Kind::Metadata, key.to_string(), &about);
     row.variant.clone_from(&record.kind);
-    let fields = record.fields.iter().filter(|(name, _)| *name != "brokerEpoch");
-    fields.fold(row, |row, (name, value)| row.with(name.as_str(), scalar(value)))
+    with_fields(row, &record.fields)
 }
 
-/// A znode: its version and each field, or that it is absent. Timestamps are no cells.
+/// A znode: its version and each field, or that it is absent.
 pub(crate) fn znode_row(line: usize, path: &str, content: Option<&(u32, Value)>) -> Row {
     let about = path
         .strip_prefix("/brokers/topics/")
@@ -83,28 +100,15 @@ pub(crate) fn znode_row(line: usize, path: &str, content: Option<&(u32, Value)>)
     let row = Row::new(line, Kind::Znode, path, &about);
     match content {
         None => row.with("", "absent"),
-        Some((version, Value::Object(fields))) => {
-            let fields = fields.iter().filter(|(name, _)| *name != "timestamp");
-            fields.fold(row.with("version of the znode", version), |row, (name, value)| {
-                row.with(name, scalar(value))
-            })
-        }
+        Some((version, Value::Object(fields))) => with_fields(row.with("version of the znode", version), fields),
         Some((version, other)) => row.with("version of the znode", version).with("", scalar(other)),
     }
 }
 
-/// A quorum-state: a cell for each field but the cluster's id and the applied offset.
+/// A quorum-state: a cell for each field.
 pub(crate) fn quorum_row(line: usize, node: NodeId, fields: &Fields) -> Row {
     let row = Row::new(line, Kind::Quorum, format!("node {node}"), &[Thing::Node(node)]);
-    let fields = fields
-        .iter()
-        .filter(|(name, _)| !matches!(name.as_str(), "clusterId" | "appliedOffset"));
-    fields.fold(row, |row, (name, value)| {
-        let value = scalar(value);
-        // Ids of directories are random: what counts is whether there is one.
-        let directory = name == "votedDirectoryId" && value != DirectoryId::UNASSIGNED.to_string();
-        row.with(name.as_str(), if directory { MASK.to_owned() } else { value })
-    })
+    with_fields(row, fields)
 }
 
 /// Returns the assignment of a group member, with a cell for each partition.
@@ -116,7 +120,7 @@ pub(crate) fn assignment_rows(line: usize, member: &str, partitions: &[TopicPart
     partitions.iter().map(|partition| row(partition.to_string())).collect()
 }
 
-/// Records that a member has read: a cell for each partition.
+/// Records that a member has read: a cell for each run of offsets.
 pub(crate) fn read_rows(line: usize, member: &str, offsets: &[String]) -> Vec<Row> {
     let name = format!("{member} reads");
     let row = |text: &str| Row::new(line, Kind::Group, &name, &[Thing::Client(member.to_owned())]).with("", text);

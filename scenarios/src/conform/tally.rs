@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::align::{Pair, align};
 use super::cells::{Kind, Kinds, Row, Thing};
+use super::plain::MASK;
 use super::report::{Difference, NotUnderstood};
 
 /// Replaces a missing value in reports.
@@ -96,7 +97,11 @@ impl Tally {
     fn compare_row(&mut self, expected: &Row, got: Option<&Row>) {
         for (field, value) in &expected.cells {
             let found = got.map_or(Some(NOTHING), |row| row.value(field)).unwrap_or(NOTHING);
-            self.cell(expected, field, value, found);
+            // A missing row differs in its other cells.
+            let is_excused = got.is_none() && expected.counted().next().is_some();
+            if value != MASK || found != MASK && !is_excused {
+                self.cell(expected, field, value, found);
+            }
         }
         for (field, value) in got.iter().flat_map(|row| &row.cells) {
             if expected.value(field).is_none() {
@@ -146,7 +151,7 @@ impl Tally {
     pub(crate) fn refuse(&mut self, line: usize, why: impl Into<String>, rows: Vec<Row>, touched: &Touched) {
         let rows = self.counted(rows);
         let entry = self.not_understood.len();
-        let cells = rows.iter().map(|r| r.cells.len()).sum();
+        let cells = rows.iter().map(|r| r.counted().count()).sum();
         self.not_understood.push(NotUnderstood {
             line,
             why: why.into(),
@@ -155,7 +160,7 @@ impl Tally {
         });
         self.cells += cells;
         for row in &rows {
-            for (field, value) in &row.cells {
+            for (field, value) in row.counted() {
                 let (what, expected) = (row.what(field), value.clone());
                 self.differ.push(Difference {
                     line: row.line,
@@ -212,6 +217,20 @@ mod tests {
         assert_eq!(
             told(&tally),
             ["8 log t-0 b Some(\"(nothing)\")", "9 log t-0 (nothing) Some(\"b\")"]
+        );
+    }
+
+    #[test]
+    fn a_masked_cell_differs_from_a_missing_value_and_from_a_missing_field() {
+        let with_id = |line, id: &str| row(line, "t", "a").with("id", id);
+        let mut tally = Tally::new(Kinds::all());
+        tally.compare(vec![with_id(1, MASK)], vec![with_id(0, MASK)]);
+        tally.compare(vec![with_id(2, MASK)], vec![with_id(0, "-")]);
+        tally.compare(vec![with_id(3, MASK)], vec![row(0, "t", "a")]);
+        assert_eq!((tally.cells, tally.equal), (5, 3));
+        assert_eq!(
+            told(&tally),
+            ["2 log t-0 id # Some(\"-\")", "3 log t-0 id # Some(\"(nothing)\")"]
         );
     }
 

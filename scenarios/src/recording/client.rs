@@ -71,6 +71,9 @@ impl ClientRun {
             let idempotence = ("enable.idempotence".to_owned(), "default".to_owned());
             produce.properties.insert(0, idempotence);
         }
+        if let [Command::Client(ClientCommand::Transact(_, _, properties))] = &mut self.commands[..] {
+            properties.retain(|(name, _)| name != "max.block.ms");
+        }
     }
 
     /// Returns the first command, if it belongs to a producer or a consumer.

@@ -9,24 +9,23 @@ use crate::conform::cells::Row;
 use crate::conform::state_rows::{assignment_rows, call_row, read_rows};
 use crate::recording::{Block, Content, Observed, TopicPartition};
 
-/// Returns the name and the settings of a consumer that joins a group. `None` if one of its properties has no effect here.
+/// Returns the name and the settings of a consumer that joins a group. `None` if one of its properties has a wrong value.
 pub(crate) fn joining(action: &ClientCommand) -> Option<(&str, ConsumerSettings)> {
     let ClientCommand::Join { name, properties, .. } = action else {
         return None;
     };
     let mut settings = ConsumerSettings::new(name, "", "");
-    settings.set_all(properties).ok().filter(Vec::is_empty)?;
+    settings.set_all(properties).ok()?;
     Some((name, settings))
 }
 
-/// Formats ascending offsets as recordings do: `0-2,5`.
-fn ranges(offsets: &[i64]) -> String {
+/// Formats ascending offsets as recordings do: `t-0:0-2`, `t-0:5`.
+fn ranges((partition, offsets): (&TopicPartition, &Vec<i64>)) -> Vec<String> {
     let range = |run: &[i64]| match run {
-        [first, .., last] => format!("{first}-{last}"),
-        _ => run[0].to_string(),
+        [first, .., last] => format!("{partition}:{first}-{last}"),
+        _ => format!("{partition}:{}", run[0]),
     };
-    let runs: Vec<String> = offsets.chunk_by(|one, next| one + 1 == *next).map(range).collect();
-    runs.join(",")
+    offsets.chunk_by(|one, next| one + 1 == *next).map(range).collect()
 }
 
 impl Run<'_, '_, '_> {
@@ -53,10 +52,12 @@ impl Run<'_, '_, '_> {
         for record in self.cluster.received_by(member) {
             offsets.entry(record.partition).or_default().push(record.offset);
         }
-        let texts = offsets
-            .iter()
-            .map(|(partition, offsets)| format!("{partition}:{}", ranges(offsets)));
-        read_rows(0, member, &texts.collect::<Vec<_>>())
+        // A member may have read a record twice.
+        for own in offsets.values_mut() {
+            own.sort_unstable();
+            own.dedup();
+        }
+        read_rows(0, member, &offsets.iter().flat_map(ranges).collect::<Vec<_>>())
     }
 
     /// Compares the calls of each member in their order. A recording has only errors, or also the calls of rebalance listeners.
@@ -69,11 +70,16 @@ impl Run<'_, '_, '_> {
                 expected.push(call_row(*line, member, call));
             }
         }
+        let is_joined = |member: &String| {
+            let mut blocks = self.recording.blocks.iter();
+            blocks.any(|block| matches!(&block.content, Content::Client(run) if run.name == *member))
+        };
+        // The consumers of tools have no listener.
         let calls = self
             .cluster
             .callbacks()
             .iter()
-            .filter(|(_, call)| has_listeners || is_error(call));
+            .filter(|(member, call)| is_joined(member) && (has_listeners || is_error(call)));
         let got = calls.map(|(member, call)| call_row(0, member, call)).collect();
         self.tally.compare(expected, got);
     }

@@ -11,6 +11,7 @@ use crate::conform::request;
 use crate::recording::{Content, Head, Mode, NodeId, Recording};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{Control, Scenario};
+use crate::scenario::settings::{Support, node_setting};
 use crate::tools::configs::MESSAGE_FORMAT;
 
 /// The settings that the recorder gives each broker, unless the head of a recording has other values.
@@ -18,6 +19,16 @@ const OF_RECORDER: [(&str, &str); 3] = [
     ("offsets.topic.num.partitions", "3"),
     ("transaction.state.log.num.partitions", "3"),
     ("transaction.state.log.min.isr", "1"),
+];
+
+/// The beginnings of settings that only limit other settings, or that change no cell.
+const WITHOUT_CELLS: [&str; 6] = [
+    "offsets.topic.",
+    "transaction.state.log.",
+    "group.consumer.min.",
+    "group.consumer.max.",
+    "producer.id.expiration.check.",
+    "file.delete.delay.ms",
 ];
 
 fn preset(head: &Head) -> Result<Preset, NotModelled> {
@@ -59,44 +70,29 @@ fn control(head: &Head) -> Control {
     }
 }
 
-/// Returns the settings of the recorded brokers that determine their times.
+/// Returns the settings of the recorded brokers.
 fn settings(head: &Head) -> Result<BTreeMap<String, ConfigValue>, NotModelled> {
     let mut settings = BTreeMap::new();
     let mut set = |name: &str, value: &str| drop(settings.insert(name.to_owned(), ConfigValue::of_text(value)));
     OF_RECORDER.iter().for_each(|(name, value)| set(name, value));
+    for name in [
+        "offsets.topic.replication.factor",
+        "transaction.state.log.replication.factor",
+    ] {
+        set(name, &head.brokers.len().min(3).to_string());
+    }
     // KIP-537 raised both timeouts with 2.5, and 2.4 has no preset of its own.
     if head.version.line() < (2, 5) {
         set("replica.lag.time.max.ms", "10000");
         set("zookeeper.session.timeout.ms", "6000");
     }
     for (name, value) in &head.settings {
+        let support = node_setting(name).map(|setting| setting.support);
         match name.as_str() {
-            "broker.session.timeout.ms"
-            | "broker.heartbeat.interval.ms"
-            | "zookeeper.session.timeout.ms"
-            | "controlled.shutdown.retry.backoff.ms"
-            | "replica.lag.time.max.ms"
-            | "replica.fetch.wait.max.ms"
-            | "offsets.topic.num.partitions"
-            | "offsets.topic.replication.factor"
-            | "transaction.state.log.num.partitions"
-            | "transaction.state.log.replication.factor"
-            | "transaction.state.log.min.isr"
-                if value.parse::<u64>().is_ok() =>
-            {
-                set(name, value);
-            }
-            "auto.leader.rebalance.enable" => set(name, value),
-            // No cell depends on the size of a fetch.
-            "replica.fetch.max.bytes" | INTER_BROKER_PROTOCOL | MESSAGE_FORMAT => {}
-            // The model neither compacts logs nor deletes records.
-            "log.cleaner.backoff.ms" | "log.retention.check.interval.ms" => {}
-            "log.initial.task.delay.ms" | "file.delete.delay.ms" => {}
-            // The coordinators read their settings from the files of the brokers.
-            "group.initial.rebalance.delay.ms"
-            | "offsets.retention.minutes"
-            | "offsets.retention.check.interval.ms" => {}
-            name if name.starts_with("offsets.topic.") || name.starts_with("transaction.state.log.") => {}
+            // The release of the rules has the first two. No cell depends on the size of a fetch.
+            INTER_BROKER_PROTOCOL | MESSAGE_FORMAT | "replica.fetch.max.bytes" => {}
+            _ if support == Some(Support::Modelled) => set(name, value),
+            _ if WITHOUT_CELLS.iter().any(|start| name.starts_with(start)) => {}
             _ => {
                 return Err(NotModelled(format!(
                     "the broker setting {name}={value} is not modelled"

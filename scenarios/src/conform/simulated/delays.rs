@@ -99,6 +99,7 @@ impl Delays {
         let waits = match action {
             Action::Fire(Node::Controller | Node::Voter(_), Timer::Session(id)) => self.expires_later(at, *id),
             Action::Fire(Node::Voter(id), Timer::Election(_) | Timer::FetchTimeout) => self.stands_later(at, *id),
+            Action::Deliver(Slot::Queue(Node::Voter(id), Node::Voter(_), _)) => self.loses_election(at, *id),
             Action::Deliver(lane @ Slot::Queue(Node::Broker(id), Node::Controller | Node::Voter(_), Lane::Control)) => {
                 self.is_unfenced_later(at, *id, *lane)
             }
@@ -180,6 +181,20 @@ impl Delays {
     pub(super) fn leads(&mut self, id: NodeId) {
         self.hints.next_controller(&[id]);
         self.waiting.clear();
+    }
+
+    /// Returns true if a controller is a candidate in an epoch that the recording skips. Its requests wait for its next attempt.
+    fn loses_election(&self, at: &Moment<'_, '_>, id: ControllerId) -> bool {
+        let Value::RaftManager(manager) = at
+            .world()
+            .get(Slot::RaftManager(at.blueprint.config().roster().controller(id)))
+        else {
+            return false;
+        };
+        matches!(manager.member.role, RaftRole::Candidate { .. })
+            && self
+                .hints
+                .wins_next_election(NodeId(id.0), manager.member.epoch().0.into())
     }
 
     /// Returns true if another controller is elected in the recording.

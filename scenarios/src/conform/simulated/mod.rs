@@ -180,6 +180,18 @@ impl<'b> Guide<'b> for RecordingGuide {
         self.delays.hints.member_rank(group, client)
     }
 
+    fn tool_start(&self) -> Option<Span> {
+        self.delays.hints.quickest_tool
+    }
+
+    fn timeout_check(&self, broker: BrokerId, due: Instant, interval: Span) -> Option<Instant> {
+        let check = self
+            .delays
+            .hints
+            .timeout_check(broker, due.saturating_since(Instant::ZERO), interval);
+        check.map(|check| Instant::ZERO + check)
+    }
+
     fn finds_no_controller(&mut self, line: usize) -> bool {
         self.delays.hints.tool_outcome(line) == Some(super::ToolOutcome::NoController)
     }

@@ -20,6 +20,9 @@ use crate::cluster::execute::NotModelled;
 use crate::cluster::state::{image, life, tree};
 use crate::recording::NodeId;
 
+/// The `timestamp` of each znode. The tree of the model has no times.
+const CREATED: &str = "1600000000000";
+
 /// Returns the brokers that can become the controller: those with a session that run.
 pub(super) fn candidates(world: &World<'_>, blueprint: &Blueprint) -> Vec<NodeId> {
     let Some(tree) = tree(world) else { return Vec::new() };
@@ -44,9 +47,9 @@ pub(super) fn znode(world: &World<'_>, blueprint: &Blueprint, path: &str) -> Res
     let old = blueprint.head.version.line() < (3, 4);
     Ok(match tree.get(parsed(blueprint, path).ok_or_else(none)?) {
         None => None,
-        Some(Znode::Controller(id)) if old => Some((0, json!({"version": 1, "brokerid": id.0, "timestamp": ""}))),
+        Some(Znode::Controller(id)) if old => Some((0, json!({"version": 1, "brokerid": id.0, "timestamp": CREATED}))),
         Some(Znode::Controller(id)) => {
-            let fields = json!({"version": 2, "brokerid": id.0, "timestamp": "", "kraftControllerEpoch": -1});
+            let fields = json!({"version": 2, "brokerid": id.0, "timestamp": CREATED, "kraftControllerEpoch": -1});
             Some((0, fields))
         }
         Some(Znode::ControllerEpoch(epoch)) => {
@@ -93,7 +96,7 @@ fn registration(blueprint: &Blueprint, id: NodeId) -> Json {
         "port": port.parse::<u32>().unwrap_or(0),
         "host": host,
         "version": 5,
-        "timestamp": "",
+        "timestamp": CREATED,
     })
 }
 
