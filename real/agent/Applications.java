@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -63,7 +64,8 @@ final class Applications {
 
     /** Returns the error code behind an exception, or else its class. */
     private static String name(Throwable thrown) {
-        Throwable cause = thrown instanceof ExecutionException ? thrown.getCause() : thrown;
+        Throwable cause = thrown;
+        while ((cause instanceof ExecutionException || cause.getClass() == KafkaException.class) && cause.getCause() != null) cause = cause.getCause();
         return cause instanceof ApiException ? Errors.forException(cause).name() : cause.getClass().getSimpleName();
     }
 
