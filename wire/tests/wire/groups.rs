@@ -243,6 +243,8 @@ fn a_pattern_subscribes_to_the_topics_that_match_now_and_later() {
     cluster
         .run("kafka-topics --create --topic ordinals\nkafka-topics --create --topic words")
         .unwrap();
+    // The coordinator computes one target in a second at most (KIP-1263).
+    cluster.run(".advance 1s").unwrap();
     let beat = ConsumerGroupHeartbeatRequest::default()
         .with_group_id(text("modern"))
         .with_member_id(text("m"))
