@@ -1,6 +1,10 @@
 //! A partition with two replicas whose old records are compacted or deleted, while a reader follows them.
+//!
+//! [`LogFiles`] decides which records go.
 
 use std::fmt::{self, Display, Formatter};
+
+use models::replication::segments::{Bounds, LogFiles, LogSettings, Segment, StoredBatch, StoredRecord};
 
 use super::Guard;
 use crate::system::{Findings, Steps, System};
@@ -160,6 +164,40 @@ impl State {
         }
         newest
     }
+
+    /// Returns a batch for each record of a replica, with its offset as its time. Readers are faster than `delete.retention.ms`.
+    fn batches(&self, own: Replica) -> impl Iterator<Item = StoredBatch> {
+        (0..own.end).filter(move |at| own.has(*at)).map(move |at| {
+            let (Written { key, is_tombstone }, offset) = (self.written[usize::from(at)], at.into());
+            let (key, value) = (Some(key.to_string()), (!is_tombstone).then(String::new));
+            let is_read = self.position == 0 || self.position > at;
+            StoredBatch {
+                horizon: (own.seen & 1 << at != 0).then_some(if is_read { 0 } else { i64::MAX }),
+                records: vec![StoredRecord { offset, key, value }],
+                ..batch(offset, offset)
+            }
+        })
+    }
+}
+
+/// Returns the settings of a log that begins a segment for each batch, and compacts any new record.
+pub(super) fn one_batch_segments(retention_ms: i64) -> LogSettings {
+    LogSettings {
+        segment_bytes: 0,
+        dirty_ratio: 0,
+        retention_ms: Some(retention_ms),
+        ..LogSettings::default()
+    }
+}
+
+/// Returns a batch with one offset.
+pub(super) fn batch(offset: i64, time: i64) -> StoredBatch {
+    StoredBatch {
+        base: offset,
+        last: offset,
+        time,
+        ..StoredBatch::default()
+    }
 }
 
 impl Cleaner {
@@ -231,57 +269,43 @@ impl Cleaner {
         }
     }
 
-    /// Adds the deletion of the oldest record of a replica.
-    fn add_retention(&self, state: &State, replica: u8, steps: &mut Steps<Self>) {
+    /// Adds the compaction of a replica, or the deletion of its oldest record.
+    fn add_cleaning(&self, state: &State, replica: u8, steps: &mut Steps<Self>) {
         let own = state.replicas[usize::from(replica)];
-        let limit = match self.high_watermark {
-            Guard::On => own.end.min(state.high_watermark),
-            Guard::Off => own.end,
+        let high_watermark: i64 = match self.high_watermark {
+            Guard::On => own.end.min(state.high_watermark).into(),
+            Guard::Off => own.end.into(),
         };
-        if own.start < limit {
-            let mut next = state.clone();
-            let own = &mut next.replicas[usize::from(replica)];
-            own.kept &= !(1 << own.start);
-            own.start += 1;
-            steps.add(Action::Clean(replica), next).reached(RECORD_REMOVED);
+        if high_watermark <= own.start.max(own.cleaned).into() {
+            return;
         }
-    }
-
-    /// Adds the compaction of a replica. Its last record is in the active segment, which stays as it is.
-    fn add_compaction(&self, state: &State, replica: u8, steps: &mut Steps<Self>) {
-        let own = state.replicas[usize::from(replica)];
-        let closed = own.end.saturating_sub(1);
-        let end = match self.high_watermark {
-            Guard::On => closed.min(state.high_watermark),
-            Guard::Off => closed,
+        let (start, mut settings) = (own.start.into(), one_batch_segments(0));
+        settings.delays_tombstones = self.horizon == Guard::On;
+        let mut files = LogFiles::new(start, &settings);
+        state.batches(own).for_each(|batch| files.append(batch, &settings));
+        let has_worked = match self.policy {
+            Policy::Compact => files.compact(0, high_watermark, &settings) && files.cleaned() > own.cleaned.into(),
+            Policy::Delete => files
+                .retain(start + 1, Bounds { high_watermark, start }, &settings)
+                .is_some(),
         };
-        if end <= own.cleaned {
+        if !has_worked {
             return;
         }
         let mut next = state.clone();
-        let newest = state.newest(end);
-        let compacted = &mut next.replicas[usize::from(replica)];
-        let mut removes_tombstone = false;
-        for offset in (0..end).filter(|offset| own.has(*offset)) {
-            let record = state.written[usize::from(offset)];
-            let is_newest = newest[usize::from(record.key)] == Some(offset);
-            // Readers are faster than `delete.retention.ms`.
-            let is_read = state.position == 0 || state.position > offset;
-            let is_due = self.horizon == Guard::Off || own.seen & 1 << offset != 0 && is_read;
-            if !is_newest || record.is_tombstone && is_due {
-                compacted.kept &= !(1 << offset);
-                removes_tombstone |= is_newest;
-            } else if record.is_tombstone {
-                compacted.seen |= 1 << offset;
-            }
+        let left = &mut next.replicas[usize::from(replica)];
+        (left.start, left.cleaned) = (files.segments()[0].base() as u8, files.cleaned() as u8);
+        (left.kept, left.seen) = (0, 0);
+        for batch in files.segments().iter().flat_map(Segment::batches) {
+            left.kept |= 1 << batch.base;
+            left.seen |= u16::from(batch.horizon.is_some()) << batch.base;
         }
-        compacted.cleaned = end;
-        let removes = compacted.kept != own.kept;
-        let found = steps.add(Action::Clean(replica), next);
-        if removes {
+        let (left, found) = (*left, steps.add(Action::Clean(replica), next));
+        if left.kept != own.kept {
             found.reached(RECORD_REMOVED);
         }
-        if removes_tombstone {
+        let mut newest = state.newest(left.cleaned).into_iter().flatten();
+        if newest.any(|offset| own.has(offset) && !left.has(offset)) {
             found.reached(TOMBSTONE_REMOVED);
         }
     }
@@ -333,10 +357,7 @@ impl System for Cleaner {
         self.add_writes(state, steps);
         self.add_replication(state, steps);
         for replica in [0, 1] {
-            match self.policy {
-                Policy::Compact => self.add_compaction(state, replica, steps),
-                Policy::Delete => self.add_retention(state, replica, steps),
-            }
+            self.add_cleaning(state, replica, steps);
         }
         self.add_read(state, steps);
     }

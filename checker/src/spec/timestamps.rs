@@ -2,7 +2,10 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use models::replication::segments::{Bounds, LogFiles};
+
 use super::Guard;
+use super::cleaner::{batch, one_batch_segments};
 use crate::system::{Steps, System};
 
 /// Retention deletes no record before its time.
@@ -85,6 +88,19 @@ impl Timestamps {
     }
 }
 
+/// Returns the number of records that retention deletes at this time.
+fn deleted(log: &[Written], now: i8) -> usize {
+    let settings = one_batch_segments(RETENTION.into());
+    let mut files = LogFiles::new(0, &settings);
+    for (offset, record) in (0..).zip(log) {
+        files.append(batch(offset, record.timestamp.into()), &settings);
+    }
+    let (high_watermark, start) = (files.end(), 0);
+    files
+        .retain(now.into(), Bounds { high_watermark, start }, &settings)
+        .unwrap_or(0) as usize
+}
+
 impl System for Timestamps {
     type State = State;
     type Action = Action;
@@ -119,8 +135,7 @@ impl System for Timestamps {
         let mut next = state.clone();
         next.now += 1;
         let is_old = |since: i8| next.now - since > RETENTION;
-        // Retention stops at the first segment that it keeps.
-        let deleted = state.log.iter().take_while(|record| is_old(record.timestamp)).count();
+        let deleted = deleted(&state.log, next.now);
         let deletes_young = state.log[..deleted].iter().any(|record| !is_old(record.at));
         let keeps_old = state.log[deleted..].iter().any(|record| is_old(record.at));
         next.log.drain(..deleted);

@@ -20,7 +20,7 @@ pub struct StoredRecord {
 }
 
 /// A batch of a log.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoredBatch {
     /// The offset of its first record when it was written.
     pub base: i64,

@@ -89,7 +89,10 @@ impl LogFiles {
             end,
             now,
             tombstones_ms: settings.tombstones_ms,
-            expired_below: (!settings.has_horizons).then(|| self.expired_below(dirty, settings)),
+            expired_below: match settings.delays_tombstones {
+                true => (!settings.has_horizons).then(|| self.expired_below(dirty, settings)),
+                false => Some(end),
+            },
         };
         let count = self.segments.partition_point(|segment| segment.base < end);
         let old: Vec<Segment> = self.segments.drain(..count).collect();

@@ -34,6 +34,8 @@ pub struct LogSettings {
     pub tombstones_ms: i64,
     /// Whether a batch stores the time at which its tombstones go (KIP-534). Otherwise the ages of the segments decide.
     pub has_horizons: bool,
+    /// Whether a tombstone outlasts its first compaction (KAFKA-4529).
+    pub delays_tombstones: bool,
     /// `file.delete.delay.ms`
     pub delete_delay: i64,
     /// `max.message.bytes`
@@ -57,6 +59,7 @@ impl Default for LogSettings {
             compaction_lag_max: i64::MAX,
             tombstones_ms: 86_400_000,
             has_horizons: true,
+            delays_tombstones: true,
             delete_delay: 60_000,
             message_bytes: 1_048_588,
         }
@@ -97,9 +100,9 @@ impl LogSettings {
             compaction_lag_min: number("min.compaction.lag.ms").unwrap_or(default.compaction_lag_min),
             compaction_lag_max: number("max.compaction.lag.ms").unwrap_or(default.compaction_lag_max),
             tombstones_ms: number("delete.retention.ms").unwrap_or(default.tombstones_ms),
-            has_horizons: default.has_horizons,
             delete_delay: number("file.delete.delay.ms").unwrap_or(default.delete_delay),
             message_bytes: bytes("max.message.bytes", default.message_bytes),
+            ..default
         }
     }
 }
