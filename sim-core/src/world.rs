@@ -256,6 +256,11 @@ impl<'m, M: Model> World<'m, M> {
         self.values = values;
     }
 
+    /// Replaces the value of the slot with this index.
+    pub fn set(&mut self, place: usize, value: M::Value) {
+        self.values[place] = value;
+    }
+
     /// Consumes the world, and returns the values of all slots.
     pub fn into_values(self) -> Vec<M::Value> {
         self.values

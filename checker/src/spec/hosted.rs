@@ -2,7 +2,9 @@
 //!
 //! A model selects the actions that are its steps. All other messages and timers follow at once.
 
-use std::fmt::{self, Display, Formatter};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::fmt::{self, Debug, Display, Formatter};
 use std::sync::Arc;
 
 use models::config::coordination::{Coordinated, NumberingConfig, Workload};
@@ -19,7 +21,7 @@ use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use models::terms::{Lane, Timer};
 use models::{Kafka, World};
 use sim_core::chooser::Odometer;
-use sim_core::{Action, Enabled, Property, Scratch, register};
+use sim_core::{Action, Enabled, Offer, Property, Scratch, Shared, register};
 
 use super::Guard;
 use crate::properties::shared;
@@ -37,9 +39,12 @@ pub(super) const PRODUCER: Node = Node::Client(ClientId(0));
 pub struct State {
     /// The number of its configuration.
     plan: u8,
-    values: Vec<Arc<Value>>,
+    changed: Changed,
     left: Vec<u8>,
 }
+
+/// The values that differ from those at the start, by the index of their slot.
+type Changed = BTreeMap<usize, Arc<Value>>;
 
 /// An action of the cluster, with its description.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,7 +64,7 @@ impl Display for Step {
 pub(super) struct Disturbance(pub(super) Action<Kafka>, pub(super) String, pub(super) Option<usize>);
 
 /// A model that runs on a small cluster.
-pub(super) trait Hosted {
+pub(super) trait Hosted: Debug {
     /// Number of configurations. A search starts in each of them.
     const PLANS: u8 = 1;
 
@@ -199,11 +204,7 @@ pub(super) use system;
 pub(super) fn initial<H: Hosted>(model: &H) -> Vec<State> {
     let state = |plan| State {
         plan,
-        values: settled(&model.config(plan))
-            .into_values()
-            .into_iter()
-            .map(Arc::new)
-            .collect(),
+        changed: Changed::new(),
         left: model.budget(),
     };
     (0..H::PLANS).map(state).collect()
@@ -214,56 +215,138 @@ pub(super) fn successors<H: Hosted, S: System<State = State, Action = Step>>(
     state: &State,
     steps: &mut Steps<S>,
 ) {
-    let config = model.config(state.plan);
-    let mut world = World::new(&config);
-    world.set_values(state.values.iter().map(|value| Value::clone(value)).collect());
-    let mut add = |action: Action<Kafka>, text: String, left: Vec<u8>| {
-        let Some(offer) = world.find(&action) else { return };
-        let mut odometer = Odometer::default();
-        loop {
-            let (mut next, mut scratch) = (world.clone(), Scratch::default());
-            next.apply(&offer, &mut odometer, &mut scratch);
-            let choices = scratch.choices.iter().map(|choice| choice.taken).collect();
-            continue_at_once(model, &mut next, &left);
-            let share = |(new, old): (&Value, &Arc<Value>)| match **old == *new {
-                true => Arc::clone(old),
-                false => Arc::new(new.clone()),
-            };
-            let mut values: Vec<_> = next.values().iter().zip(&state.values).map(share).collect();
-            if let Some(at) = unread_log(&world) {
-                values[at] = Arc::clone(&state.values[at]);
-            }
-            let after = State {
-                plan: state.plan,
-                values,
-                left: left.clone(),
-            };
-            if after != *state {
-                let step = Step {
-                    action: action.clone(),
-                    choices,
-                    text: text.clone(),
-                };
-                model.judge_step(&world, &action, &next, steps.add(step, after));
-            }
-            if !odometer.advance() {
-                return;
-            }
-        }
-    };
-    for action in free(&world, &Enabled::new(&world)) {
-        if let Some(text) = model.describe(&world, &action, &state.left) {
-            add(action, text, state.left.clone());
-        }
+    thread_local! {
+        /// A system has only its bounds, so each thread keeps the worlds of each model and plan.
+        static WORLDS: RefCell<BTreeMap<(String, u8), Box<Worlds>>> = RefCell::default();
     }
-    for Disturbance(action, text, kind) in model.disturbances(&world) {
+    let key = (format!("{model:?}"), state.plan);
+    let kept = WORLDS.with_borrow_mut(|all| all.remove(&key));
+    let mut worlds = kept.unwrap_or_else(|| Box::new(Worlds::new(model.config(state.plan))));
+    worlds.load(&state.changed);
+    let described = |action: &Action<Kafka>| {
+        Some(Disturbance(
+            action.clone(),
+            model.describe(&worlds.before, action, &state.left)?,
+            None,
+        ))
+    };
+    let ordinary: Vec<Disturbance> = free(&worlds.enabled).filter_map(described).collect();
+    for Disturbance(action, text, kind) in ordinary.into_iter().chain(model.disturbances(&worlds.before)) {
         let mut left = state.left.clone();
         match kind.map(|kind| &mut left[kind]) {
             Some(0) => continue,
             Some(number) => *number -= 1,
             None => {}
         }
-        add(action, text, left);
+        let Some(offer) = worlds.before.find(&action) else {
+            continue;
+        };
+        let mut odometer = Odometer::default();
+        loop {
+            let (choices, places) = worlds.perform(model, &offer, &mut odometer, &left);
+            let (plan, changed, left) = (state.plan, worlds.changed(&places), left.clone());
+            let after = State { plan, changed, left };
+            if after != *state {
+                let (own, text) = (action.clone(), text.clone());
+                let found = steps.add(
+                    Step {
+                        action: own,
+                        choices,
+                        text,
+                    },
+                    after,
+                );
+                model.judge_step(&worlds.before, &action, &worlds.after, found);
+            }
+            worlds.restore(&places);
+            if !odometer.advance() {
+                break;
+            }
+        }
+    }
+    WORLDS.with_borrow_mut(|all| all.insert(key, worlds));
+}
+
+/// The cluster before and after a step. Only the slots that differ are copied for the next step or state.
+struct Worlds {
+    start: Vec<Value>,
+    loaded: Changed,
+    before: World<'static>,
+    after: World<'static>,
+    /// The actions of `after`.
+    enabled: Enabled<Kafka>,
+    scratch: Scratch<Kafka>,
+}
+
+impl Worlds {
+    fn new(config: Config) -> Self {
+        let start = settled(&config).into_values();
+        let mut before = World::sharing(Shared::Counted(Arc::new(config)));
+        before.set_values(start.clone());
+        Self {
+            start,
+            loaded: Changed::new(),
+            after: before.clone(),
+            enabled: Enabled::new(&before),
+            before,
+            scratch: Scratch::default(),
+        }
+    }
+
+    fn load(&mut self, changed: &Changed) {
+        let differs = |at: &usize| self.loaded.get(at) != changed.get(at);
+        let new = changed.keys().filter(|at| !self.loaded.contains_key(at));
+        let places: Vec<usize> = self.loaded.keys().chain(new).copied().filter(differs).collect();
+        for at in &places {
+            self.before
+                .set(*at, changed.get(at).map_or(&self.start[*at], |value| value).clone());
+        }
+        self.loaded.clone_from(changed);
+        self.restore(&places);
+    }
+
+    fn restore(&mut self, places: &[usize]) {
+        for at in places {
+            self.after.set(*at, self.before.values()[*at].clone());
+        }
+        self.enabled.update(&self.after, places);
+    }
+
+    /// Performs a step, and then the actions that are no steps of the model. Returns its choices, and the slots that have changed.
+    fn perform(
+        &mut self,
+        model: &impl Hosted,
+        offer: &Offer<Kafka>,
+        odometer: &mut Odometer,
+        left: &[u8],
+    ) -> (Vec<u32>, Vec<usize>) {
+        self.after.apply(offer, odometer, &mut self.scratch);
+        let choices = self.scratch.choices.iter().map(|choice| choice.taken).collect();
+        let mut places = Vec::new();
+        loop {
+            self.enabled.update(&self.after, &self.scratch.touched);
+            places.extend_from_slice(&self.scratch.touched);
+            let Some(next) = at_once(model, &self.after, &self.enabled, left) else {
+                break;
+            };
+            self.after.apply_default(&next, &mut self.scratch);
+        }
+        places.sort_unstable();
+        places.dedup();
+        places.retain(|at| self.after.values()[*at] != self.before.values()[*at]);
+        (choices, places)
+    }
+
+    /// Returns the values after a step that has changed these slots.
+    fn changed(&self, places: &[usize]) -> Changed {
+        let (mut changed, unread) = (self.loaded.clone(), unread_log(&self.after));
+        for at in places.iter().copied().filter(|at| Some(*at) != unread) {
+            match &self.after.values()[at] {
+                value if *value == self.start[at] => changed.remove(&at),
+                value => changed.insert(at, Arc::new(value.clone())),
+            };
+        }
+        changed
     }
 }
 
@@ -279,30 +362,20 @@ fn unread_log(world: &World<'_>) -> Option<usize> {
     }
 }
 
-/// Delivers the messages and fires the timers that are no steps of the model.
-fn continue_at_once(model: &impl Hosted, world: &mut World<'_>, left: &[u8]) {
-    let (mut enabled, mut scratch) = (Enabled::new(world), Scratch::default());
-    loop {
-        let mut actions = free(world, &enabled);
-        actions.retain(|action| match action {
-            // A producer looks for a leader again when its topic exists.
-            Action::Fire(_, Timer::Lookup(_)) => ledger(world).promises(DATA).decided.is_some(),
-            Action::Deliver(_) | Action::Fire(..) => model.describe(world, action, left).is_none(),
-            Action::DeliverOverdue(_) | Action::Command(..) | Action::Environment(_) => false,
-        });
-        let delivery = actions.iter().find(|action| matches!(action, Action::Deliver(_)));
-        let Some(offer) = delivery.or(actions.first()).and_then(|action| world.find(action)) else {
-            return;
-        };
-        world.apply_default(&offer, &mut scratch);
-        enabled.update(world, &scratch.touched);
-    }
+/// Returns the next delivery, or else the next timer, that is no step of the model.
+fn at_once(model: &impl Hosted, world: &World<'_>, enabled: &Enabled<Kafka>, left: &[u8]) -> Option<Offer<Kafka>> {
+    let follows = |action: &&Action<Kafka>| match action {
+        // A producer looks for a leader again when its topic exists.
+        Action::Fire(_, Timer::Lookup(_)) => ledger(world).promises(DATA).decided.is_some(),
+        _ => model.describe(world, action, left).is_none(),
+    };
+    let deliveries = free(enabled).filter(|action| matches!(action, Action::Deliver(_)));
+    let timers = free(enabled).filter(|action| matches!(action, Action::Fire(..)));
+    world.find(deliveries.chain(timers).find(follows)?)
 }
 
 /// Returns the actions that need no fault.
-fn free(world: &World<'_>, enabled: &Enabled<Kafka>) -> Vec<Action<Kafka>> {
-    let mut candidates = Vec::new();
-    enabled.affordable(world, &mut candidates);
-    let free = candidates.into_iter().filter(|candidate| candidate.spends.is_none());
-    free.map(|candidate| candidate.action.clone()).collect()
+fn free(enabled: &Enabled<Kafka>) -> impl Iterator<Item = &Action<Kafka>> {
+    let free = enabled.candidates().filter(|candidate| candidate.spends.is_none());
+    free.map(|candidate| &candidate.action)
 }

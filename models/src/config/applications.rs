@@ -32,7 +32,8 @@ impl Config {
     /// If the configuration has no such partition.
     pub fn partition_named(&self, name: &TopicPartition) -> Partition {
         let mut all = self.all_partitions();
-        let found = all.find(|partition| self.topic_partition(*partition) == *name);
+        let found =
+            all.find(|own| self.placed(*own).number as i32 == name.partition && self.topic_of(*own).name == name.topic);
         found.expect("clients name only partitions of the configuration")
     }
 
