@@ -58,10 +58,6 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
                 let reason = format!("no transaction of {id} can begin or end: its coordinator never ends its load");
                 return Some(Failure::new(id.clone(), reason));
             }
-            // Kafka repeats an append after its timeout. A search has no such timer, so the append may wait at the end of a run.
-            if !own.writes.is_empty() {
-                return None;
-            }
             let each = own.transactions.iter();
             known.extend(each.map(|(id, own)| (name(*id), &own.transaction)));
         }
