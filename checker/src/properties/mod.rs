@@ -120,7 +120,8 @@ pub const PROPERTIES: &[Entry] = &[
     steps(one_view::ABOUT, one_view::check, &[Reads]).only_if_named(),
     clients(offsets_kept::ABOUT, offsets_kept::check, &[Groups, Coordinators])
         .and_hosted::<offsets_kept::OffsetsKept>(),
-    clients(nothing_skipped::ABOUT, nothing_skipped::check, &[Groups, Clock]),
+    clients(nothing_skipped::ABOUT, nothing_skipped::check, &[Groups, Coordinators])
+        .and_hosted::<nothing_skipped::NothingSkipped>(),
     clients(lag_adds_up::ABOUT, lag_adds_up::check, &[Groups, Clock]),
     clients(rebalance_ends::ABOUT, rebalance_ends::check, &[Groups, Coordinators])
         .and_hosted_end(rebalance_ends::check_world),

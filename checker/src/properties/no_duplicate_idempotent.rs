@@ -16,7 +16,7 @@ pub const ABOUT: About = About {
     name: "no-duplicate-idempotent",
     claim: "The log of the elected leader has each record of an idempotent producer at most once.",
     formula: "∀ o ≠ p: b = C.leader ∧ log(b)[o] = r ∧ r ∈ Idempotent ⇒ log(b)[p] ≠ r",
-    assumptions: "enable.idempotence; without it, a retry may store a record twice",
+    assumptions: "enable.idempotence; without it, a retry may store a record twice. A deleted record still counts as stored",
     source: "KIP-98",
     korean: "멱등 프로듀서의 레코드는 선출된 리더의 로그에 많아야 한 번 있다.",
 };
@@ -35,7 +35,8 @@ impl Property<Kafka> for NoDuplicateIdempotent {
 
     fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
         for client in &config.idempotent {
-            let mut seen = BTreeSet::new();
+            let deleted = at.promises().committed.range(..at.log.start());
+            let mut seen: BTreeSet<_> = deleted.map(|(_, known)| known.stored.record).collect();
             for (offset, record) in at.records_in(config.records_of(*client)) {
                 if !seen.insert(record) {
                     let why = format!(

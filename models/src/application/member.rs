@@ -176,7 +176,12 @@ fn on_coordinator(
         }
         (_, Response::Refused(E::StaleMemberEpoch)) => own.heartbeat_due = true,
         (_, Response::Fetched(offsets)) => on_offsets(own, config, me, &offsets),
-        (_, response) => {
+        (_, mut response) => {
+            if let Response::Joined(joined) = &mut response
+                && !config.coordination().rules.older_claims.is_on()
+            {
+                joined.drop_older_claims();
+            }
             let settings = config.member_settings(me);
             own.member
                 .receive(response, &settings, &mut |topic| config.partition_count(topic));

@@ -182,6 +182,7 @@ impl Coordination {
                 replicated_commits: self.rules.commit_replicated.is_on(),
                 new_member_session: self.rules.new_member_session.is_on(),
                 pending_keeps_group: self.rules.pending_keeps_group.is_on(),
+                static_rebalance: self.rules.static_rebalance.is_on(),
             },
             release: group::Release::SEARCHED,
             assignment_interval: sim_core::Span::ZERO,

@@ -74,9 +74,17 @@ pub fn admit(batches: &[Batch], start: Offset, stamp: Stamp, rules: &Rules) -> R
         Sequence::Next if state.batches.is_empty() && stamp.sequence != 0 => Err(Code::OutOfOrderSequence),
         Sequence::Next => Ok(None),
         Sequence::Repeated => Ok(recent.find(|(known, _)| *known == batch).map(|(_, base)| *base)),
+        Sequence::OutOfOrder if !rules.sequence_order.is_on() => Ok(None),
         Sequence::OutOfOrder => Err(Code::OutOfOrderSequence),
         Sequence::Fenced => Err(Code::InvalidProducerEpoch),
     }
+}
+
+/// Returns true if a follower with these batches refuses the next one of its leader. Kafka: `ProducerAppendInfo` before KAFKA-6003.
+pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool {
+    let is_unknown = |stamp: &Stamp| stamp.sequence != 0 && !states(batches).contains_key(&stamp.producer.id);
+    !rules.follower_any_sequence.is_on()
+        && matches!(next.header.as_deref(), Some(Header::Data(stamp)) if is_unknown(stamp))
 }
 
 /// Checks a marker against a log. Kafka: `ProducerAppendInfo.appendEndTxnMarker`.

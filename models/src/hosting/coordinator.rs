@@ -85,6 +85,6 @@ pub fn on_storage_failed(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, lead
 /// Loads or unloads the coordinator after a change of the role, and completes the appends below the high watermark.
 pub fn on_replica_changed(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>) {
     loading::follow(&mut at.runtime(cx), false);
-    groups::wake_members(at.coordinator, cx);
+    groups::wake_members(&mut at.runtime(cx));
     offsets::on_replica_changed(at, cx);
 }

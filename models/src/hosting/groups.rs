@@ -11,8 +11,8 @@ use alloc::vec::Vec;
 
 use sim_core::Instant;
 
+use super::runtime::in_context;
 use super::side::{Cost, InSlots, OVERDUE, group_entries, request_id};
-use crate::Context;
 use crate::config::Config;
 use crate::config::coordination::Stop;
 use crate::coordinator::group::member::Strategy;
@@ -23,19 +23,24 @@ use crate::message::Msg;
 use crate::message::coordination::{Call, Turn};
 use crate::rules::coordination::SyncTimeout;
 use crate::state::Slot;
-use crate::state::coordinator::{Contact, Coordinator, HostedGroup};
+use crate::state::coordinator::{Contact, HostedGroup};
 use crate::terms::{Batch, ClientId, CoordinatorTimer, GroupIndex, Mark, Node};
 
 /// Returns the group that a coordinator would load from these batches.
 pub fn stored_group(config: &Config, batches: &[Batch], group: GroupIndex) -> Group {
     let entries = group_entries(batches.iter(), group);
-    with_context(config, |context| Group::load(&entries, context)).0
+    let context = group::Context {
+        config: &config.coordination().of_groups(),
+        now: Instant::ZERO,
+        partition_count: &|topic| config.partition_count(topic),
+    };
+    Group::load(&entries, &context).0
 }
 
 /// Completes replicated appends, sends the markers that are due, and wakes the members with news.
 pub(super) fn catch_up(own: &mut InSlots<'_, '_>) {
     own.catch_up();
-    wake_members(own.state, own.host.cx);
+    wake_members(own);
 }
 
 pub(super) fn on_request(
@@ -153,18 +158,18 @@ pub(super) fn on_retention(own: &mut InSlots<'_, '_>, index: GroupIndex) {
 }
 
 /// Marks each member whose next heartbeat would be refused, or would change the group.
-pub(super) fn wake_members(coordinator: &mut Coordinator, cx: &mut Context<'_>) {
-    let config = cx.config();
-    for HostedGroup { group, clients, .. } in coordinator.groups.values_mut() {
+pub(super) fn wake_members(own: &mut InSlots<'_, '_>) {
+    let config = own.host.cx.config();
+    for HostedGroup { group, clients, .. } in own.state.groups.values_mut() {
         for (client, contact) in clients {
             let Some(generation) = contact.steady else { continue };
             let input = Input::Request(OVERDUE, heartbeat(config, *client, &contact.id, generation));
-            let effects = with_context(config, |context| group.clone().handle(input, context));
+            let effects = in_context(&own.host, |context| group.clone().handle(input, context));
             let is_news =
                 |effect: &Effect| matches!(effect, Effect::Append(_) | Effect::Respond(_, Response::Refused(_)));
             if effects.iter().any(is_news) {
                 contact.steady = None;
-                cx.mark(Slot::Client(*client), Mark::HeartbeatDue);
+                own.host.cx.mark(Slot::Client(*client), Mark::HeartbeatDue);
             }
         }
     }
@@ -204,12 +209,4 @@ fn fire(own: &mut InSlots<'_, '_>, index: GroupIndex, timer: Timer) {
 fn hosted<'a>(own: &'a mut InSlots<'_, '_>, index: GroupIndex) -> &'a mut HostedGroup {
     let found = own.state.groups.get_mut(&index);
     found.expect("only a loaded group has timers and clients")
-}
-
-fn with_context<T>(config: &Config, handler: impl FnOnce(&group::Context<'_>) -> T) -> T {
-    handler(&group::Context {
-        config: &config.coordination().of_groups(),
-        now: Instant::ZERO,
-        partition_count: &|topic| config.partition_count(topic),
-    })
 }

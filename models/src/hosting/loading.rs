@@ -12,6 +12,9 @@ pub(super) fn follow(own: &mut InSlots<'_, '_>, has_read: bool) {
     let rules = &own.host.cx.config().coordination().rules;
     let leadership = own.host.leadership();
     let epoch = leadership.map(|leadership| leadership.epoch);
+    if epoch.is_none() && !rules.coordinator_unloads.is_on() {
+        return own.complete_appends(|host, end| end <= host.high_watermark());
+    }
     let is_elected = epoch.is_some() && epoch != own.state.epoch;
     let loads = is_elected && own.state.groups.is_empty();
     if loads && own.state.slot.leftover.is_some() {

@@ -8,6 +8,7 @@ use sim_core::{Arrival, Instant};
 
 use super::runtime::{Host, Record, Runtime, Stored};
 use crate::Context;
+use crate::config::Birth;
 use crate::coordinator::{RequestId, TopicPartition, group, txn};
 use crate::decisions::producers::{self, ProducerState};
 use crate::message::Msg;
@@ -96,6 +97,10 @@ impl CoordinatorSide<'_> {
 impl Step<'_, '_> {
     pub(super) fn end(&self) -> Offset {
         self.at.log.end()
+    }
+
+    pub(super) fn high_watermark(&self) -> Offset {
+        self.at.log.high_watermark()
     }
 
     pub(super) fn producer(&self, id: i64) -> ProducerState {
@@ -189,13 +194,19 @@ impl Host for Step<'_, '_> {
     }
 
     fn append(&mut self, record: Record<GroupIndex, TransactionIndex>) -> Offset {
+        // Only a coordinator that does not unload gets here on a follower. Its append is never complete.
+        if self.at.leads_in().is_none() {
+            return Offset(u32::MAX);
+        }
+        let waits = matches!(record, Record::Group(..)) || self.cx.config().coordination().rules.txn_replicated.is_on();
         let header = match (record, self.writer) {
             (Record::Group(..), Writer::Marker) => return self.end(),
             (Record::Group(index, entries), Writer::Producer(producer)) => Header::Offsets(index, entries, producer),
             (Record::Group(index, entries), Writer::Coordinator) => Header::Group(index, entries),
             (Record::Transaction(id, entry), _) => Header::Transaction(id, entry),
         };
-        self.at.append_own(self.cx, header)
+        let end = self.at.append_own(self.cx, header);
+        if waits { end } else { Offset::ZERO }
     }
 
     fn group_config(&self) -> group::Config {
@@ -207,7 +218,14 @@ impl Host for Step<'_, '_> {
     }
 
     fn partition_count(&self, topic: &str) -> u32 {
-        self.cx.config().partition_count(topic)
+        let config = self.cx.config();
+        let exists = |own: &Partition| {
+            config.placed(*own).birth == Birth::WithTopic || self.at.image.0.partition(*own).is_some()
+        };
+        let own = config
+            .all_partitions()
+            .filter(|own| config.topic_of(*own).name == topic);
+        own.filter(exists).count() as u32
     }
 
     fn partition(&self, name: &TopicPartition) -> Option<Partition> {

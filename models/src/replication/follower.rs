@@ -8,6 +8,7 @@ use super::truncation::truncation_point;
 use super::{PartitionSide, append};
 use crate::Context;
 use crate::config::Flush;
+use crate::decisions::producers;
 use crate::message::{Fetch, FetchResult, Fetched, Msg};
 use crate::rules::{LongerFollower, TruncateOn, Truncation};
 use crate::state::replica::{FetchState, Role};
@@ -52,6 +53,11 @@ pub fn on_fetched(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerI
                 at.make_room(cx, first.base);
             }
             for batch in batches {
+                if let Some(own) = &cx.config().coordination
+                    && producers::follower_refuses(at.log.batches(), batch, &own.rules)
+                {
+                    return at.stop_fetching();
+                }
                 append(at.log, cx, at.partition, batch.clone());
             }
             if cx.config().flush == Flush::EveryAppend && !batches.is_empty() {
@@ -130,13 +136,17 @@ impl PartitionSide<'_> {
             && cx.config().rules(self.me).longer_follower() == LongerFollower::Halt
             && self.cluster().unclean(cx.config(), self.partition) == UncleanElection::Refused
         {
-            if let Role::Follower(following) = &mut self.replica.role {
-                following.fetch = FetchState::Failed;
-            }
+            self.stop_fetching();
             return cx.arm(&mut self.replica.timers, Timer::Exit(self.partition), Since::Now);
         }
         self.truncate_to_leader(cx, end);
         self.fetch(cx);
+    }
+
+    fn stop_fetching(&mut self) {
+        if let Role::Follower(following) = &mut self.replica.role {
+            following.fetch = FetchState::Failed;
+        }
     }
 
     /// Fetches from the log end offset.

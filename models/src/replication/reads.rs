@@ -54,7 +54,10 @@ fn read_committed(
     (epoch, from): (Option<LeaderEpoch>, Offset),
     start: Offset,
 ) {
-    let stable = producers::last_stable_offset(at.log.batches(), at.log.high_watermark());
+    let stable = match cx.config().coordination().rules.last_stable_offset.is_on() {
+        true => producers::last_stable_offset(at.log.batches(), at.log.high_watermark()),
+        false => at.log.high_watermark(),
+    };
     let result = at.visible(cx, client, (epoch, from), start..stable);
     let rereads = !cx.config().coordination().rules.stable_offset_once.is_on() && cx.arrival() == Arrival::InOrder;
     if rereads && result.is_ok() && stable == at.log.high_watermark() {

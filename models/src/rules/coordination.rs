@@ -130,6 +130,20 @@ switch_table! {
         renumber_in_order: Switch, "KAFKA-8483";
         /// A transaction coordinator that becomes a follower drops its state without a read from ZooKeeper.
         unload_without_zk: Switch, "KAFKA-9307";
+        /// A coordinator that becomes a follower drops its state, and refuses the requests that wait for its appends.
+        coordinator_unloads: Switch, "CoordinatorRuntime";
+        /// A transaction coordinator responds and sends markers only when its entry is below the high watermark.
+        txn_replicated: Switch, "KIP-98";
+        /// A leader refuses a batch whose sequence number is neither the next nor a recent one.
+        sequence_order: Switch, "KIP-98";
+        /// A consumer with `read_committed` gets records up to the last stable offset, not up to the high watermark.
+        last_stable_offset: Switch, "KIP-98";
+        /// A static member that gets a new id between `JoinGroup` and the assignment starts another rebalance.
+        static_rebalance: Switch, "KAFKA-9801";
+        /// The cooperative assignor respects the partitions of a member that has missed a generation.
+        older_claims: Switch, "KAFKA-14639";
+        /// A follower accepts any first sequence number of a producer without a batch in its log.
+        follower_any_sequence: Switch, "KAFKA-6003";
     }
 }
 
@@ -165,6 +179,13 @@ impl Rules {
         fence_bumps_once: Switch::On,
         renumber_in_order: Switch::On,
         unload_without_zk: Switch::On,
+        coordinator_unloads: Switch::On,
+        txn_replicated: Switch::On,
+        sequence_order: Switch::On,
+        last_stable_offset: Switch::On,
+        static_rebalance: Switch::On,
+        older_claims: Switch::On,
+        follower_any_sequence: Switch::On,
     };
 
     /// Returns the rules of the release that a preset names, or those of 3.9 if it names none.
@@ -208,6 +229,12 @@ impl Rules {
             unload_without_zk: match release >= (1, 1) {
                 true => since((2, 4)),
                 // The ZooKeeper client of these releases repeats a read in the next session.
+                false => Switch::On,
+            },
+            static_rebalance: since((2, 5)),
+            older_claims: match release >= (2, 8) {
+                true => since((3, 4)),
+                // The assignor of these releases reads no generations.
                 false => Switch::On,
             },
             ..Self::NEWEST

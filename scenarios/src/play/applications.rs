@@ -43,6 +43,7 @@ fn joining(client: &Client) -> Option<Event> {
         group,
         topic,
         protocol,
+        assignor,
         reset,
         isolation,
         ..
@@ -54,7 +55,7 @@ fn joining(client: &Client) -> Option<Event> {
         consumer: id.clone(),
         group: group.clone(),
         topics: vec![topic.clone()],
-        assignor: None,
+        assignor: assignor.clone(),
         protocol: *protocol,
         reset: *reset,
         isolation: *isolation,

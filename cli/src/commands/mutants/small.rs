@@ -189,11 +189,7 @@ fn groups() -> [Small; 2] {
     let at_once = with(moved, |model| model.revocation = Guard::Off);
     [
         compared((65, "KIP-62", "groups", "fencing", COMMITS_ADVANCE), &unfenced, &group),
-        compared(
-            (65, "KAFKA-14639", "handover", "revocation", OWNS_ONCE),
-            &at_once,
-            &moved,
-        ),
+        compared((65, "KIP-848", "handover", "revocation", OWNS_ONCE), &at_once, &moved),
     ]
 }
 

@@ -48,6 +48,7 @@ impl Default for Config {
                 replicated_commits: true,
                 new_member_session: true,
                 pending_keeps_group: true,
+                static_rebalance: true,
             },
         }
     }
@@ -90,4 +91,6 @@ pub struct Safeguards {
     pub new_member_session: bool,
     /// An empty group stays while an open transaction has offsets for it (KAFKA-19163).
     pub pending_keeps_group: bool,
+    /// A static member that gets a new id between `JoinGroup` and the assignment starts another rebalance (KAFKA-9801).
+    pub static_rebalance: bool,
 }

@@ -126,6 +126,12 @@ impl ClassicGroup {
         if old_leader.as_deref() == Some(old) {
             self.leader = Some(id.clone());
         }
+        if self.phase == Phase::CompletingRebalance && !out.context.config.safeguards.static_rebalance {
+            self.members.entry(id.clone()).or_default().joining = None;
+            let mut joined = self.joined(&id);
+            (joined.leader, joined.members) = (old_leader.unwrap_or_default(), BTreeMap::new());
+            return out.respond(request, Response::Joined(joined));
+        }
         if self.phase != Phase::Stable || self.select_protocol() != self.protocol {
             return self.rebalance(out);
         }

@@ -169,6 +169,21 @@ pub struct Joined {
     pub skip_assignment: bool,
 }
 
+impl Joined {
+    /// Drops the partitions of the members without the latest generation. Kafka: `AbstractStickyAssignor` before KAFKA-14639.
+    pub fn drop_older_claims(&mut self) {
+        let all = self
+            .members
+            .values_mut()
+            .filter_map(|(_, own)| own.subscription.as_mut());
+        let all: Vec<&mut Subscription> = all.collect();
+        let latest = all.iter().map(|own| own.generation).max();
+        for older in all.into_iter().filter(|own| Some(own.generation) < latest) {
+            older.owned.clear();
+        }
+    }
+}
+
 /// `SyncGroup`
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SyncGroup {

@@ -97,7 +97,7 @@ impl<H: Host> Runtime<'_, H> {
     }
 }
 
-fn in_context<T>(host: &impl Host, handler: impl FnOnce(&Context<'_>) -> T) -> T {
+pub(in crate::hosting) fn in_context<T>(host: &impl Host, handler: impl FnOnce(&Context<'_>) -> T) -> T {
     handler(&Context {
         config: &host.group_config(),
         now: host.now(),

@@ -20,7 +20,9 @@ use sim_core::{Instant, Span};
 
 use crate::coordinator::{CoordinatorError, group, txn};
 use crate::state::coordinator::{Alarm, Coordinator, Owner};
+use crate::terms::Offset;
 
+pub(super) use groups::in_context;
 pub use host::{Host, Record, Stored};
 
 /// A coordinator with its broker, for the time of one input.
@@ -66,8 +68,14 @@ impl<H: Host> Runtime<'_, H> {
 
     /// Completes the replicated appends, and sends the markers that are due.
     pub fn catch_up(&mut self) {
+        self.complete_appends(|host, end| host.leadership().is_some_and(|own| own.has_replicated(end)));
+        self.send_markers();
+    }
+
+    /// Completes the oldest appends, as long as `is_replicated` accepts their end offsets.
+    pub(super) fn complete_appends(&mut self, is_replicated: impl Fn(&H, Offset) -> bool) {
         while let Some((end, owner)) = self.state.writes.front().cloned()
-            && self.host.leadership().is_some_and(|own| own.has_replicated(end))
+            && is_replicated(&self.host, end)
         {
             self.state.writes.pop_front();
             match owner {
@@ -75,7 +83,6 @@ impl<H: Host> Runtime<'_, H> {
                 Owner::Transaction(id) => self.to_transaction(&id, txn::Input::Appended),
             }
         }
-        self.send_markers();
     }
 
     /// With a clock: fires the earliest timer that is due and that `may_fire` accepts, and returns it.

@@ -70,11 +70,15 @@ fn with_followers(config: &Config, mut offer: Offer<Kafka>) -> Offer<Kafka> {
         let partitions = guests(config, id).map(|(partition, _)| partition);
         match input {
             Input::Local(Local::End(_)) => return offer,
-            // These handlers follow by themselves, or run on a follower.
+            // These handlers follow by themselves.
             Input::Received {
-                msg: Msg::Call(_) | Msg::Fetched(_) | Msg::Read { .. } | Msg::Who(_),
+                msg: Msg::Call(_) | Msg::Read { .. } | Msg::Who(_),
                 ..
             } => {}
+            // A follower has no coordinator.
+            Input::Received {
+                msg: Msg::Fetched(_), ..
+            } if config.coordination().rules.coordinator_unloads.is_on() => {}
             Input::Disconnected(Slot::Queue(_, _, Lane::Markers | Lane::Verification)) => {}
             Input::Received {
                 msg: Msg::Metadata(_) | Msg::Snapshot(_) | Msg::UpdateMetadata(_),

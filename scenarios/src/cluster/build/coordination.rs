@@ -258,6 +258,7 @@ impl<'p> Applications<'p> {
 fn configure(member: &mut MemberConfig, client: &Client, path: &str) -> Result<(), Refusal> {
     let Client::Member {
         protocol,
+        assignor,
         isolation,
         instance,
         join_version,
@@ -282,6 +283,9 @@ fn configure(member: &mut MemberConfig, client: &Client, path: &str) -> Result<(
             "`instance` needs a name, and `JoinGroup` from version 5 on",
         ));
     }
+    if let Some(name) = assignor {
+        member.strategy = strategy(*protocol, name, path)?;
+    }
     member.instance.clone_from(instance);
     member.join_version = join_version.map(i16::from);
     member.reads_committed = *isolation == Isolation::ReadCommitted;
@@ -290,6 +294,25 @@ fn configure(member: &mut MemberConfig, client: &Client, path: &str) -> Result<(
         MemberStop::Hang => Stop::Hang,
     });
     Ok(())
+}
+
+fn strategy(protocol: Protocol, name: &str, path: &str) -> Result<Strategy, Refusal> {
+    let known: &[Assignor] = match protocol {
+        Protocol::Classic => &Assignor::ALL,
+        Protocol::Consumer => &Assignor::REMOTE,
+    };
+    match (protocol, Assignor::named(name).filter(|own| known.contains(own))) {
+        (Protocol::Classic, Some(assignor)) => Ok(Strategy::Classic(vec![assignor])),
+        (Protocol::Consumer, Some(assignor)) => Ok(Strategy::Consumer(Some(assignor))),
+        (_, None) => {
+            let names: Vec<&str> = known.iter().map(|own| own.name()).collect();
+            let problem = refuse(
+                format!("{path}.assignor"),
+                format!("this protocol has no assignor `{name}`"),
+            );
+            Err(Box::new(problem.help(format!("write one of {}", names.join(", ")))))
+        }
+    }
 }
 
 /// Returns the index of a group or a transactional id, and adds it if it is new.

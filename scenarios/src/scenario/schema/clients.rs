@@ -81,6 +81,9 @@ pub enum Client {
         /// Kafka's `group.protocol`.
         #[serde(default, skip_serializing_if = "is_default")]
         protocol: groups::Protocol,
+        /// Kafka's `partition.assignment.strategy` with one assignor, or `group.remote.assignor`. Default: `range`, or `uniform`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        assignor: Option<String>,
         /// The offset at which it starts if the group has no committed offset.
         #[serde(default)]
         reset: Reset,
