@@ -185,6 +185,7 @@ pub(super) fn one_batch_segments(retention_ms: i64) -> LogSettings {
     LogSettings {
         segment_bytes: 0,
         dirty_ratio: 0,
+        delete_delay: 0,
         retention_ms: Some(retention_ms),
         ..LogSettings::default()
     }

@@ -155,7 +155,8 @@ impl LogFiles {
     /// Renames the files of segments. They exist until `file.delete.delay.ms` has passed.
     fn delete(&mut self, segments: &[Segment], now: i64, settings: &LogSettings) {
         self.deleted.retain(|file| now < file.until);
-        let files = segments.iter().flat_map(|segment| segment.files(false, settings));
+        let renamed = segments.iter().filter(|_| settings.delete_delay > 0);
+        let files = renamed.flat_map(|segment| segment.files(false, settings));
         let deleted = files.map(|(name, size)| Deleted {
             name: name + ".deleted",
             size,
