@@ -68,6 +68,7 @@ pub fn of_op(config: &Config, op: &Op<Kafka>) -> u32 {
             matches!(fetched.result, FetchResult::Error(_) | FetchResult::Fenced(_)),
         ),
         Op::Push(Msg::Produced { result: Err(_), .. }) => bit(9, true),
+        Op::Mark(models::terms::Mark::Produced(own)) => bit(9, own.result.is_err()),
         _ => 0,
     }
 }

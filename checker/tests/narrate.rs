@@ -64,6 +64,7 @@ fn cluster(rules: &str) -> Config {
         coordination: None,
         fetch_batches: 4,
         idempotent: Default::default(),
+        senders: Default::default(),
         reads: Default::default(),
     }
 }

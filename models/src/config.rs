@@ -3,6 +3,7 @@
 mod applications;
 pub mod coordination;
 pub mod roster;
+pub mod sender;
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
@@ -18,6 +19,7 @@ use crate::terms::{Acks, BrokerId, Brokers, ClientId, End, Faults, Node, Partiti
 
 pub use coordination::Coordination;
 pub use roster::Roster;
+pub use sender::SenderConfig;
 
 pub use crate::terms::{Control, TopicSettings, UncleanElection};
 
@@ -366,6 +368,8 @@ pub struct Config {
     pub clients: Vec<ClientConfig>,
     /// The producers whose retries are stored once (`enable.idempotence`).
     pub idempotent: BTreeSet<ClientId>,
+    /// The producers with the rules of a library. Their [`ProducerConfig`] has a batch for each record of their workload.
+    pub senders: BTreeMap<ClientId, SenderConfig>,
     /// Groups, transactions and numbered batches, if the world has any. Only worlds without a clock do.
     pub coordination: Option<Coordination>,
     /// The initial fault budget.
@@ -436,6 +440,7 @@ impl Config {
             fetch_batches: 4,
             reads: Reads::default(),
             idempotent: BTreeSet::new(),
+            senders: BTreeMap::new(),
             coordination: None,
         }
     }

@@ -156,6 +156,8 @@ pub enum Fact {
     GaveUp {
         /// The first record of the batch.
         first: RecordId,
+        /// Its other records. Only a producer with the rules of a library names them.
+        rest: Records,
         /// The error. `None` after `delivery.timeout.ms`.
         code: Option<Code>,
         /// The error of the last attempt before `delivery.timeout.ms`. Only kept with a clock.

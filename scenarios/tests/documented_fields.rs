@@ -23,6 +23,12 @@ fn page_lists_each_field_with_a_valid_example() {
     problems.extend(fields::<Topic>(&page, "Topics", "(", &["name: \"t\""]));
     let producer = ["id: \"c1\"", "topic: \"t\"", "records: 1"];
     problems.extend(fields::<Client>(&page, "Producers", "Producer(", &producer));
+    problems.extend(fields::<Client>(
+        &page,
+        "Producers of a library",
+        "KafkaProducer(",
+        &producer,
+    ));
     problems.extend(fields::<Client>(&page, "Consumers", "Consumer(", &producer[..2]));
     let member = ["id: \"a\"", "group: \"g\"", "topic: \"t\""];
     problems.extend(fields::<Client>(&page, "Members", "Member(", &member));

@@ -108,6 +108,26 @@ fn a_deleted_topic_returns_with_other_partitions() {
 }
 
 #[test]
+fn the_producers_of_commands_replay_across_faults_and_topics() {
+    let mut cluster = open(planes().remove(0));
+    let named = ".produce t --client p --with library=java --batches-of 1 a b";
+    run(
+        &mut cluster,
+        "kafka-topics --create --topic t --replica-assignment 1:2,1:3",
+    );
+    run(&mut cluster, named);
+    cluster.change(NodeId(1), ProcessChange::Kill);
+    run(&mut cluster, named);
+    run(&mut cluster, "kafka-console-producer --topic t\nc");
+    assert_eq!(cluster.consume("t").len(), 5);
+    run(&mut cluster, "kafka-topics --delete --topic t");
+    run(&mut cluster, "kafka-topics --create --topic t --replica-assignment 3:2");
+    run(&mut cluster, named);
+    assert_eq!(cluster.consume("t").len(), 2);
+    assert_replays(&cluster);
+}
+
+#[test]
 fn room_that_is_refused_changes_nothing() {
     let mut cluster = open(planes().remove(0));
     for command in ["--create --topic t", "--create --topic gone", "--delete --topic gone"] {

@@ -90,6 +90,10 @@ pub trait Model: Copy + Clone + Eq + Ord + Hash + Debug + Serialize + Deserializ
     fn span(config: &Self::Config, node: Self::Node, timer: Self::Timer) -> Span;
     /// Whether the slot temporarily cannot offer its actions, as with a cut link or the timers of a suspended process.
     fn suspended(value: &Self::Value) -> bool;
+    /// Whether the slot is a queue with [`Hold::Busy`](crate::Hold::Busy). Its next message arrives at the release.
+    fn busy(_value: &Self::Value) -> bool {
+        false
+    }
 }
 
 /// An event at a node.

@@ -21,6 +21,8 @@ pub enum Hold {
     Stall,
     /// The receiver is down, and the sender retries until it is up.
     Down,
+    /// The receiver reads the next message of this connection after its response to the last one.
+    Busy,
 }
 
 impl fmt::Display for Hold {
@@ -30,6 +32,7 @@ impl fmt::Display for Hold {
             Self::Pause => "pause",
             Self::Stall => "stall",
             Self::Down => "down",
+            Self::Busy => "busy",
         })
     }
 }
@@ -159,7 +162,9 @@ impl<Msg> Queue<Msg> {
 
     /// The overdue message that can arrive now, if any.
     pub fn overdue(&self) -> Option<&Msg> {
-        if self.is_held() { None } else { self.overdue.first() }
+        let mut holds = self.holds;
+        holds.remove(Hold::Busy);
+        self.overdue.first().filter(|_| holds.is_empty())
     }
 
     /// The number of messages in flight on the current connection. Overdue messages do not count.
@@ -190,6 +195,11 @@ impl<Msg> Queue<Msg> {
     /// Whether any cause blocks the delivery.
     pub fn is_held(&self) -> bool {
         !self.holds.is_empty()
+    }
+
+    /// Whether the receiver still handles the last message of this connection.
+    pub fn is_busy(&self) -> bool {
+        self.holds.contains(Hold::Busy)
     }
 
     /// Whether a lasting fault blocks the delivery: a cut link, a suspended receiver, or its stalled disk. A receiver
@@ -266,6 +276,7 @@ impl<Msg> Queue<Msg> {
 
     /// Takes the receiver down. Drops all messages, and keeps only a cut link as a cause that blocks the delivery.
     pub fn refuse(&mut self) {
+        self.holds.remove(Hold::Busy);
         self.holds.remove(Hold::Pause);
         self.holds.remove(Hold::Stall);
         self.messages.clear();
@@ -308,6 +319,7 @@ impl<Msg> Queue<Msg> {
     /// Breaks the connection. Drops its messages, and sends the receiver a disconnect if it is up. The sender does not
     /// notice until [`Queue::open`].
     pub fn reset(&mut self) {
+        self.holds.remove(Hold::Busy);
         self.messages.clear();
         self.bounced = false;
         self.broken = !self.down;

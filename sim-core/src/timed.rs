@@ -12,6 +12,7 @@ use crate::context::Since;
 use crate::model::Model;
 use crate::offer::{Action, Offer, Op};
 use crate::offers::Offers;
+use crate::queue::Hold;
 use crate::rng::{Latency, Purpose, Stream};
 use crate::shared::Shared;
 use crate::time::{Instant, Span};
@@ -314,6 +315,9 @@ impl<'m, M: Model> Timed<'m, M> {
     /// Retries an action later if its slot is suspended. Otherwise drops it, because it is no longer possible.
     fn postpone(&mut self, due: Due<M>) {
         let slot = self.deciding_slot(&due);
+        if matches!(due, Due::Lane(place) if M::busy(&self.world.values()[place])) {
+            return;
+        }
         if slot.is_some_and(|slot| M::suspended(self.world.get(slot))) {
             return self.expect_later(due, self.now + SUSPENDED_RETRY);
         }
@@ -453,6 +457,7 @@ impl<'m, M: Model> Timed<'m, M> {
             }
             // Kept messages are delivered when the receiver is up.
             Op::Keep => {}
+            Op::Release(Hold::Busy) => self.expect_next(self.world.index(slot)),
             Op::PopOverdue | Op::Open | Op::Listen | Op::Hold(_) | Op::Release(_) => {}
             Op::Spend(_) | Op::Record(..) | Op::Mark(_) => {}
         }

@@ -216,7 +216,12 @@ fn changes_min_isr(command: &Command) -> bool {
 fn removes_replicas(command: &Command) -> bool {
     match command {
         Command::DeleteTopic(_) | Command::Reassign(..) | Command::CancelReassignment(_) => true,
-        Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh | Command::Relay(..) => false,
+        Command::SendNext
+        | Command::Send { .. }
+        | Command::Write(_)
+        | Command::Poll
+        | Command::Refresh
+        | Command::Relay(..) => false,
         Command::CreateTopic(_) | Command::AlterTopic(..) | Command::SetMinIsr { .. } => false,
         Command::Elect(..) | Command::AddPartitions(..) | Command::DeleteRecords(..) => false,
         Command::AddController(_) | Command::RemoveController(_) | Command::Restore(_) => false,

@@ -79,6 +79,7 @@ impl Cause {
                 Slot::QuorumController(id) => format!("state of {}", names.member(id)),
                 Slot::ZkServer(id) => format!("state of {}", names.node(Node::Server(id))),
                 Slot::Coordinator(id, partition) => format!("coordinator on {}", names.replica(id, partition)),
+                Slot::Connection(id, client) => format!("the request of {} at broker {id}", names.client(client)),
                 Slot::Purgatory(id, partition) => format!("requests that wait at {}", names.replica(id, partition)),
                 Slot::Committed | Slot::ZkSession(_) | Slot::Agreed => slot.to_string(),
                 Slot::Faults | Slot::Links | Slot::Queue(..) | Slot::Ledger => slot.to_string(),
@@ -242,7 +243,9 @@ fn is_local(slot: Slot) -> bool {
         Slot::Controller | Slot::Life(_) | Slot::Image(_) | Slot::Replica(..) | Slot::Log(..) | Slot::Client(_) => true,
         Slot::ZooKeeper | Slot::Allegiance(_) | Slot::KafkaController(_) => true,
         Slot::RaftManager(_) | Slot::QuorumController(_) => true,
-        Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Coordinator(..) | Slot::Purgatory(..) => true,
+        Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Coordinator(..) | Slot::Purgatory(..) | Slot::Connection(..) => {
+            true
+        }
         Slot::Agreed => false,
         Slot::Faults | Slot::Links | Slot::Queue(..) | Slot::Ledger | Slot::Committed => false,
     }

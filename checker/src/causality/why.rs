@@ -10,7 +10,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, Partition};
 
 use super::{Causality, Cause, in_brackets};
-use crate::narrate::coordination::application;
+use crate::narrate::coordination::{application, sender};
 use crate::narrate::{Tale, is_up, listed, log_of, or_none, partition_state, short};
 
 /// Maximum depth of a tree, including the root.
@@ -241,6 +241,7 @@ impl Path {
                     (ClientField::Work, Work::Consumer(consuming)) => format!("position {}", consuming.position),
                     (ClientField::Work, Work::Relay(relay)) => format!("{} in flight", relay.batches.len()),
                     (ClientField::Work, Work::Application(own)) => application(tale.config(), own),
+                    (ClientField::Work, Work::Sender(own)) => sender(own),
                 }
             }
         }

@@ -17,7 +17,7 @@ pub fn history_of(tale: &Tale<'_>) -> Vec<ClientEvent> {
         history.extend(purged(tale, step));
         let told = told(tale, step, &history);
         history.extend(told);
-        let sent = step.sent().filter_map(|(queue, msg)| sent(queue, msg));
+        let sent = step.sent().flat_map(|(queue, msg)| sent(queue, msg));
         history.extend(sent.map(|(client, partition, what)| event(tale, step, client, partition, what)));
     }
     history
@@ -64,21 +64,24 @@ fn purged<'t>(tale: &'t Tale<'_>, step: &'t Step) -> impl Iterator<Item = Client
     })
 }
 
-/// Returns the batch if a client sends one.
-fn sent(queue: Slot, msg: &Msg) -> Option<(ClientId, Partition, What)> {
-    let (
-        Slot::Queue(Node::Client(client), ..),
-        Msg::Produce {
-            partition,
-            records,
-            acks,
-        },
-    ) = (queue, msg)
-    else {
-        return None;
+/// Returns the batches that a client sends with a message.
+fn sent(queue: Slot, msg: &Msg) -> Vec<(ClientId, Partition, What)> {
+    let Slot::Queue(Node::Client(client), ..) = queue else {
+        return Vec::new();
     };
-    let (records, acks) = (records.to_vec(), *acks);
-    Some((client, *partition, What::Sent { records, acks }))
+    let batches = msg.batches().into_iter();
+    batches
+        .map(|(partition, records, acks)| {
+            (
+                client,
+                partition,
+                What::Sent {
+                    records: records.to_vec(),
+                    acks,
+                },
+            )
+        })
+        .collect()
 }
 
 /// Returns the results that clients receive in this step.
@@ -94,7 +97,14 @@ fn told(tale: &Tale<'_>, step: &Step, history: &[ClientEvent]) -> Vec<ClientEven
             events.push(event(tale, step, client, partition, what));
         } else if let Fact::GaveUp { first, code, .. } = fact {
             let what = given_up(history, *first, *code);
-            events.push(event(tale, step, client, tale.config().target(client), what));
+            let is_it = |sent: &&ClientEvent| matches!(&sent.what, What::Sent { records, .. } if records[0] == *first);
+            let own = event(tale, step, client, tale.config().target(client), what);
+            let partition = history
+                .iter()
+                .rfind(is_it)
+                .map_or(&own.partition, |sent| &sent.partition)
+                .clone();
+            events.push(ClientEvent { partition, ..own });
         }
     }
     events

@@ -91,7 +91,7 @@ pub fn changes(tale: &Tale<'_>, step: &Step) -> Vec<Line> {
             }
             // The sentence of the step covers these, or the lines of other slots do.
             (Slot::Faults | Slot::Links | Slot::Image(_) | Slot::Queue(..) | Slot::Ledger, _, _) => {}
-            (Slot::Allegiance(_) | Slot::KafkaController(_) | Slot::Purgatory(..), _, _) => {}
+            (Slot::Allegiance(_) | Slot::KafkaController(_) | Slot::Purgatory(..) | Slot::Connection(..), _, _) => {}
             (Slot::Coordinator(id, partition), Value::Coordinator(before), Value::Coordinator(after)) => {
                 let line = |what| Line {
                     subject: Subject::Replica(*id, *partition),
@@ -433,6 +433,7 @@ fn work(config: &Config, work: &Work) -> String {
         Work::Consumer(consuming) => format!("position {}", consuming.position),
         Work::Relay(relay) => format!("{} in flight", relay.batches.len()),
         Work::Application(own) => application(config, own),
+        Work::Sender(own) => super::coordination::sender(own),
     }
 }
 

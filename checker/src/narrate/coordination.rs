@@ -6,6 +6,7 @@ use models::coordinator::group::member::Stage;
 use models::coordinator::txn::Transaction;
 use models::state::application::{Application, Job, Numbering, Position, Subscriber};
 use models::state::coordinator::Coordinator;
+use models::state::sender::Sender;
 
 use super::names::{joined, records};
 
@@ -77,6 +78,16 @@ fn producer(own: &Numbering) -> String {
         None => "no producer id".into(),
         Some(producer) if sending.is_empty() => format!("epoch {}", producer.epoch),
         Some(producer) => format!("epoch {}, sending {}", producer.epoch, records(&sending)),
+    }
+}
+
+/// Returns the records of a library's producer that have no result.
+pub(crate) fn sender(own: &Sender) -> String {
+    let mut sending: Vec<_> = own.records().collect();
+    sending.sort_unstable();
+    match sending.is_empty() {
+        true => "idle".into(),
+        false => format!("sending {}", records(&sending)),
     }
 }
 

@@ -3,6 +3,7 @@
 mod calls;
 mod deliveries;
 mod metadata;
+mod producing;
 mod zookeeper;
 
 use models::config::UncleanElection;
@@ -40,7 +41,7 @@ pub fn sentence(tale: &Tale<'_>, step: &Step) -> String {
 
 impl Teller<'_, '_> {
     fn tell(&self) -> String {
-        self.action() + &self.next_request()
+        self.of_sender().unwrap_or_else(|| self.action() + &self.next_request())
     }
 
     fn action(&self) -> String {
@@ -110,6 +111,8 @@ impl Teller<'_, '_> {
             Timer::Idle => format!("{me} writes a no-op record"),
             Timer::Coordinator(_, timer) => self.coordinator_timer(node, timer),
             Timer::Lookup(broker) => self.lookup(node, broker),
+            Timer::Batch(timer, first) => self.batch_timer(&me, timer, first),
+            Timer::Respond(client) => self.response(&me, client),
             Timer::Flush => format!("{me} has flushed the history of its leader"),
             Timer::Balance | Timer::FirstBalance => format!(
                 "the periodic leader balancing runs; {}",
@@ -259,7 +262,7 @@ impl Teller<'_, '_> {
     fn command(&self, node: Node, command: &Command) -> String {
         let me = self.node(node);
         match command {
-            Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh => self
+            Command::SendNext | Command::Send { .. } | Command::Write(_) | Command::Poll | Command::Refresh => self
                 .client_asks(node)
                 .or_else(|| self.lacks_leader(node))
                 .unwrap_or_else(|| format!("client {me} is busy: {command}")),

@@ -42,6 +42,8 @@ pub enum Need {
     Coordinators,
     /// A producer whose batches have sequence numbers.
     Numbering,
+    /// An idempotent producer, or one with the rules of a library.
+    Order,
 }
 
 impl Need {
@@ -56,6 +58,7 @@ impl Need {
             Self::Answers => "no producer that waits for an answer",
             Self::AcksAll => "no producer with acks=all",
             Self::Idempotent => "no idempotent producer",
+            Self::Order => "no idempotent producer and no `KafkaProducer`",
             Self::Reads => "no client that reads",
             Self::Consumer => "no consumer",
             Self::Followers => "no partition with two replicas",
@@ -65,7 +68,7 @@ impl Need {
             Self::Clock | Self::Coordinators => "judged with a clock only",
             Self::Groups => "no consumer group",
             Self::Transactions => "no transactional producer",
-            Self::Numbering => "no `Idempotent` producer",
+            Self::Numbering => "no producer that numbers its batches",
         }
     }
 }

@@ -114,7 +114,7 @@ pub const PROPERTIES: &[Entry] = &[
     ends(partition_recovers::ABOUT, partition_recovers::check, &[]),
     states::<no_duplicate_idempotent::NoDuplicateIdempotent>(no_duplicate_idempotent::ABOUT, &[Idempotent])
         .only_if_named(),
-    states::<order_per_key::OrderPerKey>(order_per_key::ABOUT, &[Idempotent]).only_if_named(),
+    states::<order_per_key::OrderPerKey>(order_per_key::ABOUT, &[Order]).only_if_named(),
     states::<no_acked_loss::NoAckedLoss>(no_acked_loss::ABOUT, &[Answers]).only_if_named(),
     ends(complete_replica_leads::ABOUT, complete_replica_leads::check, &[]).only_if_named(),
     steps(one_view::ABOUT, one_view::check, &[Reads]).only_if_named(),

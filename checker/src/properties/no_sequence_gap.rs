@@ -1,8 +1,11 @@
 //! A leader stores a record of an idempotent producer only after all earlier ones for that partition.
 //! Formula, assumptions and source: [`ABOUT`].
 
+use std::collections::BTreeMap;
+
 use models::Kafka;
 use models::config::Config;
+use models::terms::Header;
 use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
@@ -29,11 +32,14 @@ impl Property<Kafka> for NoSequenceGap {
     const CLAIM: &'static str = ABOUT.claim;
 
     fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
-        config.coordination.iter().flat_map(|_| replicas(config)).collect()
+        match config.coordination.is_some() || !config.senders.is_empty() {
+            true => replicas(config),
+            false => Vec::new(),
+        }
     }
 
     fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        let producers = config.coordination().producers.iter();
+        let producers = config.coordination.iter().flat_map(|own| &own.producers);
         for (client, own) in producers.filter(|(_, own)| own.transactions.is_none() && is_intact(at.promises())) {
             let workload = config.records_of(*client);
             let stored: Vec<RecordId> = at.records_in(workload.clone()).map(|(_, record)| record).collect();
@@ -47,6 +53,34 @@ impl Property<Kafka> for NoSequenceGap {
                 }
             }
         }
-        Ok(())
+        match at.leads() && is_intact(at.promises()) {
+            true => check_numbers(config, &at),
+            false => Ok(()),
+        }
     }
+}
+
+/// Checks that the sequence numbers of a library's producer begin with 0 in each epoch, and have no gap.
+fn check_numbers(config: &Config, at: &OneReplica<'_>) -> Result<(), Failure> {
+    let is_own = |record: RecordId| {
+        config
+            .senders
+            .keys()
+            .any(|id| config.records_of(*id).contains(&record.0))
+    };
+    let mut expected = BTreeMap::new();
+    for batch in at.log.batches().iter().filter(|batch| is_own(batch.records[0])) {
+        let Some(Header::Data(stamp)) = batch.header.as_deref() else {
+            continue;
+        };
+        let next = expected
+            .insert(stamp.producer, stamp.sequence + batch.records.len() as i32)
+            .unwrap_or(0);
+        if stamp.sequence > next {
+            let (leader, record) = (at.broker, batch.records[0]);
+            let reason = format!("leader {leader} has {record} ({stamp}), but not sequence {next}");
+            return Err(Failure::new(record.to_string(), reason));
+        }
+    }
+    Ok(())
 }

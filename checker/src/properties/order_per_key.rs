@@ -1,4 +1,4 @@
-//! Records that an idempotent producer sends with one key are in the log of the elected leader in the order in which it sent them.
+//! Records that a producer sends with one key are in the log of the elected leader in the order in which it sent them.
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::Kafka;
@@ -7,16 +7,16 @@ use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::shared::{OneReplica, of_idempotent};
+use super::shared::{OneReplica, of_idempotent, replicas};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
     name: "order-per-key",
-    claim: "Records that an idempotent producer sends with one key are in the log of the elected leader in the order in which it sent them.",
-    formula: "∀ r, s ∈ Idempotent(c): b = C.leader ∧ sent(r) < sent(s) ⇒ first(log(b), r) < first(log(b), s)",
-    assumptions: "enable.idempotence. A producer of the model writes to one partition, as with one key",
+    claim: "Records that a producer sends with one key are in the log of the elected leader in the order in which it sent them.",
+    formula: "∀ r, s ∈ Records(c): b = C.leader ∧ sent(r) < sent(s) ⇒ first(log(b), r) < first(log(b), s)",
+    assumptions: "enable.idempotence, or max.in.flight.requests.per.connection=1. The records of a partition count as those of one key",
     source: "KIP-98",
-    korean: "멱등 프로듀서가 같은 키로 보낸 레코드는 보낸 순서대로 선출된 리더의 로그에 있다.",
+    korean: "프로듀서가 같은 키로 보낸 레코드는 보낸 순서대로 선출된 리더의 로그에 있다.",
 };
 
 /// See [`ABOUT`].
@@ -28,11 +28,14 @@ impl Property<Kafka> for OrderPerKey {
     const CLAIM: &'static str = ABOUT.claim;
 
     fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
-        of_idempotent(config)
+        match config.senders.is_empty() {
+            true => of_idempotent(config),
+            false => replicas(config),
+        }
     }
 
     fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        for client in &config.idempotent {
+        for client in config.idempotent.iter().chain(config.senders.keys()) {
             let mut seen: Vec<RecordId> = Vec::new();
             for (offset, record) in at.records_in(config.records_of(*client)) {
                 let Err(place) = seen.binary_search(&record) else {

@@ -2,10 +2,11 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::client::{Client, Sending, Work};
+use models::client::{Client, Work};
 use models::message::Acks;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, ClientId};
+use models::terms::actions::{BatchTimer, Timer};
+use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
 use sim_core::Failure;
 
 use super::About;
@@ -26,10 +27,10 @@ pub const ABOUT: About = About {
 pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
     let Some(quiet) = Quiet::new(world) else { return Ok(()) };
     for id in world.config().client_ids() {
-        if let Some(sending) = in_hand(world, id)
-            && must_be_answered(&quiet, sending)
+        let mut batches = in_hand(world, id).into_iter();
+        if let Some((record, partition, _)) =
+            batches.find(|(_, partition, acks)| must_be_answered(&quiet, *partition, *acks))
         {
-            let (record, partition) = (sending.records[0], sending.partition);
             let reason = format!(
                 "client {id} still waits for the response to {record}, though {partition} has a leader and enough replicas"
             );
@@ -39,27 +40,37 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
     Ok(())
 }
 
-fn in_hand<'w>(world: &'w World<'_>, id: ClientId) -> Option<&'w Sending> {
-    match world.get(Slot::Client(id)) {
-        Value::Client(Client {
-            work: Work::Producer { sending, .. },
-            ..
-        }) => sending.as_ref(),
-        _ => None,
+/// Returns the batches without a result. A producer that still retries has none, because its delivery timeout would end them.
+fn in_hand(world: &World<'_>, id: ClientId) -> Vec<(RecordId, Partition, Acks)> {
+    let Value::Client(Client { work, timers, .. }) = world.get(Slot::Client(id)) else {
+        return Vec::new();
+    };
+    let is_delivery = |timer: &Timer| matches!(timer, Timer::Batch(BatchTimer::Delivery, _) | Timer::MetadataAge);
+    match work {
+        Work::Producer { sending: Some(own), .. } => vec![(own.records[0], own.partition, own.acks)],
+        Work::Sender(own) if own.metadata.asked.is_none() && timers.ready().iter().all(is_delivery) => {
+            let acks = world.config().senders[&id].settings.acks;
+            own.batches()
+                .map(|batch| (batch.first(), batch.partition, acks))
+                .collect()
+        }
+        Work::Producer { .. } | Work::Sender(_) | Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => {
+            Vec::new()
+        }
     }
 }
 
-fn must_be_answered(quiet: &Quiet<'_, '_>, sending: &Sending) -> bool {
+fn must_be_answered(quiet: &Quiet<'_, '_>, partition: Partition, acks: Acks) -> bool {
     let (config, cluster) = (quiet.world().config(), quiet.cluster());
-    let Some(state) = cluster.partition(sending.partition) else {
+    let Some(state) = cluster.partition(partition) else {
         return false;
     };
     let asked = cluster
-        .topic(config.placed(sending.partition).topic)
+        .topic(config.placed(partition).topic)
         .map_or(1, |settings| usize::from(settings.min_isr));
     let enough = asked.min(state.replicas.len());
     // While a topic is being deleted, only the leader's lag timer removes a dead broker from the ISR. It costs a fault.
     let is_live = |id: &BrokerId| cluster.is_live(*id);
-    let in_sync = sending.acks != Acks::All || (state.isr.len() >= enough && state.isr.iter().all(is_live));
-    in_sync && quiet.serving_leader(sending.partition, state).is_some()
+    let in_sync = acks != Acks::All || (state.isr.len() >= enough && state.isr.iter().all(is_live));
+    in_sync && quiet.serving_leader(partition, state).is_some()
 }

@@ -143,8 +143,13 @@ pub(super) fn lose(own: &mut Numbering, broker: BrokerId) {
 /// Drops the batches of the open transaction, and aborts it.
 pub(super) fn abandon(own: &mut Numbering, cx: &mut Context<'_>, code: Option<Code>) {
     for batch in mem::take(&mut own.batches) {
-        let (first, last) = (batch.record, None);
-        cx.announce(Fact::GaveUp { first, code, last });
+        let (first, rest, last) = (batch.record, Default::default(), None);
+        cx.announce(Fact::GaveUp {
+            first,
+            rest,
+            code,
+            last,
+        });
     }
     own.request = Some(TxnRequest::Abandon);
 }

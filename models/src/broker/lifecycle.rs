@@ -1,16 +1,21 @@
 //! The lifecycle of a broker: start, registration, heartbeats, controlled shutdown, and its side files. Kafka:
 //! `BrokerLifecycleManager`.
 
+use alloc::boxed::Box;
+
 use sim_core::{Since, Timers};
 
 use super::{BrokerSide, ImageSide, LifeSide, zookeeper};
 use crate::Context;
 use crate::config::Pace;
 use crate::fact::Fact;
+use crate::message::producing::Response;
 use crate::message::{Msg, Standing, Wish};
 use crate::metadata::{Cluster, Record};
 use crate::state::broker::Stage;
-use crate::terms::{BrokerEpoch, BrokerId, ClientId, Directory, Disk, End, Node, Partition, Timer};
+use crate::terms::{
+    BrokerEpoch, BrokerId, ClientId, Directory, Disk, End, LeaderEpoch, Node, Partition, Timer, TopicIndex,
+};
 
 /// Starts the process. Kafka: `BrokerServer.startup`.
 pub fn on_start(at: LifeSide<'_>, cx: &mut Context<'_>) {
@@ -203,11 +208,7 @@ pub fn on_wipe(at: LifeSide<'_>, _cx: &mut Context<'_>) {
 /// Responds to a metadata request with the leader according to this broker. Kafka:
 /// `KafkaApis.handleTopicMetadataRequest`.
 pub fn on_who(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partition: Partition) {
-    let state = at.image.0.partition(partition);
-    let leader = state.and_then(|state| Some((state.leader?, state.leader_epoch)));
-    let known = |leader: &(BrokerId, _)| !cx.config().has_zookeeper() || at.image.0.is_active(leader.0);
-    let leader = leader.filter(known);
-    // Differs from Kafka: the response may contain a leader that this broker considers dead. Kafka omits such a leader.
+    let leader = leader_for_clients(&at, cx, partition);
     let topic = at.image.0.topic_id(cx.config().placed(partition).topic);
     let answer = Msg::Leader {
         partition,
@@ -215,6 +216,22 @@ pub fn on_who(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partiti
         topic,
     };
     cx.reply(Node::Client(client), answer);
+}
+
+/// Responds to a metadata request with all partitions of a topic that this broker has.
+pub fn on_topic_metadata(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, topic: TopicIndex) {
+    let all = cx.config().partitions_of(topic);
+    let known = all.filter(|partition| at.image.0.partition(*partition).is_some());
+    let partitions = known.map(|partition| (partition, leader_for_clients(&at, cx, partition)));
+    let response = Response::Metadata(topic, at.image.0.topic_id(topic), partitions.collect());
+    cx.reply(Node::Client(client), Msg::Response(Box::new(response)));
+}
+
+/// Differs from Kafka: the result may be a leader that this broker considers dead. Kafka omits such a leader.
+fn leader_for_clients(at: &ImageSide<'_>, cx: &Context<'_>, partition: Partition) -> Option<(BrokerId, LeaderEpoch)> {
+    let state = at.image.0.partition(partition)?;
+    let is_known = |leader: &BrokerId| !cx.config().has_zookeeper() || at.image.0.is_active(*leader);
+    Some((state.leader.filter(is_known)?, state.leader_epoch))
 }
 
 fn register(at: LifeSide<'_>, cx: &mut Context<'_>) {

@@ -9,7 +9,7 @@ use crate::terms::BrokerId;
 
 pub use lifecycle::{
     on_control_lost, on_disk, on_duplicate, on_end, on_heartbeat_answer, on_heartbeat_due, on_isr_check, on_metadata,
-    on_retry, on_snapshot, on_start, on_stop, on_who, on_wipe,
+    on_retry, on_snapshot, on_start, on_stop, on_topic_metadata, on_who, on_wipe,
 };
 pub use zookeeper::{
     ZkBrokerSide, on_controller_lost, on_leave_due, on_let_go, on_update_metadata, on_zk_answer, on_zk_lost, on_zk_stop,

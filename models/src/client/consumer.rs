@@ -146,7 +146,7 @@ impl ClientSide<'_> {
         self.client.timers.cancel(Timer::ReadReplica);
         match &mut self.client.work {
             Work::Consumer(consuming) => consuming.preferred.take().is_some(),
-            Work::Producer { .. } | Work::Relay(_) | Work::Application(_) => false,
+            Work::Producer { .. } | Work::Relay(_) | Work::Application(_) | Work::Sender(_) => false,
         }
     }
 }

@@ -180,7 +180,7 @@ impl ClientSide<'_> {
     fn request(&mut self, cx: &mut Context<'_>, partition: Partition, leader: BrokerId, epoch: LeaderEpoch) {
         match &mut self.client.work {
             Work::Producer { sending: Some(_), .. } => self.send_batch(cx, leader),
-            Work::Producer { sending: None, .. } | Work::Relay(_) | Work::Application(_) => {}
+            Work::Producer { sending: None, .. } | Work::Relay(_) | Work::Application(_) | Work::Sender(_) => {}
             Work::Consumer(consuming) => {
                 let msg = consuming.request(cx.config(), self.me, partition, epoch);
                 let asked = consuming.asks(&msg, leader);
@@ -237,9 +237,11 @@ impl ClientSide<'_> {
             Work::Producer {
                 sending: Some(sending), ..
             } => sending.partition,
-            Work::Producer { sending: None, .. } | Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => {
-                config.target(self.me)
-            }
+            Work::Producer { sending: None, .. }
+            | Work::Consumer(_)
+            | Work::Relay(_)
+            | Work::Application(_)
+            | Work::Sender(_) => config.target(self.me),
         }
     }
 
@@ -247,7 +249,7 @@ impl ClientSide<'_> {
     fn failed(&mut self, cx: &mut Context<'_>, code: Option<Code>) {
         match &mut self.client.work {
             Work::Producer { .. } => self.batch_failed(cx, code),
-            Work::Relay(_) | Work::Application(_) => {}
+            Work::Relay(_) | Work::Application(_) | Work::Sender(_) => {}
             Work::Consumer(consuming) => {
                 consuming.abandon();
                 self.client.timers.cancel(Timer::Request);
@@ -261,7 +263,7 @@ impl ClientSide<'_> {
             Work::Producer { sending: Some(_), .. } => {
                 cx.arm(&mut self.client.timers, Timer::ClientRetry, sim_core::Since::Now);
             }
-            Work::Producer { sending: None, .. } | Work::Relay(_) | Work::Application(_) => {}
+            Work::Producer { sending: None, .. } | Work::Relay(_) | Work::Application(_) | Work::Sender(_) => {}
             Work::Consumer(consuming) => consuming.abandon(),
         }
     }

@@ -8,7 +8,7 @@ use crate::config::{ClientKind, Pace};
 use crate::fact::Fact;
 use crate::message::{Knowledge, Msg};
 use crate::state::client::{Sending, Work};
-use crate::terms::{Acks, BrokerId, Code, LeaderEpoch, Node, Offset, RecordId, Timer};
+use crate::terms::{Acks, BrokerId, Code, LeaderEpoch, Node, Offset, RecordId, Records, Timer};
 
 /// Sends the next batch of the workload.
 pub fn on_send_next(at: ClientSide<'_>, cx: &mut Context<'_>) {
@@ -166,8 +166,13 @@ impl ClientSide<'_> {
             },
         );
         if acks == Acks::None {
-            let (code, last) = (None, None);
-            cx.announce(Fact::GaveUp { first, code, last });
+            let (rest, code, last) = (Records::new(), None, None);
+            cx.announce(Fact::GaveUp {
+                first,
+                rest,
+                code,
+                last,
+            });
             return self.finish();
         }
         self.client.waits_for = Some(leader);
@@ -214,7 +219,9 @@ impl ClientSide<'_> {
                 sending.failures = sending.failures.saturating_add(1);
                 cx.arm(&mut self.client.timers, pause, Since::Now);
             }
-            Work::Producer { .. } | Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => self.later(cx),
+            Work::Producer { .. } | Work::Consumer(_) | Work::Relay(_) | Work::Application(_) | Work::Sender(_) => {
+                self.later(cx)
+            }
         }
     }
 
@@ -225,6 +232,7 @@ impl ClientSide<'_> {
         {
             cx.announce(Fact::GaveUp {
                 first: sending.records[0],
+                rest: Records::new(),
                 code,
                 last: sending.error.filter(|_| code.is_none()),
             });

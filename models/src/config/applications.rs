@@ -84,6 +84,9 @@ impl Config {
                     records.div_ceil(own.partitions.len()) + markers
                 }
                 (None, ClientKind::Producer(own)) if own.partition == partition => records,
+                (None, _) if self.senders.get(&client).is_some_and(|own| own.partition.is_none()) => {
+                    records * usize::from(self.placed(self.target(client)).topic == self.placed(partition).topic)
+                }
                 (Some(_) | None, _) => 0,
             }
         };

@@ -50,6 +50,19 @@ pub fn states<'b>(batches: impl IntoIterator<Item = &'b Batch>) -> BTreeMap<i64,
 /// # Errors
 /// If its epoch is outdated, or its sequence number is neither the next nor a recent one.
 pub fn admit(batches: &[Batch], start: Offset, stamp: Stamp, rules: &Rules) -> Result<Option<Offset>, Code> {
+    admit_several(batches, start, (stamp, 1), rules)
+}
+
+/// As [`admit`], for a batch with so many records.
+///
+/// # Errors
+/// As [`admit`].
+pub fn admit_several(
+    batches: &[Batch],
+    start: Offset,
+    (stamp, records): (Stamp, usize),
+    rules: &Rules,
+) -> Result<Option<Offset>, Code> {
     let forgets = rules.unknown_producer == UnknownProducer::Refused;
     let known = batches.iter().filter(|batch| !forgets || batch.end() > start);
     let Some(state) = states(known).remove(&stamp.producer.id) else {
@@ -68,7 +81,7 @@ pub fn admit(batches: &[Batch], start: Offset, stamp: Stamp, rules: &Rules) -> R
     } else {
         1
     };
-    let (batch, mut recent) = (numbered(stamp, 1), state.batches.iter().rev().take(retained));
+    let (batch, mut recent) = (numbered(stamp, records), state.batches.iter().rev().take(retained));
     match place(batch, recent.clone().map(|(known, _)| *known)) {
         // A marker has begun the epoch.
         Sequence::Next if state.batches.is_empty() && stamp.sequence != 0 => Err(Code::OutOfOrderSequence),

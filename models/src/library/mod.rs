@@ -7,11 +7,13 @@
 //! |---|---|
 //! | [`subscription`] | the positions of a consumer, and its requests about offsets |
 //! | `numbering` | the epoch and the sequence numbers of a producer |
+//! | [`producer`] | batches, requests in flight, retries and the partitioner, for searches and timed runs |
 //! | [`consumer`] | heartbeats, polls, commit modes, reset policies and the age of metadata |
 //! | [`transactional`] | the calls of a transactional producer, and the errors that last |
 
 pub mod consumer;
 mod numbering;
+pub mod producer;
 pub mod subscription;
 pub mod transactional;
 

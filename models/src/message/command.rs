@@ -6,6 +6,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::Relayed;
+use super::producing::Write;
 use crate::metadata::PartitionState;
 use crate::terms::{
     Acks, BrokerId, Brokers, ClientId, ControllerId, Election, Listed, Offset, Partition, Records, TopicIndex,
@@ -64,6 +65,8 @@ pub enum Command {
     Restore(Vec<(Partition, PartitionState)>),
     /// A client passes on the request of a client outside the simulation. The broker handles it in the same action.
     Relay(ClientId, BrokerId, Partition, Relayed),
+    /// An application calls its producer, which has the rules of a library.
+    Write(Write),
 }
 
 impl Command {
@@ -87,6 +90,7 @@ impl fmt::Display for Command {
                 records.iter().try_for_each(|record| write!(f, " {record}"))?;
                 write!(f, " acks={}", acks.text())
             }
+            Self::Write(write) => write!(f, "{write}"),
             Self::Poll => f.write_str("poll"),
             Self::Refresh => f.write_str("refresh metadata"),
             Self::Relay(_, to, partition, request) => write!(f, "relay to broker {to}: {}", request.text(partition)),

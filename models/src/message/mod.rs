@@ -3,6 +3,7 @@
 pub mod command;
 pub mod controller;
 pub mod coordination;
+pub mod producing;
 pub mod raft;
 pub mod relayed;
 pub mod replication;
@@ -186,6 +187,10 @@ pub enum Msg {
     ZkTouch(BrokerId, BrokerEpoch),
     /// A message of a coordinator, or a numbered batch.
     Call(Box<coordination::Call>),
+    /// A request of a producer with the rules of a library.
+    Request(Box<producing::Request>),
+    /// The response to such a request.
+    Response(Box<producing::Response>),
 }
 
 impl Msg {
@@ -222,6 +227,25 @@ impl Msg {
             Self::ZkReply(..) => Lane::Session,
             Self::ZkTouch(..) => Lane::Ask,
             Self::Call(call) => call.lane(),
+            Self::Request(_) | Self::Response(_) => Lane::Client,
+        }
+    }
+
+    /// Returns the batches of a produce request without a transaction, each with its `acks`.
+    pub fn batches(&self) -> Vec<(Partition, &Records, Acks)> {
+        match self {
+            Self::Produce {
+                partition,
+                records,
+                acks,
+            } => alloc::vec![(*partition, records, *acks)],
+            Self::Request(request) => match &**request {
+                producing::Request::Produce(acks, all) => {
+                    all.iter().map(|own| (own.partition, &own.records, *acks)).collect()
+                }
+                producing::Request::Append(..) | producing::Request::Metadata(_) => Vec::new(),
+            },
+            _ => Vec::new(),
         }
     }
 
@@ -250,6 +274,8 @@ impl Msg {
             Self::ZkReply(..) => false,
             Self::ZkTouch(..) => true,
             Self::Call(call) => call.is_request(),
+            Self::Request(_) => true,
+            Self::Response(_) => false,
         }
     }
 }

@@ -126,6 +126,8 @@ impl Msg {
             Self::ZkReply(zxid, msg) => write!(f, "{zxid}: {msg}"),
             Self::ZkTouch(id, epoch) => write!(f, "heard of broker {id} ({epoch})"),
             Self::Call(call) => write!(f, "{call}"),
+            Self::Request(request) => write!(f, "{request}"),
+            Self::Response(response) => write!(f, "{response}"),
             other => panic!("no text for {other:?}"),
         }
     }

@@ -12,11 +12,12 @@ use crate::fact::{Fact, Stored};
 use crate::message::{Altered, Fetch, FetchResult, Fetched, Msg, ProposalId};
 use crate::metadata::{PartitionState, Recovery};
 use crate::rules::{HwRecheck, IsrAuthority, Rules, TopicIdentity, Truncation};
+use crate::state::Slot;
 use crate::state::log::Log;
 use crate::state::replica::{Leading, Role, Waiting};
 use crate::terms::{
-    Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Moment, Node, Offset, Partition,
-    RecordId, Records, Timer, TopicId,
+    Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset,
+    Partition, PartitionResult, RecordId, Records, Timer, TopicId,
 };
 
 /// Appends a producer's batch. Kafka: `Partition.appendRecordsToLeader`, `ReplicaManager.appendRecords`.
@@ -40,14 +41,8 @@ pub(super) fn produce(
         Role::Follower(_) | Role::Offline => at.new_leader(cx, at.cluster().partition(partition)),
     };
     let answer = |cx: &mut Context<'_>, result| {
-        if acks != Acks::None {
-            let response = Msg::Produced {
-                partition,
-                first,
-                result,
-                leader,
-            };
-            cx.reply(Node::Client(client), response);
+        if acks != Acks::None && cx.arrival() == Arrival::InOrder {
+            respond(cx, client, (partition, first), result, leader);
         }
     };
     let (min_isr, replaced) = (at.min_isr(cx), at.replaced_in(cx));
@@ -94,6 +89,37 @@ pub(super) fn produce(
         at.complete_waiting(cx, min_isr);
     }
     at.answer_parked(cx);
+}
+
+/// Sends the result of a batch. For a request with several partitions, the connection collects it.
+fn respond(
+    cx: &mut Context<'_>,
+    client: ClientId,
+    (partition, first): (Partition, RecordId),
+    result: Result<Offset, Code>,
+    leader: Option<(BrokerId, LeaderEpoch)>,
+) {
+    match cx.me() {
+        me @ Node::Broker(id) if cx.config().senders.contains_key(&client) => {
+            let own = PartitionResult {
+                partition,
+                first,
+                result,
+                leader,
+            };
+            cx.mark(Slot::Connection(id, client), Mark::Produced(own));
+            cx.adopt(alloc::vec![(me, Timer::Respond(client), Since::Now)]);
+        }
+        _ => cx.send(
+            Node::Client(client),
+            Msg::Produced {
+                partition,
+                first,
+                result,
+                leader,
+            },
+        ),
+    }
 }
 
 /// Returns the offset of a batch that an idempotent producer sends again (KIP-98). Refuses a batch that the producer has given up, if
@@ -307,15 +333,7 @@ pub fn on_produce_wait(at: PartitionSide<'_>, cx: &mut Context<'_>, client: Clie
     leading.waiting.retain(|waiting| {
         if waiting.client == client {
             let result = Err(Code::RequestTimedOut);
-            cx.send(
-                Node::Client(client),
-                Msg::Produced {
-                    partition,
-                    first: waiting.first,
-                    result,
-                    leader: None,
-                },
-            );
+            respond(cx, client, (partition, waiting.first), result, None);
         }
         waiting.client != client
     });
@@ -603,15 +621,7 @@ impl PartitionSide<'_> {
                     min_isr: min_isr as u8,
                 });
             }
-            cx.send(
-                Node::Client(waiting.client),
-                Msg::Produced {
-                    partition,
-                    first: waiting.first,
-                    result,
-                    leader: None,
-                },
-            );
+            respond(cx, waiting.client, (partition, waiting.first), result, None);
         }
     }
 
@@ -713,15 +723,7 @@ pub(super) fn dismiss_waiting(
 ) {
     for waiting in &leading.waiting {
         let result = Err(Code::NotLeaderOrFollower);
-        cx.send(
-            Node::Client(waiting.client),
-            Msg::Produced {
-                partition,
-                first: waiting.first,
-                result,
-                leader,
-            },
-        );
+        respond(cx, waiting.client, (partition, waiting.first), result, leader);
     }
 }
 

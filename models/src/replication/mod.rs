@@ -1,6 +1,7 @@
 //! The broker side of one partition, as leader or follower. Kafka: `Partition`, `ReplicaManager`,
 //! `ReplicaFetcherThread`.
 
+pub mod connection;
 mod follower;
 mod isr;
 mod leader;

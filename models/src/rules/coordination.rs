@@ -128,6 +128,8 @@ switch_table! {
         fence_bumps_once: Switch, "KAFKA-19367";
         /// A producer numbers its batches again in the order of their sequence numbers, not in that of a heap.
         renumber_in_order: Switch, "KAFKA-8483";
+        /// A producer distinguishes its batches in flight by epoch and sequence number, not by the sequence number alone.
+        inflight_by_epoch: Switch, "KAFKA-13794";
         /// A transaction coordinator that becomes a follower drops its state without a read from ZooKeeper.
         unload_without_zk: Switch, "KAFKA-9307";
         /// A coordinator that becomes a follower drops its state, and refuses the requests that wait for its appends.
@@ -178,6 +180,7 @@ impl Rules {
         failed_fence_keeps_epoch: Switch::On,
         fence_bumps_once: Switch::On,
         renumber_in_order: Switch::On,
+        inflight_by_epoch: Switch::On,
         unload_without_zk: Switch::On,
         coordinator_unloads: Switch::On,
         txn_replicated: Switch::On,
@@ -226,6 +229,11 @@ impl Rules {
             failed_expiry_ends: since((2, 0)),
             failed_fence_keeps_epoch: since((2, 6)),
             renumber_in_order: since((2, 3)),
+            inflight_by_epoch: match release >= (2, 5) {
+                true => since((3, 0)),
+                // These producers take a new id after an expiry, and drop the set of their batches.
+                false => Switch::On,
+            },
             unload_without_zk: match release >= (1, 1) {
                 true => since((2, 4)),
                 // The ZooKeeper client of these releases repeats a read in the next session.

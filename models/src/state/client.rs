@@ -7,11 +7,15 @@ use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
 use super::application::Application;
+use super::sender::Sender;
 use crate::config::{ClientKind, Config, Wants};
 use crate::message::{Command, Msg};
 use crate::terms::{
     Acks, BrokerId, Brokers, ClientId, Code, LeaderEpoch, Offset, Partition, RecordId, Records, Timer, TopicId,
 };
+
+/// The first producer id of a workload. Brokers give lower ones to the producers of commands.
+const WORKLOAD_IDS: i64 = 1_000_000;
 
 /// The state of a client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -51,6 +55,8 @@ pub enum Work {
     Relay(Box<Relay>),
     /// Is a member of a group, or numbers its batches.
     Application(Box<Application>),
+    /// Sends records with the rules of a library.
+    Sender(Box<Sender>),
 }
 
 /// The state of a client that passes on requests.
@@ -83,6 +89,12 @@ impl Client {
     /// A client at the start of its workload.
     pub fn new(config: &Config, id: ClientId) -> Self {
         let work = match &config.clients[usize::from(id.0)].kind {
+            ClientKind::Producer(producer) if config.senders.contains_key(&id) => {
+                let is_idempotent = config.senders[&id].settings.idempotent;
+                let id = is_idempotent.then_some(WORKLOAD_IDS + i64::from(id.0));
+                let topic = config.placed(producer.partition).topic;
+                Work::Sender(Box::new(Sender::new(topic, producer.batches, id)))
+            }
             ClientKind::Producer(producer) => Work::Producer {
                 left: producer.batches,
                 sending: None,
@@ -102,6 +114,7 @@ impl Client {
             Work::Consumer(consuming) => consuming.is_idle(),
             Work::Relay(relay) => relay.batches.is_empty(),
             Work::Application(own) => own.is_idle(),
+            Work::Sender(own) => own.is_idle(),
         }
     }
 
@@ -113,6 +126,7 @@ impl Client {
             | Work::Relay(_)
             | Work::Application(_) => None,
             Work::Producer { .. } => Some(Command::SendNext),
+            Work::Sender(own) => (own.left > 0).then_some(Command::SendNext),
             Work::Consumer(consuming) => consuming.is_idle().then_some(Command::Poll),
         }
     }

@@ -80,7 +80,9 @@ impl ZkServer {
             Mark::Unsilence(id, why) => self.silent.end(id, why),
             Mark::Heard(id) => self.silent.heard(id),
             Mark::Unused | Mark::Freeze | Mark::Thaw | Mark::Close(..) | Mark::Heal(..) => panic!("not told: {mark}"),
-            Mark::Ended | Mark::Leader(..) | Mark::HeartbeatDue | Mark::Stopped(_) => panic!("not told: {mark}"),
+            Mark::Ended | Mark::Leader(..) | Mark::HeartbeatDue | Mark::Stopped(_) | Mark::Produced(_) => {
+                panic!("not told: {mark}")
+            }
             Mark::Dead(_) | Mark::Apart(_) | Mark::Outdated(..) | Mark::Applied(..) => panic!("not told: {mark}"),
         }
     }

@@ -12,6 +12,7 @@ pub mod log;
 pub mod raft_host;
 pub mod remarks;
 pub mod replica;
+pub mod sender;
 pub mod silences;
 pub mod slots;
 mod sums;

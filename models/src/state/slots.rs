@@ -17,6 +17,7 @@ use super::ledger::Ledger;
 use super::log::Log;
 use super::raft_host::{Committed, QuorumController, RaftManager};
 use super::replica::Replica;
+use super::sender::Connection;
 use super::zk::KafkaController;
 use super::zookeeper::ZooKeeper;
 use crate::config::Config;
@@ -73,6 +74,8 @@ pub enum Slot {
     Coordinator(BrokerId, Partition),
     /// The requests of transactions that wait at a replica, if a transactional producer writes to the partition.
     Purgatory(BrokerId, Partition),
+    /// The request that a broker is handling for a producer with the rules of a library.
+    Connection(BrokerId, ClientId),
 }
 
 impl fmt::Display for Slot {
@@ -99,6 +102,7 @@ impl fmt::Display for Slot {
             Self::Agreed => f.write_str("agreed transactions"),
             Self::Coordinator(broker, partition) => write!(f, "coordinator on broker {broker} {partition}"),
             Self::Purgatory(broker, partition) => write!(f, "purgatory of broker {broker} {partition}"),
+            Self::Connection(broker, client) => write!(f, "connection of client {client} in broker {broker}"),
         }
     }
 }
@@ -158,6 +162,7 @@ impl Slot {
             Self::Agreed => at(18, 0, 0),
             Self::Coordinator(broker, partition) => at(19, broker.0 as u64, partition.0 as u64),
             Self::Purgatory(broker, partition) => at(20, broker.0 as u64, partition.0 as u64),
+            Self::Connection(broker, client) => at(21, broker.0 as u64, client.0 as u64),
             Self::Queue(from, to, lane) => at(9, link(node(from), node(to)), lane.key()),
         }
     }
@@ -186,6 +191,7 @@ impl Slot {
             Self::Agreed => "agreed transactions",
             Self::Coordinator(..) => "coordinator",
             Self::Purgatory(..) => "purgatory",
+            Self::Connection(..) => "connection",
         }
     }
 }
@@ -250,6 +256,7 @@ pub enum Value {
     Agreed(Box<Agreed>),
     Coordinator(Box<Coordinator>),
     Purgatory(Box<Purgatory>),
+    Connection(Connection),
 }
 
 /// All slots of a scenario with their initial values. All processes are down.
@@ -340,6 +347,8 @@ pub(crate) fn of_part(config: &Config, part: &Part) -> Vec<(Slot, Value)> {
     }
     for client in part.client_ids() {
         slots.push((Slot::Client(client), Value::Client(Client::new(config, client))));
+        let brokers = config.broker_ids().filter(|_| config.senders.contains_key(&client));
+        slots.extend(brokers.map(|id| (Slot::Connection(id, client), Value::Connection(Connection::default()))));
     }
     for (from, to, lane) in lanes_of(config, part) {
         let queue = if lane == Lane::Channel || (to == Node::Controller && config.has_quorum()) {

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::ids::in_trace;
 use super::members::{Epoch, NodeId, Waiting};
 use super::{
-    BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, Lane, LeaderEpoch, Node, Partition, ServerId,
-    TransactionIndex,
+    BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, Lane, LeaderEpoch, Node, Partition, PartitionResult,
+    RecordId, ServerId, TransactionIndex,
 };
 
 /// How a process ends.
@@ -206,6 +206,40 @@ pub enum Timer {
     Coordinator(Partition, CoordinatorTimer),
     /// An application asks this broker for the leader or the coordinator that it needs.
     Lookup(#[serde(with = "in_trace")] BrokerId),
+    /// A timer of a producer with the rules of a library, for the batch with this first record.
+    Batch(BatchTimer, RecordId),
+    /// A broker responds to the produce request of this client, because each of its partitions has a result.
+    Respond(ClientId),
+}
+
+/// Names of the timers that a producer has for a batch.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub enum BatchTimer {
+    /// `linger.ms`
+    Linger,
+    /// `retry.backoff.ms`, doubled so many times.
+    Backoff(u8),
+    /// `request.timeout.ms` of the request that begins with the batch.
+    Request,
+    /// `delivery.timeout.ms`
+    Delivery,
+    /// `max.block.ms` of a record that waits for metadata.
+    Blocked,
+    /// `sticky.partitioning.linger.ms` of the partition that the record has drawn.
+    Sticky,
+}
+
+impl fmt::Display for BatchTimer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Linger => "linger ends",
+            Self::Backoff(_) => "backoff ends",
+            Self::Request => "request timed out",
+            Self::Delivery => "delivery timed out",
+            Self::Blocked => "no metadata in time",
+            Self::Sticky => "sticky partition ends",
+        })
+    }
 }
 
 /// Names of the timers of a coordinator.
@@ -279,6 +313,8 @@ impl fmt::Display for Timer {
             Self::Flush => f.write_str("flush"),
             Self::Coordinator(partition, timer) => write!(f, "{timer} {partition}"),
             Self::Lookup(broker) => write!(f, "ask broker {broker} for a leader"),
+            Self::Batch(timer, first) => write!(f, "{timer} {first}"),
+            Self::Respond(client) => write!(f, "respond to client {client}"),
         }
     }
 }
@@ -423,7 +459,7 @@ pub enum Mark {
     Applied(BrokerId, BrokerId),
     /// Removes the traces of faults from a log or a queue that was never used.
     Unused,
-    /// Drops the state of a coordinator or a purgatory, because its process has ended.
+    /// Drops the state of a coordinator, a purgatory or a connection, because it has ended.
     Ended,
     /// An application learns the leader of a partition.
     Leader(Partition, BrokerId, LeaderEpoch),
@@ -431,6 +467,8 @@ pub enum Mark {
     HeartbeatDue,
     /// Without a clock: this member has stopped, so a timeout removes it without a fault.
     Stopped(ClientId),
+    /// Gives a connection the result of one batch of its request.
+    Produced(PartitionResult),
 }
 
 impl fmt::Display for Mark {
@@ -454,6 +492,7 @@ impl fmt::Display for Mark {
             Self::Leader(partition, leader, epoch) => write!(f, "leader of {partition} is {leader} {epoch}"),
             Self::HeartbeatDue => f.write_str("heartbeat due"),
             Self::Stopped(client) => write!(f, "client {client} has stopped"),
+            Self::Produced(result) => write!(f, "has the result {result}"),
         }
     }
 }

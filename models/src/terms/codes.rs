@@ -48,6 +48,21 @@ pub enum Code {
 }
 
 impl Code {
+    /// Returns true if a producer sends its batch again after this error. Kafka: `RetriableException`.
+    pub const fn is_retriable(self) -> bool {
+        matches!(
+            self,
+            Self::NotLeaderOrFollower
+                | Self::LeaderNotAvailable
+                | Self::UnknownTopicOrPartition
+                | Self::RequestTimedOut
+                | Self::NotEnoughReplicas
+                | Self::NotEnoughReplicasAfterAppend
+                | Self::StorageError
+                | Self::NetworkException
+        )
+    }
+
     /// Kafka's name of the error code.
     pub const fn name(self) -> &'static str {
         match self {

@@ -9,7 +9,7 @@ pub mod members;
 pub mod records;
 pub mod settings;
 
-pub use actions::{CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};
+pub use actions::{BatchTimer, CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};
 pub use codes::Code;
 pub use faults::{Fault, Faults};
 pub use ids::{
@@ -17,5 +17,5 @@ pub use ids::{
     Listed, Node, Offset, Partition, PartitionEpoch, RecordId, ServerId, TopicId, TopicIndex, TransactionIndex,
 };
 pub use lanes::Lane;
-pub use records::{Batch, Header, Records, Stamp};
+pub use records::{Batch, Header, PartitionResult, Records, Stamp};
 pub use settings::{Acks, Choice, Control, Election, TopicSettings, UncleanElection};

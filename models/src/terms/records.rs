@@ -9,7 +9,7 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use sim_core::SmallVec;
 
-use super::{GroupIndex, LeaderEpoch, Offset, RecordId, TransactionIndex};
+use super::{BrokerId, Code, GroupIndex, LeaderEpoch, Offset, Partition, RecordId, TransactionIndex};
 use crate::coordinator::{group, txn};
 
 /// Record ids in the order of one batch.
@@ -52,6 +52,27 @@ pub struct Stamp {
     pub sequence: i32,
     /// Whether the batch belongs to a transaction.
     pub transactional: bool,
+}
+
+/// The result of a batch in a produce response.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct PartitionResult {
+    pub partition: Partition,
+    /// The first record of the batch.
+    pub first: RecordId,
+    /// The offset of that record, or the error.
+    pub result: Result<Offset, Code>,
+    /// The current leader and its epoch, with an error (KIP-951).
+    pub leader: Option<(BrokerId, LeaderEpoch)>,
+}
+
+impl fmt::Display for PartitionResult {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.result {
+            Ok(offset) => write!(f, "{} {}@{offset}", self.partition, self.first),
+            Err(code) => write!(f, "{} {} {code}", self.partition, self.first),
+        }
+    }
 }
 
 impl Header {

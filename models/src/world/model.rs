@@ -93,6 +93,8 @@ impl Model for Kafka {
                 }),
                 Op::Mark(mark),
             ) => own.mark(*mark),
+            (Value::Connection(own), Op::Mark(Mark::Produced(result))) => own.complete(*result),
+            (Value::Connection(own), Op::Mark(Mark::Ended)) => own.batches.clear(),
             (Value::Links(links), Op::Mark(Mark::Close(from, to))) => links.close(*from, *to),
             (Value::Links(links), Op::Mark(Mark::Heal(from, to))) => links.open(*from, *to),
             (value, op) => panic!("no such operation on {value:?}: {op}"),
@@ -121,6 +123,9 @@ impl Model for Kafka {
     }
 
     fn span(config: &Config, node: Node, timer: Timer) -> Span {
+        if let Some(span) = span_of_sender(config, node, timer) {
+            return span;
+        }
         let times = &config.times;
         let own = |node| match node {
             Node::Client(client) => times.of_producer(client),
@@ -138,6 +143,7 @@ impl Model for Kafka {
             Timer::FirstBalance => Span::from_s(5),
             Timer::Flush => Span::from_ms(1),
             Timer::Coordinator(..) | Timer::Lookup(_) => panic!("only worlds without a clock have the timer `{timer}`"),
+            Timer::Batch(..) => panic!("only a producer with the rules of a library has the timer `{timer}`"),
             Timer::Retry => times.boot,
             Timer::IsrNotice => times.isr_notice,
             Timer::Leave if matches!(node, Node::Voter(_)) => SHUTDOWN,
@@ -157,7 +163,7 @@ impl Model for Kafka {
             Timer::ReadReplica | Timer::MetadataAge => times.metadata_age,
             // Kafka: `ReplicaManager.startup`, `isr-expiration`.
             Timer::IsrCheck => Span::from_us(times.lag.as_us() / 2),
-            Timer::Propose(_) | Timer::LookAgain(_) | Timer::Slice(..) => Span::from_us(1),
+            Timer::Propose(_) | Timer::LookAgain(_) | Timer::Slice(..) | Timer::Respond(_) => Span::from_us(1),
             Timer::Election(_) | Timer::Channel if config.ensemble.is_some() => zookeeper::ensemble::span(node),
             Timer::Election(_)
             | Timer::FetchTimeout
@@ -181,8 +187,24 @@ impl Model for Kafka {
             Value::Allegiance(_) | Value::Committed(_) | Value::Purgatory(_) => false,
             Value::ZkServer(_) | Value::ZkSession(_) | Value::Agreed(_) => false,
             Value::Lent | Value::Faults(_) | Value::Links(_) | Value::Controller(_) | Value::Image(_) => false,
-            Value::Log(_) | Value::Client(_) | Value::Ledger(_) => false,
+            Value::Log(_) | Value::Client(_) | Value::Ledger(_) | Value::Connection(_) => false,
         }
+    }
+
+    fn busy(value: &Value) -> bool {
+        matches!(value, Value::Queue(queue) if queue.is_busy())
+    }
+}
+
+/// Returns the length of a timer that the settings of a library's producer determine.
+fn span_of_sender(config: &Config, node: Node, timer: Timer) -> Option<Span> {
+    let settings = |client| config.senders.get(&client).map(|own| &own.settings);
+    match (node, timer) {
+        (Node::Client(client), Timer::Batch(timer, _)) => Some(settings(client)?.span(timer)),
+        (Node::Client(client), Timer::ClientRetry) => settings(client).map(|own| own.backoff),
+        (Node::Client(client), Timer::MetadataAge) => settings(client).map(|own| own.metadata_age.max(own.backoff)),
+        (_, Timer::ProduceWait(_, client)) => settings(client).map(|own| own.request),
+        _ => None,
     }
 }
 
@@ -275,6 +297,8 @@ fn on_queue(queue: &mut Queue<Msg>, op: &Op<Kafka>) {
         Op::Break => queue.break_off(),
         Op::Drop => queue.drop_content(),
         Op::Reset => queue.reset(),
+        // A client that closes its connection may have no request that the broker could read.
+        Op::Outlive if queue.is_empty() || queue.is_busy() => {}
         Op::Outlive => queue.outlive(),
         Op::Keep => queue.keep(),
         Op::Repeat => queue.repeat(),

@@ -8,7 +8,9 @@ use models::message::{Acks, FetchResult, Msg, Wish};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use models::terms::{Mark, PartitionResult};
 use scenarios::command::Command;
+use sim_core::Op;
 use sim_core::{Action, Span};
 
 use super::of_trace::{LAG_MS, Moment, Planner};
@@ -34,30 +36,24 @@ impl Planner {
     pub(super) fn deliver(&mut self, moment: Moment<'_, '_>, step: &Step) -> Result<(), String> {
         self.acts.extend(self.exchanges.deliveries.remove(&step.number));
         match step.received() {
-            Some((
-                Node::Broker(to),
-                Node::Client(client),
-                Msg::Produce {
-                    partition,
-                    records,
-                    acks,
-                },
-            )) => {
-                let is_retry = records.first().is_some_and(|first| !self.exchanges.sent.insert(*first));
-                if is_retry && moment.config().idempotent.contains(&client) {
-                    return Err("a plan has no idempotent producer that could retry".to_owned());
+            Some((Node::Broker(to), Node::Client(client), message)) => {
+                for (partition, records, acks) in message.batches() {
+                    let is_retry = records.first().is_some_and(|first| !self.exchanges.sent.insert(*first));
+                    if is_retry && moment.config().idempotent.contains(&client) {
+                        return Err("a plan has no idempotent producer that could retry".to_owned());
+                    }
+                    self.stagger(moment, to, partition);
+                    self.acts.push(Act::Produce {
+                        to,
+                        partition: moment.name(partition),
+                        acks: match acks {
+                            Acks::None => 0,
+                            Acks::Leader => 1,
+                            Acks::All => -1,
+                        },
+                        values: records.iter().map(ToString::to_string).collect(),
+                    });
                 }
-                self.stagger(moment, to, *partition);
-                self.acts.push(Act::Produce {
-                    to,
-                    partition: moment.name(*partition),
-                    acks: match acks {
-                        Acks::None => 0,
-                        Acks::Leader => 1,
-                        Acks::All => -1,
-                    },
-                    values: records.iter().map(ToString::to_string).collect(),
-                });
             }
             Some((Node::Broker(to), Node::Broker(from), Msg::Fetch(fetch))) => {
                 let known = self.generations.get(&moment.config().placed(fetch.partition).topic);
@@ -90,16 +86,23 @@ impl Planner {
     /// Waits for the responses to producers, and obtains the responses to fetches that have waited at a leader.
     pub(super) fn respond(&mut self, moment: Moment<'_, '_>, step: &Step) {
         let is_timeout = matches!(step.action, Action::Fire(_, Timer::ProduceWait(..)));
-        for (queue, message) in step.sent() {
-            match (queue, message) {
-                (_, Msg::Produced { first, result, .. }) if !is_timeout => {
+        for (queue, op) in &step.ops {
+            match (*queue, op) {
+                (
+                    _,
+                    Op::Push(Msg::Produced { first, result, .. })
+                    | Op::Mark(Mark::Produced(PartitionResult { first, result, .. })),
+                ) if !is_timeout => {
                     let expected = state::response(result.ok().map(|offset| offset.0.into()));
                     self.acts
                         .push(Act::Await(Subject::Response(first.to_string()), expected));
                 }
-                (Slot::Queue(Node::Broker(leader), Node::Broker(follower), _), Msg::Fetched(fetched)) => {
+                (
+                    Slot::Queue(Node::Broker(leader), Node::Broker(follower), _),
+                    Op::Push(message @ Msg::Fetched(fetched)),
+                ) => {
                     let link = (follower, leader, fetched.partition);
-                    if !is_fetch_of(step, link) && self.hold(moment, link, (queue, message)) {
+                    if !is_fetch_of(step, link) && self.hold(moment, link, (*queue, message)) {
                         self.pass(moment, link, Reply::Hold);
                     }
                 }

@@ -69,7 +69,7 @@ pub(super) fn of(scenario: &Scenario, config: &Config) -> Vec<Rule> {
         let safe = zab::Rules::ALL_ON.words();
         of_others(zab::Rules::TABLE, zab::Rules::values(), safe);
     }
-    if config.coordination.is_some() {
+    if config.coordination.is_some() || scenario.clients.iter().any(|client| client.properties().is_some()) {
         let safe = coordination::Rules::of_preset(newest).words();
         of_others(coordination::Rules::TABLE, coordination::Rules::values(), safe);
     }

@@ -1,23 +1,27 @@
 //! Clients: the workload of a scenario, requests in progress, and the contents of the records that were sent.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use models::Kafka;
 use models::client::{Client, Work as Progress};
-use models::config::ClientKind;
+use models::config::{ClientKind, Config};
 use models::fact::Fact;
-use models::message::{Code, Command, Lane};
+use models::message::producing::Request;
+use models::message::{Acks, Code, Command, Lane, Msg};
 use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 use models::state::log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
-use models::terms::ids::{ClientId, Node, Partition, RecordId};
-use sim_core::{Action, Instant, Span};
+use models::terms::ids::{ClientId, Node, Partition, RecordId, TopicIndex};
+use models::terms::{Header, Stamp};
+use sim_core::{Action, Instant, Op, Span};
 
 use super::Cluster;
 use super::driver::{Guide, Work};
 use super::execute::{Reply, Ticket};
 use super::transactions::Mark;
 use crate::command::ProduceResult;
+use crate::command::client::Properties;
 use crate::ids::Offset;
 
 /// The interval between two batches of a workload.
@@ -64,15 +68,14 @@ pub(crate) struct Clients {
     first: u32,
     contents: Vec<Content>,
     bytes: u64,
-    producing: BTreeMap<RecordId, Sent>,
+    /// The records whose result a command awaits.
+    producing: BTreeMap<RecordId, Ticket>,
+    /// The time of each result, by the number of its ticket.
+    answered: BTreeMap<usize, Instant>,
     /// The batches that wait until their producer has the response to its last one.
     queued: BTreeMap<ClientId, VecDeque<Command>>,
-    /// The ids of idempotent producers that have a name.
-    pub(super) producer_ids: BTreeMap<String, i64>,
-    /// The next sequence number of each producer id in each partition.
-    sequences: BTreeMap<(i64, Partition), u32>,
-    /// The partition of the next record without a key, and the bytes that it has got, by producer and topic.
-    pub(super) sticky: BTreeMap<(String, String), (u32, u64)>,
+    /// The id of each idempotent producer with a name, and the topics to which it has written.
+    pub(super) producer_ids: BTreeMap<(String, Properties), (i64, BTreeSet<TopicIndex>)>,
 }
 
 /// Key and value of a record.
@@ -88,16 +91,9 @@ struct Content {
 /// The identity of a record of an idempotent producer without a transaction (KIP-98).
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Numbered {
-    pub(super) producer: i64,
-    pub(super) sequence: u32,
+    /// Its producer and its own sequence number.
+    pub(super) stamp: Stamp,
     pub(super) time: Instant,
-}
-
-/// A record without a response.
-#[derive(Clone, Debug)]
-struct Sent {
-    ticket: Ticket,
-    partition: u32,
 }
 
 impl Clients {
@@ -113,12 +109,11 @@ impl Clients {
     pub(super) fn send_together(
         &mut self,
         ticket: Ticket,
-        partition: u32,
         contents: impl Iterator<Item = (Option<String>, Option<String>)>,
     ) -> Vec<RecordId> {
         let records: Vec<RecordId> = contents.map(|(key, value)| self.record(key, value)).collect();
         if let Some(first) = records.first() {
-            self.producing.insert(*first, Sent { ticket, partition });
+            self.producing.insert(*first, ticket);
         }
         records
     }
@@ -141,16 +136,17 @@ impl Clients {
         self.contents.get(record.0.checked_sub(self.first)? as usize)
     }
 
-    /// Gives these records the next sequence numbers of a producer id.
-    pub(super) fn number(&mut self, records: &[RecordId], (producer, partition): (i64, Partition), time: Instant) {
-        let next = self.sequences.entry((producer, partition)).or_default();
-        for record in records {
-            let sequence = std::mem::replace(next, *next + 1);
-            self.contents[(record.0 - self.first) as usize].numbered = Some(Numbered {
-                producer,
-                sequence,
-                time,
-            });
+    /// Notes the numbers of records that an idempotent producer sends. They keep the time of their first attempt.
+    fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
+        for (record, sequence) in records.iter().zip(first.sequence..) {
+            let place = record.0.checked_sub(self.first);
+            if let Some(content) = place.and_then(|place| self.contents.get_mut(place as usize)) {
+                let time = content.numbered.map_or(now, |own| own.time);
+                content.numbered = Some(Numbered {
+                    stamp: Stamp { sequence, ..first },
+                    time,
+                });
+            }
         }
     }
 
@@ -191,22 +187,54 @@ impl Clients {
         Some(content.value.as_deref().unwrap_or("null"))
     }
 
-    /// Notes a fact about a client. Returns the response if the fact completes a request.
-    pub(super) fn note(&mut self, fact: &Fact) -> Option<(Ticket, Reply)> {
-        match fact {
-            Fact::Acked { base, records, .. } => {
-                let sent = self.producing.remove(records.first()?)?;
-                Some((
-                    sent.ticket,
-                    Reply::Produced(ProduceResult::At(sent.partition.into(), Offset(i64::from(base.0)))),
-                ))
+    /// Notes an operation of an action. Returns the results that it gives to commands. With `acks=0` the offset is -1.
+    pub(super) fn note(&mut self, config: &Config, op: &Op<Kafka>, now: Instant) -> Vec<(Ticket, Reply)> {
+        let at =
+            |partition: Partition, offset| ProduceResult::At(config.placed(partition).number.into(), Offset(offset));
+        let mut results = Vec::new();
+        match op {
+            Op::Record(
+                _,
+                Fact::Acked {
+                    partition,
+                    base,
+                    records,
+                    ..
+                },
+            ) => {
+                let offsets = records.iter().zip(i64::from(base.0)..);
+                results.extend(offsets.map(|(record, offset)| (*record, at(*partition, offset))));
             }
-            Fact::GaveUp { first, code, .. } => {
-                let sent = self.producing.remove(first)?;
-                Some((sent.ticket, Reply::Produced(ProduceResult::Error(error(*code)))))
+            Op::Record(_, Fact::GaveUp { first, rest, code, .. }) => {
+                let records = rest.iter().chain([first]);
+                results.extend(records.map(|record| (*record, ProduceResult::Error(error(*code)))));
             }
-            _ => None,
+            Op::Push(Msg::Request(request)) => {
+                let Request::Produce(acks, batches) = &**request else {
+                    return Vec::new();
+                };
+                for batch in batches {
+                    batch
+                        .stamp
+                        .iter()
+                        .for_each(|stamp| self.number(&batch.records, *stamp, now));
+                    let unasked = batch.records.iter().filter(|_| *acks == Acks::None);
+                    results.extend(unasked.map(|record| (*record, at(batch.partition, -1))));
+                }
+            }
+            _ => return Vec::new(),
         }
+        let reply = |(record, result)| {
+            let ticket = self.producing.remove(&record)?;
+            self.answered.insert(ticket.0, now);
+            Some((ticket, Reply::Produced(result)))
+        };
+        results.into_iter().filter_map(reply).collect()
+    }
+
+    /// Returns the time at which the producer got the result of a record.
+    pub(super) fn answered_at(&self, ticket: Ticket) -> Option<Instant> {
+        self.answered.get(&ticket.0).copied()
     }
 
     /// Returns the number of bytes of all records, as if each were a batch.
@@ -243,9 +271,12 @@ impl Clients {
                 Mark::Written(producer, sequence, _) => (producer.id as u32, producer.epoch as u16, sequence),
                 Mark::Ended(producer, ..) => (producer.id as u32, producer.epoch as u16, 0),
             }),
-            idempotent: first
-                .and_then(|record| self.numbered(record))
-                .map(|own| (own.producer as u32, own.sequence)),
+            idempotent: match batch.header.as_deref() {
+                Some(Header::Data(own)) if !own.transactional => {
+                    Some((own.producer.id as u32, own.producer.epoch as u16, own.sequence as u32))
+                }
+                _ => None,
+            },
             ends,
             horizon: None,
             records: records.map(record).collect(),
@@ -281,9 +312,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     ///
     /// Differs from Kafka: the request times out early, where Kafka's client detects a refused connection at once.
     fn continue_client(&mut self, client: ClientId) {
-        if self.application(client).is_some() {
-            return self.continue_pipeline(client);
-        }
         let node = Node::Client(client);
         let refused = self.client(client).waits_for.is_some_and(|broker| {
             let slot = Slot::Queue(node, Node::Broker(broker), Lane::Client);
@@ -300,8 +328,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(super) fn has_work(&self) -> bool {
         let works = |client| match &self.client(client).work {
             Progress::Producer { left, sending } => *left > 0 || sending.is_some(),
-            Progress::Application(_) => self.has_pipelined_work(client),
-            Progress::Consumer(_) | Progress::Relay(_) => false,
+            Progress::Sender(own) => own.left > 0 || !own.is_idle(),
+            Progress::Consumer(_) | Progress::Relay(_) | Progress::Application(_) => false,
         };
         self.timed.world.config().client_ids().any(works)
     }

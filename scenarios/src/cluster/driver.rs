@@ -231,10 +231,8 @@ pub trait Guide<'c>: Sized {
         Vec::new()
     }
 
-    /// Returns the partition that a producer draws for its next records without a key. `None` is the one behind its last.
-    fn drawn_partition(&mut self) -> Option<u32> {
-        None
-    }
+    /// Observes the client that gets the records of `.produce`.
+    fn producing(&mut self, _client: ClientId) {}
 
     /// Returns the place of a new member's random id among those of its group. `None` is behind all others.
     fn member_rank(&mut self, _group: &str, _client: &str) -> Option<u32> {
@@ -408,9 +406,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.note_for_coordinators();
         self.note_response(action);
         for (_, op) in &self.timed.scratch.ops {
-            if let Op::Record(Node::Client(_), fact) = op
-                && let Some((ticket, reply)) = self.clients.note(fact)
-            {
+            for (ticket, reply) in self.clients.note(self.timed.world.config(), op, self.timed.now()) {
                 self.replies[ticket.0] = Some(reply);
             }
         }

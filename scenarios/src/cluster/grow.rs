@@ -2,14 +2,13 @@
 
 use models::state::slots::Slot;
 use models::terms::actions::Event;
-use models::terms::ids::{BrokerId, ClientId, Node, Partition};
+use models::terms::ids::{BrokerId, ClientId, Partition};
 
 use super::build::internal_topic;
 use super::driver::Guide;
 use super::execute::NotModelled;
 use super::view::controlled;
 use super::{Cluster, ProcessChange, names};
-use crate::input::time_span::TimeSpan;
 use crate::scenario::room::Room;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
@@ -67,17 +66,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// # Errors
     /// As [`Cluster::grow`].
     pub fn producer(&mut self, name: &str, idempotent: bool) -> Result<ClientId, NotModelled> {
-        self.producer_with(name, idempotent, None)
-    }
-
-    /// Returns the producer with this name. Adds it with these timeouts of a delivery and of a request if there is none.
-    pub(super) fn producer_with(
-        &mut self,
-        name: &str,
-        idempotent: bool,
-        timeouts: Option<(TimeSpan, TimeSpan)>,
-    ) -> Result<ClientId, NotModelled> {
-        if let Some(Node::Client(id)) = self.writer(name) {
+        let config = self.timed.world.config();
+        let is_it = |id: &ClientId| config.clients[usize::from(id.0)].name == name && !config.senders.contains_key(id);
+        if let Some(id) = config.client_ids().find(is_it) {
             return Ok(id);
         }
         let next = ClientId(self.timed.world.config().clients.len() as u16);
@@ -85,7 +76,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.grow(Room::Producer {
             id,
             idempotent,
-            timeouts,
+            timeouts: None,
         })?;
         Ok(next)
     }

@@ -11,7 +11,6 @@
 //! | `operator` | the admin tools |
 //! | `producers`, `consumers`, `jobs` | the tools that write and read records |
 //! | `sending` | a producer with its properties and its partitioner |
-//! | `pipelines` | idempotent producers with several requests in flight |
 //! | `libraries` | the defaults of the Java client and of librdkafka |
 //! | `clients` | the workload of a scenario, and single requests of clients |
 //! | `client_state` | checks the properties of groups and transactions |
@@ -51,7 +50,6 @@ pub(crate) mod names;
 mod offer;
 pub(crate) mod operator;
 pub mod outside;
-mod pipelines;
 pub(crate) mod processes;
 mod producers;
 mod rest;
@@ -146,7 +144,6 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     /// Topics of the scenario that a cold cluster does not have yet.
     first_topics: Vec<TopicIndex>,
     pub(crate) clients: Clients,
-    pipelines: pipelines::Pipelines,
     quorum_fetches: operator::QuorumFetches,
     coordinators: Coordinators,
     groups: Groups,
@@ -198,7 +195,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             workload: Workload::new(0, begin),
             first_topics: Vec::new(),
             clients: Clients::default(),
-            pipelines: pipelines::Pipelines::default(),
             quorum_fetches: operator::QuorumFetches::default(),
             coordinators: Coordinators::default(),
             groups: Groups::default(),

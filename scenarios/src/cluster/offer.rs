@@ -20,9 +20,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             return false;
         };
         let (ticket, content) = (self.ticket(), (None, Some(value.to_owned())));
-        let ids = self
-            .clients
-            .send_together(ticket, name.partition.0, [content].into_iter());
+        let ids = self.clients.send_together(ticket, [content].into_iter());
         self.guide.named(ids[0], value);
         let command = Command::Send {
             partition,

@@ -1,12 +1,10 @@
 //! The tools that write records: `kafka-console-producer` and `kafka-verifiable-producer`.
 
-use std::collections::BTreeMap;
-
-use models::replication::segments::{BATCH_BYTES, record_bytes};
+use models::message::producing::Then;
 use sim_core::{Instant, Span};
 
 use super::driver::{Goal, Guide};
-use super::sending::{KeyAndValue, Producer};
+use super::sending::{KeyAndValue, Producing, behind};
 use super::{Cluster, NotModelled};
 use crate::command::tools::clients::{ConsoleProducer, VerifiableProducer};
 use crate::command::{ProduceResult, Words};
@@ -14,15 +12,10 @@ use crate::tools::records::{not_sent, produce_exception, unknown_topic};
 use crate::tools::verifiable::{Events, Record};
 use crate::tools::{ToolOutput, TopicPartition};
 
-/// `--message-send-max-retries` of `kafka-console-producer`.
-const CONSOLE_RETRIES: u8 = 3;
-
-/// Records that are sent together.
-#[derive(Default)]
-struct Batch {
-    records: Vec<KeyAndValue>,
-    bytes: u64,
-}
+/// The number of full batches of the default size in `buffer.memory`.
+const BATCHES_BUFFERED: usize = 2_048;
+/// The bytes of a typical line in a batch.
+const LINE_BYTES: usize = 64;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Creates a topic because a client asks for it (`auto.create.topics.enable`). Returns the warning of the client, or none if
@@ -39,7 +32,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         is_created.then(|| unknown_topic(self.edition, client, topic))
     }
 
-    /// `kafka-console-producer`: a full batch is sent before the next one begins. The tool prints only errors.
+    /// `kafka-console-producer`: prints only errors. Kafka: `ConsoleProducer.ConsoleProducerOptions`.
     pub(super) fn console_producer<'l>(
         &mut self,
         flags: &ConsoleProducer,
@@ -47,83 +40,92 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     ) -> Result<ToolOutput, NotModelled> {
         let records = read_records(flags, lines).map_err(NotModelled)?;
         let warning = self.create_for_client("Producer clientId=console-producer", &flags.topic);
-        let properties = self.with_console_defaults(&flags.properties());
-        let mut producer = self.configured((&flags.topic, None), CONSOLE_RETRIES, &properties)?;
         let mut output = ToolOutput::default().after(warning);
-        let mut open: BTreeMap<u32, Batch> = BTreeMap::new();
-        for record in records {
-            let partition = producer.partition(&record, 0);
-            let batch = open.entry(partition).or_default();
-            let bytes = record_bytes(batch.records.len() as i64, record.0.as_deref(), record.1.as_deref());
-            if !batch.records.is_empty() && (flags.sync || BATCH_BYTES + batch.bytes + bytes > producer.batch_size) {
-                let full = std::mem::take(batch);
-                self.send_batch(&producer, partition, &full.records, &mut output)?;
-            }
-            batch.bytes += bytes;
-            batch.records.push(record);
+        if records.is_empty() {
+            return Ok(output);
         }
-        for (partition, batch) in open {
-            self.send_batch(&producer, partition, &batch.records, &mut output)?;
+        let defaults = [
+            ("acks", if self.version() < (3, 2) { "1" } else { "all" }),
+            ("retries", "3"),
+            ("linger.ms", "1000"),
+            ("request.timeout.ms", "1500"),
+        ];
+        let producer = self.open_producer((&flags.topic, None), &behind(&defaults, &flags.properties()))?;
+        let buffered = BATCHES_BUFFERED * (producer.settings.batch_bytes as usize / LINE_BYTES).max(1);
+        let parts = records.chunks(if flags.sync { 1 } else { buffered });
+        for (left, part) in (0..parts.len()).rev().zip(parts) {
+            let then = if left == 0 && !flags.sync {
+                Then::Close
+            } else {
+                Then::Wait
+            };
+            let sent = self.send_with(&producer, (None, part), then);
+            let count = self.partition_count(&flags.topic).max(1);
+            for (record, result) in part.iter().zip(self.results(&sent)) {
+                let name = TopicPartition::new(&flags.topic, producer.hash(record).unwrap_or(0) % count);
+                let exception = produce_exception(&result, &name);
+                output
+                    .stderr
+                    .extend(exception.iter().flat_map(|own| not_sent(producer.topic, record, own)));
+            }
+        }
+        if flags.sync {
+            self.send_with(&producer, (None, &[]), Then::Close);
         }
         Ok(output)
     }
 
-    /// Sends a batch. Divides it if the broker refuses it because of its size. Adds an error for each record that is not written.
-    fn send_batch(
-        &mut self,
-        producer: &Producer<'_>,
-        partition: u32,
-        records: &[KeyAndValue],
-        output: &mut ToolOutput,
-    ) -> Result<(), NotModelled> {
-        let result = self.send_and_wait(producer, partition, records)?;
-        if matches!(&result, ProduceResult::Error(code) if code == "MESSAGE_TOO_LARGE") && records.len() > 1 {
-            let (first, second) = records.split_at(records.len() / 2);
-            self.send_batch(producer, partition, first, output)?;
-            return self.send_batch(producer, partition, second, output);
-        }
-        if let Some(exception) = produce_exception(&result, &TopicPartition::new(producer.topic, partition)) {
-            let errors = records
-                .iter()
-                .flat_map(|record| not_sent(producer.topic, record, &exception));
-            output.stderr.extend(errors);
-        }
-        Ok(())
-    }
-
-    /// `kafka-verifiable-producer`: sends each record once, in a batch of its own. Times are virtual.
+    /// `kafka-verifiable-producer`: sends at its rate without waiting, and prints each result when it arrives. Times are virtual.
     pub(super) fn verifiable_producer(&mut self, flags: &VerifiableProducer) -> Result<ToolOutput, NotModelled> {
         let warning = self.create_for_client("Producer clientId=producer-1", &flags.topic);
-        let mut producer = self.configured((&flags.topic, None), 0, &flags.properties())?;
-        let (begin, mut events, mut acked) = (self.now(), Events::default(), 0);
+        let properties = behind(&[("acks", "all"), ("retries", "0")], &flags.properties());
+        let producer = self.open_producer((&flags.topic, None), &properties)?;
+        let (begin, mut events) = (self.now(), Events::default());
         events.add(milliseconds(begin), "startup_complete");
-        for number in 0..flags.max_messages {
-            if let Ok(rate @ 1..) = u64::try_from(flags.throughput) {
-                self.run(begin + Span::from_us(u64::from(number) * 1_000_000 / rate), &Goal::Time);
-            }
-            let prefix = flags.value_prefix.map(|prefix| format!("{prefix}."));
-            let value = format!("{}{number}", prefix.unwrap_or_default());
-            let key = flags.repeating_keys.map(|keys| (number % keys.max(1)).to_string());
-            let batch = [(key.clone(), Some(value.clone()))];
-            let name = TopicPartition::new(&flags.topic, producer.partition(&batch[0], BATCH_BYTES));
-            let result = self.send_and_wait(&producer, name.partition.0, &batch)?;
-            acked += u32::from(matches!(result, ProduceResult::At(..)));
-            let (class, message) = produce_exception(&result, &name).unwrap_or_default();
-            let record = Record {
-                key: key.as_deref(),
-                value: &value,
-            };
+        let prefix = flags
+            .value_prefix
+            .map(|prefix| format!("{prefix}."))
+            .unwrap_or_default();
+        let key = |number: u32| flags.repeating_keys.map(|keys| (number % keys.max(1)).to_string());
+        let record = |number| (key(number), Some(format!("{prefix}{number}")));
+        let records: Vec<KeyAndValue> = (0..flags.max_messages).map(record).collect();
+        let rate = u64::try_from(flags.throughput).ok().filter(|rate| *rate > 0);
+        let mut tickets = Vec::new();
+        for (number, part) in (0..).zip(records.chunks(rate.map_or(usize::MAX, |_| 1))) {
+            self.run(
+                begin + Span::from_us(rate.map_or(0, |rate| number * 1_000_000 / rate)),
+                &Goal::Time,
+            );
+            tickets.extend(self.send_with(&producer, (None, part), Then::Wait).tickets);
+        }
+        let sent = Producing {
+            tickets,
+            ..self.send_with(&producer, (None, &[]), Then::Close)
+        };
+        let results = self.results(&sent);
+        let time = |at: &usize| self.clients.answered_at(sent.tickets[*at]).unwrap_or(begin);
+        let mut order: Vec<usize> = (0..records.len()).collect();
+        order.sort_by_key(time);
+        for at in order {
+            let name = TopicPartition::new(&flags.topic, 0);
+            let (class, message) = produce_exception(&results[at], &name).unwrap_or_default();
+            let (key, value) = (records[at].0.as_deref(), records[at].1.as_deref().unwrap_or_default());
             events.sent(
-                milliseconds(self.now()),
-                &record,
-                &name.topic,
-                &result,
+                milliseconds(time(&at)),
+                &Record { key, value },
+                &flags.topic,
+                &results[at],
                 (&class, &message),
             );
         }
         events.add(milliseconds(self.now()), "shutdown_complete");
+        let acked = results.iter().filter(|result| matches!(result, ProduceResult::At(..)));
         let took = self.now().saturating_since(begin).as_us();
-        events.summary(milliseconds(self.now()), (flags.max_messages, acked), took);
+        events.summary(
+            milliseconds(self.now()),
+            (flags.max_messages, acked.count() as u32),
+            took,
+        );
         Ok(events.output().after(warning))
     }
 }

@@ -1,31 +1,27 @@
-//! A producer with Kafka's properties: it chooses partitions, and sends batches through a client of the model.
+//! Gives the records of commands to a producer of [`models::library::producer`], and waits for their results.
 
+use std::collections::BTreeMap;
+
+use models::client::Work;
+use models::config::sender::Settings;
+use models::message::producing::{Record, Target, Then, Write};
 use models::message::{Acks, Command, Knowledge};
 use models::replication::segments::{BATCH_BYTES, record_bytes};
-use models::terms::ids::ClientId;
-use sim_core::Span;
+use models::state::sender::Sender;
+use models::terms::ids::{ClientId, Node, Partition, TopicIndex};
+use sim_core::{Action, Span};
 
-use super::build::{FRESH, NEVER};
+use super::build::FRESH;
 use super::driver::{Goal, Guide};
 use super::execute::Ticket;
-use super::libraries::is_librdkafka;
 use super::view::{controlled, live};
 use super::{Cluster, NotModelled, Reply, names};
 use crate::command::ProduceResult;
 use crate::command::client::{Produce, Properties};
-use crate::command::tools::values;
-use crate::input::time_span::TimeSpan;
-use crate::tools::partitioner::{Partitioner, Stickiness};
+use crate::scenario::producer::{Configured, configured};
+use crate::scenario::room::Room;
+use crate::tools::partitioner::KeyHash;
 use crate::tools::{Offset, ToolOutput, TopicPartition};
-
-/// `delivery.timeout.ms`
-const DELIVERY_TIMEOUT: Span = Span::from_s(120);
-/// `request.timeout.ms`
-const REQUEST_TIMEOUT: Span = Span::from_s(30);
-/// The longest timeout of a producer. Kafka allows 24 days.
-const TIMEOUT_MAX: Span = Span::from_s(3_600);
-/// `batch.size`
-const BATCH_SIZE: u64 = 16_384;
 
 /// The key and the value of a record. A tombstone has no value.
 pub(super) type KeyAndValue = (Option<String>, Option<String>);
@@ -33,58 +29,31 @@ pub(super) type KeyAndValue = (Option<String>, Option<String>);
 /// A producer of one topic.
 pub(super) struct Producer<'t> {
     pub(super) topic: &'t str,
-    pub(super) batch_size: u64,
-    partitions: u32,
-    /// The name of a producer that keeps its metadata.
-    client: Option<&'t str>,
-    /// The id of an idempotent producer.
-    id: Option<i64>,
-    acks: Acks,
-    retries: u8,
-    /// `delivery.timeout.ms` and `request.timeout.ms`, if properties set them.
-    timeouts: (Option<Span>, Option<Span>),
-    partitioner: Partitioner,
-    /// The partition of the next record without a key, and the bytes that it has got.
-    sticky: (u32, u64),
+    pub(super) settings: Settings,
+    client: ClientId,
+    keys: Option<KeyHash>,
 }
 
-/// The batches of `.produce` that were sent.
+/// Records that were sent.
 pub(crate) struct Producing {
-    /// The ticket of each batch, with its number of records.
-    pub(crate) batches: Vec<(Ticket, usize)>,
+    /// The ticket of each record.
+    pub(crate) tickets: Vec<Ticket>,
     /// The time after which the producer has given up all of them.
     pub(crate) patience: Span,
 }
 
-impl Producer<'_> {
-    /// Returns the timeouts of a delivery and of a request.
-    fn times(&self) -> (Span, Span) {
-        let (delivery, request) = self.timeouts;
-        (delivery.unwrap_or(DELIVERY_TIMEOUT), request.unwrap_or(REQUEST_TIMEOUT))
-    }
+/// Returns properties behind the defaults of a tool.
+pub(super) fn behind(defaults: &[(&str, &str)], set: &[(String, String)]) -> Properties {
+    let owned = defaults
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+    owned.chain(set.iter().cloned()).collect()
+}
 
-    /// Returns the partition of the next record. `further` are other bytes that go along, such as the head of its own batch.
-    ///
-    /// Kafka: `BuiltInPartitioner`, `DefaultPartitioner`.
-    /// Differs from Kafka: it begins with partition 0 and continues with the next one, where Kafka draws them.
-    pub(super) fn partition(&mut self, (key, value): &KeyAndValue, further: u64) -> u32 {
-        if let Some(partition) = self.partitioner.by_key(key.as_deref(), self.partitions) {
-            return partition;
-        }
-        let (partition, before) = self.sticky;
-        let bytes = before + further + record_bytes(0, None, value.as_deref());
-        let head = BATCH_BYTES.saturating_sub(further);
-        let is_full = head + bytes >= self.batch_size;
-        let moves_on = match self.partitioner.others {
-            Stickiness::None => true,
-            Stickiness::Batch => is_full || further > 0,
-            Stickiness::Bytes => is_full,
-        };
-        self.sticky = match moves_on {
-            true => ((partition + 1) % self.partitions.max(1), 0),
-            false => (partition, bytes),
-        };
-        partition
+impl Producer<'_> {
+    /// Returns the hash that selects the partition of a record.
+    pub(super) fn hash(&self, (key, _): &KeyAndValue) -> Option<u32> {
+        self.keys?.of(key.as_deref()?)
     }
 }
 
@@ -101,168 +70,231 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         acks: Acks,
         retries: u8,
     ) -> Result<ProduceResult, NotModelled> {
-        let producer = Producer {
-            acks,
-            ..self.configured((topic, None), retries, &Vec::new())?
-        };
-        self.send_and_wait(&producer, number, records)
+        let sent = self.send_one_batch(&TopicPartition::new(topic, number), records, (acks, retries))?;
+        let is_refused = self.reply(sent.tickets[0]).is_some();
+        Ok(match self.results(&sent).remove(0) {
+            ProduceResult::Error(_) if acks == Acks::None && !is_refused => {
+                ProduceResult::At(number.into(), Offset(-1))
+            }
+            result => result,
+        })
     }
 
-    /// Returns a producer of a topic with these properties. With the name of a client, it continues the work of that client.
-    ///
-    /// The cluster of a script has one client for all commands, so idempotence and timeouts have no effect there.
-    pub(super) fn configured<'t>(
+    /// Sends one batch with the client that scripts use, which has no library. It requests metadata first.
+    fn send_one_batch(
         &mut self,
-        (topic, client): (&'t str, Option<&'t str>),
-        retries: u8,
+        name: &TopicPartition,
+        records: &[KeyAndValue],
+        (acks, retries): (Acks, u8),
+    ) -> Result<Producing, NotModelled> {
+        let partition = self.partition_named(name)?;
+        let (client, ticket) = (self.producer(FRESH, false)?, self.ticket());
+        let texts = records.iter().map(|(key, value)| (key.as_deref(), value.as_deref()));
+        if let Some(error) = self.refusal(&name.topic, texts) {
+            self.refuse(ticket, error);
+        } else {
+            let ids = self.clients.send_together(ticket, records.iter().cloned());
+            for (id, (_, value)) in ids.iter().zip(records) {
+                self.guide.named(*id, value.as_deref().unwrap_or_default());
+            }
+            let (records, knowledge) = (ids.into_iter().collect(), Knowledge::Fresh);
+            self.send_in_turn(
+                client,
+                Command::Send {
+                    partition,
+                    records,
+                    acks,
+                    retries,
+                    knowledge,
+                },
+            );
+        }
+        let patience = Settings::java(self.version());
+        Ok(Producing {
+            tickets: vec![ticket],
+            patience: patience.delivery + patience.request,
+        })
+    }
+
+    fn partition_named(&self, name: &TopicPartition) -> Result<Partition, NotModelled> {
+        let partition = names::partition(self.timed.world.config(), name);
+        partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))
+    }
+
+    fn refuse(&mut self, ticket: Ticket, error: &str) {
+        self.replies[ticket.0] = Some(Reply::Produced(ProduceResult::Error(error.to_owned())));
+    }
+
+    /// Returns a new producer of a topic. With a name, it continues as the earlier producer with this name and these properties.
+    pub(super) fn open_producer<'t>(
+        &mut self,
+        (topic, name): (&'t str, Option<&str>),
         set: &Properties,
     ) -> Result<Producer<'t>, NotModelled> {
-        let sticky = client.and_then(|name| self.clients.sticky.get(&(name.to_owned(), topic.to_owned())));
-        let mut producer = Producer {
+        let index = names::topic(self.timed.world.config(), topic);
+        let index = index.ok_or_else(|| NotModelled(format!("there is no partition {topic}-0")))?;
+        let preset = self.guide.plan().map_or("", |(built, _)| &built.preset).to_owned();
+        let Configured {
+            mut settings,
+            keys,
+            ignored,
+        } = configured(&preset, set).map_err(NotModelled)?;
+        if settings.idempotent {
+            self.require("enable.idempotence", (0, 11))?;
+        }
+        for property in &ignored {
+            self.jobs.note_ignored(&format!("the producer property {property}"));
+        }
+        let mut properties: Properties = set
+            .iter()
+            .filter(|(name, _)| !ignored.contains(name))
+            .cloned()
+            .collect();
+        // Differs from Kafka: batches have the size that the topic accepts. There a producer splits them after an error.
+        let accepted = self.message_bytes(topic);
+        if accepted < u64::from(settings.batch_bytes) {
+            settings.batch_bytes = accepted as u32;
+            properties.push(("batch.size".to_owned(), accepted.to_string()));
+        }
+        let mut id = name.map_or(FRESH.to_owned(), |name| format!("{name} of {topic}"));
+        id.extend(settings.idempotent.then_some(" (idempotent)"));
+        let known = self.sender_like((&id, name.map(|_| index)), &settings);
+        let client = known.unwrap_or(ClientId(self.timed.world.config().clients.len() as u16));
+        if known.is_none() {
+            self.grow(Room::KafkaProducer {
+                id,
+                properties: properties.clone(),
+            })?;
+        }
+        if known.is_none() || name.is_none() {
+            let id = settings
+                .idempotent
+                .then(|| self.producer_id(name.map(|name| (name.to_owned(), properties)), index));
+            self.perform(&Action::Command(
+                Node::Client(client),
+                Command::Write(Write::Open(index, id)),
+            ));
+        }
+        Ok(Producer {
             topic,
-            batch_size: BATCH_SIZE,
-            partitions: self.partition_count(topic),
+            settings,
             client,
-            id: None,
-            acks: Acks::All,
-            retries,
-            timeouts: (None, None),
-            partitioner: self.java_partitioner(),
-            sticky: sticky.copied().unwrap_or_default(),
-        };
-        let (grows, mut idempotence) = (self.guide.plan().is_some(), "false".to_owned());
-        for (name, value) in &self.with_producer_defaults(set) {
-            let refusal = |why: &str| NotModelled(format!("the producer property {name}={value} {why}"));
-            let number = || value.parse::<u64>().map_err(|_| refusal("needs a number"));
-            let time = || number().map(|ms| Span::from_us(ms.max(1).saturating_mul(1_000)).min(TIMEOUT_MAX));
-            match name.as_str() {
-                "acks" => producer.acks = values::acks(value).map_err(NotModelled)?,
-                "enable.idempotence" if value == "default" && is_librdkafka(set) => {}
-                "enable.idempotence" if grows || value == "default" => value.clone_into(&mut idempotence),
-                "delivery.timeout.ms" | "message.timeout.ms" if grows => producer.timeouts.0 = Some(time()?),
-                "request.timeout.ms" if grows => producer.timeouts.1 = Some(time()?),
-                "batch.size" => producer.batch_size = number()?,
-                "retries" => producer.retries = u8::try_from(number()?).unwrap_or(u8::MAX),
-                "partitioner.class" if value.ends_with(".RoundRobinPartitioner") => {
-                    producer.partitioner = Partitioner::ROUND_ROBIN
-                }
-                "partitioner.class" => {
-                    return Err(refusal("is not modelled: RoundRobinPartitioner and the default are"));
-                }
-                "partitioner" if is_librdkafka(set) => {
-                    let unknown = || refusal("is not modelled: consistent_random, murmur2_random and random are");
-                    producer.partitioner = Partitioner::of_librdkafka(value).ok_or_else(unknown)?;
-                }
-                "library" if value == "java" || is_librdkafka(set) => {}
-                "library" => return Err(refusal("is not modelled: java and librdkafka are")),
-                "transactional.id" => return Err(refusal("is not modelled: use `.transaction`")),
-                "bootstrap.servers" | "client.id" => {}
-                _ => self.jobs.note_ignored(&format!("the producer property {name}")),
-            }
-        }
-        if grows && self.is_idempotent(&producer, &idempotence)? {
-            producer.id = Some(self.producer_id(client));
-        }
-        Ok(producer)
+            keys,
+        })
     }
 
-    /// Applies `enable.idempotence`. `default` is the default of the Java client (KIP-679).
-    ///
-    /// Kafka: `ProducerConfig.postProcessAndValidateIdempotenceConfigs`.
-    fn is_idempotent(&self, producer: &Producer<'_>, value: &str) -> Result<bool, NotModelled> {
-        let is_possible = producer.acks == Acks::All && producer.retries > 0;
-        match value.trim().to_lowercase().as_str() {
-            "default" => Ok(is_possible && self.version() >= (3, 0)),
-            "false" => Ok(false),
-            "true" if is_possible => self.require("enable.idempotence", (0, 11)).map(|()| true),
-            "true" => Err(NotModelled(
-                "enable.idempotence=true needs acks=all and retries above 0".to_owned(),
-            )),
-            _ => Err(NotModelled(format!(
-                "enable.idempotence is true or false, not `{value}`"
-            ))),
-        }
+    /// Returns a client with this name and these settings. It writes to this topic, or else it is idle.
+    fn sender_like(&self, (name, topic): (&str, Option<TopicIndex>), settings: &Settings) -> Option<ClientId> {
+        let config = self.timed.world.config();
+        let fits = |own: &Sender| topic.map_or_else(|| own.is_idle(), |topic| own.topic == topic);
+        let alike = config.senders.iter().filter(|(_, own)| own.settings == *settings);
+        alike.map(|(id, _)| *id).find(|id| {
+            config.clients[usize::from(id.0)].name == name
+                && matches!(&self.client(*id).work, Work::Sender(own) if fits(own))
+        })
     }
 
-    /// Returns the id of a client, or a new one from the first live broker. Kafka: `InitProducerId` goes to any broker.
-    fn producer_id(&mut self, client: Option<&str>) -> i64 {
-        if let Some(id) = client.and_then(|name| self.clients.producer_ids.get(name)) {
+    /// Returns a new id from the first live broker, or the one that a named producer has for its other topics. Kafka:
+    /// `InitProducerId` goes to any broker.
+    fn producer_id(&mut self, named: Option<(String, Properties)>, topic: TopicIndex) -> i64 {
+        let known = named
+            .as_ref()
+            .and_then(|named| self.clients.producer_ids.get_mut(named));
+        if let Some((id, topics)) = known
+            && topics.insert(topic)
+        {
             return *id;
         }
         let broker = live(controlled(&self.timed.world)).next().unwrap_or_default();
         let id = self.coordinators.producer_ids.take(broker);
         self.clients
             .producer_ids
-            .extend(client.map(|name| (name.to_owned(), id)));
+            .extend(named.map(|named| (named, (id, [topic].into()))));
         id
     }
 
-    /// Returns the client of the model that writes for a producer. A named producer has one for each partition.
-    fn client_of(&mut self, producer: &Producer<'_>, number: u32) -> Result<ClientId, NotModelled> {
-        let mut name = match producer.client.filter(|_| self.guide.plan().is_some()) {
-            Some(client) => format!("{client} of {}-{number}", producer.topic),
-            None => FRESH.to_owned(),
-        };
-        let time = |span: Span| TimeSpan::from_micros(span.as_us());
-        let (delivery, request) = producer.times();
-        let timeouts = (producer.timeouts != (None, None)).then(|| (time(delivery), time(request)));
-        name.extend(producer.id.map(|_| " (idempotent)"));
-        name.extend(timeouts.map(|(delivery, request)| format!(" (timeouts {delivery}, {request})")));
-        self.producer_with(&name, producer.id.is_some(), timeouts)
-    }
-
-    /// Sends a batch to a partition. The response has its offset or its error.
-    fn start_batch(
+    /// Gives records to a producer. Without a partition, their keys or the partitioner select one. No time passes.
+    pub(super) fn send_with(
         &mut self,
         producer: &Producer<'_>,
-        number: u32,
-        records: &[KeyAndValue],
-    ) -> Result<Ticket, NotModelled> {
-        let name = TopicPartition::new(producer.topic, number);
-        let partition = names::partition(self.timed.world.config(), &name);
-        let partition = partition.ok_or_else(|| NotModelled(format!("there is no partition {name}")))?;
-        let (client, ticket) = (self.client_of(producer, number)?, self.ticket());
-        let texts = records.iter().map(|(key, value)| (key.as_deref(), value.as_deref()));
-        if let Some(error) = self.refusal(producer.topic, texts) {
-            self.replies[ticket.0] = Some(Reply::Produced(ProduceResult::Error(error.to_owned())));
-            return Ok(ticket);
+        (partition, records): (Option<Partition>, &[KeyAndValue]),
+        then: Then,
+    ) -> Producing {
+        let refusals = self.refusals(producer, partition, records);
+        let (mut tickets, mut accepted) = (Vec::new(), Vec::new());
+        for (at, record @ (key, value)) in records.iter().enumerate() {
+            let ticket = self.ticket();
+            tickets.push(ticket);
+            if let Some(error) = refusals.get(&at) {
+                self.refuse(ticket, error);
+                continue;
+            }
+            let id = self.clients.send_together(ticket, [record.clone()].into_iter())[0];
+            self.guide.named(id, value.as_deref().unwrap_or_default());
+            let by_key = producer.hash(record).map_or(Target::Any, Target::Hash);
+            accepted.push(Record {
+                id,
+                bytes: record_bytes(0, key.as_deref(), value.as_deref()) as u32,
+                target: partition.map_or(by_key, Target::Partition),
+            });
         }
-        let ids = self.clients.send_together(ticket, number, records.iter().cloned());
-        for (id, (_, value)) in ids.iter().zip(records) {
-            self.guide.named(*id, value.as_deref().unwrap_or_default());
-        }
-        if let Some(id) = producer.id {
-            self.clients.number(&ids, (id, partition), self.timed.now());
-        }
-        let batch = Command::Send {
-            partition,
-            records: ids.into_iter().collect(),
-            acks: producer.acks,
-            retries: producer.retries,
-            knowledge: producer.client.map_or(Knowledge::Fresh, |_| Knowledge::Kept),
-        };
-        self.send_in_turn(client, batch);
-        Ok(ticket)
+        let send = Command::Write(Write::Send(accepted, then));
+        self.perform(&Action::Command(Node::Client(producer.client), send));
+        let own = &producer.settings;
+        let block = own.block.unwrap_or(own.delivery);
+        let patience = own.delivery + own.request + if partition.is_some() { Span::ZERO } else { block };
+        Producing { tickets, patience }
     }
 
-    /// Sends one batch, and waits for the response.
-    pub(super) fn send_and_wait(
-        &mut self,
+    /// Returns the errors of the records whose batch the topic refuses for its content, by their places.
+    ///
+    /// Differs from Kafka: they are not sent. The records without a key count as those of one partition.
+    fn refusals(
+        &self,
         producer: &Producer<'_>,
-        number: u32,
+        partition: Option<Partition>,
         records: &[KeyAndValue],
-    ) -> Result<ProduceResult, NotModelled> {
-        let ticket = self.start_batch(producer, number, records)?;
-        let is_refused = self.reply(ticket).is_some();
-        let (delivery, request) = producer.times();
-        self.run(self.timed.now() + delivery + request, &Goal::Replied(ticket));
-        Ok(match self.reply(ticket) {
-            Some(_) if producer.acks == Acks::None && !is_refused => ProduceResult::At(number.into(), Offset(-1)),
-            _ => self.produced(ticket),
-        })
+    ) -> BTreeMap<usize, &'static str> {
+        let (own, count) = (&producer.settings, self.partition_count(producer.topic).max(1));
+        let mut batches: BTreeMap<Option<u32>, Vec<(u64, Vec<usize>)>> = BTreeMap::new();
+        for (at, record @ (key, value)) in records.iter().enumerate() {
+            let by_key = producer.hash(record).filter(|_| partition.is_none());
+            let queue = batches.entry(by_key.map(|hash| hash % count)).or_default();
+            let bytes = |place: usize| record_bytes(place as i64, key.as_deref(), value.as_deref());
+            let has_room = |(size, places): &&mut (u64, Vec<usize>)| {
+                size + bytes(places.len()) <= own.batch_bytes.into() && (places.len() as u32) < own.batch_records
+            };
+            match queue.last_mut().filter(has_room) {
+                Some((size, places)) => {
+                    *size += bytes(places.len());
+                    places.push(at);
+                }
+                None => queue.push((BATCH_BYTES + bytes(0), vec![at])),
+            }
+        }
+        let mut errors = BTreeMap::new();
+        for (_, places) in batches.into_values().flatten() {
+            let texts = places
+                .iter()
+                .map(|at| (records[*at].0.as_deref(), records[*at].1.as_deref()));
+            if let Some(error) = self.refusal(producer.topic, texts) {
+                errors.extend(places.into_iter().map(|at| (at, error)));
+            }
+        }
+        errors
     }
 
-    /// Returns the result of a batch so far.
+    /// Waits for the result of each record.
+    pub(super) fn results(&mut self, sent: &Producing) -> Vec<ProduceResult> {
+        let end = self.timed.now() + sent.patience;
+        let result = |ticket: &Ticket| {
+            self.run(end, &Goal::Replied(*ticket));
+            self.produced(*ticket)
+        };
+        sent.tickets.iter().map(result).collect()
+    }
+
+    /// Returns the result of a record so far.
     pub(crate) fn produced(&self, ticket: Ticket) -> ProduceResult {
         match self.reply(ticket) {
             Some(Reply::Produced(result)) => result.clone(),
@@ -270,56 +302,49 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
     }
 
-    /// Sends the batches of `.produce`.
+    /// Sends the records of `.produce`, and flushes them unless a property sets a linger. A play has no room for a library's producer.
     pub(crate) fn start_producing(&mut self, produce: &Produce) -> Result<Producing, NotModelled> {
-        let mut producer = self.configured(
-            (&produce.topic, produce.client.as_deref()),
-            u8::MAX,
-            &produce.properties,
-        )?;
-        if producer.partitions == 0 && produce.partition.is_none() {
-            return Err(NotModelled(format!("there is no topic {}", produce.topic)));
-        }
         let record = |value: &Option<String>| (produce.key.clone(), value.clone());
         let records: Vec<KeyAndValue> = produce.values.iter().map(record).collect();
-        let mut batches = Vec::new();
-        for batch in records.chunks(produce.batches_of.map_or(usize::MAX, |count| count.max(1) as usize)) {
-            let number = produce.partition.unwrap_or_else(|| self.chosen(&mut producer, batch));
-            batches.push((self.start_batch(&producer, number, batch)?, batch.len()));
+        let name = produce.named_partition();
+        if let (None, Some(name)) = (self.guide.plan(), &name) {
+            return self.send_one_batch(name, &records, (Acks::All, u8::MAX));
         }
-        let key = produce.client.clone().map(|name| (name, produce.topic.clone()));
-        self.clients.sticky.extend(key.map(|key| (key, producer.sticky)));
-        let (delivery, request) = producer.times();
-        let patience = Span::from_us((delivery + request).as_us().saturating_mul(batches.len() as u64)).min(NEVER);
-        Ok(Producing { batches, patience })
-    }
-
-    /// Returns the partition that a producer chooses for a batch.
-    fn chosen(&mut self, producer: &mut Producer<'_>, batch: &[KeyAndValue]) -> u32 {
-        if batch[0].0.is_none() && producer.sticky.1 == 0 && producer.partitioner.others != Stickiness::None {
-            producer.sticky.0 = self.guide.drawn_partition().unwrap_or(producer.sticky.0);
+        let partition = name.map(|name| self.partition_named(&name)).transpose()?;
+        if partition.is_none() && self.partition_count(&produce.topic) == 0 {
+            return Err(NotModelled(format!("there is no topic {}", produce.topic)));
         }
-        let others = batch[1..]
-            .iter()
-            .map(|(_, value)| record_bytes(0, None, value.as_deref()));
-        producer.partition(&batch[0], BATCH_BYTES + others.sum::<u64>())
-    }
-
-    /// `.produce`: prints only errors.
-    pub(super) fn produce_batches(&mut self, produce: &Produce) -> Result<ToolOutput, NotModelled> {
-        let Producing { batches, patience } = self.start_producing(produce)?;
-        let (end, client) = (
-            self.timed.now() + patience,
-            produce.client.as_deref().unwrap_or("fresh client"),
+        let sets = |names: &[&str]| {
+            produce
+                .properties
+                .iter()
+                .any(|(name, _)| names.contains(&name.as_str()))
+        };
+        let plain = [("acks", "all"), ("retries", "255"), ("enable.idempotence", "false")];
+        let mut set = behind(if sets(&["library"]) { &[] } else { &plain }, &produce.properties);
+        set.extend(
+            produce
+                .batches_of
+                .map(|count| ("batch.num.messages".to_owned(), count.max(1).to_string())),
         );
-        let mut errors = Vec::new();
-        for (ticket, _) in batches {
-            self.run(end, &Goal::Replied(ticket));
-            match self.produced(ticket) {
-                ProduceResult::At(..) => {}
-                other => errors.push(format!("{client}: {other}")),
-            }
-        }
+        let producer = self.open_producer((&produce.topic, produce.client.as_deref()), &set)?;
+        let then = match produce.client {
+            _ if sets(&["linger.ms", "queue.buffering.max.ms"]) => Then::Wait,
+            Some(_) => Then::Flush,
+            None => Then::Close,
+        };
+        self.guide.producing(producer.client);
+        Ok(self.send_with(&producer, (partition, &records), then))
+    }
+
+    /// `.produce`: prints only errors, and those of consecutive records once.
+    pub(super) fn produce_batches(&mut self, produce: &Produce) -> Result<ToolOutput, NotModelled> {
+        let sent = self.start_producing(produce)?;
+        let mut results = self.results(&sent);
+        results.dedup();
+        let client = produce.client.as_deref().unwrap_or(FRESH);
+        let failed = results.iter().filter(|result| !matches!(result, ProduceResult::At(..)));
+        let errors: Vec<String> = failed.map(|result| format!("{client}: {result}")).collect();
         Ok(match errors.is_empty() {
             true => ToolOutput::default(),
             false => ToolOutput::failure(Vec::new(), errors),

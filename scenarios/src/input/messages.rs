@@ -153,6 +153,9 @@ messages! {
     CLIENT_TOO_NEW "client-too-new" "{feature} needs Kafka {since}, so a verdict says nothing about a real {preset}";
     JOIN_VERSION "join-version" "`JoinGroup` has the versions 0 to 9, not {given}";
     IN_FLIGHT "in-flight" "an idempotent producer has 1 to {most} requests in flight, not {given}";
+    BURST_NONE "burst-none" "a producer sends at least one record at once";
+    PROPERTY_REFUSED "producer-property" "{why}";
+    PROPERTY_IGNORED "producer-property-ignored" "the producer property `{name}` has no effect in a simulation";
     TRANSACTION_EMPTY "transaction-empty" "a transactional producer needs at least one transaction, with at least one record";
     GROUP_ID_EMPTY "group-id-empty" "the id of a group or of a transaction is empty";
     FAULT_WITHOUT_TIME "fault-without-time" "`{kind}` needs virtual time, and this scenario has no script";

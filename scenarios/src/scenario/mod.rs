@@ -46,6 +46,7 @@ mod layout;
 pub mod load;
 pub mod names;
 pub(crate) mod nodes;
+pub(crate) mod producer;
 pub(crate) mod resolved;
 pub mod room;
 pub mod schema;

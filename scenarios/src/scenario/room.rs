@@ -39,6 +39,13 @@ pub enum Room {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         timeouts: Option<(TimeSpan, TimeSpan)>,
     },
+    /// A producer with the rules of a library and without a workload. Commands give it a topic and records.
+    KafkaProducer {
+        /// Its name.
+        id: String,
+        /// Its properties. A later one replaces an earlier one.
+        properties: Vec<(String, String)>,
+    },
     /// A broker that has not started yet. Its id is greater than those of all other brokers.
     Broker(NodeId),
 }

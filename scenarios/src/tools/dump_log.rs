@@ -9,9 +9,7 @@ pub const TIME: i64 = 1_600_000_000_000;
 
 /// Returns id, epoch and first sequence number of the producer, if it has an id.
 fn producer(batch: &StoredBatch) -> Option<(u32, u16, u32)> {
-    batch
-        .producer
-        .or(batch.idempotent.map(|(id, sequence)| (id, 0, sequence)))
+    batch.producer.or(batch.idempotent)
 }
 
 /// Returns the sequence number of the first record, or -1.

@@ -1,12 +1,4 @@
-//! Chooses the partition of a record, as the producers of Kafka and of librdkafka do.
-
-/// The rules by which a producer chooses partitions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Partitioner {
-    /// `None` treats a record with a key like any other.
-    pub(crate) keys: Option<KeyHash>,
-    pub(crate) others: Stickiness,
-}
+//! The hashes by which the producers of Kafka and of librdkafka select the partition of a key.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum KeyHash {
@@ -16,42 +8,12 @@ pub(crate) enum KeyHash {
     Crc32,
 }
 
-/// How long records without a key go to one partition.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stickiness {
-    /// Each record goes to the next partition.
-    None,
-    /// Until their batch is sent (KIP-480).
-    Batch,
-    /// For `batch.size` bytes (KIP-794).
-    Bytes,
-}
-
-impl Partitioner {
-    /// `RoundRobinPartitioner`
-    pub(crate) const ROUND_ROBIN: Self = Self {
-        keys: None,
-        others: Stickiness::None,
-    };
-
-    /// Returns the partitioner for a value of librdkafka's `partitioner`, if it is modelled.
-    pub(crate) fn of_librdkafka(name: &str) -> Option<Self> {
-        let keys = match name {
-            "consistent_random" => Some(KeyHash::Crc32),
-            "murmur2_random" => Some(KeyHash::Murmur2),
-            "random" => None,
-            _ => return None,
-        };
-        let others = Stickiness::Batch;
-        Some(Self { keys, others })
-    }
-
-    /// Returns the partition of a record, if its key decides.
-    pub(crate) fn by_key(self, key: Option<&str>, partitions: u32) -> Option<u32> {
-        match (self.keys?, key?) {
-            (KeyHash::Murmur2, key) => Some(partition_of_key(key, partitions)),
-            (KeyHash::Crc32, "") => None,
-            (KeyHash::Crc32, key) => Some(crc32fast::hash(key.as_bytes()) % partitions.max(1)),
+impl KeyHash {
+    /// Returns the number that selects the partition, if the key decides.
+    pub(crate) fn of(self, key: &str) -> Option<u32> {
+        match self {
+            Self::Murmur2 => Some(murmur2(key.as_bytes()) & 0x7fff_ffff),
+            Self::Crc32 => (!key.is_empty()).then(|| crc32fast::hash(key.as_bytes())),
         }
     }
 }

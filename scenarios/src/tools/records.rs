@@ -185,6 +185,10 @@ pub fn produce_exception(result: &ProduceResult, partition: &TopicPartition) -> 
             "Messages are written to the log, but to fewer in-sync replicas than required.",
         ),
         "REQUEST_TIMED_OUT" => ("TimeoutException", "The request timed out."),
+        "_TRANSPORT" => (
+            "NetworkException",
+            "The server disconnected before a response was received.",
+        ),
         "_MSG_TIMED_OUT" => (
             "TimeoutException",
             "The record expired before a broker acknowledged it.",

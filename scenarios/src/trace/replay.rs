@@ -1,9 +1,10 @@
 //! Replays a trace decision by decision, until one no longer fits.
 
 use checker::watch::{Violation, Watch};
-use models::config::Pace;
+use models::config::{Config, Pace};
 use models::control::kraft::quorum::Roster;
 use models::message::Command;
+use models::message::producing::{Record, Target, Write};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{Node, Partition, TopicIndex};
@@ -177,6 +178,17 @@ impl<'t> Replay<'t> {
     }
 }
 
+/// Whether the node is a library's producer, and the cluster has the topic and the partitions of its call.
+fn can_write(config: &Config, node: Node, write: &Write) -> bool {
+    let is_missing =
+        |own: &Record| matches!(own.target, Target::Partition(id) if usize::from(id.0) >= config.partitions.len());
+    let exists = match write {
+        Write::Open(topic, _) => usize::from(topic.0) < config.topics.len(),
+        Write::Send(records, _) => !records.iter().any(is_missing),
+    };
+    exists && matches!(node, Node::Client(id) if config.senders.contains_key(&id))
+}
+
 /// Whether this cluster has everything that an action names. Traces can be edited by hand.
 fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
     let config = world.config();
@@ -204,6 +216,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                 Command::CancelReassignment(partition) => has_partition(partition),
                 Command::Elect(partition, _) | Command::Send { partition, .. } => has_partition(partition),
                 Command::DeleteRecords(partition, _) => has_partition(partition),
+                Command::Write(write) => can_write(config, *node, write),
                 Command::SendNext | Command::Poll | Command::Refresh => true,
                 Command::Relay(relay, to, partition, request) => {
                     let is_empty = matches!(request, models::message::Relayed::Produce { count: 0, .. });
@@ -266,9 +279,9 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::ReadReplica => {
             matches!(node, Node::Client(_))
         }
-        Timer::Backoff(_) | Timer::MetadataAge | Timer::Lookup(_) => matches!(node, Node::Client(_)),
+        Timer::Backoff(_) | Timer::MetadataAge | Timer::Lookup(_) | Timer::Batch(..) => matches!(node, Node::Client(_)),
         Timer::Heartbeat => matches!(node, Node::Broker(_) | Node::Client(_)),
-        Timer::Retry | Timer::IsrCheck | Timer::Coordinator(..) => matches!(node, Node::Broker(_)),
+        Timer::Retry | Timer::IsrCheck | Timer::Coordinator(..) | Timer::Respond(_) => matches!(node, Node::Broker(_)),
         Timer::Lag(..) | Timer::FetchWait(..) | Timer::Propose(_) | Timer::LookAgain(_) => {
             matches!(node, Node::Broker(_))
         }

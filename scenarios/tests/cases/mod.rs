@@ -10,6 +10,7 @@ mod extremes;
 mod libraries;
 mod limits;
 mod losses;
+mod producers;
 mod quorum;
 mod random_faults;
 mod replication;

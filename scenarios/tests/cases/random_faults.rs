@@ -104,11 +104,8 @@ fn a_uniform_plan_spends_the_whole_budget() {
 
 /// The leader dies with several batches in flight.
 #[test]
-fn an_idempotent_producer_of_a_script_has_five_requests_in_flight_and_keeps_their_order() {
+fn an_idempotent_producer_of_a_script_keeps_the_order_of_its_requests_in_flight() {
     let played = played("five-in-flight", None, 0);
-    let is_send =
-        |step: &sim_core::trace::Decision<models::Kafka>| matches!(step.action, sim_core::Action::Command(..));
-    assert_eq!(played.decisions.iter().take_while(|step| is_send(step)).count(), 5);
     let events = events(&played);
     assert_eq!(violated(&played), None, "{events}");
     for number in 1..=20 {

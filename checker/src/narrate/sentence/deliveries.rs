@@ -75,6 +75,8 @@ impl Teller<'_, '_> {
             ),
             Msg::NewController => format!("{} detects a new active controller", self.node(to)),
             Msg::Call(call) => self.call(to, from, call),
+            Msg::Request(request) => self.producer_request(to, from, request),
+            Msg::Response(response) => self.producer_response(to, from, response),
             other => self.about_ends(to, from, other),
         }
     }

@@ -5,7 +5,7 @@ use std::fmt::{Display, Write};
 
 use checker::narrate::{Step, Tale, metadata_change, short};
 use models::fact::Fact;
-use models::message::{Command as Order, Msg};
+use models::message::{Acks, Command as Order, Records};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
@@ -208,18 +208,12 @@ impl Script<'_, '_> {
 
     /// Sends the records that a leader appends in this step. The producer waits for its response in the background.
     fn write(&mut self, step: &Step) {
-        let Some((
-            Node::Broker(id),
-            Node::Client(_),
-            Msg::Produce {
-                partition,
-                records,
-                acks,
-            },
-        )) = step.received()
-        else {
-            return;
-        };
+        if let Some((Node::Broker(id), Node::Client(_), msg)) = step.received() {
+            msg.batches().iter().for_each(|batch| self.write_batch(step, id, batch));
+        }
+    }
+
+    fn write_batch(&mut self, step: &Step, id: BrokerId, (partition, records, acks): &(Partition, &Records, Acks)) {
         let is_appended = step.change(Slot::Log(id, *partition)).is_some();
         let Some(first) = records.first().filter(|first| is_appended && self.sent.insert(**first)) else {
             return;

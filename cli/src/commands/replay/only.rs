@@ -174,7 +174,9 @@ fn owner(config: &Config, slot: Slot) -> Option<Node> {
         Slot::Client(id) => Some(Node::Client(id)),
         Slot::RaftManager(id) | Slot::QuorumController(id) => Some(config.roster().node(id)),
         Slot::ZkServer(id) => Some(Node::Server(id)),
-        Slot::ZkSession(id) | Slot::Coordinator(id, _) | Slot::Purgatory(id, _) => Some(Node::Broker(id)),
+        Slot::ZkSession(id) | Slot::Coordinator(id, _) | Slot::Purgatory(id, _) | Slot::Connection(id, _) => {
+            Some(Node::Broker(id))
+        }
         Slot::Queue(..) | Slot::Faults | Slot::Links | Slot::Ledger | Slot::Committed | Slot::Agreed => None,
     }
 }
@@ -189,7 +191,7 @@ fn partition_of(slot: Slot) -> Option<Partition> {
         Slot::RaftManager(_) | Slot::QuorumController(_) | Slot::Committed => None,
         Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Agreed => None,
         Slot::Controller | Slot::Life(_) | Slot::Image(_) | Slot::Client(_) => None,
-        Slot::Faults | Slot::Links | Slot::Ledger => None,
+        Slot::Faults | Slot::Links | Slot::Ledger | Slot::Connection(..) => None,
     }
 }
 

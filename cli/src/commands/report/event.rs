@@ -4,7 +4,7 @@ use checker::narrate::Step;
 use models::config::Config;
 use models::message::Command;
 use models::state::slots::Slot;
-use models::terms::actions::{CoordinatorTimer, Event, Timer};
+use models::terms::actions::{BatchTimer, CoordinatorTimer, Event, Timer};
 use models::terms::ids::{BrokerId, Node};
 use sim_core::Action;
 
@@ -54,6 +54,8 @@ fn of_timer(timer: Timer) -> &'static str {
         Timer::Checkpoint(_) | Timer::Flush | Timer::Propose(_) | Timer::IsrNotice | Timer::Slice(..) => "write",
         Timer::Retry | Timer::FetchBackoff(_) | Timer::ClientRetry | Timer::Backoff(_) => "retry",
         Timer::Channel | Timer::Leave | Timer::LookAgain(_) | Timer::ReadReplica => "retry",
+        Timer::Batch(BatchTimer::Backoff(_), _) => "retry",
+        Timer::Batch(..) | Timer::Respond(_) => "timeout",
         Timer::FetchWait(..) | Timer::ProduceWait(..) | Timer::Request | Timer::Delivery => "timeout",
         Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::MetadataAge => "timeout",
     }

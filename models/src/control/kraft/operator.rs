@@ -33,9 +33,12 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         Command::AddController(_) | Command::RemoveController(_) => Err(Code::UnsupportedVersion),
         // The partition leader handles this command.
         Command::DeleteRecords(..) => Err(Code::InvalidRequest),
-        Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh | Command::Relay(..) => {
-            Err(Code::InvalidRequest)
-        }
+        Command::SendNext
+        | Command::Send { .. }
+        | Command::Write(_)
+        | Command::Poll
+        | Command::Refresh
+        | Command::Relay(..) => Err(Code::InvalidRequest),
     };
     cx.announce(Fact::Ordered(result));
 }

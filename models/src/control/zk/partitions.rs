@@ -68,9 +68,12 @@ impl KafkaControllerSide<'_> {
             Command::AddPartitions(topic, count) => self.added(cx, *topic, *count).map(|_| ()),
             Command::DeleteTopic(topic) => self.may_go(*topic),
             Command::AddController(_) | Command::RemoveController(_) => Err(Code::UnsupportedVersion),
-            Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh | Command::Relay(..) => {
-                Err(Code::InvalidRequest)
-            }
+            Command::SendNext
+            | Command::Send { .. }
+            | Command::Write(_)
+            | Command::Poll
+            | Command::Refresh
+            | Command::Relay(..) => Err(Code::InvalidRequest),
             Command::DeleteRecords(..) => Err(Code::InvalidRequest),
             Command::Restore(_) => Ok(()),
         }
@@ -94,7 +97,12 @@ impl KafkaControllerSide<'_> {
             Command::AddPartitions(topic, count) => self.add_partitions(cx, *topic, *count),
             Command::DeleteTopic(topic) => self.doom(cx, *topic),
             Command::AddController(_) | Command::RemoveController(_) => {}
-            Command::SendNext | Command::Send { .. } | Command::Poll | Command::Refresh | Command::Relay(..) => {}
+            Command::SendNext
+            | Command::Send { .. }
+            | Command::Write(_)
+            | Command::Poll
+            | Command::Refresh
+            | Command::Relay(..) => {}
             Command::DeleteRecords(..) => {}
             Command::Restore(states) => self.restore(cx, states),
         }

@@ -32,8 +32,8 @@ pub struct StoredBatch {
     pub time: i64,
     /// Id, epoch and first sequence number of a transactional producer.
     pub producer: Option<(u32, u16, u32)>,
-    /// Id and first sequence number of an idempotent producer without a transaction. Its epoch is 0.
-    pub idempotent: Option<(u32, u32)>,
+    /// The same of an idempotent producer without a transaction.
+    pub idempotent: Option<(u32, u16, u32)>,
     /// The outcome, if this is the end of a transaction.
     pub ends: Option<TxnResult>,
     /// The time from which a compaction removes its tombstones or its marker.

@@ -183,6 +183,9 @@ pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) 
     if how != End::Clean {
         offer = zookeeper::without_client(config, offer, id);
     }
+    for client in config.senders.keys() {
+        offer = offer.op(Slot::Connection(id, *client), Op::Mark(Mark::Ended));
+    }
     offer = hosting::marked(config, offer, id, Mark::Ended).step(me, Input::Local(Local::End(how)));
     if let Some(roster) = &config.quorum {
         offer = raft_host::end_member(config, offer, roster.host(id), how);

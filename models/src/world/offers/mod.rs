@@ -7,6 +7,7 @@ mod links;
 mod parts;
 mod queues;
 mod raft_host;
+mod senders;
 mod zookeeper;
 
 use sim_core::{Action, Input, Offer};
@@ -47,6 +48,7 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::Coordinator(id, partition), Value::Coordinator(own)) => {
             hosting::of_coordinator(config, (id, partition), own, out)
         }
+        (Slot::Connection(id, client), Value::Connection(own)) => senders::of_connection((id, client), own, out),
         (Slot::Agreed, Value::Agreed(_)) | (Slot::Purgatory(..), Value::Purgatory(_)) => {}
         (Slot::Allegiance(_), Value::Allegiance(_)) => {}
         (Slot::Image(_), Value::Image(_)) | (Slot::Log(..), Value::Log(_)) | (Slot::Ledger, Value::Ledger(_)) => {}
@@ -118,12 +120,18 @@ fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
         | Timer::Exit(partition)
         | Timer::ProduceWait(partition, _) => Slot::Replica(id, partition),
         Timer::Coordinator(partition, _) => Slot::Coordinator(id, partition),
+        Timer::Respond(client) => Slot::Connection(id, client),
         Timer::Retry | Timer::Heartbeat | Timer::IsrCheck | Timer::Leave | Timer::Halt => Slot::Life(id),
         Timer::Balance | Timer::FirstBalance => Slot::KafkaController(id),
         Timer::Channel if config.ensemble.is_some() => Slot::ZkSession(id),
         Timer::FetchTimeout | Timer::Channel => Slot::RaftManager(config.roster().host(id)),
         Timer::Election(_) | Timer::CheckQuorum | Timer::QuorumWait => panic!("a broker has no timer `{timer}`"),
-        Timer::Session(_) | Timer::IsrNotice | Timer::Request | Timer::ClientRetry | Timer::Delivery => {
+        Timer::Session(_)
+        | Timer::IsrNotice
+        | Timer::Request
+        | Timer::ClientRetry
+        | Timer::Delivery
+        | Timer::Batch(..) => {
             panic!("a broker has no timer `{timer}`")
         }
         Timer::ReadReplica | Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush | Timer::Lookup(_) => {
@@ -176,7 +184,10 @@ fn of_client(config: &Config, id: ClientId, client: &Client, out: &mut Offers<'_
         return hosting::of_application(config, id, own, out);
     }
     let me = Node::Client(id);
-    fire(me, client.timers.ready(), out);
+    match &client.work {
+        Work::Sender(own) => senders::of_timers(config, me, (own, client.timers.ready()), out),
+        _ => fire(me, client.timers.ready(), out),
+    }
     if let Some(command) = client.next_command() {
         out.push(Offer::new(Action::Command(me, command.clone())).step(me, Input::Commanded(command)));
     }

@@ -7,7 +7,7 @@ use crate::config::{Config, Pace};
 use crate::message::Command;
 use crate::state::Slot;
 use crate::state::silences::Silences;
-use crate::terms::{Control, Event, Fault, Mark, Node, Timer};
+use crate::terms::{BatchTimer, Control, Event, Fault, Mark, Node, Timer};
 
 pub(super) type Offers<'a> = sim_core::Offers<'a, Kafka>;
 
@@ -76,7 +76,9 @@ pub(super) fn cost(timer: Timer) -> Option<Fault> {
         Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::LookAgain(_) => None,
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => None,
         Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => None,
-        Timer::Coordinator(..) | Timer::Lookup(_) => None,
+        Timer::Coordinator(..) | Timer::Lookup(_) | Timer::Respond(_) => None,
+        Timer::Batch(BatchTimer::Request | BatchTimer::Delivery | BatchTimer::Blocked, _) => Some(Fault::Expiry),
+        Timer::Batch(BatchTimer::Linger | BatchTimer::Backoff(_) | BatchTimer::Sticky, _) => None,
     }
 }
 

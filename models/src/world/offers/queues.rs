@@ -4,7 +4,7 @@ use sim_core::{Action, Arrival, Broken, Input, Offer, Op, Queue};
 
 use super::broker::end;
 use super::parts::{Offers, environment, to_keepers};
-use super::{hosting, raft_host, zookeeper};
+use super::{hosting, raft_host, senders, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, Pace};
 use crate::message::{Msg, Standing};
@@ -32,7 +32,8 @@ pub(super) fn of_queue(
             arrival: Arrival::Overdue,
         };
         let overdue = Offer::new(Action::DeliverOverdue(slot)).op(slot, Op::PopOverdue);
-        out.push(hosting::followed(config, overdue.step(to, received)));
+        let overdue = senders::with_batches(overdue.step(to, received), (from, to), msg, Arrival::Overdue);
+        out.push(hosting::followed(config, overdue));
     }
     if queue.is_empty() || lane == Lane::Metadata {
         if let Node::Broker(id) = to
@@ -88,7 +89,7 @@ fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
         return;
     }
     // Only a request can be handled after its connection has closed. Responses from a closed connection are dropped.
-    if queue.messages().first().is_some_and(Msg::is_request) {
+    if queue.messages().first().is_some_and(Msg::is_request) && !queue.is_busy() {
         let late = Action::Environment(Event::Late(from, to, lane));
         out.add(late, Some(Fault::Late), |offer| {
             offer.op(slot, Op::Outlive).op(slot, Op::Reset).op(back, Op::Reset)
@@ -162,6 +163,8 @@ fn delivery(config: &Config, slot: Slot, from: Node, to: Node, msg: &Msg) -> Off
         offer = zookeeper::answered(config, offer, id, answer);
     } else if let (Node::Broker(id), Msg::UpdateMetadata(request)) = (to, msg) {
         offer = zookeeper::told(config, offer, id, request);
+    } else if let Msg::Request(_) = msg {
+        offer = senders::with_batches(offer, (from, to), msg, Arrival::InOrder);
     } else if config.has_quorum() {
         offer = raft_host::besides(config, offer, to, msg);
     }

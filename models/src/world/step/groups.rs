@@ -25,14 +25,24 @@ macro_rules! between_replicas {
 /// Requests of clients.
 macro_rules! from_client {
     () => {
-        Msg::Produce { .. } | Msg::Read { .. } | Msg::Who(_) | Msg::Validate { .. } | Msg::AskEnd { .. }
+        Msg::Produce { .. }
+            | Msg::Read { .. }
+            | Msg::Who(_)
+            | Msg::Validate { .. }
+            | Msg::AskEnd { .. }
+            | Msg::Request(_)
     };
 }
 
 /// Responses to clients.
 macro_rules! to_client {
     () => {
-        Msg::Produced { .. } | Msg::ReadAnswer { .. } | Msg::Leader { .. } | Msg::Validated { .. } | Msg::End { .. }
+        Msg::Produced { .. }
+            | Msg::ReadAnswer { .. }
+            | Msg::Leader { .. }
+            | Msg::Validated { .. }
+            | Msg::End { .. }
+            | Msg::Response(_)
     };
 }
 

@@ -4,6 +4,7 @@ mod ensemble;
 mod groups;
 mod hosting;
 mod raft_host;
+mod senders;
 mod unhandled;
 
 use sim_core::Input;
@@ -29,6 +30,9 @@ use unhandled::{Nothing, unexpected};
 
 /// Runs the handler of this input, or lists the slots that it reads and writes.
 pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage<'_>) {
+    if !config.senders.is_empty() && senders::step(config, node, input, stage) {
+        return;
+    }
     if config.coordination.is_some() && hosting::step(config, node, input, stage) {
         return;
     }
@@ -204,6 +208,7 @@ fn asked_by_client(me: BrokerId, client: ClientId, msg: &Msg, stage: &mut Stage<
         Msg::Read { partition, epoch, from } => stage.run::<PartitionSide>((me, *partition), |at, cx| {
             replication::on_read(at, cx, client, *epoch, *from);
         }),
+        Msg::Request(request) => senders::requested(me, client, request, stage),
         Msg::Who(partition) => {
             stage.run::<ImageSide>((me,), |at, cx| broker::on_who(at, cx, client, *partition));
         }
@@ -364,7 +369,9 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         | Timer::MetadataAge
         | Timer::Flush
         | Timer::Coordinator(..)
-        | Timer::Lookup(_) => {
+        | Timer::Lookup(_)
+        | Timer::Batch(..)
+        | Timer::Respond(_) => {
             unexpected(Node::Broker(me), &timer);
         }
         // These timers trigger the end of the process, which is a local input.

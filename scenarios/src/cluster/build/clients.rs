@@ -2,16 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Reset, Wants};
+use models::config::{
+    ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Reset, SenderConfig, Wants,
+};
 use models::message::Acks;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 
-use super::coordination::{Applications, is_hosted};
+use super::coordination::{Applications, is_hosted, rules};
 use super::topics::{Placed, uses_transactions};
 use super::{Refusal, byte, refuse};
 use crate::cluster::coordinators::{COORDINATOR, TRANSACTIONS, writer};
 use crate::cluster::operator::GROUP_OFFSETS;
 use crate::scenario::event::Event;
+use crate::scenario::producer::configured;
 use crate::scenario::schema::{self, Client, PartitionIndex, Scenario};
 use crate::scenario::settings::SELECTOR;
 
@@ -33,6 +36,14 @@ struct Member {
     /// The client's name in the scenario; none for the fresh one.
     id: Option<String>,
     config: ClientConfig,
+    sender: Option<SenderConfig>,
+}
+
+impl Member {
+    fn new(id: Option<String>, config: ClientConfig) -> Self {
+        let sender = None;
+        Self { id, config, sender }
+    }
 }
 
 impl Roster {
@@ -40,10 +51,17 @@ impl Roster {
         self.members.iter().map(|member| member.config.clone()).collect()
     }
 
+    pub(super) fn senders(&self) -> BTreeMap<ClientId, SenderConfig> {
+        let members = (0..=u16::MAX).map(ClientId).zip(&self.members);
+        members
+            .filter_map(|(id, member)| Some((id, member.sender.clone()?)))
+            .collect()
+    }
+
     /// Appends a client that no client of the scenario stands for.
     pub(super) fn add(&mut self, config: ClientConfig) {
         let id = (config.name != FRESH).then(|| config.name.clone());
-        self.members.push(Member { id, config });
+        self.members.push(Member::new(id, config));
     }
 
     pub(super) fn values(&self, scenario: &Scenario) -> BTreeMap<RecordId, String> {
@@ -72,7 +90,7 @@ impl Roster {
         let members = self.members.iter().enumerate();
         let own = members.filter(|(_, member)| {
             let is_named = |id: &str| names.contains(&id) || id == TRANSACTIONS;
-            member.id.as_deref().is_some_and(is_named)
+            member.id.as_deref().is_some_and(is_named) || member.sender.iter().any(|own| own.settings.idempotent)
         });
         own.map(|(at, _)| ClientId(at as u16)).collect()
     }
@@ -122,11 +140,18 @@ fn named(
     let mut members = Vec::new();
     for (at, client) in scenario.clients.iter().enumerate() {
         let path = format!("clients[{at}]");
-        let is_in_slots = pace == Pace::Free && is_hosted(scenario) || client.is_pipelined();
+        if let Some(properties) = client
+            .properties()
+            .filter(|_| pace == Pace::Clock || !client.is_pipelined())
+        {
+            members.push(with_library(scenario, placed, (client, &properties), &path)?);
+            continue;
+        }
+        let is_in_slots = pace == Pace::Free && (is_hosted(scenario) || client.is_pipelined());
         if let Some(hosted) = hosted.as_mut().filter(|_| is_in_slots) {
             let id = Some(client.id().to_owned());
             let added = hosted.add(client, members.len(), &path)?;
-            members.extend(added.into_iter().map(|config| Member { id: id.clone(), config }));
+            members.extend(added.into_iter().map(|config| Member::new(id.clone(), config)));
         }
         // A play starts the members of groups as processes of their own.
         if !matches!(client, Client::Producer { .. } | Client::Consumer { .. }) {
@@ -143,13 +168,55 @@ fn named(
                 1 => client.id().to_owned(),
                 _ => format!("{}-{turn}", client.id()),
             };
-            members.push(Member {
-                id: Some(client.id().to_owned()),
-                config: ClientConfig { name, kind },
-            });
+            members.push(Member::new(Some(client.id().to_owned()), ClientConfig { name, kind }));
         }
     }
     Ok(members)
+}
+
+/// Returns the settings of a producer with these properties, without a workload.
+pub(super) fn sender(
+    scenario: &Scenario,
+    properties: &[(String, String)],
+    path: &str,
+) -> Result<SenderConfig, Refusal> {
+    Ok(SenderConfig {
+        settings: configured(&scenario.preset, properties)
+            .map_err(|why| refuse(path, why))?
+            .settings,
+        rules: rules(scenario)?,
+        partition: None,
+        burst: 1,
+    })
+}
+
+/// Returns the client of the model for a producer with the rules of a library.
+fn with_library(
+    scenario: &Scenario,
+    placed: &Placed,
+    (client, properties): (&Client, &[(String, String)]),
+    path: &str,
+) -> Result<Member, Refusal> {
+    let first = partitions(placed, client.topic(), client.partition()).first().copied();
+    let partition = first.ok_or_else(|| refuse(path, format!("topic `{}` has no such partition", client.topic())))?;
+    let sender = SenderConfig {
+        partition: client.partition().map(|_| partition),
+        burst: client.burst(),
+        ..sender(scenario, properties, path)?
+    };
+    let kind = ClientKind::Producer(ProducerConfig {
+        partition,
+        acks: sender.settings.acks,
+        batches: client.writes().map_or(0, |(_, records)| records as u32),
+        batch_records: 1,
+        retries: sender.settings.retries,
+    });
+    let name = client.id().to_owned();
+    Ok(Member {
+        id: Some(name.clone()),
+        config: ClientConfig { name, kind },
+        sender: Some(sender),
+    })
 }
 
 /// All clients of the scenario; a fresh one if it is needed. A world with coordinators in its slots has their configuration, too.
@@ -159,7 +226,7 @@ pub(super) fn enlist(
     pace: Pace,
 ) -> Result<(Roster, Option<Coordination>), Refusal> {
     let is_hosted = pace == Pace::Free && is_hosted(scenario);
-    let has_slots = is_hosted || scenario.clients.iter().any(Client::is_pipelined);
+    let has_slots = is_hosted || pace == Pace::Free && scenario.clients.iter().any(Client::is_pipelined);
     let mut hosted = has_slots.then(|| Applications::new(scenario, placed)).transpose()?;
     let mut members = named(scenario, placed, pace, hosted.as_mut())?;
     let first_scripted = 1 + members.iter().map(|member| workload(&member.config)).sum::<u32>();
@@ -175,17 +242,17 @@ pub(super) fn enlist(
             name: FRESH.to_owned(),
             kind: ClientKind::Producer(fresh),
         };
-        members.push(Member { id: None, config });
+        members.push(Member::new(None, config));
     }
     if let Some(partition) = partitions(placed, GROUP_OFFSETS, None).first().filter(|_| !is_hosted) {
         let id = Some(COORDINATOR.to_owned());
         let config = writer(COORDINATOR, *partition);
-        members.push(Member { id, config });
+        members.push(Member::new(id, config));
     }
     if uses_transactions(scenario) && !placed.partitions.is_empty() {
         let config = writer(TRANSACTIONS, Partition(0));
         let id = Some(config.name.clone());
-        members.push(Member { id, config });
+        members.push(Member::new(id, config));
     }
     if members.len() > MEMBERS_MAX {
         let sentence = format!(
@@ -251,7 +318,11 @@ fn kind(
             },
             nearby: Brokers::new(),
         })),
-        Client::Group { .. } | Client::Member { .. } | Client::Idempotent { .. } | Client::Transactional { .. } => {
+        Client::Group { .. }
+        | Client::Member { .. }
+        | Client::Idempotent { .. }
+        | Client::Transactional { .. }
+        | Client::KafkaProducer { .. } => {
             unreachable!("only plain producers and consumers are divided by partition")
         }
     }

@@ -73,8 +73,22 @@ fn internal_topics_of(client: &Client) -> &'static [&'static str] {
         Client::Group { .. } | Client::Member { .. } => &[GROUP_OFFSETS],
         Client::Transactional { reads: Some(_), .. } => &[GROUP_OFFSETS, TRANSACTION_STATE],
         Client::Transactional { .. } => &[TRANSACTION_STATE],
-        Client::Producer { .. } | Client::Consumer { .. } | Client::Idempotent { .. } => &[],
+        Client::Producer { .. }
+        | Client::Consumer { .. }
+        | Client::Idempotent { .. }
+        | Client::KafkaProducer { .. } => &[],
     }
+}
+
+/// Returns the rules of coordinators and of numbered batches.
+pub(super) fn rules(scenario: &Scenario) -> Result<Rules, Refusal> {
+    let mut rules = Rules::of_preset(&scenario.preset);
+    for (switch, value) in scenario.switches.iter().filter(|(switch, _)| Rules::has(switch)) {
+        let value = switch_value(value);
+        let wrong = |_| refuse("switches", format!("the switch `{switch}` cannot be `{value}`"));
+        rules.set(switch, &value).map_err(wrong)?;
+    }
+    Ok(rules)
 }
 
 /// Collects the clients that talk to coordinators or number their batches.
@@ -86,12 +100,7 @@ pub(super) struct Applications<'p> {
 
 impl<'p> Applications<'p> {
     pub(super) fn new(scenario: &Scenario, placed: &'p Placed) -> Result<Self, Refusal> {
-        let mut rules = Rules::of_preset(&scenario.preset);
-        for (switch, value) in scenario.switches.iter().filter(|(switch, _)| Rules::has(switch)) {
-            let value = switch_value(value);
-            let wrong = |_| refuse("switches", format!("the switch `{switch}` cannot be `{value}`"));
-            rules.set(switch, &value).map_err(wrong)?;
-        }
+        let rules = rules(scenario)?;
         Ok(Self {
             placed,
             names: BTreeSet::new(),
@@ -108,7 +117,7 @@ impl<'p> Applications<'p> {
         let id = |offset: usize| ClientId((first + offset) as u16);
         let mut added = Vec::new();
         match client {
-            Client::Producer { .. } | Client::Consumer { .. } => {}
+            Client::Producer { .. } | Client::Consumer { .. } | Client::KafkaProducer { .. } => {}
             Client::Group {
                 id: group,
                 members,

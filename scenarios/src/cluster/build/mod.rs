@@ -141,6 +141,7 @@ fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
         reads: Reads::default(),
         idempotent: roster.idempotent(scenario),
         coordination,
+        senders: roster.senders(),
     };
     let admin = scenario
         .faults

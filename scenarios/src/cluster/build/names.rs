@@ -19,6 +19,7 @@ use crate::build::topics::uses_transactions;
 use crate::scenario::event::{AdminCommand, Event, StopKind, Transacting};
 use crate::scenario::names::{Names, SwitchName};
 use crate::scenario::nodes::has_quorum;
+use crate::scenario::producer::configured;
 use crate::scenario::schema::{Acks, Client, Control, Scenario, Wants};
 
 static PRESET_NAMES: LazyLock<Vec<&'static str>> = LazyLock::new(|| PRESETS.iter().map(|preset| preset.name).collect());
@@ -155,7 +156,8 @@ fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
             };
             scenario.events().any(how) || scenario.faults.stop > 0
         }
-        Need::Idempotent => scenario.clients.iter().any(is_idempotent),
+        Need::Idempotent => scenario.clients.iter().any(is_idempotent) || has_numbering(scenario),
+        Need::Order => has_client(is_idempotent) || has_client(|client| client.properties().is_some()),
         Need::NoClock => pace == Pace::Free,
         Need::Clock => pace == Pace::Clock,
         Need::Groups => has_groups(scenario),
@@ -163,8 +165,16 @@ fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
             uses_transactions(scenario) || has_client(|client| matches!(client, Client::Transactional { .. }))
         }
         Need::Coordinators => pace == Pace::Clock || is_hosted(scenario),
-        Need::Numbering => has_client(|client| matches!(client, Client::Idempotent { .. })),
+        Need::Numbering => has_numbering(scenario),
     }
+}
+
+/// Returns true if a producer without transactions numbers its batches.
+fn has_numbering(scenario: &Scenario) -> bool {
+    scenario.clients.iter().any(|client| {
+        let own = client.properties().map(|set| configured(&scenario.preset, &set));
+        client.is_pipelined() || matches!(own, Some(Ok(own)) if own.settings.idempotent)
+    })
 }
 
 /// Returns true if a client of the scenario or of its script is in a consumer group.

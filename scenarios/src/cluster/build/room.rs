@@ -9,7 +9,7 @@ use models::message::Acks;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
 
 use super::topics::{self, Placed};
-use super::{Built, Refusal, names, refuse};
+use super::{Built, Refusal, clients, names, refuse};
 use crate::cluster::meanwhile::span;
 use crate::input::diagnostic::Severity;
 use crate::scenario::event::Event;
@@ -50,6 +50,12 @@ impl Built {
                     request: span(request),
                 });
                 self.config.times.producers.extend(times.map(|times| (client, times)));
+                Ok(())
+            }
+            Room::KafkaProducer { id, properties } => {
+                let sender = clients::sender(scenario, properties, FIELD)?;
+                let client = self.add_producer(id, sender.settings.idempotent)?;
+                self.config.senders.insert(client, sender);
                 Ok(())
             }
             Room::Broker(id) => self.add_broker(scenario, *id),

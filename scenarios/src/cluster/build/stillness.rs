@@ -196,6 +196,7 @@ fn is_background(timer: Timer) -> bool {
         }
         Timer::ProduceWait(..) | Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::Slice(..) => false,
         Timer::Propose(_) | Timer::LookAgain(_) | Timer::Backoff(_) | Timer::Flush => false,
+        Timer::Batch(..) | Timer::Respond(_) => false,
         // Without a majority elections never end.
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => true,
     }
@@ -239,6 +240,10 @@ fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
             Work::Consumer(consuming) => content(&consuming.position, bytes),
             Work::Relay(relay) => content(&relay.batches, bytes),
             Work::Application(own) => content(&own.job, bytes),
+            Work::Sender(own) => content(
+                &(own.left, own.unplaced.len() as u64, own.batches().count() as u64),
+                bytes,
+            ),
         },
         Value::Links(links) => content(links, bytes),
         Value::RaftManager(manager) => {
@@ -253,6 +258,7 @@ fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
         Value::QuorumController(controller) => content(&controller.active.is_some(), bytes),
         Value::ZkServer(server) => content(&(server.member.is_up(), server.leads(), server.log.end()), bytes),
         Value::ZkSession(_) | Value::Agreed(_) | Value::Coordinator(_) | Value::Purgatory(_) => Digest::default(),
+        Value::Connection(_) => Digest::default(),
         Value::Lent | Value::Faults(_) | Value::Queue(_) | Value::Ledger(_) | Value::Allegiance(_) => Digest::default(),
     }
 }

@@ -163,7 +163,7 @@ fn delivery(scenario: &Scenario, default: Span) -> Span {
     let given = scenario.clients.iter().filter_map(|client| match client {
         Client::Producer { timeout, .. } => timeout.map(|timeout| long(timeout.micros(), 1)),
         Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
-        Client::Idempotent { .. } | Client::Transactional { .. } => None,
+        Client::KafkaProducer { .. } | Client::Idempotent { .. } | Client::Transactional { .. } => None,
     });
     given
         .max()

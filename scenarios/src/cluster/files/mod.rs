@@ -309,6 +309,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         left.map(|(offset, record, _)| (offset, record)).collect()
     }
 
+    /// Returns `max.message.bytes` of a topic.
+    pub(super) fn message_bytes(&self, topic: &str) -> u64 {
+        self.log_settings(topic).message_bytes
+    }
+
     /// Returns the error with which a leader refuses a batch because of its size or a missing key.
     ///
     /// Kafka: `UnifiedLog.append`, `LogValidator`.

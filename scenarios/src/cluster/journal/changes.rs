@@ -177,9 +177,14 @@ fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action:
             partition(p),
             acks.text()
         )),
-        Fact::GaveUp { first, code, last } => Some(format!(
+        Fact::GaveUp {
+            first,
+            rest,
+            code,
+            last,
+        } => Some(format!(
             "{who}: {} {}",
-            records(&[*first]),
+            records(&[&[*first], &rest[..]].concat()),
             given_up(*code, *last, sent_without_answer(built, node, action))
         )),
         Fact::Delivered {
@@ -278,7 +283,12 @@ pub(super) fn failed_writes<'s>(
 /// Returns true if a producer drops a batch because `acks` is 0.
 fn sent_without_answer(built: &Built, node: Node, action: &Action<Kafka>) -> bool {
     use models::message::Command;
+    use models::terms::{BatchTimer, Timer};
     match (node, action) {
+        (_, Action::Fire(_, Timer::Batch(BatchTimer::Delivery | BatchTimer::Blocked, _))) => false,
+        (Node::Client(id), _) if built.config.senders.contains_key(&id) => {
+            built.config.senders[&id].settings.acks == Acks::None
+        }
         (_, Action::Command(_, Command::Send { acks, .. })) => *acks == Acks::None,
         (Node::Client(id), Action::Command(..) | Action::Deliver(_)) => built
             .roster

@@ -21,7 +21,10 @@ impl<'c> Journal<'c, '_> {
         timed.grow(Shared::new(built.config.clone()));
 
         let applied = scenario.grown.is_empty().then(|| properties(scenario));
-        let has_other_instances = matches!(room, Room::Broker(_) | Room::Producer { idempotent: true, .. });
+        let has_other_instances = matches!(
+            room,
+            Room::Broker(_) | Room::Producer { idempotent: true, .. } | Room::KafkaProducer { .. }
+        );
         scenario.grown.push(room);
         // Some properties apply only to a cluster that grows. Those that a caller has removed stay off.
         if let Some(applied) = &applied {

@@ -1,6 +1,5 @@
 //! Guides a cluster with the random choices of a seed, checks its properties, and keeps a journal of its run.
 
-mod backoff;
 mod changes;
 mod effects;
 mod growth;
@@ -12,6 +11,7 @@ use std::collections::BTreeMap;
 use checker::losses::Acknowledged;
 use checker::watch::{Violation, Watch};
 use checker::witness::Reached;
+use models::library::producer::DRAW;
 use models::state::slots::Value;
 use models::terms::actions::Event as Happening;
 use models::terms::ids::{BrokerId, RecordId, TopicIndex};
@@ -34,7 +34,6 @@ use crate::scenario::schema::Scenario;
 use crate::tools::ToolOutput;
 use crate::tools::configs::Given;
 use crate::tools::groups::GroupView;
-use backoff::Backoff;
 use changes::{Changes, failed_writes};
 use sessions::SessionOrder;
 
@@ -135,11 +134,14 @@ pub(crate) enum PowerLoss {
 struct Choices {
     stream: Stream,
     power_loss: PowerLoss,
+    /// The draws of partitioners. With seed 0, each draw selects the next partition.
+    draws: Option<Stream>,
 }
 
 impl Chooser for Choices {
     fn choose(&mut self, what: &'static str, of: u32) -> u32 {
         match self.power_loss {
+            _ if what == DRAW => self.draws.as_mut().map_or(0, |draws| draws.below(of.into()) as u32),
             PowerLoss::Worst if what == "unflushed batches lost" => of - 1,
             PowerLoss::Worst | PowerLoss::Random => Seeded(&mut self.stream).choose(what, of),
         }
@@ -215,7 +217,6 @@ pub struct Journal<'c, 'w> {
     pub(crate) followed: Option<Followed>,
     choices: Choices,
     sessions: SessionOrder,
-    backoff: Backoff,
     changes: Changes,
     watch: Watch,
     steps_end: usize,
@@ -277,9 +278,9 @@ impl<'c, 'w> Journal<'c, 'w> {
             choices: Choices {
                 stream: Stream::new(seed, Purpose::Choices),
                 power_loss: bounds.power_loss,
+                draws: (seed != 0).then(|| Stream::new(seed, Purpose::Workload)),
             },
             sessions: SessionOrder::new(seed),
-            backoff: Backoff::default(),
             changes: Changes::of(&timed.world, hidden_topics(&built, &scenario)),
             watch: built.watch(&timed.world),
             steps_end: bounds.steps,
@@ -382,12 +383,7 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
 
     fn advance(&mut self, timed: &mut Timed<'c, Kafka>, limit: Instant) -> Option<Action<Kafka>> {
         self.before = self.watching.0.is_some().then(|| timed.world.clone());
-        let (sessions, backoff) = (&mut self.sessions, &mut self.backoff);
-        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| {
-            sessions
-                .put_off(timed, action)
-                .or_else(|| backoff.put_off(timed, action))
-        };
+        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| self.sessions.put_off(timed, action);
         clock::advance(timed, limit, &mut self.choices, &mut put_off)
     }
 

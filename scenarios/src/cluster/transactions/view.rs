@@ -201,10 +201,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 apply(&mut entries, mark, offset);
             } else if let Some(own) = self.clients.numbered(record) {
                 let entry = ProducerEntry {
-                    last_sequence: Some(own.sequence.cast_signed()),
+                    epoch: own.stamp.producer.epoch,
+                    last_sequence: Some(own.stamp.sequence),
                     ..ProducerEntry::default()
                 };
-                entries.insert(own.producer, (entry, own.time));
+                entries.insert(own.stamp.producer.id, (entry, own.time));
             }
         }
         entries

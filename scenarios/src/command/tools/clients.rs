@@ -36,9 +36,7 @@ impl ClientProperties {
 
 /// `kafka-console-producer`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect(
-    "timeout= retry-backoff-ms= request-timeout-ms= metadata-expiry-ms= max-block-ms= max-memory-bytes= socket-buffer-size="
-))]
+#[command(args = no_effect("max-memory-bytes= socket-buffer-size="))]
 #[command(args = no_effect("compression-codec=").map(|arg| arg.num_args(0..=1)))]
 #[command(args = refused("line-reader=", "each line is a record, and --property parse.key=true gives it a key"))]
 pub struct ConsoleProducer {
@@ -63,6 +61,21 @@ pub struct ConsoleProducer {
     /// The value of retries.
     #[arg(long)]
     message_send_max_retries: Option<String>,
+    /// The value of linger.ms.
+    #[arg(long)]
+    timeout: Option<String>,
+    /// The value of retry.backoff.ms.
+    #[arg(long)]
+    retry_backoff_ms: Option<String>,
+    /// The value of request.timeout.ms.
+    #[arg(long)]
+    request_timeout_ms: Option<String>,
+    /// The value of metadata.max.age.ms.
+    #[arg(long)]
+    metadata_expiry_ms: Option<String>,
+    /// The value of max.block.ms.
+    #[arg(long)]
+    max_block_ms: Option<String>,
     #[command(flatten)]
     client: ClientProperties,
 }
@@ -74,6 +87,11 @@ impl ConsoleProducer {
             ("acks", &self.request_required_acks),
             ("batch.size", &self.batch_size),
             ("retries", &self.message_send_max_retries),
+            ("linger.ms", &self.timeout),
+            ("retry.backoff.ms", &self.retry_backoff_ms),
+            ("request.timeout.ms", &self.request_timeout_ms),
+            ("metadata.max.age.ms", &self.metadata_expiry_ms),
+            ("max.block.ms", &self.max_block_ms),
         ])
     }
 

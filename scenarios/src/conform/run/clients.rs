@@ -31,7 +31,7 @@ impl<'a> Run<'a, '_, '_> {
     /// Starts the commands of a client. The cluster responds to a record or an order while the next step is awaited.
     fn start_client(&mut self, block: &Block, run: &'a ClientRun) -> Result<(), NotModelled> {
         let single = |ticket| Producing {
-            batches: vec![(ticket, 1)],
+            tickets: vec![ticket],
             patience: CLIENT_PATIENCE,
         };
         let sent = match (&run.commands[0], run.part) {
@@ -58,7 +58,7 @@ impl<'a> Run<'a, '_, '_> {
             }
         };
         match run.part {
-            Part::Sent => self.background.push((run, sent.batches[0].0)),
+            Part::Sent => self.background.push((run, sent.tickets[0])),
             Part::Whole | Part::Answered => self.wait_for(block, Awaited::Client { run, sent }),
         }
         Ok(())
@@ -104,13 +104,13 @@ impl<'a> Run<'a, '_, '_> {
     /// Waits for the responses to records or to an order, at most until `limit`. Compares them if the recording has a result.
     pub(super) fn compare_replies(&mut self, line: usize, run: &ClientRun, sent: &Producing, limit: Span) {
         let (mut got, mut acknowledged) = (Vec::new(), 0);
-        for (ticket, records) in &sent.batches {
+        for ticket in &sent.tickets {
             got = match self.reply(*ticket, limit) {
                 Some(Reply::Tool(output)) => output.stdout,
                 _ => vec![self.cluster.produced(*ticket).to_string()],
             };
             if matches!(self.cluster.produced(*ticket), ProduceResult::At(..)) {
-                acknowledged += records;
+                acknowledged += 1;
             }
         }
         if matches!(run.action(), Some(ClientCommand::Produce(produce)) if produce.batches_of.is_some()) {

@@ -1,6 +1,9 @@
 //! Chooses the broker that a client asks for metadata.
 
-use models::terms::ids::Partition;
+use models::client::{Client, Work};
+use models::library::producer::DRAW;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{ClientId, Partition};
 use models::{World, authority};
 use sim_core::Chooser;
 
@@ -21,16 +24,32 @@ pub(super) struct Asking {
 pub(super) struct Answers {
     /// The position of the broker that a client asks for metadata.
     pub(super) asked: u32,
+    /// The recorded partition of a record without a key, and the first alternative of its producer's draw.
+    pub(super) drawn: Option<(u32, u32)>,
 }
 
 impl Chooser for Answers {
     fn choose(&mut self, what: &'static str, of: u32) -> u32 {
         match what {
             "broker that is asked for metadata" if self.asked < of => self.asked,
+            DRAW => self
+                .drawn
+                .map_or(0, |(recorded, first)| (recorded + of - first % of) % of),
             // In the recordings a power loss removes everything that was not flushed.
             "unflushed batches lost" => of - 1,
             _ => 0,
         }
+    }
+}
+
+/// Returns the number of the partition with which the next draw of a producer begins.
+pub(super) fn next_partition(world: &World<'_>, producer: ClientId) -> u32 {
+    match world.get(Slot::Client(producer)) {
+        Value::Client(Client {
+            work: Work::Sender(own),
+            ..
+        }) => own.sticky.next,
+        _ => 0,
     }
 }
 

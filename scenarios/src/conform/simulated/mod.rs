@@ -16,13 +16,14 @@ mod zookeeper;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::terms::ids::{BrokerId, Node};
+use models::library::producer::DRAW;
+use models::terms::ids::{BrokerId, ClientId, Node};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 
 use self::delays::{Delays, Moment};
-use self::metadata_requests::{Answers, Asking, broker_to_ask};
+use self::metadata_requests::{Answers, Asking, broker_to_ask, next_partition};
 use self::observations::Observations;
 use self::quorum::Votes;
 use super::preset::edition;
@@ -72,6 +73,8 @@ pub struct RecordingGuide {
     asking: Option<Asking>,
     /// The partition in the recorded result of the current record.
     recorded_partition: Option<u32>,
+    /// The client that sends this record.
+    producer: Option<ClientId>,
     /// The id of the cluster: the first one that a node was formatted with.
     cluster_id: Option<String>,
     /// Nodes that were formatted with another id. They run, but join nothing.
@@ -90,6 +93,9 @@ impl RecordingGuide {
         let asking = self.asking.as_ref();
         Answers {
             asked: asking.map_or(0, |asking| broker_to_ask(&at, asking.partition, asking.leader)),
+            drawn: self
+                .recorded_partition
+                .zip(self.producer.map(|id| next_partition(&timed.world, id))),
         }
     }
 }
@@ -109,6 +115,9 @@ impl<'b> Guide<'b> for RecordingGuide {
     }
 
     fn observe(&mut self, timed: &Timed<'b, Kafka>, _action: &Action<Kafka>) {
+        if timed.scratch.choices.iter().any(|choice| choice.what == DRAW) && self.recorded_partition.take().is_some() {
+            self.delays.hints.count();
+        }
         let (blueprint, delays) = (&self.blueprint, &mut self.delays);
         for (_, op) in &timed.scratch.ops {
             if let Op::Record(node, fact) = op
@@ -172,8 +181,8 @@ impl<'b> Guide<'b> for RecordingGuide {
         address.trim_start_matches('/').to_owned()
     }
 
-    fn drawn_partition(&mut self) -> Option<u32> {
-        self.recorded_partition.take().inspect(|_| self.delays.hints.count())
+    fn producing(&mut self, client: ClientId) {
+        self.producer = Some(client);
     }
 
     fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
@@ -211,6 +220,7 @@ impl<'b> SimulatedCluster<'b> {
             observations: Observations::new(blueprint),
             asking: None,
             recorded_partition: None,
+            producer: None,
             cluster_id: None,
             foreign_nodes: BTreeSet::new(),
             votes: Votes::default(),

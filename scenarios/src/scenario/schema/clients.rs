@@ -1,15 +1,17 @@
 //! The clients of a scenario file: their kinds, fields and defaults.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use crate::command::steps::Isolation;
 use crate::groups;
 use crate::ids::PartitionIndex;
 use crate::input::time_span::TimeSpan;
+use crate::scenario::config_value::ConfigValue;
 use crate::scenario::defaults::is_default;
 
-/// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
-pub const IN_FLIGHT_MAX: u32 = 5;
+pub use crate::scenario::producer::IN_FLIGHT_MAX;
 
 /// A client that runs independently of the script.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -139,6 +141,24 @@ pub enum Client {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         epoch: Option<u16>,
     },
+    /// A producer with the rules and the defaults of the Java client or of librdkafka.
+    KafkaProducer {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: its partitioner selects one for each record.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Number of records to write.
+        records: u32,
+        /// Number of records that its application sends at once. Default: 1.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        burst: Option<u32>,
+        /// Kafka's properties of a producer, and `library`.
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        properties: BTreeMap<String, ConfigValue>,
+    },
 }
 
 /// The topic that a transactional producer reads as a member of a group.
@@ -182,6 +202,7 @@ impl Client {
         match self {
             Client::Producer { id, .. } | Client::Consumer { id, .. } | Client::Group { id, .. } => id,
             Client::Member { id, .. } | Client::Idempotent { id, .. } | Client::Transactional { id, .. } => id,
+            Client::KafkaProducer { id, .. } => id,
         }
     }
 
@@ -189,9 +210,10 @@ impl Client {
     pub fn topic(&self) -> &str {
         match self {
             Client::Producer { topic, .. } | Client::Consumer { topic, .. } | Client::Group { topic, .. } => topic,
-            Client::Member { topic, .. } | Client::Idempotent { topic, .. } | Client::Transactional { topic, .. } => {
-                topic
-            }
+            Client::Member { topic, .. }
+            | Client::Idempotent { topic, .. }
+            | Client::Transactional { topic, .. }
+            | Client::KafkaProducer { topic, .. } => topic,
         }
     }
 
@@ -200,6 +222,7 @@ impl Client {
         match self {
             Client::Producer { partition, .. }
             | Client::Idempotent { partition, .. }
+            | Client::KafkaProducer { partition, .. }
             | Client::Transactional { partition, .. } => *partition,
             Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
         }
@@ -209,6 +232,16 @@ impl Client {
     pub fn writes(&self) -> Option<(Acks, u64)> {
         match self {
             Client::Producer { acks, records, .. } => Some((*acks, u64::from(*records))),
+            Client::KafkaProducer {
+                records, properties, ..
+            } => {
+                let acks = match properties.get("acks").map(ConfigValue::to_string).as_deref() {
+                    Some("0") => Acks::None,
+                    Some("1") => Acks::One,
+                    _ => Acks::All,
+                };
+                Some((acks, u64::from(*records)))
+            }
             Client::Idempotent { records, .. } => Some((Acks::All, u64::from(*records))),
             Client::Transactional { records, ends, .. } => Some((Acks::All, u64::from(*records) * ends.len() as u64)),
             Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
@@ -225,9 +258,11 @@ impl Client {
                 ..
             } => instance.is_some() || join_version.is_some() || stops.is_some(),
             Client::Transactional { reads, epoch, .. } => reads.is_some() || epoch.is_some(),
-            Client::Producer { .. } | Client::Consumer { .. } | Client::Group { .. } | Client::Idempotent { .. } => {
-                false
-            }
+            Client::Producer { .. }
+            | Client::Consumer { .. }
+            | Client::Group { .. }
+            | Client::Idempotent { .. }
+            | Client::KafkaProducer { .. } => false,
         }
     }
 
@@ -236,7 +271,37 @@ impl Client {
         matches!(self, Client::Member { .. } | Client::Transactional { .. })
     }
 
-    /// Returns true if the client has several requests in flight, in a search and in a play.
+    /// Returns the properties of a producer that has the rules of a library in a play.
+    pub fn properties(&self) -> Option<Vec<(String, String)>> {
+        let pair = |name: &str, value: &dyn ToString| (name.to_owned(), value.to_string());
+        match self {
+            Client::KafkaProducer { properties, .. } => {
+                Some(properties.iter().map(|(name, value)| pair(name, value)).collect())
+            }
+            Client::Idempotent { .. } => Some(vec![
+                pair("enable.idempotence", &true),
+                pair("batch.size", &0),
+                pair("max.in.flight.requests.per.connection", &self.burst()),
+                pair(
+                    "partitioner.class",
+                    &"org.apache.kafka.clients.producer.RoundRobinPartitioner",
+                ),
+            ]),
+            Client::Producer { .. } | Client::Consumer { .. } | Client::Group { .. } => None,
+            Client::Member { .. } | Client::Transactional { .. } => None,
+        }
+    }
+
+    /// Returns the number of records that the application of such a producer sends at once.
+    pub fn burst(&self) -> u32 {
+        match self {
+            Client::KafkaProducer { burst, .. } => burst.unwrap_or(1),
+            Client::Idempotent { in_flight, .. } => in_flight.unwrap_or(IN_FLIGHT_MAX),
+            _ => 1,
+        }
+    }
+
+    /// Returns true if a search has the client among its applications, with several requests in flight.
     pub fn is_pipelined(&self) -> bool {
         matches!(self, Client::Idempotent { .. })
     }

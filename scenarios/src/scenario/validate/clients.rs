@@ -4,6 +4,7 @@ use super::{Finding, Judge, error, meant, name_list, topics, warning};
 use crate::groups::Protocol;
 use crate::input::messages as say;
 use crate::input::path::Path;
+use crate::scenario::producer::configured;
 use crate::scenario::schema::{Acks, Client, IN_FLIGHT_MAX};
 use crate::scenario::settings::{RACK_AWARE, SELECTOR};
 use crate::tools::edition::Edition;
@@ -57,7 +58,9 @@ fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut 
         Client::Group { topic, .. } | Client::Member { topic, .. } => {
             findings.extend(topics::reference(judge, &format!("{path} reads"), topic, None, path));
         }
-        Client::Idempotent { topic, partition, .. } | Client::Transactional { topic, partition, .. } => {
+        Client::KafkaProducer { topic, partition, .. }
+        | Client::Idempotent { topic, partition, .. }
+        | Client::Transactional { topic, partition, .. } => {
             findings.extend(topics::reference(
                 judge,
                 &format!("{path} writes to"),
@@ -81,7 +84,21 @@ fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut 
         ));
     }
     findings.extend(workload(client, path));
+    findings.extend(properties(&judge.scenario.preset, client, path));
     findings.extend(too_new(&judge.scenario.preset, client, path));
+}
+
+/// Reports the properties that the library of a producer refuses, and warns about those without an effect.
+fn properties(preset: &str, client: &Client, path: &Path) -> Vec<Finding> {
+    let Some(set) = client.properties().filter(|_| !client.is_pipelined()) else {
+        return Vec::new();
+    };
+    let path = path.child("properties");
+    let ignored = |name: &String| warning(path.key(name), say::PROPERTY_IGNORED.with(&[("name", name)]));
+    match configured(preset, &set) {
+        Ok(own) => own.ignored.iter().map(ignored).collect(),
+        Err(why) => vec![error(path, say::PROPERTY_REFUSED.with(&[("why", &why)]))],
+    }
 }
 
 /// Warns about a client that needs a later release than the preset.
@@ -117,6 +134,7 @@ fn workload(client: &Client, path: &Path) -> Option<Finding> {
             path.child("join_version"),
             say::JOIN_VERSION.with(&[("given", given)]),
         )),
+        Client::KafkaProducer { burst: Some(0), .. } => Some(error(path.child("burst"), &say::BURST_NONE)),
         Client::Transactional { records: 0, .. } => Some(error(path.child("records"), &say::TRANSACTION_EMPTY)),
         Client::Transactional { ends, .. } if ends.is_empty() => {
             Some(error(path.child("ends"), &say::TRANSACTION_EMPTY))

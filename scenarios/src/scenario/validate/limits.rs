@@ -109,7 +109,7 @@ fn clients(scenario: &Scenario) -> u64 {
     let clients = scenario.clients.iter().map(|client| match client {
         Client::Group { members, .. } => u64::from(*members).max(1),
         Client::Producer { .. } | Client::Consumer { .. } | Client::Member { .. } => 1,
-        Client::Idempotent { .. } | Client::Transactional { .. } => 1,
+        Client::KafkaProducer { .. } | Client::Idempotent { .. } | Client::Transactional { .. } => 1,
     });
     clients.fold(0, u64::saturating_add)
 }

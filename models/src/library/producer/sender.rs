@@ -1,0 +1,204 @@
+//! Sends produce requests, and handles their responses, their timeouts and the end of connections. Kafka: `Sender`, `NetworkClient`.
+
+use alloc::boxed::Box;
+use alloc::collections::{BTreeSet, VecDeque};
+use alloc::vec::Vec;
+
+use sim_core::Op;
+
+use super::turn::Turn;
+use crate::fact::Fact;
+use crate::message::Msg;
+use crate::message::producing::{PartitionBatch, Request};
+use crate::state::Slot;
+use crate::state::sender::Batch;
+use crate::terms::{Acks, BatchTimer, BrokerId, Code, Lane, Mark, Node, Offset, PartitionResult, RecordId, Timer};
+
+/// The backoff has reached any maximum after so many attempts.
+const DOUBLINGS_MAX: u8 = 16;
+
+impl Turn<'_, '_> {
+    /// Sends requests to each leader while a batch is ready and the connection has room.
+    pub(super) fn send_requests(&mut self) {
+        let leaders = self
+            .own
+            .queues
+            .keys()
+            .filter_map(|own| self.own.metadata.leaders.get(own));
+        for broker in leaders.copied().collect::<BTreeSet<BrokerId>>() {
+            while (self.own.requests.get(&broker).map_or(0, VecDeque::len) as u32) < self.settings.in_flight {
+                let batches = self.drain(broker);
+                if batches.is_empty() {
+                    break;
+                }
+                self.send(broker, batches);
+            }
+        }
+    }
+
+    fn send(&mut self, broker: BrokerId, batches: Vec<Batch>) {
+        let part = |batch: &Batch| PartitionBatch {
+            partition: batch.partition,
+            records: batch.records.clone(),
+            stamp: batch.stamp,
+        };
+        let request = Request::Produce(self.settings.acks, batches.iter().map(part).collect());
+        self.cx.send(Node::Broker(broker), Msg::Request(Box::new(request)));
+        if self.settings.acks == Acks::None {
+            return batches.iter().for_each(|batch| self.give_up(batch, None));
+        }
+        self.arm(Timer::Batch(BatchTimer::Request, batches[0].first()));
+        self.own.requests.entry(broker).or_default().push_back(batches);
+    }
+
+    /// Removes the oldest request to a broker.
+    fn end_request(&mut self, broker: BrokerId) -> Option<Vec<Batch>> {
+        let batches = self.own.requests.get_mut(&broker)?.pop_front()?;
+        self.own.requests.retain(|_, sent| !sent.is_empty());
+        self.timers
+            .cancel(Timer::Batch(BatchTimer::Request, batches[0].first()));
+        Some(batches)
+    }
+
+    /// Handles the response to the oldest request of a connection. Kafka: `Sender.completeBatch`.
+    pub(super) fn on_produced(&mut self, from: BrokerId, results: &[PartitionResult]) {
+        let batches = self
+            .end_request(from)
+            .expect("a closed connection delivers no response");
+        for (batch, own) in batches.into_iter().zip(results) {
+            assert_eq!(
+                batch.first(),
+                own.first,
+                "a broker responds in the order of the requests"
+            );
+            match own.result {
+                Ok(base) => self.on_acknowledged(batch, base),
+                Err(code) => {
+                    let has_new_leader = self.on_error(own, code);
+                    self.on_failed(batch, code, has_new_leader);
+                }
+            }
+        }
+    }
+
+    fn on_acknowledged(&mut self, batch: Batch, base: Offset) {
+        self.note_acknowledged(&batch);
+        if batch.expired {
+            return self.note_late(&batch);
+        }
+        self.timers.cancel(Timer::Batch(BatchTimer::Delivery, batch.first()));
+        self.cx.announce(Fact::Acked {
+            partition: batch.partition,
+            acks: self.settings.acks,
+            base,
+            records: batch.records,
+        });
+    }
+
+    /// Retries or fails a batch. With a new leader it needs no backoff (KIP-951). Kafka: `Sender.canRetry`.
+    fn on_failed(&mut self, mut batch: Batch, code: Code, has_new_leader: bool) {
+        if batch.expired {
+            return self.note_late(&batch);
+        }
+        let is_limited = self.settings.retries < u8::MAX;
+        let has_retries = !is_limited || batch.attempts < self.settings.retries;
+        if !has_retries || !self.can_retry(&batch, code) {
+            self.note_failed(&batch, code, has_retries);
+            return self.give_up(&batch, Some(code));
+        }
+        if self.is_stranded(&batch) {
+            return self.own.stranded.push(batch);
+        }
+        let doubled = if self.has_clock() { batch.attempts } else { 0 };
+        batch.pause = (!has_new_leader).then_some(BatchTimer::Backoff(doubled.min(DOUBLINGS_MAX)));
+        batch.attempts = if is_limited { batch.attempts } else { doubled }.saturating_add(1);
+        batch.error = self.has_clock().then_some(code);
+        if let Some(pause) = batch.pause {
+            self.arm(Timer::Batch(pause, batch.first()));
+        }
+        self.enqueue_again(batch);
+    }
+
+    fn give_up(&mut self, batch: &Batch, code: Option<Code>) {
+        self.timers.cancel(Timer::Batch(BatchTimer::Delivery, batch.first()));
+        self.cx.announce(Fact::GaveUp {
+            first: batch.first(),
+            rest: batch.records[1..].into(),
+            code,
+            last: batch.error.filter(|_| code.is_none()),
+        });
+    }
+
+    /// Fails a batch wherever it is. A batch in flight keeps its place until its request ends. Kafka: `Sender.sendProducerData`.
+    pub(super) fn on_delivery_timeout(&mut self, first: RecordId) {
+        let is_it = |batch: &Batch| batch.first() == first;
+        let mut queues = self.own.queues.iter();
+        let queued = queues.find_map(|(partition, queue)| Some((*partition, queue.iter().position(is_it)?)));
+        let mut in_flight = self.own.requests.values_mut().flatten().flatten();
+        let batch = match (queued, in_flight.find(|batch| is_it(batch))) {
+            (Some((partition, at)), _) => self.dequeue(partition, at),
+            (None, Some(batch)) => {
+                (batch.expired, batch.tracked) = (true, false);
+                batch.clone()
+            }
+            (None, None) => {
+                let at = self.own.stranded.iter().position(is_it);
+                self.own
+                    .stranded
+                    .remove(at.expect("a batch with a timer has no result"))
+            }
+        };
+        self.note_expired(&batch);
+        self.give_up(&batch, None);
+    }
+
+    /// Closes the connection of a request. The broker may still read one request from its socket.
+    pub(super) fn on_request_timeout(&mut self, first: RecordId) {
+        let mut connections = self.own.requests.iter();
+        let found = connections.find(|(_, sent)| sent.iter().any(|batches| batches[0].first() == first));
+        let broker = *found.expect("a request with a timer is in flight").0;
+        let (there, back) = self.queues_of(broker);
+        for op in [Op::Outlive, Op::Reset, Op::Open] {
+            self.cx.order(there, op);
+        }
+        self.cx.order(back, Op::Drop);
+        self.cx.mark(back, Mark::Unused);
+        self.cx.mark(Slot::Connection(broker, self.me), Mark::Ended);
+        self.fail_requests(broker, Code::RequestTimedOut);
+    }
+
+    pub(super) fn on_disconnect(&mut self, broker: BrokerId) {
+        self.fail_requests(broker, Code::NetworkException);
+    }
+
+    fn fail_requests(&mut self, broker: BrokerId, code: Code) {
+        self.forget(broker);
+        while let Some(batches) = self.end_request(broker) {
+            batches.into_iter().for_each(|batch| self.on_failed(batch, code, false));
+        }
+    }
+
+    /// Takes back the requests to a broker that is down. Kafka connects before it drains, so they count as no attempt.
+    pub(super) fn on_refused(&mut self, broker: BrokerId) {
+        self.cx.order(self.queues_of(broker).0, Op::Drop);
+        self.note_unreachable(broker);
+        self.forget(broker);
+        let mut batches = Vec::new();
+        while let Some(request) = self.end_request(broker) {
+            batches.extend(request.into_iter().filter(|batch| !batch.expired));
+        }
+        for mut batch in batches.into_iter().rev() {
+            self.take_number_back(&mut batch);
+            self.enqueue_again(batch);
+        }
+    }
+
+    /// Returns the queues to a broker and from it.
+    fn queues_of(&self, broker: BrokerId) -> (Slot, Slot) {
+        let (me, broker) = (Node::Client(self.me), Node::Broker(broker));
+        (
+            Slot::Queue(me, broker, Lane::Client),
+            Slot::Queue(broker, me, Lane::Client),
+        )
+    }
+}
