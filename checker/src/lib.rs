@@ -15,6 +15,7 @@
 //! | [`quorum`] | the two models of a quorum: their properties, searches, and the rules that they need |
 //! | [`watch`], [`witness`] | the properties to check after each step; conditions that a run should reach |
 //! | [`quiescence`] | runs a world without new faults until it is quiescent |
+//! | [`stillness`] | detects that a cluster with a clock has settled |
 //! | [`shrink`] | smaller traces with the same violation |
 //! | [`narrate`] | a trace in words, step by step |
 //! | [`history`] | anomalies in what clients saw |
@@ -38,6 +39,7 @@ pub mod sample;
 pub mod search;
 pub mod shrink;
 pub mod spec;
+pub mod stillness;
 pub mod system;
 pub mod watch;
 pub mod witness;

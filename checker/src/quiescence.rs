@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use models::settle::{ends_a_fault, needs_nobody};
 use models::{Kafka, World};
-use sim_core::{Action, Candidate, Enabled, Fingerprint, Scratch, Stream};
+use sim_core::{Action, Candidate, Enabled, Fingerprint, Scratch, SmallVec, Stream};
 
 /// Maximum number of actions. A run that is not quiescent by then ends without a result.
 const ACTIONS_MAX: usize = 5_000;
@@ -56,10 +56,10 @@ pub fn let_alone(
     mut after: impl FnMut(&World<'_>, &Scratch<Kafka>, &Action<Kafka>) -> Alone,
 ) -> Ending {
     let mut enabled = Enabled::new(world);
-    let (mut before, mut fingerprint) = (None, None);
+    let (mut before, mut fingerprint, mut buffer) = (None, None, None);
     for done in 0..ACTIONS_MAX {
         if done >= ACTIONS_TO_REST {
-            let now = Fingerprint::latest(&mut fingerprint, world, &scratch.touched);
+            let now = Fingerprint::latest(&mut fingerprint, world, &scratch.written);
             if before == Some(now) {
                 return Ending::Circle;
             }
@@ -69,17 +69,16 @@ pub fn let_alone(
                 before = Some(now);
             }
         }
-        let mut candidates: Vec<&Candidate<Kafka>> = Vec::new();
-        enabled.affordable(world, &mut candidates);
-        let Some(next) = order.next(&candidates) else {
+        let Some(next) = order.next(&enabled) else {
             return Ending::Rest;
         };
-        let offer = world.find(&next.action).expect("a listed action is possible");
-        world.apply_default(&offer, scratch);
+        let offer = world.find_in(&next.action, &mut buffer);
+        let offer = offer.expect("a listed action is possible");
+        world.apply_default(offer, scratch);
         if after(world, scratch, &offer.action) == Alone::Ends {
             return Ending::Open;
         }
-        enabled.update(world, &scratch.touched);
+        enabled.update(world, &scratch.written);
     }
     Ending::Open
 }
@@ -109,7 +108,7 @@ pub fn is_for_good(world: &World<'_>, is_so: impl Fn(&World<'_>) -> bool) -> boo
             let mut next = world.clone();
             next.apply_default(&offer, &mut scratch);
             let mut of_next = fingerprint.clone();
-            if known.insert(of_next.after(&next, &scratch.touched)) {
+            if known.insert(of_next.after(&next, &scratch.written)) {
                 waiting.push((next, of_next));
             }
         }
@@ -123,8 +122,8 @@ fn goes_on(candidate: &Candidate<Kafka>) -> bool {
 }
 
 impl Order<'_> {
-    fn next<'c>(&mut self, candidates: &[&'c Candidate<Kafka>]) -> Option<&'c Candidate<Kafka>> {
-        let free = || candidates.iter().copied().filter(|next| next.spends.is_none());
+    fn next<'c>(&mut self, enabled: &'c Enabled<Kafka>) -> Option<&'c Candidate<Kafka>> {
+        let free = || enabled.candidates().filter(|next| next.spends.is_none());
         let end = |next: &&Candidate<Kafka>| ends_a_fault(&next.action);
         let delivery = |next: &&Candidate<Kafka>| matches!(next.action, Action::Deliver(_) | Action::DeliverOverdue(_));
         let timer = |next: &&Candidate<Kafka>| matches!(next.action, Action::Fire(..));
@@ -134,8 +133,14 @@ impl Order<'_> {
             Self::UnderFaults => return by_itself(),
             Self::Random(stream) => stream,
         };
-        let timers: Vec<_> = free().filter(timer).collect();
-        let others: Vec<_> = free().filter(|next| end(next) || delivery(next)).collect();
+        let (mut timers, mut others) = (SmallVec::<[_; 16]>::new(), SmallVec::<[_; 16]>::new());
+        free().for_each(|next| {
+            if timer(&next) {
+                timers.push(next);
+            } else if delivery(&next) || end(&next) {
+                others.push(next);
+            }
+        });
         let fires = others.is_empty() || (!timers.is_empty() && stream.below(TIMER_EVERY) == 0);
         stream.pick(if fires { &timers } else { &others }).copied()
     }

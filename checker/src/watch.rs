@@ -1,16 +1,18 @@
 //! Checks properties after each action, limited to those whose slots the action touched.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use models::config::Config;
 use models::fact::Fact;
+use models::metadata::Cluster;
+use models::state::log::{Log, Outline};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
-use models::{Kafka, World};
+use models::{Kafka, World, authority, authority_slot};
 use sim_core::{Failure, Instance, Op, Registered, Scratch, SmallVec, StepProperty};
 
-use crate::properties::Liveness;
+use crate::properties::{Liveness, isr_active};
 use crate::quiescence::is_for_good;
 
 /// A property that fails, and the object concerned.
@@ -33,6 +35,29 @@ impl Violation {
 /// Indexes of instances. An action in a small cluster needs no allocation for them.
 type Readers = SmallVec<[usize; 48]>;
 
+/// Up to this many partitions, checking the metadata of all costs less than finding those that have changed.
+const PARTITIONS_FEW: usize = 8;
+
+/// The logs and the metadata of one run, as its properties have last checked them. Most steps that may change them do not, such
+/// as empty fetches and heartbeats.
+#[derive(Clone, Default)]
+pub struct Checked {
+    /// By the indexes of their slots.
+    logs: Vec<Option<Outline>>,
+    metadata: Option<Cluster>,
+}
+
+impl Checked {
+    /// Notes a log, and returns true if it may differ from the last one in this slot.
+    fn is_new(&mut self, place: usize, log: &Log) -> bool {
+        if self.logs.len() <= place {
+            self.logs.resize(place + 1, None);
+        }
+        let now = log.outline();
+        std::mem::replace(&mut self.logs[place], now) != now || now.is_none()
+    }
+}
+
 /// The properties of a scenario, bound to its slots.
 #[derive(Clone)]
 pub struct Watch {
@@ -42,7 +67,11 @@ pub struct Watch {
     by_slot: Vec<Vec<usize>>,
     /// Instances that read the ledger's promises about a single partition, by partition. `by_slot` omits them for the
     /// ledger.
-    by_promise: BTreeMap<Partition, Vec<usize>>,
+    by_promise: Vec<Vec<usize>>,
+    /// The instance that reads the metadata of a single partition, by partition. `by_slot` omits them.
+    by_state: Vec<usize>,
+    /// The index of the slot with that metadata.
+    authority: usize,
     pub step_properties: Vec<StepProperty<Kafka>>,
     /// Liveness properties.
     pub ends: Vec<Liveness>,
@@ -55,7 +84,9 @@ impl Watch {
             instances: Vec::new(),
             states: states.iter().map(|property| (*property, 0)).collect(),
             by_slot: Vec::new(),
-            by_promise: BTreeMap::new(),
+            by_promise: Vec::new(),
+            by_state: Vec::new(),
+            authority: world.index(authority_slot(world.config())),
             step_properties: steps.to_vec(),
             ends: Vec::new(),
         };
@@ -82,6 +113,7 @@ impl Watch {
     fn bind(&mut self, world: &World<'_>, config: &Config) {
         let known = self.by_slot.len();
         self.by_slot.resize(world.slots().len(), Vec::new());
+        self.by_promise.resize(config.partitions.len(), Vec::new());
         for at in 0..self.states.len() {
             let ((property, bound), mut general) = (self.states[at], 0);
             for instance in (property.instances)(config) {
@@ -104,7 +136,8 @@ impl Watch {
         let places: Vec<usize> = instance.slots.iter().map(|slot| world.index(*slot)).collect();
         for (slot, place) in instance.slots.iter().zip(&places) {
             let readers = match partition(&instance) {
-                Some(partition) if *slot == Slot::Ledger => self.by_promise.entry(partition).or_default(),
+                Some(partition) if *slot == Slot::Ledger => &mut self.by_promise[usize::from(partition.0)],
+                None if instance.name == isr_active::ABOUT.name => &mut self.by_state,
                 _ => &mut self.by_slot[*place],
             };
             readers.push(self.instances.len());
@@ -142,32 +175,91 @@ impl Watch {
 
     /// Returns the first property that the last action violated: properties of steps first, then properties of states.
     pub fn after(&self, world: &World<'_>, scratch: &Scratch<Kafka>) -> Option<Violation> {
+        self.first(world, scratch, None)
+    }
+
+    /// Like [`Watch::after`], but skips the properties of unchanged logs and partitions. The caller passes each action of a run.
+    pub fn first_new(&self, world: &World<'_>, scratch: &Scratch<Kafka>, checked: &mut Checked) -> Option<Violation> {
+        self.first(world, scratch, Some(checked))
+    }
+
+    /// Returns all properties that fail after the last action, limited to those whose slots it has changed. The caller passes each
+    /// action of a run.
+    pub fn all_new(&self, world: &World<'_>, scratch: &Scratch<Kafka>, checked: &mut Checked) -> Vec<Violation> {
+        let mut readers = Readers::new();
+        self.readers(world, scratch, Some(checked), &mut readers);
+        let mut all: Vec<Violation> = scratch.failures.iter().map(of_step).collect();
+        readers.iter().for_each(|at| all.extend(self.check(world, *at)));
+        all
+    }
+
+    #[inline]
+    fn first(&self, world: &World<'_>, scratch: &Scratch<Kafka>, checked: Option<&mut Checked>) -> Option<Violation> {
         if let Some(failure) = scratch.failures.first() {
             return Some(of_step(failure));
         }
         let mut readers = Readers::new();
-        self.touched(scratch, &mut readers);
+        self.readers(world, scratch, checked, &mut readers);
         readers.iter().find_map(|at| self.check(world, *at))
     }
 
-    /// Returns all properties that fail after the last action, limited to those whose slots it touched.
-    pub fn all_after(&self, world: &World<'_>, scratch: &Scratch<Kafka>) -> Vec<Violation> {
-        let mut readers = Readers::new();
-        self.touched(scratch, &mut readers);
-        let of_state = readers.iter().filter_map(|at| self.check(world, *at));
-        scratch.failures.iter().map(of_step).chain(of_state).collect()
-    }
-
-    /// Collects the instances that read a slot touched by the last action, in order.
-    fn touched(&self, scratch: &Scratch<Kafka>, readers: &mut Readers) {
+    /// Collects the instances that read a slot which the last action may have changed, in order.
+    fn readers(
+        &self,
+        world: &World<'_>,
+        scratch: &Scratch<Kafka>,
+        mut checked: Option<&mut Checked>,
+        readers: &mut Readers,
+    ) {
+        let places = match checked {
+            Some(_) => &scratch.written,
+            None => &scratch.touched,
+        };
         let mut last = None;
-        for place in &scratch.touched {
+        for place in places {
             let own = &self.by_slot[*place];
             // Most slots have no reader, and the steps of an action often touch the same one.
-            if !own.is_empty() && last.replace(place) != Some(place) {
+            if own.is_empty() || last.replace(place) == Some(place) {
+                continue;
+            }
+            let is_new = match (&world.values()[*place], &mut checked) {
+                (Value::Log(log), Some(checked)) => checked.is_new(*place, log),
+                _ => true,
+            };
+            if is_new {
                 readers.extend_from_slice(own);
             }
         }
+        if !self.by_state.is_empty() && places.contains(&self.authority) {
+            match checked.filter(|_| self.by_state.len() > PARTITIONS_FEW) {
+                Some(checked) => self.of_changed_states(authority(world), checked, readers),
+                None => readers.extend_from_slice(&self.by_state),
+            }
+        }
+        self.of_facts(scratch, readers);
+        if !readers.is_sorted_by(|one, next| one < next) {
+            readers.sort_unstable();
+            readers.dedup();
+        }
+    }
+
+    /// Collects the instances that read the changed metadata of a partition, or of its brokers.
+    fn of_changed_states(&self, now: &Cluster, checked: &mut Checked, readers: &mut Readers) {
+        match &checked.metadata {
+            Some(before) if before == now => return,
+            Some(before) if before.brokers() == now.brokers() => {
+                let changed = now.partitions_since(before);
+                let changed = changed.filter(|partition| before.partition(*partition) != now.partition(*partition));
+                readers.extend(changed.map(|partition| self.by_state[usize::from(partition.0)]));
+            }
+            Some(_) | None => readers.extend_from_slice(&self.by_state),
+        }
+        checked.metadata = Some(now.clone());
+    }
+
+    /// Collects the instances that read the promises which the facts of the last action concern.
+    fn of_facts(&self, scratch: &Scratch<Kafka>, readers: &mut Readers) {
+        let mut last = None;
         for (_, op) in &scratch.ops {
             let Op::Record(_, fact) = op else {
                 continue;
@@ -175,15 +267,13 @@ impl Watch {
             match (fact, fact.partition()) {
                 // The registration of a broker that lost data affects all its partitions, and so may the commit of a client.
                 (Fact::Registered(..) | Fact::Progress(_), _) => {
-                    readers.extend(self.by_promise.values().flatten().copied())
+                    return self.by_promise.iter().for_each(|own| readers.extend_from_slice(own));
                 }
-                (_, Some(partition)) => readers.extend(self.by_promise.get(&partition).into_iter().flatten().copied()),
-                (_, None) => {}
+                (_, Some(partition)) if last.replace(partition) != Some(partition) => {
+                    readers.extend_from_slice(&self.by_promise[usize::from(partition.0)]);
+                }
+                _ => {}
             }
-        }
-        if !readers.is_sorted_by(|one, next| one < next) {
-            readers.sort_unstable();
-            readers.dedup();
         }
     }
 

@@ -1,18 +1,22 @@
 //! Every sampler finds the record loss of the old rules, repeats a run from its seed, and finds violations that can be
 //! replayed.
 
+use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use checker::explore::{OnViolation, Plan, Runner, SAMPLERS, SamplerKind, Series, series};
 use checker::properties::REGISTERED;
-use checker::watch::Watch;
+use checker::sample::strategy::Swarm;
+use checker::sample::{WorldRun, sample};
+use checker::watch::{Checked, Watch};
 use models::Kafka;
-use models::config::Config;
-use models::rules::Features;
+use models::config::{Config, PartitionConfig};
+use models::rules::{Features, Switch};
 use models::settle::settled;
 use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, TopicIndex};
 use sim_core::trace::perform;
-use sim_core::{Registered, Scratch};
+use sim_core::{Action, Candidate, Registered, Sampler, Scratch, Stream};
 
 /// Returns a world that is small enough for all samplers. Without a clock, a session can end at any moment. With a
 /// clock, it ends only if its broker is silent, which needs a kill.
@@ -119,4 +123,60 @@ fn series_are_the_same_for_every_number_of_threads() {
         };
         assert_eq!(events(1), events(2), "{name}");
     }
+}
+
+/// Weighs all candidates at each step.
+struct FromScratch(Swarm);
+
+impl Sampler<Kafka> for FromScratch {
+    fn pick(&mut self, candidates: &[&Candidate<Kafka>], stream: &mut Stream) -> Option<usize> {
+        self.0.pick(candidates, stream)
+    }
+}
+
+fn actions(config: &Config, sampler: impl Sampler<Kafka>, seed: u64) -> Vec<Action<Kafka>> {
+    let (mut world, mut actions) = (settled(config), Vec::new());
+    let mut run = WorldRun::new(&mut world, sampler, seed, Vec::new());
+    sample(&mut run, 200, |_, performed| {
+        actions.push(performed.action);
+        ControlFlow::<()>::Continue(())
+    });
+    actions
+}
+
+#[test]
+fn a_swarm_that_keeps_its_weights_picks_the_same_actions() {
+    let mut config = Config::small(Features::KRAFT_4_3, 3, 1);
+    config.faults = Faults::default().with(Fault::Kill, 2).with(Fault::Cut, 1);
+    for seed in 0..40 {
+        let swarm = || Swarm::new(&config, seed);
+        let kept = actions(&config, swarm(), seed);
+        assert!(!kept.is_empty());
+        assert_eq!(kept, actions(&config, FromScratch(swarm()), seed), "seed {seed}");
+    }
+}
+
+#[test]
+fn skipping_unchanged_logs_and_partitions_finds_the_same_first_violation() {
+    let mut found = BTreeSet::new();
+    let mut stale = Features::KRAFT_4_3;
+    stale.fence_one_at_a_time = Switch::Off;
+    for (features, partitions) in [(Features::HW_TRUNCATION, 1), (stale, 10)] {
+        let mut config = Config::small(features, 3, 2);
+        let further = |number| PartitionConfig::new(TopicIndex(0), number, (1..=3).map(BrokerId).collect());
+        config.partitions.extend((1..partitions).map(further));
+        config.faults = Faults::default().with(Fault::Kill, 2).with(Fault::Expiry, 3);
+        let start = settled(&config);
+        let watch = Watch::new(&start, REGISTERED, &[]);
+        for seed in 0..60 {
+            let (mut world, mut checked) = (start.clone(), Checked::default());
+            let mut run = WorldRun::new(&mut world, Swarm::new(&config, seed), seed, Vec::new());
+            found.extend(sample(&mut run, 300, |run, _| {
+                let violation = watch.first_new(run.world, &run.scratch, &mut checked);
+                assert_eq!(violation, watch.of(run.world), "seed {seed}");
+                violation.map_or(ControlFlow::Continue(()), |one| ControlFlow::Break(one.property))
+            }));
+        }
+    }
+    assert!(found.contains("isr-active") && found.len() > 1, "{found:?}");
 }

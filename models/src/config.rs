@@ -467,6 +467,16 @@ impl Config {
             .filter(move |partition| self.placed(*partition).hosts.contains(&broker))
     }
 
+    /// Brokers with a higher id that may have a replica of this partition, in order.
+    pub fn hosts_above(&self, partition: Partition, broker: BrokerId) -> Brokers {
+        let hosts = self.placed(partition).hosts.iter().copied();
+        let exists = |id: &BrokerId| self.brokers.binary_search_by_key(id, |known| known.id).is_ok();
+        let mut above: Brokers = hosts.filter(|id| *id > broker && exists(id)).collect();
+        above.sort_unstable();
+        above.dedup();
+        above
+    }
+
     /// Brokers that are down at the start of a run, and how their last processes ended.
     pub fn down_at_start(&self) -> BTreeMap<BrokerId, End> {
         self.partitions

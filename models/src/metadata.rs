@@ -70,7 +70,7 @@ impl Registration {
 }
 
 /// The controller's state of a partition (`PartitionRegistration`).
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct PartitionState {
     /// The assignment. The first replica is the preferred leader. During a reassignment: the target, then the replicas
     /// to remove.
@@ -92,6 +92,31 @@ pub struct PartitionState {
     pub leader_epoch: LeaderEpoch,
     /// The partition epoch. Each change increments it.
     pub partition_epoch: PartitionEpoch,
+}
+
+/// `SmallVec` clones element by element, which takes five times as long for these lists. Most of them are empty.
+impl Clone for PartitionState {
+    fn clone(&self) -> Self {
+        #[inline(always)]
+        fn copy(ids: &Brokers) -> Brokers {
+            match ids[..] {
+                [] => Brokers::new(),
+                [a] => Brokers::from_buf_and_len([a; 4], 1),
+                [a, b] => Brokers::from_buf_and_len([a, b, b, b], 2),
+                [a, b, c] => Brokers::from_buf_and_len([a, b, c, c], 3),
+                _ => Brokers::from_slice(ids),
+            }
+        }
+        Self {
+            replicas: copy(&self.replicas),
+            adding: copy(&self.adding),
+            removing: copy(&self.removing),
+            isr: copy(&self.isr),
+            elr: copy(&self.elr),
+            last_known_elr: copy(&self.last_known_elr),
+            ..*self
+        }
+    }
 }
 
 /// The metadata image of a broker or a controller.

@@ -26,9 +26,11 @@ impl Fingerprint {
         fingerprint
     }
 
-    /// Updates the fingerprint after a step. `touched` has the changed slots, as in [`Scratch::touched`](crate::Scratch).
+    /// Updates the fingerprint after a step. `touched` has the changed slots, as in [`Scratch::written`](crate::Scratch).
     pub fn after<M: Model>(&mut self, world: &World<'_, M>, touched: &[usize]) -> u64 {
-        touched.iter().for_each(|place| self.read(world, *place));
+        // The facts of a step follow each other.
+        let runs = touched.chunk_by(|one, next| one == next);
+        runs.for_each(|same| self.read(world, same[0]));
         self.sum
     }
 

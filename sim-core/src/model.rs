@@ -69,6 +69,10 @@ pub trait Model: Copy + Clone + Eq + Ord + Hash + Debug + Serialize + Deserializ
     /// Adds all actions that this slot makes possible. They depend only on the value of this slot; the caller checks
     /// the fault budget.
     fn offers(config: &Self::Config, slot: Self::Slot, value: &Self::Value, out: &mut Offers<'_, Self>);
+    /// Whether this slot can ever offer an action. Samplers do not ask the others after a change.
+    fn can_offer(_slot: Self::Slot) -> bool {
+        true
+    }
     /// Returns the slot that determines whether this action is possible.
     fn offered_by(config: &Self::Config, action: &Action<Self>) -> Self::Slot;
     /// Returns an action that no slot offers, but that a script may perform, such as a command at any time.

@@ -77,6 +77,13 @@ impl<M: Model> Offer<M> {
         self
     }
 
+    /// Replaces the offer by the result of `change`.
+    #[inline]
+    pub fn change(&mut self, change: impl FnOnce(Self) -> Self) {
+        let bare = Self::new(self.action.clone());
+        *self = change(core::mem::replace(self, bare));
+    }
+
     /// Adds a step.
     #[must_use]
     #[inline(always)]

@@ -24,6 +24,8 @@ pub struct Offers<'a, M: Model> {
     budget: Option<&'a M::Value>,
     /// Whether one of the names spends a fault, even a dropped one.
     has_faults: bool,
+    /// Whether the buffer for a single offer has the wanted one.
+    has_found: bool,
 }
 
 enum Kept<'a, M: Model> {
@@ -38,6 +40,7 @@ impl<'a, M: Model> Offers<'a, M> {
             kept,
             budget: None,
             has_faults: false,
+            has_found: false,
         }
     }
 
@@ -59,9 +62,9 @@ impl<'a, M: Model> Offers<'a, M> {
         }
     }
 
-    /// Creates a collector that stores the first offer for `action`.
-    pub(crate) fn one(action: &'a Action<M>, found: &'a mut Option<Offer<M>>) -> Self {
-        Self::new(Kept::One(action, found))
+    /// Creates a collector that stores the first offer for `action`. It reuses the memory of an offer in `buffer`.
+    pub(crate) fn one(action: &'a Action<M>, buffer: &'a mut Option<Offer<M>>) -> Self {
+        Self::new(Kept::One(action, buffer))
     }
 
     /// Returns the complete offer of this slot for `action`, if there is one.
@@ -76,6 +79,17 @@ impl<'a, M: Model> Offers<'a, M> {
         self.has_faults
     }
 
+    pub(crate) fn has_found(&self) -> bool {
+        self.has_found
+    }
+
+    /// Whether the collector may keep offers that spend this fault. A slot with many of them can skip them otherwise.
+    #[inline]
+    pub fn takes(&mut self, fault: M::Fault) -> bool {
+        self.has_faults = true;
+        !self.has_found && self.budget.is_none_or(|budget| M::allows(budget, fault))
+    }
+
     /// Adds an offer.
     pub fn push(&mut self, offer: Offer<M>) {
         let (action, spends) = (offer.action.clone(), offer.spends);
@@ -86,29 +100,45 @@ impl<'a, M: Model> Offers<'a, M> {
     /// them.
     #[inline(always)]
     pub fn add(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(Offer<M>) -> Offer<M>) {
+        self.add_in_place(action, spends, |offer| offer.change(complete));
+    }
+
+    /// Like [`add`](Self::add), but `complete` adds the effects where the offer is stored. This saves copies of frequent offers.
+    #[inline(always)]
+    pub fn add_in_place(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(&mut Offer<M>)) {
+        if spends.is_some_and(|fault| !self.takes(fault)) {
+            return;
+        }
         match &mut self.kept {
-            Kept::Names(list) => {
-                self.has_faults |= spends.is_some();
-                if spends
-                    .zip(self.budget)
-                    .is_none_or(|(fault, budget)| M::allows(budget, fault))
-                {
-                    list.push(Candidate { action, spends });
-                }
-            }
-            Kept::One(wanted, found) if found.is_some() || **wanted != action => {}
+            Kept::Names(list) => list.push(Candidate { action, spends }),
+            Kept::One(wanted, _) if self.has_found || **wanted != action => {}
             Kept::Whole(_) | Kept::One(..) => self.keep(action, spends, complete),
         }
     }
 
     /// Stores a complete offer. Few offers get here, so this code stays out of their callers.
     #[inline(never)]
-    fn keep(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(Offer<M>) -> Offer<M>) {
-        let mut offer = complete(Offer::new(action));
+    fn keep(&mut self, action: Action<M>, spends: Option<M::Fault>, complete: impl FnOnce(&mut Offer<M>)) {
+        let offer = self.bare(action);
+        complete(offer);
         offer.spends = spends;
+    }
+
+    /// Stores an offer without effects.
+    fn bare(&mut self, action: Action<M>) -> &mut Offer<M> {
         match &mut self.kept {
-            Kept::Whole(list) => list.push(offer),
-            Kept::One(_, found) => **found = Some(offer),
+            Kept::Whole(list) => {
+                list.push(Offer::new(action));
+                list.last_mut().expect("an offer was just added")
+            }
+            Kept::One(_, buffer) => {
+                self.has_found = true;
+                let offer = buffer.get_or_insert_with(|| Offer::new(action.clone()));
+                offer.action = action;
+                offer.ops.clear();
+                offer.steps.clear();
+                offer
+            }
             Kept::Names(_) => unreachable!("names have no effects"),
         }
     }

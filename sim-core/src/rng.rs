@@ -85,6 +85,7 @@ impl Stream {
     }
 
     /// Returns 64 random bits.
+    #[inline]
     pub fn word(&mut self) -> u64 {
         self.0.next_u64()
     }

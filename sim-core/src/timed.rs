@@ -2,8 +2,9 @@
 //! It drives the same world as all other drivers. Times are part of the scheduler, never of a state.
 
 mod skip;
+mod table;
 
-use alloc::collections::{BTreeMap, BinaryHeap, VecDeque};
+use alloc::collections::{BinaryHeap, VecDeque};
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
@@ -17,6 +18,7 @@ use crate::rng::{Latency, Purpose, Stream};
 use crate::shared::Shared;
 use crate::time::{Instant, Span};
 use crate::world::{Grow, Scratch, World};
+use table::Table;
 
 /// The interval at which a suspended action is retried, such as a delivery over a cut link or a timer of a suspended
 /// process.
@@ -94,10 +96,12 @@ pub struct Timed<'m, M: Model> {
     /// The extra latency of new messages, for each slot that is a queue.
     detours: Vec<Span>,
     detour_max: Span,
-    deadlines: BTreeMap<(M::Node, M::Timer), Deadline>,
-    moments: BTreeMap<(M::Node, M::Moment), Instant>,
+    deadlines: Table<(M::Node, M::Timer), Deadline>,
+    moments: Table<(M::Node, M::Moment), Instant>,
     latency: fn(&M::Config, M::Slot) -> Latency,
     network: Stream,
+    /// The last offer, whose memory the next one reuses.
+    offer: Option<Offer<M>>,
 }
 
 impl<'m, M: Model> Timed<'m, M> {
@@ -113,10 +117,11 @@ impl<'m, M: Model> Timed<'m, M> {
             broken: Vec::new(),
             detours: Vec::new(),
             detour_max: Span::ZERO,
-            deadlines: BTreeMap::new(),
-            moments: BTreeMap::new(),
+            deadlines: Table::new(),
+            moments: Table::new(),
             latency,
             network: Stream::new(seed, Purpose::Network),
+            offer: None,
         };
         timed.adopt();
         timed
@@ -186,7 +191,7 @@ impl<'m, M: Model> Timed<'m, M> {
         self.agenda.peek().map(|entry| entry.turn.0)
     }
 
-    /// The expiry times of all timers that were armed, ordered by node. Some of the timers may be cancelled.
+    /// The expiry times of all timers that were armed, in the order of their first start. Some of the timers may be cancelled.
     pub fn deadlines(&self) -> impl Iterator<Item = (M::Node, M::Timer, Instant)> + '_ {
         let all = self.deadlines.iter();
         all.map(|((node, timer), deadline)| (*node, *timer, deadline.turn.0))
@@ -197,10 +202,15 @@ impl<'m, M: Model> Timed<'m, M> {
         self.deadlines.get(&(node, timer)).map(|deadline| deadline.turn.0)
     }
 
-    /// The start times of all timers that were armed, ordered by node. Some of the timers may be cancelled.
+    /// The start times of all timers that were armed, in the order of their first start. Some of the timers may be cancelled.
     pub fn running(&self) -> impl Iterator<Item = (M::Node, M::Timer, Instant)> + '_ {
         let all = self.deadlines.iter();
         all.map(|((node, timer), deadline)| (*node, *timer, deadline.since))
+    }
+
+    /// The times of all moments that were stamped, in the order of their first stamp.
+    pub fn moments(&self) -> impl Iterator<Item = (M::Node, M::Moment, Instant)> + '_ {
+        self.moments.iter().map(|((node, moment), at)| (*node, *moment, *at))
     }
 
     /// Advances the clock without performing an action. Does nothing if `at` is in the past.
@@ -256,16 +266,18 @@ impl<'m, M: Model> Timed<'m, M> {
             };
             let at = turn.0;
             self.now = self.now.max(at);
-            let Some(offer) = self.world.find(&action) else {
+            if self.world.find_in(&action, &mut self.offer).is_none() {
                 self.postpone(due);
                 continue;
-            };
+            }
             if let Some(span) = put_off(self, &action) {
                 self.expect_later(due, self.now + span);
                 continue;
             }
             self.settle_account(&due);
-            self.apply(&offer, chooser);
+            let offer = self.offer.as_ref().expect("the action was found");
+            self.world.apply(offer, chooser, &mut self.scratch);
+            self.account();
             return Some(action);
         }
     }
@@ -275,7 +287,8 @@ impl<'m, M: Model> Timed<'m, M> {
         if let Action::Fire(node, timer) = offer.action {
             self.deadlines.remove(&(node, timer));
         }
-        self.apply(offer, chooser);
+        self.world.apply(offer, chooser, &mut self.scratch);
+        self.account();
     }
 
     /// The action of an agenda entry. `None` if the entry is outdated.
@@ -384,9 +397,9 @@ impl<'m, M: Model> Timed<'m, M> {
         self.agenda.push(Entry { turn, due });
     }
 
-    fn apply(&mut self, offer: &Offer<M>, chooser: &mut dyn Chooser) {
-        let mut scratch = core::mem::take(&mut self.scratch);
-        self.world.apply(offer, chooser, &mut scratch);
+    /// Schedules the messages and timers of the last action, and stores its moments.
+    fn account(&mut self) {
+        let scratch = core::mem::take(&mut self.scratch);
         for (slot, op) in &scratch.ops {
             self.follow(*slot, op);
         }

@@ -8,8 +8,9 @@ use alloc::vec::Vec;
 use crate::chooser::{Choice, Chooser, Harmless};
 use crate::context::{Context, Effects, Since};
 use crate::digest::{Digest, content};
+use crate::directory::Directory;
 use crate::fingerprint::Fingerprint;
-use crate::footprint::Stage;
+use crate::footprint::{Access, Footprint, Stage};
 use crate::model::{Input, Model};
 use crate::offer::{Action, Offer, Op};
 use crate::offers::Offers;
@@ -18,78 +19,6 @@ use crate::property::{Failure, StepProperty};
 use crate::shared::Shared;
 
 pub use grow::Grow;
-
-/// The indexes of all slots: a hash table with open addressing over the model's keys.
-#[derive(Clone)]
-struct Directory {
-    table: Vec<(u64, u32)>,
-    shift: u32,
-}
-
-/// Marks an empty row.
-const EMPTY: u32 = u32::MAX;
-/// The minimum number of rows for each slot. Searches in a sparse table are short.
-const ROWS_PER_SLOT: usize = 4;
-
-impl Directory {
-    fn new(keys: impl ExactSizeIterator<Item = u64>) -> Self {
-        let mut directory = Self::for_slots(keys.len());
-        keys.enumerate().for_each(|(place, key)| directory.put(key, place));
-        directory
-    }
-
-    fn for_slots(slots: usize) -> Self {
-        let size = (slots * ROWS_PER_SLOT).next_power_of_two().max(16);
-        Self {
-            table: alloc::vec![(0, EMPTY); size],
-            shift: 64 - size.trailing_zeros(),
-        }
-    }
-
-    /// Adds the slot behind the last one. Doubles a table that is too full.
-    fn insert(&mut self, key: u64, place: usize) {
-        if (place + 1) * ROWS_PER_SLOT > self.table.len() {
-            let old = core::mem::replace(self, Self::for_slots(place + 1));
-            let known = old.table.into_iter().filter(|(_, place)| *place != EMPTY);
-            known.for_each(|(key, place)| self.put(key, place as usize));
-        }
-        self.put(key, place);
-    }
-
-    fn put(&mut self, key: u64, place: usize) {
-        let mut row = self.row(key);
-        while self.table[row].1 != EMPTY {
-            assert_ne!(self.table[row].0, key, "two slots have the same key");
-            row = (row + 1) % self.table.len();
-        }
-        self.table[row] = (key, place as u32);
-    }
-
-    #[inline]
-    fn row(&self, key: u64) -> usize {
-        (key.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> self.shift) as usize
-    }
-
-    #[inline]
-    fn index<M: Model>(&self, slot: M::Slot) -> usize {
-        match self.find(M::key(slot)) {
-            Some(place) => place,
-            None => panic!("the layout of this scenario has no slot {slot}"),
-        }
-    }
-
-    #[inline]
-    fn find(&self, key: u64) -> Option<usize> {
-        let mut row = self.row(key);
-        loop {
-            match self.table[row] {
-                (_, EMPTY) => return None,
-                (known, place) if known == key => return Some(place as usize),
-                _ => row = (row + 1) & (self.table.len() - 1),
-            }
-        }
-    }
-}
 
 /// The complete state of a scenario: an array of slots with their values, and the static configuration.
 pub struct World<'m, M: Model> {
@@ -114,22 +43,26 @@ impl<M: Model> Clone for World<'_, M> {
 pub struct Lender<'s, M: Model> {
     directory: &'s Directory,
     values: &'s mut [M::Value],
-    /// The slots of the footprint.
-    names: &'s mut Vec<M::Slot>,
     touched: &'s mut Vec<usize>,
+    written: &'s mut Vec<usize>,
 }
 
 impl<M: Model> Lender<'_, M> {
-    pub(crate) fn names(&mut self) -> &mut Vec<M::Slot> {
-        self.names
-    }
-
-    /// Marks the named slots as touched. Returns all values, and the places of those slots.
+    /// Marks the slots of a footprint as touched. Returns all values, and the places of those slots.
     #[inline(never)]
-    pub(crate) fn locate(&mut self) -> (&mut [M::Value], &[usize]) {
+    pub(crate) fn locate<F: Footprint<M>>(&mut self, key: F::Key) -> (&mut [M::Value], &[usize]) {
         let first = self.touched.len();
-        let places = self.names.iter().map(|slot| self.directory.index::<M>(*slot));
-        self.touched.extend(places);
+        F::visit(
+            key,
+            #[inline(always)]
+            |slot, access| {
+                let place = self.directory.index::<M>(slot);
+                self.touched.push(place);
+                if access == Access::Write {
+                    self.written.push(place);
+                }
+            },
+        );
         (self.values, &self.touched[first..])
     }
 }
@@ -149,8 +82,10 @@ const OPS_USUAL: usize = 32;
 pub struct Scratch<M: Model> {
     /// The operations in the order of their execution: those of the action, then those of its steps.
     pub ops: Vec<(M::Slot, Op<M>)>,
-    /// The indexes of all slots that may have changed. An index can occur more than once.
+    /// The indexes of all slots that the action has read or may have changed. An index can occur more than once.
     pub touched: Vec<usize>,
+    /// Like `touched`, without the slots that a step can only read.
+    pub written: Vec<usize>,
     /// The timers that were armed.
     pub armed: Vec<(M::Node, M::Timer, Since<M>)>,
     /// The moments that were stamped.
@@ -162,7 +97,6 @@ pub struct Scratch<M: Model> {
     /// The step properties to check.
     pub step_properties: Vec<StepProperty<M>>,
     effects: Effects<M>,
-    names: Vec<M::Slot>,
 }
 
 impl<M: Model> Default for Scratch<M> {
@@ -170,13 +104,13 @@ impl<M: Model> Default for Scratch<M> {
         Self {
             ops: Vec::new(),
             touched: Vec::new(),
+            written: Vec::new(),
             armed: Vec::new(),
             stamped: Vec::new(),
             choices: Vec::new(),
             failures: Vec::new(),
             step_properties: Vec::new(),
             effects: Effects::default(),
-            names: Vec::new(),
         }
     }
 }
@@ -194,6 +128,7 @@ impl<M: Model> Scratch<M> {
         Self {
             ops: Vec::with_capacity(OPS_USUAL),
             touched: Vec::with_capacity(2 * OPS_USUAL),
+            written: Vec::with_capacity(2 * OPS_USUAL),
             step_properties,
             ..Self::default()
         }
@@ -202,6 +137,7 @@ impl<M: Model> Scratch<M> {
     fn begin(&mut self) {
         self.ops.clear();
         self.touched.clear();
+        self.written.clear();
         self.armed.clear();
         self.stamped.clear();
         self.choices.clear();
@@ -311,30 +247,38 @@ impl<'m, M: Model> World<'m, M> {
     /// Finds an action by its identity, with the offers of a single slot. Returns `None` unless the action is possible
     /// now, or a script may perform it at any time.
     pub fn find(&self, action: &Action<M>) -> Option<Offer<M>> {
+        let mut buffer = None;
+        self.find_in(action, &mut buffer)?;
+        buffer
+    }
+
+    /// Like [`World::find`], but builds the offer in `buffer`, whose memory a driver reuses for each action.
+    pub fn find_in<'b>(&self, action: &Action<M>, buffer: &'b mut Option<Offer<M>>) -> Option<&'b Offer<M>> {
         let slot = M::offered_by(&self.config, action);
-        let mut offered = None;
+        let mut offers = Offers::one(action, buffer);
         if let Some(place) = self.directory.find(M::key(slot)) {
-            let value = &self.values[place];
-            M::offers(&self.config, slot, value, &mut Offers::one(action, &mut offered));
+            M::offers(&self.config, slot, &self.values[place], &mut offers);
         }
-        if !offered.as_ref().is_some_and(|offer| self.affords(offer.spends)) {
-            offered = M::scripted(&self.config, action);
+        if offers.has_found() && buffer.as_ref().is_some_and(|offer| self.affords(offer.spends)) {
+            return buffer.as_ref();
         }
-        offered
+        Some(buffer.insert(M::scripted(&self.config, action)?))
     }
 
     /// Performs exactly one action. Its effects are in `scratch` afterwards.
     pub fn apply(&mut self, offer: &Offer<M>, chooser: &mut dyn Chooser, scratch: &mut Scratch<M>) {
         scratch.begin();
+        // The steps append their operations to those of the action, so that none of them is moved.
+        core::mem::swap(&mut scratch.ops, &mut scratch.effects.ops);
         if let Some(fault) = offer.spends {
-            self.operate(M::faults(), Op::Spend(fault), scratch);
+            scratch.effects.ops.push((M::faults(), Op::Spend(fault)));
         }
-        for (slot, op) in &offer.ops {
-            self.operate(*slot, op.clone(), scratch);
-        }
+        scratch.effects.ops.extend_from_slice(&offer.ops);
+        self.operate(0, scratch.touched.len(), scratch);
         for (node, input) in &offer.steps {
             self.step(*node, input, chooser, scratch);
         }
+        core::mem::swap(&mut scratch.ops, &mut scratch.effects.ops);
     }
 
     /// Performs one action with the harmless answer to every choice.
@@ -343,12 +287,12 @@ impl<'m, M: Model> World<'m, M> {
     }
 
     fn step(&mut self, node: M::Node, input: &Input<M>, chooser: &mut dyn Chooser, scratch: &mut Scratch<M>) {
-        scratch.names.clear();
+        let (done, footprint) = (scratch.effects.ops.len(), scratch.touched.len());
         let lender = Lender {
             directory: &self.directory,
             values: &mut self.values,
-            names: &mut scratch.names,
             touched: &mut scratch.touched,
+            written: &mut scratch.written,
         };
         let (config, arrival) = (&*self.config, outcome::arrival(input));
         let mut context = Context::new(node, config, arrival, chooser, &mut scratch.effects);
@@ -356,29 +300,31 @@ impl<'m, M: Model> World<'m, M> {
         hand_over(&mut scratch.effects.armed, &mut scratch.armed);
         hand_over(&mut scratch.effects.stamped, &mut scratch.stamped);
         hand_over(&mut scratch.effects.choices, &mut scratch.choices);
-        let mut ops = core::mem::take(&mut scratch.effects.ops);
-        for (slot, op) in ops.drain(..) {
-            assert!(
-                !scratch.names.contains(&slot),
-                "a step operated on {slot}, which is in its own footprint"
-            );
-            self.operate(slot, op, scratch);
+        if scratch.effects.ops.len() > done {
+            self.operate(done, footprint, scratch);
         }
-        scratch.effects.ops = ops;
     }
 
-    fn operate(&mut self, slot: M::Slot, op: Op<M>, scratch: &mut Scratch<M>) {
-        let place = self.index(slot);
-        if let Op::Record(node, fact) = &op {
-            for property in &scratch.step_properties {
-                if let Err(failure) = (property.check)(&self.config, &self.values[place], *node, fact) {
-                    scratch.failures.push((property.name, failure));
+    /// Performs the operations behind the first `done`. The footprint of their step begins at this index of the touched slots.
+    fn operate(&mut self, done: usize, footprint: usize, scratch: &mut Scratch<M>) {
+        let footprint = footprint..scratch.touched.len();
+        for (slot, op) in &scratch.effects.ops[done..] {
+            let place = self.directory.index::<M>(*slot);
+            assert!(
+                scratch.touched[footprint.clone()].iter().all(|own| *own != place),
+                "a step operated on {slot}, which is in its own footprint"
+            );
+            if let Op::Record(node, fact) = op {
+                for property in &scratch.step_properties {
+                    if let Err(failure) = (property.check)(&self.config, &self.values[place], *node, fact) {
+                        scratch.failures.push((property.name, failure));
+                    }
                 }
             }
+            M::operate(&mut self.values[place], op);
+            scratch.touched.push(place);
+            scratch.written.push(place);
         }
-        M::operate(&mut self.values[place], &op);
-        scratch.touched.push(place);
-        scratch.ops.push((slot, op));
     }
 
     /// Returns the content digest of each slot.

@@ -97,7 +97,7 @@ proptest! {
             assert_eq!(listed, all);
             let mut next = world.clone();
             next.apply(offer, &mut Recorded::new(answers), &mut scratch);
-            kept.update(&next, &scratch.touched);
+            kept.update(&next, &scratch.written);
         });
     }
 
@@ -107,7 +107,7 @@ proptest! {
         walk(&picks, |world, offer, answers| {
             let (mut kept, mut next) = (Fingerprint::of(world), world.clone());
             next.apply(offer, &mut Recorded::new(answers), &mut scratch);
-            assert_eq!(kept.after(&next, &scratch.touched), next.fingerprint());
+            assert_eq!(kept.after(&next, &scratch.written), next.fingerprint());
         });
     }
 

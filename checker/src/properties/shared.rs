@@ -49,8 +49,7 @@ pub fn of_idempotent(config: &Config) -> Vec<(BrokerId, Partition)> {
 /// Returns all pairs of replicas of the same partition.
 pub fn pairs(config: &Config) -> Vec<(BrokerId, BrokerId, Partition)> {
     let with_later = |(one, partition): (BrokerId, Partition)| {
-        let hosts = &config.placed(partition).hosts;
-        let later = config.broker_ids().filter(move |id| *id > one && hosts.contains(id));
+        let later = config.hosts_above(partition, one).into_iter();
         later.map(move |other| (one, other, partition))
     };
     replicas(config).into_iter().flat_map(with_later).collect()

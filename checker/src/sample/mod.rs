@@ -14,7 +14,7 @@ pub mod system;
 
 use std::ops::ControlFlow;
 
-use sim_core::{Candidate, Enabled, Model, Purpose, Sampler, Scratch, Seeded, SmallVec, StepProperty, Stream, World};
+use sim_core::{Candidate, Enabled, Model, Offer, Purpose, Sampler, Scratch, Seeded, StepProperty, Stream, World};
 
 /// A run in progress.
 pub trait Run {
@@ -67,6 +67,8 @@ pub struct WorldRun<'w, 'm, M: Model, S> {
     /// Effects of the last step.
     pub scratch: Scratch<M>,
     enabled: Enabled<M>,
+    /// The last offer, whose memory the next one reuses.
+    offer: Option<Offer<M>>,
     sampler: S,
     schedule: Stream,
     choices: Stream,
@@ -79,6 +81,7 @@ impl<'w, 'm, M: Model, S: Sampler<M>> WorldRun<'w, 'm, M, S> {
             enabled: Enabled::new(world),
             world,
             scratch: Scratch::watching(step_properties),
+            offer: None,
             sampler,
             schedule: Stream::new(seed, Purpose::Schedule),
             choices: Stream::new(seed, Purpose::Choices),
@@ -86,27 +89,18 @@ impl<'w, 'm, M: Model, S: Sampler<M>> WorldRun<'w, 'm, M, S> {
     }
 }
 
-/// A small cluster has fewer possible actions.
-const CANDIDATES_USUAL: usize = 64;
-
 impl<M: Model, S: Sampler<M>> Run for WorldRun<'_, '_, M, S> {
     type Performed = Candidate<M>;
 
     fn step(&mut self) -> Option<Candidate<M>> {
         // Only when another step follows: a run reports the switches that it reads, and offers read them, too.
-        self.enabled.update(self.world, &self.scratch.touched);
-        let mut candidates = SmallVec::<[&Candidate<M>; CANDIDATES_USUAL]>::new();
-        self.enabled
-            .candidates()
-            .for_each(|candidate| candidates.push(candidate));
-        if candidates.is_empty() {
-            return None;
-        }
-        let picked = self.sampler.pick(&candidates, &mut self.schedule)?;
-        let found = self.world.find(&candidates[picked].action);
-        let offer = found.as_ref().expect("a listed action is possible");
+        self.enabled.update(self.world, &self.scratch.written);
+        self.enabled.busy().next()?;
+        let picked = self.sampler.select(&self.enabled, &mut self.schedule)?;
+        let offer = self.world.find_in(&picked.action, &mut self.offer);
+        let offer = offer.expect("a listed action is possible");
         self.world
             .apply(offer, &mut Seeded(&mut self.choices), &mut self.scratch);
-        Some(candidates[picked].clone())
+        Some(picked.clone())
     }
 }

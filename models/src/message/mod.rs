@@ -13,6 +13,7 @@ pub mod zk_control;
 pub mod zookeeper;
 
 use alloc::boxed::Box;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
@@ -28,7 +29,7 @@ pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, Visible};
 
 pub use crate::terms::{Acks, Code, Election, Lane, Records};
 
-/// A message between two nodes.
+/// A message between two nodes. Each is cloned into its queue and out of it, so the frequent large ones share their contents.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Msg {
     /// A broker registers (`BrokerRegistrationRequest`).
@@ -49,7 +50,7 @@ pub enum Msg {
     /// The full metadata for a newly registered broker, in response to its registration.
     Snapshot(Box<Cluster>),
     /// One committed batch of metadata records.
-    Metadata(Vec<Record>),
+    Metadata(Arc<[Record]>),
     /// A broker reports the directory of a replica (`AssignReplicasToDirs`). New metadata is the response.
     AssignDirectory {
         epoch: BrokerEpoch,
@@ -62,9 +63,9 @@ pub enum Msg {
     /// The response to an ISR proposal.
     Altered(Box<Altered>),
     /// A follower's fetch.
-    Fetch(Box<Fetch>),
+    Fetch(Arc<Fetch>),
     /// The response to a fetch.
-    Fetched(Box<Fetched>),
+    Fetched(Arc<Fetched>),
     /// A producer sends a batch.
     Produce {
         partition: Partition,
@@ -160,9 +161,9 @@ pub enum Msg {
     /// A response of ZooKeeper, or a fired watch.
     ZkAnswer(Box<zookeeper::ZkResponse>),
     /// A controller makes a replica leader or follower.
-    LeaderAndIsr(Box<LeaderAndIsr>),
+    LeaderAndIsr(Arc<LeaderAndIsr>),
     /// A controller sends a broker the metadata for its clients.
-    UpdateMetadata(Box<UpdateMetadata>),
+    UpdateMetadata(Arc<UpdateMetadata>),
     /// A controller stops a replica.
     StopReplica(StopReplica),
     /// Drops the controller's unsent requests to this broker. Never travels itself.

@@ -1,6 +1,6 @@
 //! Follower handlers: fetches, appends and the leader's high watermark. Kafka: `AbstractFetcherThread`.
 
-use alloc::boxed::Box;
+use alloc::sync::Arc;
 
 use sim_core::Since;
 
@@ -170,7 +170,7 @@ impl PartitionSide<'_> {
             known: cx.config().has_redirects().then(|| self.log.high_watermark()),
             start: self.log.start(),
         };
-        cx.send(Node::Broker(leader), Msg::Fetch(Box::new(fetch)));
+        cx.send(Node::Broker(leader), Msg::Fetch(Arc::new(fetch)));
     }
 
     /// Fetches again after the backoff.

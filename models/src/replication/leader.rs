@@ -1,6 +1,7 @@
 //! Leader handlers: appends, follower fetches, the high watermark, and responses to producers.
 
 use alloc::boxed::Box;
+use alloc::sync::Arc;
 
 use sim_core::{Arrival, Since, SmallVec};
 
@@ -349,7 +350,7 @@ pub fn on_checkpoint(at: PartitionSide<'_>, _cx: &mut Context<'_>) {
 }
 
 fn fetched(fetch: &Fetch, result: FetchResult) -> Msg {
-    Msg::Fetched(Box::new(Fetched {
+    Msg::Fetched(Arc::new(Fetched {
         partition: fetch.partition,
         topic: fetch.topic,
         from: fetch.from,
@@ -710,7 +711,7 @@ impl PartitionSide<'_> {
             epoch,
             result,
         };
-        cx.send(Node::Broker(follower), Msg::Fetched(Box::new(fetched)));
+        cx.send(Node::Broker(follower), Msg::Fetched(Arc::new(fetched)));
     }
 }
 
@@ -750,7 +751,7 @@ pub(super) fn dismiss_parked(
                 epoch: None,
                 result,
             };
-            cx.send(Node::Broker(*id), Msg::Fetched(Box::new(fetched)));
+            cx.send(Node::Broker(*id), Msg::Fetched(Arc::new(fetched)));
         }
     }
 }

@@ -20,7 +20,8 @@ use crate::terms::{BrokerId, Brokers, End, LeaderEpoch, Moment, Node, Partition,
 /// `Partition.makeFollower`.
 pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     let partition = at.partition;
-    let Some(state) = at.cluster().partition(partition).cloned() else {
+    let image = at.image;
+    let Some(state) = image.0.partition(partition) else {
         if at.cluster().is_gone(cx.config().placed(partition).topic) {
             at.drop_replica(cx);
         }
@@ -29,7 +30,7 @@ pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     if !state.replicas.contains(&at.me) {
         return at.drop_replica(cx);
     }
-    if at.replica.unmade == Some(state.partition_epoch) || !at.settle_identity(cx, &state) {
+    if at.replica.unmade == Some(state.partition_epoch) || !at.settle_identity(cx, state) {
         return;
     }
     let unloaded = at.replica.role == Role::Offline;
@@ -47,9 +48,9 @@ pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
         return at.retry_expansions(cx);
     }
     if state.leader == Some(at.me) {
-        at.become_leader(cx, &state);
+        at.become_leader(cx, state);
     } else {
-        at.become_follower(cx, &state);
+        at.become_follower(cx, state);
     }
 }
 

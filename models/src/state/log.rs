@@ -36,7 +36,42 @@ pub struct Log {
     sums: Derived<LogSums>,
 }
 
+/// A summary of a log in a few words. A log whose summary is unchanged has the same records and the same offsets as before.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Outline {
+    sum: u64,
+    /// The numbers of batches, of readable batches, and of leader epochs.
+    counts: [u32; 3],
+    last_epoch: Option<(LeaderEpoch, Offset)>,
+    offsets: [Offset; 4],
+    topic: TopicId,
+    left_out: bool,
+}
+
 impl Log {
+    /// Returns the summary of the log. `None` between a power loss and the recovery of the log.
+    pub fn outline(&self) -> Option<Outline> {
+        let Self {
+            journal,
+            epochs,
+            high_watermark,
+            checkpoint,
+            topic,
+            left_out,
+            start,
+            saved_start,
+            sums,
+        } = self;
+        Some(Outline {
+            sum: sums.0.of_all(journal.entries())?,
+            counts: [journal.entries().len(), journal.readable().len(), epochs.len()].map(|count| count as u32),
+            last_epoch: epochs.last().copied(),
+            offsets: [*high_watermark, *checkpoint.read(), *start, *saved_start],
+            topic: *topic,
+            left_out: *left_out,
+        })
+    }
+
     /// All batches, in order.
     pub fn batches(&self) -> &[Batch] {
         self.journal.entries()

@@ -109,7 +109,7 @@ impl fmt::Display for Slot {
 
 impl Slot {
     /// A unique number for each slot, from its kind, node and partition.
-    #[inline]
+    #[inline(always)]
     pub const fn key(self) -> u64 {
         #[inline]
         const fn at(kind: u64, who: u64, which: u64) -> u64 {
@@ -303,6 +303,19 @@ impl Part {
         }
     }
 
+    /// All clients, and the partitions with lanes to or from a node.
+    fn at(config: &Config, node: Node) -> Self {
+        // With ZooKeeper, any broker may be the controller.
+        let (Node::Broker(id), false) = (node, config.has_zookeeper()) else {
+            return Self::whole(config);
+        };
+        let hosted = config.hosted(id).map(|partition| usize::from(partition.0));
+        Self {
+            partitions: hosted.map(|at| at..at + 1).collect(),
+            clients: 0..config.clients.len(),
+        }
+    }
+
     /// One partition without clients.
     pub(crate) fn partition(partition: Partition) -> Self {
         let at = usize::from(partition.0);
@@ -409,7 +422,13 @@ fn of_ensemble(config: &Config, slots: &mut Vec<(Slot, Value)>) {
 /// The lanes between two nodes, in both directions.
 pub fn lanes_between(config: &Config, one: Node, other: Node) -> impl Iterator<Item = (Node, Node, Lane)> {
     let between = move |(from, to, _): &(Node, Node, Lane)| [(one, other), (other, one)].contains(&(*from, *to));
-    lanes(config).into_iter().filter(between)
+    lanes_at(config, one).filter(between)
+}
+
+/// The lanes to and from a node, in the order of [`lanes`].
+pub fn lanes_at(config: &Config, node: Node) -> impl Iterator<Item = (Node, Node, Lane)> + use<> {
+    let lanes = lanes_of(config, &Part::at(config, node)).into_iter();
+    lanes.filter(move |(from, to, _)| *from == node || *to == node)
 }
 
 /// All lanes of a scenario, with one entry per direction.
@@ -451,10 +470,8 @@ pub(crate) fn lanes_of(config: &Config, part: &Part) -> Vec<(Node, Node, Lane)> 
                     }
                 }
             }
-            for peer in config.broker_ids().filter(|peer| *peer > broker) {
-                if config.placed(partition).hosts.contains(&peer) {
-                    both(&mut lanes, me, Node::Broker(peer), Lane::Fetch(partition));
-                }
+            for peer in config.hosts_above(partition, broker) {
+                both(&mut lanes, me, Node::Broker(peer), Lane::Fetch(partition));
             }
         }
         for client in part.client_ids() {

@@ -71,6 +71,11 @@ impl LogSums {
         }
     }
 
+    /// The sum over all these batches. `None` if their sums are unknown.
+    pub fn of_all(&self, batches: &[Batch]) -> Option<u64> {
+        (self.0.len() == batches.len()).then(|| self.0.last().copied().unwrap_or(0))
+    }
+
     /// The sum over an offset range. `None` if the range exceeds the batches, or if their sums are unknown.
     pub fn between(&self, batches: &[Batch], from: Offset, to: Offset) -> Option<u64> {
         let begins = batches.first().map_or(from, |batch| batch.base);

@@ -34,7 +34,7 @@ impl Model for Kafka {
         slots::layout(config)
     }
 
-    #[inline]
+    #[inline(always)]
     fn key(slot: Slot) -> u64 {
         slot.key()
     }
@@ -42,6 +42,11 @@ impl Model for Kafka {
     #[inline]
     fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_, Self>) {
         offers::offers(config, slot, value, out);
+    }
+
+    #[inline]
+    fn can_offer(slot: Slot) -> bool {
+        !matches!(slot, Slot::Image(_) | Slot::Log(..) | Slot::Ledger)
     }
 
     #[inline]

@@ -67,7 +67,7 @@ impl<'c> Start<'c> {
         let mut offer = offer.expect("a settling cluster can be started, given topics and asked");
         offer.spends = None;
         self.world.apply_default(&offer, &mut self.scratch);
-        self.enabled.update(&self.world, &self.scratch.touched);
+        self.enabled.update(&self.world, &self.scratch.written);
     }
 
     fn settle(&mut self) {
@@ -87,7 +87,7 @@ impl Preparation for Start<'_> {
 
     fn perform(&mut self, offer: &Offer<Kafka>) {
         self.world.apply_default(offer, &mut self.scratch);
-        self.enabled.update(&self.world, &self.scratch.touched);
+        self.enabled.update(&self.world, &self.scratch.written);
     }
 
     fn settle(&mut self) {
@@ -110,7 +110,7 @@ fn settle_listed(world: &mut World<'_>, enabled: &mut Enabled<Kafka>, scratch: &
         };
         let offer = world.find(&next.action).expect("a listed action is possible");
         world.apply_default(&offer, scratch);
-        enabled.update(world, &scratch.touched);
+        enabled.update(world, &scratch.written);
     }
     panic!("the cluster does not settle: something happens again and again");
 }

@@ -19,14 +19,14 @@ impl<M: Model> Timed<'_, M> {
         for arrival in self.lanes.iter_mut().flatten() {
             *arrival += span;
         }
-        for ((_, timer), deadline) in &mut self.deadlines {
+        for ((_, timer), deadline) in self.deadlines.iter_mut() {
             if !fixed_timers(*timer) {
                 deadline.since += span;
                 deadline.turn.0 += span;
                 deadline.entry.0 += span;
             }
         }
-        for ((_, moment), at) in &mut self.moments {
+        for ((_, moment), at) in self.moments.iter_mut() {
             if !fixed_moments(*moment) {
                 *at += span;
             }

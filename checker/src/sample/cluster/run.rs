@@ -11,14 +11,14 @@ use models::terms::actions::Event;
 use models::terms::faults::Fault;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
-use sim_core::{Action, Candidate, Fingerprint, Purpose, Sampler, Scratch, Stream};
+use sim_core::{Action, Candidate, Enabled, Fingerprint, Purpose, Sampler, Scratch, Stream};
 
 use super::{Plan, SamplerKind};
 use crate::losses::{Acknowledged, Fate};
 use crate::quiescence::{Alone, Ending, Order, let_alone};
 use crate::sample::strategy::{ClassUniform, EVENTS_MAX, Pct, Pos, StateArchive, Swarm, TimedRun, Uniform};
 use crate::sample::{WorldRun, sample};
-use crate::watch::{Violation, Watch};
+use crate::watch::{Checked, Violation, Watch};
 use crate::witness::Reached;
 
 thread_local! {
@@ -136,6 +136,7 @@ impl<'c> Runner<'c> {
             steps_max: self.steps_max,
             stays_down,
             fingerprint: None,
+            checked: Checked::default(),
         };
         if collects_states(at) {
             journal.outcome.states = Some(BTreeSet::new());
@@ -192,7 +193,7 @@ impl<'c> Runner<'c> {
             let mut run = self.start(world, Pct::new(self.config, segment.seed), segment.seed, journal);
             sample(&mut run, segment.steps, |run, performed| {
                 journal.note(run.world, &run.scratch, &performed.action, performed.spends)?;
-                archive.record(run.world, &run.scratch.touched, &segment, &journal.decisions);
+                archive.record(run.world, &run.scratch.written, &segment, &journal.decisions);
                 ControlFlow::Continue(())
             });
             journal.end(world, rest);
@@ -215,7 +216,7 @@ impl<'c> Runner<'c> {
         journal: &mut Journal<'_>,
     ) -> WorldRun<'w, 'c, Kafka, UntilQuiet<S>> {
         // The world may have been replaced since the previous segment.
-        journal.fingerprint = None;
+        (journal.fingerprint, journal.checked) = (None, Checked::default());
         let sampler = UntilQuiet {
             sampler,
             stays_down: journal.stays_down,
@@ -238,10 +239,17 @@ struct UntilQuiet<S> {
 
 impl<S: Sampler<Kafka>> Sampler<Kafka> for UntilQuiet<S> {
     fn pick(&mut self, candidates: &[&Candidate<Kafka>], stream: &mut Stream) -> Option<usize> {
-        if self.stays_down && only_starts(candidates) {
+        if self.stays_down && only_starts(candidates.iter().copied()) {
             return None;
         }
         self.sampler.pick(candidates, stream)
+    }
+
+    fn select<'e>(&mut self, enabled: &'e Enabled<Kafka>, stream: &mut Stream) -> Option<&'e Candidate<Kafka>> {
+        if self.stays_down && only_starts(enabled.candidates()) {
+            return None;
+        }
+        self.sampler.select(enabled, stream)
     }
 }
 
@@ -254,11 +262,12 @@ struct Journal<'w> {
     stays_down: bool,
     /// Fingerprint of the world after the last step, in runs that collect states.
     fingerprint: Option<Fingerprint>,
+    checked: Checked,
 }
 
 /// Whether process starts are the only actions left that happen by themselves.
-fn only_starts(candidates: &[&Candidate<Kafka>]) -> bool {
-    let mut free = candidates.iter().filter(|candidate| candidate.spends.is_none());
+fn only_starts<'c>(candidates: impl Iterator<Item = &'c Candidate<Kafka>>) -> bool {
+    let mut free = candidates.filter(|candidate| candidate.spends.is_none());
     free.all(|candidate| match &candidate.action {
         Action::Environment(event) => !ends_a_fault(&candidate.action) && !matches!(event, Event::Merge(_)),
         Action::Deliver(_) | Action::DeliverOverdue(_) | Action::Fire(..) | Action::Command(..) => false,
@@ -280,9 +289,9 @@ impl Journal<'_> {
             self.outcome.fired |= 1 << fault as u32;
         }
         if let Some(states) = &mut self.outcome.states {
-            states.insert(Fingerprint::latest(&mut self.fingerprint, world, &scratch.touched));
+            states.insert(Fingerprint::latest(&mut self.fingerprint, world, &scratch.written));
         }
-        if let Some(violation) = self.watch.after(world, scratch) {
+        if let Some(violation) = self.watch.first_new(world, scratch, &mut self.checked) {
             self.broke(violation);
             return ControlFlow::Break(());
         }

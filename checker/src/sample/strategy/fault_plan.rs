@@ -77,17 +77,13 @@ impl FaultPlan {
 
     /// Picks a fault kind by its weight, then any fault of this kind.
     fn fault(&self, candidates: &[&Candidate<Kafka>], at_rest: bool, stream: &mut Stream) -> Option<usize> {
-        let weights: Vec<u32> = Fault::ALL
-            .iter()
-            .map(|fault| {
-                let possible = candidates.iter().any(|candidate| candidate.spends == Some(*fault));
-                match (possible, *fault) {
-                    (false, _) => 0,
-                    (true, Fault::Expiry) if at_rest => self.weights[*fault as usize].max(1) * TIMEOUT_AT_REST,
-                    (true, fault) => self.weights[fault as usize],
-                }
-            })
-            .collect();
+        let mut weights = [0; Fault::ALL.len()];
+        for fault in candidates.iter().filter_map(|candidate| candidate.spends) {
+            weights[fault as usize] = match fault {
+                Fault::Expiry if at_rest => self.weights[fault as usize].max(1) * TIMEOUT_AT_REST,
+                fault => self.weights[fault as usize],
+            };
+        }
         let kind = Fault::ALL[stream.weighted(&weights)?];
         let faults = positions(candidates, |candidate| candidate.spends == Some(kind));
         stream.pick(&faults).copied()
@@ -144,10 +140,9 @@ pub fn plan_in_time(sampler: SamplerKind, kinds: &[(u8, usize)], within: Span, s
 }
 
 fn positions(candidates: &[&Candidate<Kafka>], wanted: impl Fn(&Candidate<Kafka>) -> bool) -> Vec<usize> {
-    let all = candidates.iter().enumerate();
-    all.filter(|(_, candidate)| wanted(candidate))
-        .map(|(at, _)| at)
-        .collect()
+    let mut positions = Vec::with_capacity(candidates.len());
+    positions.extend((0..candidates.len()).filter(|at| wanted(candidates[*at])));
+    positions
 }
 
 #[cfg(test)]

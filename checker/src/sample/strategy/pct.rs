@@ -12,6 +12,7 @@ use models::config::Config;
 use models::state::slots::Slot;
 use models::terms::actions::Event;
 use models::terms::ids::Node;
+use rustc_hash::FxHashMap;
 use sim_core::{Action, Candidate, Purpose, Sampler, Stream};
 
 use super::fault_plan::{FaultPlan, NextAction};
@@ -24,7 +25,7 @@ const HORIZONS: &[u64] = &[16, 32, 64, 96];
 const PASSED_OVER_MAX: u32 = 40;
 
 /// Events that run one after the other.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum Chain {
     Queue(Slot),
     /// Timers and commands of a node.
@@ -41,9 +42,8 @@ fn chain(action: &Action<Kafka>) -> Chain {
     }
 }
 
-/// A chain with its priority.
+/// The priority of a chain.
 struct Ranked {
-    chain: Chain,
     priority: u64,
     passed_over: u32,
 }
@@ -52,6 +52,8 @@ struct Ranked {
 pub struct Pct {
     faults: FaultPlan,
     ranks: Vec<Ranked>,
+    /// The index of each chain in `ranks`.
+    chains: FxHashMap<Chain, usize>,
     /// Steps at which the current chain drops below the others, latest first.
     changes: Vec<u64>,
     step: u64,
@@ -68,6 +70,7 @@ impl Pct {
         Self {
             faults: FaultPlan::new(config, seed),
             ranks: Vec::new(),
+            chains: FxHashMap::default(),
             changes,
             step: 0,
         }
@@ -75,16 +78,13 @@ impl Pct {
 
     /// Returns the index of a chain. A new chain gets a random priority above all chains that dropped.
     fn rank(&mut self, chain: Chain, stream: &mut Stream) -> usize {
-        if let Some(at) = self.ranks.iter().position(|rank| rank.chain == chain) {
-            return at;
-        }
-        let priority = stream.word() | 1 << 63;
-        self.ranks.push(Ranked {
-            chain,
-            priority,
-            passed_over: 0,
-        });
-        self.ranks.len() - 1
+        *self.chains.entry(chain).or_insert_with(|| {
+            self.ranks.push(Ranked {
+                priority: stream.word() | 1 << 63,
+                passed_over: 0,
+            });
+            self.ranks.len() - 1
+        })
     }
 
     /// Picks one of these chains: the first that starves, or else the one with the highest priority.

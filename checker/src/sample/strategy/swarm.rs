@@ -9,7 +9,7 @@ use models::terms::actions::{Event, Timer};
 use models::terms::faults::Fault;
 use models::terms::ids::Node;
 use rustc_hash::FxHashMap;
-use sim_core::{Action, Candidate, Purpose, Sampler, Stream};
+use sim_core::{Action, Candidate, Enabled, Purpose, Sampler, Stream};
 
 /// Number of action classes with their own weight.
 const CLASSES: usize = 12;
@@ -30,7 +30,9 @@ pub struct Swarm {
     nodes: Vec<u32>,
     /// Weight of each pair of nodes, ordered by sender. Empty in clusters with too many pairs.
     lanes: Vec<u32>,
-    weights: Vec<u32>,
+    /// The sum of the weights of each slot's candidates, by the index of the slot. Empty if all must be weighed again.
+    sums: Vec<u64>,
+    total: u64,
     /// First step at which faults can happen. Real faults come in bursts.
     calm_until: u64,
     step: u64,
@@ -62,7 +64,8 @@ impl Swarm {
             places,
             nodes,
             lanes,
-            weights: Vec::new(),
+            sums: Vec::new(),
+            total: 0,
             calm_until,
             step: 0,
         }
@@ -91,6 +94,37 @@ impl Swarm {
         };
         self.classes[class] * node.map_or(4, |place| self.nodes[place]) * lane
     }
+
+    /// Weighs the candidates that have changed since the last step.
+    fn weigh(&mut self, enabled: &Enabled<Kafka>) {
+        if self.sums.is_empty() || self.step == self.calm_until {
+            (self.sums, self.total) = (vec![0; enabled.slots()], 0);
+            enabled.busy().for_each(|place| self.weigh_slot(enabled, place));
+        } else {
+            let renewed = enabled.renewed().iter();
+            renewed.for_each(|place| self.weigh_slot(enabled, *place));
+        }
+    }
+
+    #[inline]
+    fn weigh_slot(&mut self, enabled: &Enabled<Kafka>, place: usize) {
+        let weights = enabled.of(place).iter().map(|one| u64::from(self.weight(one)));
+        let sum = weights.sum();
+        self.total = self.total + sum - std::mem::replace(&mut self.sums[place], sum);
+    }
+
+    /// Picks any candidate, and ends the calm phase. Only faults are possible, and they are not due yet.
+    fn pick_fault(&mut self, candidates: usize, stream: &mut Stream) -> usize {
+        self.calm_until = 0;
+        self.sums.clear();
+        stream.below(candidates as u64) as usize
+    }
+}
+
+/// Subtracts a weight from a drawn number, and returns true if the number falls within that weight.
+#[inline]
+fn hits(rest: &mut u64, weight: u64) -> bool {
+    rest.checked_sub(weight).map(|less| *rest = less).is_none()
 }
 
 /// Number of nodes whose indexes need no hash table.
@@ -157,16 +191,29 @@ fn class(action: &Action<Kafka>) -> (usize, Option<Node>) {
 
 impl Sampler<Kafka> for Swarm {
     fn pick(&mut self, candidates: &[&Candidate<Kafka>], stream: &mut Stream) -> Option<usize> {
-        let mut weights = std::mem::take(&mut self.weights);
-        weights.clear();
-        weights.extend(candidates.iter().map(|candidate| self.weight(candidate)));
-        let picked = stream.weighted(&weights).or_else(|| {
-            // Only faults are possible, and they are not due yet. Ends the calm phase.
-            self.calm_until = 0;
-            Some(stream.below(candidates.len() as u64) as usize)
-        });
+        let weights: Vec<u32> = candidates.iter().map(|candidate| self.weight(candidate)).collect();
+        let picked = stream.weighted(&weights);
         self.step += 1;
-        self.weights = weights;
+        picked.or_else(|| Some(self.pick_fault(candidates.len(), stream)))
+    }
+
+    fn select<'e>(&mut self, enabled: &'e Enabled<Kafka>, stream: &mut Stream) -> Option<&'e Candidate<Kafka>> {
+        self.weigh(enabled);
+        let picked = if self.total == 0 {
+            let count = enabled.candidates().count();
+            enabled.candidates().nth(self.pick_fault(count, stream))
+        } else {
+            let mut rest = stream.below(self.total);
+            let place = enabled.busy().find(|place| hits(&mut rest, self.sums[*place]))?;
+            let (last, others) = enabled.of(place).split_last()?;
+            let mut others = others.iter();
+            Some(
+                others
+                    .find(|one| hits(&mut rest, self.weight(one).into()))
+                    .unwrap_or(last),
+            )
+        };
+        self.step += 1;
         picked
     }
 }

@@ -1,7 +1,7 @@
 //! Timed sampling: a discrete-event scheduler with random latencies, and with faults and commands at random times.
 
 use models::{Kafka, World, latency};
-use sim_core::{Action, Candidate, Instant, Offer, Purpose, Seeded, Span, StepProperty, Stream, Timed};
+use sim_core::{Action, Candidate, Enabled, Instant, Offer, Purpose, Seeded, Span, StepProperty, Stream, Timed};
 
 use crate::sample::Run;
 
@@ -15,6 +15,9 @@ const BETWEEN: Span = Span::from_ms(1_500);
 pub struct TimedRun<'m> {
     /// The world, its clock, and the effects of the last step.
     pub timed: Timed<'m, Kafka>,
+    /// The possible actions at the last injection, and the indexes of the slots that may have changed since.
+    enabled: Enabled<Kafka>,
+    changed: Vec<usize>,
     choices: Stream,
     faults: Stream,
     /// Time of the next action of the environment or a client.
@@ -30,6 +33,8 @@ impl<'m> TimedRun<'m> {
         timed.scratch.step_properties = step_properties.to_vec();
         let now = timed.now();
         let mut run = Self {
+            enabled: Enabled::new(&timed.world),
+            changed: Vec::new(),
             timed,
             choices: Stream::new(seed, Purpose::Choices),
             faults: Stream::new(seed, Purpose::Faults),
@@ -46,14 +51,11 @@ impl<'m> TimedRun<'m> {
 
     /// Picks a random event of the environment or a random command.
     fn pick(&mut self) -> Option<Offer<Kafka>> {
-        let mut offers = Vec::new();
-        self.timed.world.enabled(&mut offers);
-        offers.retain(|offer| matches!(offer.action, Action::Environment(_) | Action::Command(..)));
-        if offers.is_empty() {
-            return None;
-        }
-        let picked = self.faults.below(offers.len() as u64) as usize;
-        Some(offers.swap_remove(picked))
+        self.enabled.update(&self.timed.world, &self.changed);
+        self.changed.clear();
+        let is_injected = |one: &&Candidate<Kafka>| matches!(one.action, Action::Environment(_) | Action::Command(..));
+        let injected: Vec<_> = self.enabled.candidates().filter(is_injected).collect();
+        self.timed.world.find(&self.faults.pick(&injected)?.action)
     }
 }
 
@@ -64,12 +66,14 @@ impl Run for TimedRun<'_> {
         loop {
             if let Some(action) = self.timed.advance(self.injection, &mut Seeded(&mut self.choices)) {
                 self.last = self.timed.now();
+                self.changed.extend_from_slice(&self.timed.scratch.written);
                 return Some(Candidate { action, spends: None });
             }
             self.timed.wait_until(self.injection);
             if let Some(offer) = self.pick() {
                 self.last = self.injection;
                 self.timed.perform(&offer, &mut Seeded(&mut self.choices));
+                self.changed.extend_from_slice(&self.timed.scratch.written);
                 self.plan_injection();
                 let Offer { action, spends, .. } = offer;
                 return Some(Candidate { action, spends });

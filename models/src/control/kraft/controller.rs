@@ -43,6 +43,10 @@ impl Batch {
             records: Vec::new(),
         }
     }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.log.is_empty() && self.records.is_empty()
+    }
 }
 
 /// Registers a broker with a new epoch (KIP-631, KIP-966). Kafka: `ClusterControlManager.registerBroker`.
@@ -438,12 +442,13 @@ impl ControllerSide<'_> {
         if cx.config().has_quorum() {
             // The metadata log replicates the records: see `kraft::quorum`.
             if !batch.records.is_empty() {
-                cx.send(cx.me(), Msg::Metadata(batch.records));
+                cx.send(cx.me(), Msg::Metadata(batch.records.into()));
             }
         } else if !batch.records.is_empty() {
+            let records = Msg::Metadata(batch.records.into());
             for (id, _) in self.controller.cluster.brokers() {
                 if Some(*id) != but {
-                    cx.send(Node::Broker(*id), Msg::Metadata(batch.records.clone()));
+                    cx.send(Node::Broker(*id), records.clone());
                 }
             }
         }
@@ -454,10 +459,9 @@ impl ControllerSide<'_> {
     /// one period after it was scheduled. Kafka: `QuorumController.registerElectPreferred`, `maybeScheduleNextBalancePartitionLeaders`.
     pub(crate) fn watch_balance(&mut self, cx: &mut Context<'_>) {
         let cluster = &self.controller.cluster;
-        let imbalanced = cluster
-            .partitions()
-            .any(|(_, state)| state.leader != state.replicas.first().copied());
-        if cx.config().balance == Balance::Automatic && cx.config().pace == Pace::Clock && imbalanced {
+        let is_imbalanced = |(_, state): (_, &PartitionState)| state.leader != state.replicas.first().copied();
+        let balances = cx.config().balance == Balance::Automatic && cx.config().pace == Pace::Clock;
+        if balances && cluster.partitions().any(is_imbalanced) {
             if !self.controller.timers.is_armed(Timer::Balance) {
                 let since = match cx.config().controller_rules().periodic_tasks() {
                     Switch::On => Since::Beat(Moment::Active, cx.config().times.balance),

@@ -54,7 +54,9 @@ pub fn on_heartbeat(
         (BrokerState::ShuttingDown | BrokerState::Controlling, _) => {}
     }
     at.touch(cx, id, standing);
-    at.commit(cx, batch, None);
+    if !batch.is_empty() {
+        at.commit(cx, batch, None);
+    }
     cx.reply(Node::Broker(id), Msg::HeartbeatAnswer(epoch, standing));
 }
 
@@ -62,7 +64,8 @@ impl ControllerSide<'_> {
     fn next_standing(&mut self, cx: &mut Context<'_>, id: BrokerId, what: (BrokerState, Wish), read: Read) -> Standing {
         assert_ne!(what.0, BrokerState::Controlling, "a KRaft controller is no broker");
         let cluster = &self.controller.cluster;
-        let leads = cluster.partitions().any(|(_, state)| state.leader == Some(id));
+        let is_leaving = what.0 == BrokerState::ShuttingDown || what.1 == Wish::ShutDown;
+        let leads = is_leaving && cluster.partitions().any(|(_, state)| state.leader == Some(id));
         match what {
             (BrokerState::Fenced, Wish::ShutDown) => Standing::ShutDownNow,
             (BrokerState::Fenced, Wish::Serve) if lacks_the_end(cx, read) => Standing::Fenced,

@@ -291,7 +291,7 @@ impl ActiveSide<'_> {
         let mut answers = Vec::new();
         for (slot, op) in effects.ops {
             match (slot, op) {
-                (_, Op::Push(Msg::Metadata(records))) => decision.records = records,
+                (_, Op::Push(Msg::Metadata(records))) => decision.records = records.to_vec(),
                 (Slot::Queue(_, Node::Broker(to), _), Op::Push(msg)) => answers.push((to, msg)),
                 (_, Op::Record(_, fact)) => decision.facts.push(fact),
                 (slot, op) => panic!("a controller orders nothing else: {op} on {slot}"),

@@ -332,7 +332,7 @@ impl Part<'_> {
         match self.manager.first {
             FirstMetadata::Published => {
                 let news = news.filter(|records| !records.is_empty());
-                news.for_each(|records| cx.send(Node::Broker(broker), Msg::Metadata(records)));
+                news.for_each(|records| cx.send(Node::Broker(broker), Msg::Metadata(records.into())));
             }
             FirstMetadata::Awaited => {
                 let mut cluster = Cluster::empty(cx.config());

@@ -1,6 +1,5 @@
 //! Requests from the controller to brokers: roles for replicas, and metadata for clients. Kafka: `ControllerBrokerRequestBatch`.
 
-use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 use super::KafkaControllerSide;
@@ -80,7 +79,7 @@ impl KafkaControllerSide<'_> {
                 state: state.clone(),
                 settings: self.settings(cx, partition),
             };
-            cx.send(Node::Broker(to), Msg::LeaderAndIsr(Box::new(request)));
+            cx.send(Node::Broker(to), Msg::LeaderAndIsr(request.into()));
         }
     }
 
@@ -117,7 +116,7 @@ impl KafkaControllerSide<'_> {
                     deleted: deleted.clone(),
                     occasion,
                 };
-                cx.send(Node::Broker(*id), Msg::UpdateMetadata(Box::new(request)));
+                cx.send(Node::Broker(*id), Msg::UpdateMetadata(request.into()));
             }
         }
     }
@@ -141,7 +140,7 @@ impl KafkaControllerSide<'_> {
                     deleted: [topic].into(),
                     occasion: Occasion::Change,
                 };
-                cx.send(Node::Broker(*id), Msg::UpdateMetadata(Box::new(request)));
+                cx.send(Node::Broker(*id), Msg::UpdateMetadata(request.into()));
             }
         }
     }

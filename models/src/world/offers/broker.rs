@@ -10,7 +10,7 @@ use crate::message::Command;
 use crate::state::Slot;
 use crate::state::broker::{Life, Stage};
 use crate::state::replica::{Replica, Role};
-use crate::state::slots::lanes;
+use crate::state::slots::lanes_at;
 use crate::terms::{BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark, Node, Partition, Silence, Timer};
 
 /// The end of a process in a small cluster has fewer operations.
@@ -27,7 +27,9 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         return of_a_broker_that_is_down(config, id, life, out);
     }
     let mut fault = |event, fault, complete: &dyn Fn(Offer<Kafka>) -> Offer<Kafka>| {
-        out.add(Action::Environment(event), Some(fault), complete);
+        if out.takes(fault) {
+            add_fault(event, fault, complete, out);
+        }
     };
     fault(Event::Kill(id), Fault::Kill, &|offer| end(config, offer, id, End::Kill));
     fault(Event::Power(id), Fault::Power, &|offer| {
@@ -52,25 +54,26 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
         });
     }
     if life.timers.is_frozen() {
-        out.push(resume(config, id));
+        out.add(Action::Environment(Event::Resume(id)), None, |_| resume(config, id));
     } else {
         let pausing = Action::Environment(Event::Pause(id));
         out.add(pausing, Some(Fault::Pause), |_| pause(config, id));
     }
     if life.disk == Disk::Stalled {
-        out.push(stall(
-            config,
-            id,
-            Event::Unstall(id),
-            Disk::Healthy,
-            Op::Release(Hold::Stall),
-        ));
+        out.add(Action::Environment(Event::Unstall(id)), None, |_| {
+            stall(config, id, Event::Unstall(id), Disk::Healthy, Op::Release(Hold::Stall))
+        });
     } else {
         let stalling = Action::Environment(Event::Stall(id));
         out.add(stalling, Some(Fault::SlowDisk), |_| {
             stall(config, id, Event::Stall(id), Disk::Stalled, Op::Hold(Hold::Stall))
         });
     }
+}
+
+#[inline(never)]
+fn add_fault(event: Event, fault: Fault, complete: &dyn Fn(Offer<Kafka>) -> Offer<Kafka>, out: &mut Offers<'_>) {
+    out.add(Action::Environment(event), Some(fault), complete);
 }
 
 /// The timers of a broker's process. An ISR check has one step for the broker and one for each partition.
@@ -99,18 +102,15 @@ fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mu
     if life.disk != Disk::Failed {
         out.add(Action::Environment(Event::Start(id)), None, |_| start(config, id));
     }
-    let wipe = environment(Event::Wipe(id)).step(me, Input::Local(Local::Wipe));
-    let wipe = if life.disk == Disk::Failed {
-        wipe
-    } else {
-        wipe.spending(Fault::Wipe)
-    };
-    let wipe = match &config.quorum {
-        None => wipe,
-        Some(roster) => wipe.step(roster.node(roster.host(id)), Input::Local(Local::WipeMember)),
-    };
-    let replicas = config.hosted(id);
-    out.push(replicas.fold(wipe, |wipe, p| wipe.step(me, Input::Local(Local::WipeReplica(p)))));
+    let spends = (life.disk != Disk::Failed).then_some(Fault::Wipe);
+    out.add(Action::Environment(Event::Wipe(id)), spends, |offer| {
+        let mut wipe = offer.step(me, Input::Local(Local::Wipe));
+        if let Some(roster) = &config.quorum {
+            wipe = wipe.step(roster.node(roster.host(id)), Input::Local(Local::WipeMember));
+        }
+        let replicas = config.hosted(id);
+        replicas.fold(wipe, |wipe, p| wipe.step(me, Input::Local(Local::WipeReplica(p))))
+    });
 }
 
 /// Whether an operator may stop a broker that has not loaded its logs. With ZooKeeper the broker refuses. Otherwise its
@@ -122,16 +122,14 @@ fn stops_while_loading(config: &Config, id: BrokerId) -> bool {
 fn start(config: &Config, id: BrokerId) -> Offer<Kafka> {
     let me = Node::Broker(id);
     // A broker accepts requests of a ZooKeeper-mode controller only after its registration.
-    let inbound = lanes(config)
-        .into_iter()
-        .filter(|(_, to, lane)| *to == me && *lane != Lane::Channel);
+    let inbound = lanes_at(config, me).filter(|(_, to, lane)| *to == me && *lane != Lane::Channel);
     let mut offer = environment(Event::Start(id));
     offer.ops.reserve(OPS_USUAL / 2);
     offer
         .ops
         .extend(inbound.map(|(from, to, lane)| (Slot::Queue(from, to, lane), Op::Listen)));
     // The end of a peer may have closed these connections while the process was down.
-    let outbound = config.coordination.iter().flat_map(|_| lanes(config));
+    let outbound = config.coordination.iter().flat_map(|_| lanes_at(config, me));
     let outbound = outbound.filter(|(from, _, lane)| *from == me && lane.is_of_transactions());
     let offer = outbound.fold(offer, |offer, (from, to, lane)| {
         offer.op(Slot::Queue(from, to, lane), Op::Open)
@@ -148,33 +146,8 @@ pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) 
     let me = Node::Broker(id);
     let mut offer = offer;
     offer.ops.reserve(OPS_USUAL);
-    for (from, to, lane) in lanes(config) {
-        let slot = Slot::Queue(from, to, lane);
-        if to == me && from != me && lane == Lane::Channel {
-            offer = offer.op(slot, Op::Keep);
-        } else if config.has_zookeeper() && matches!(lane, Lane::Fetch(_)) {
-            // With ZooKeeper, a restarted broker may lead in the same epoch until its old session expires. Followers
-            // retry until then.
-            offer = if from == me {
-                offer.op(slot, Op::Break)
-            } else if to == me {
-                offer.op(slot, Op::Refuse).op(slot, Op::Hold(Hold::Down))
-            } else {
-                offer
-            };
-        } else if from == me && to != me && (matches!(to, Node::Client(_)) || lane.is_of_transactions()) {
-            // The peer gets a disconnect. Its requests until then are lost.
-            offer = offer.op(slot, Op::Break).op(Slot::Queue(to, from, lane), Op::Reset);
-        } else if from == me {
-            // Differs from Kafka: other brokers get no disconnect. They wait for new metadata in any case, because a
-            // broker returns only after it was fenced, and so in another leader epoch.
-            offer = offer.op(slot, Op::Drop);
-            if to == me {
-                offer = offer.op(slot, if lane == Lane::Channel { Op::Keep } else { Op::Refuse });
-            }
-        } else if to == me {
-            offer = offer.op(slot, Op::Refuse);
-        }
+    for lane in lanes_at(config, me) {
+        close(config, me, lane, &mut |slot, op| offer.ops.push((slot, op)));
     }
     if config.pace == Pace::Free {
         offer = to_keepers(config, offer, Mark::Silence(id, Silence::Missed));
@@ -197,6 +170,36 @@ pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) 
         offer = offer.step(me, Input::Local(Local::EndReplica(how, partition)));
     }
     offer
+}
+
+/// Passes the operations that the end of a process causes on one of its lanes to `add`.
+fn close(config: &Config, me: Node, (from, to, lane): (Node, Node, Lane), add: &mut impl FnMut(Slot, Op<Kafka>)) {
+    let slot = Slot::Queue(from, to, lane);
+    if from != me && lane == Lane::Channel {
+        add(slot, Op::Keep);
+    } else if config.has_zookeeper() && matches!(lane, Lane::Fetch(_)) {
+        // With ZooKeeper, a restarted broker may lead in the same epoch until its old session expires. Followers
+        // retry until then.
+        if from == me {
+            add(slot, Op::Break);
+        } else {
+            add(slot, Op::Refuse);
+            add(slot, Op::Hold(Hold::Down));
+        }
+    } else if from != me {
+        add(slot, Op::Refuse);
+    } else if to != me && (matches!(to, Node::Client(_)) || lane.is_of_transactions()) {
+        // The peer gets a disconnect. Its requests until then are lost.
+        add(slot, Op::Break);
+        add(Slot::Queue(to, from, lane), Op::Reset);
+    } else {
+        // Differs from Kafka: other brokers get no disconnect. They wait for new metadata in any case, because a
+        // broker returns only after it was fenced, and so in another leader epoch.
+        add(slot, Op::Drop);
+        if to == me {
+            add(slot, if lane == Lane::Channel { Op::Keep } else { Op::Refuse });
+        }
+    }
 }
 
 /// Suspends a broker's process.
@@ -238,7 +241,7 @@ fn suspended(config: &Config, id: BrokerId, event: Event, timers: Mark, traffic:
         offer = offer.op(Slot::ZkSession(id), Op::Mark(timers));
     }
     let stands = |(from, to, _): &(Node, Node, Lane)| *to == me || Some((*from, *to)) == own_client;
-    for (from, to, lane) in lanes(config).into_iter().filter(stands) {
+    for (from, to, lane) in lanes_at(config, me).filter(stands) {
         offer = offer.op(Slot::Queue(from, to, lane), traffic.clone());
     }
     offer
@@ -248,7 +251,7 @@ fn suspended(config: &Config, id: BrokerId, event: Event, timers: Mark, traffic:
 fn stall(config: &Config, id: BrokerId, event: Event, disk: Disk, traffic: Op<Kafka>) -> Offer<Kafka> {
     let me = Node::Broker(id);
     let mut offer = environment(event);
-    for (from, to, lane) in lanes(config).into_iter().filter(|(_, to, _)| *to == me) {
+    for (from, to, lane) in lanes_at(config, me).filter(|(_, to, _)| *to == me) {
         match lane {
             Lane::Fetch(_) | Lane::Client | Lane::Markers => {
                 offer = offer.op(Slot::Queue(from, to, lane), traffic.clone())
@@ -267,7 +270,7 @@ pub(super) fn of_replica(
     out: &mut Offers<'_>,
 ) {
     let me = Node::Broker(id);
-    if matches!(replica.role, Role::Leader(_)) && !replica.timers.is_frozen() {
+    if !config.admin.is_empty() && matches!(replica.role, Role::Leader(_)) && !replica.timers.is_frozen() {
         let of_this = |command: &&Command| matches!(command, Command::DeleteRecords(other, _) if *other == partition);
         out.extend(config.admin.iter().filter(of_this).map(|command| {
             let order = Offer::new(Action::Command(me, command.clone()));
@@ -275,9 +278,12 @@ pub(super) fn of_replica(
         }));
     }
     for timer in replica.timers.ready() {
-        out.add(Action::Fire(me, *timer), cost(*timer), |offer| match timer {
-            Timer::Exit(_) => end(config, offer, id, End::Exit),
-            timer => hosting::followed(config, firing(me, *timer)),
+        out.add_in_place(Action::Fire(me, *timer), cost(*timer), |offer| match timer {
+            Timer::Exit(_) => offer.change(|offer| end(config, offer, id, End::Exit)),
+            timer => {
+                offer.steps.push((me, Input::Fired(*timer)));
+                hosting::follow(config, offer);
+            }
         });
     }
 }

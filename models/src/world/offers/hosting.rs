@@ -54,14 +54,20 @@ pub(super) fn of_application(config: &Config, id: ClientId, own: &Application, o
 
 /// Adds a step for each coordinator and each purgatory whose replica or metadata the steps of an action may change.
 #[inline]
-pub(super) fn followed(config: &Config, offer: Offer<Kafka>) -> Offer<Kafka> {
-    match config.coordination {
-        None => offer,
-        Some(_) => with_followers(config, offer),
+pub(super) fn follow(config: &Config, offer: &mut Offer<Kafka>) {
+    if config.coordination.is_some() {
+        add_followers(config, offer);
     }
 }
 
-fn with_followers(config: &Config, mut offer: Offer<Kafka>) -> Offer<Kafka> {
+/// Returns the offer with the steps of [`follow`].
+#[inline]
+pub(super) fn followed(config: &Config, mut offer: Offer<Kafka>) -> Offer<Kafka> {
+    follow(config, &mut offer);
+    offer
+}
+
+fn add_followers(config: &Config, offer: &mut Offer<Kafka>) {
     let mut changed = Vec::new();
     for (node, input) in &offer.steps {
         let Node::Broker(id) = *node else { continue };
@@ -69,7 +75,7 @@ fn with_followers(config: &Config, mut offer: Offer<Kafka>) -> Offer<Kafka> {
         step(config, *node, input, &mut Stage::Describe(&mut slots));
         let partitions = guests(config, id).map(|(partition, _)| partition);
         match input {
-            Input::Local(Local::End(_)) => return offer,
+            Input::Local(Local::End(_)) => return,
             // These handlers follow by themselves.
             Input::Received {
                 msg: Msg::Call(_) | Msg::Read { .. } | Msg::Who(_),
@@ -98,7 +104,6 @@ fn with_followers(config: &Config, mut offer: Offer<Kafka>) -> Offer<Kafka> {
         .into_iter()
         .map(|(id, partition)| (Node::Broker(id), Input::Local(Local::Follow(partition))));
     offer.steps.extend(steps);
-    offer
 }
 
 /// Adds the steps after the connection for markers or verifications to `peer` has failed. After a refusal, the requests of the peer

@@ -8,18 +8,21 @@ use super::parts::{Offers, environment};
 use super::raft_host;
 use crate::Kafka;
 use crate::config::{Config, Pace};
-use crate::state::slots::lanes;
+use crate::state::slots::lanes_between;
 use crate::state::{Links, Slot};
 use crate::terms::{BrokerId, Control, Event, Fault, Mark, Node, Silence, Timer};
 
 pub(super) fn of_links(config: &Config, links: &Links, out: &mut Offers<'_>) {
+    if links.cut().is_empty() && !out.takes(Fault::Cut) && !out.takes(Fault::CutOneWay) {
+        return;
+    }
     let mut nodes: Vec<Node> = config.nodes().filter(|node| !matches!(node, Node::Client(_))).collect();
     nodes.sort_unstable();
     for (at, a) in nodes.iter().enumerate() {
         for b in &nodes[at + 1..] {
             let (there, back) = (links.is_cut(*a, *b), links.is_cut(*b, *a));
             if there || back {
-                out.push(heal(config, *a, *b));
+                out.add(Action::Environment(Event::Heal(*a, *b)), None, |_| heal(config, *a, *b));
                 continue;
             }
             let both = Action::Environment(Event::Cut(*a, *b));
@@ -85,7 +88,7 @@ fn heal(config: &Config, a: Node, b: Node) -> Offer<Kafka> {
 }
 
 fn on_lanes(config: &Config, offer: Offer<Kafka>, from: Node, to: Node, op: &Op<Kafka>) -> Offer<Kafka> {
-    let between = lanes(config).into_iter().filter(|(a, b, _)| (*a, *b) == (from, to));
+    let between = lanes_between(config, from, to).filter(|(a, b, _)| (*a, *b) == (from, to));
     between.fold(offer, |offer, (a, b, lane)| {
         offer.op(Slot::Queue(a, b, lane), op.clone())
     })

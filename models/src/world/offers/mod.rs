@@ -164,6 +164,7 @@ pub fn scripted(config: &Config, action: &Action<Kafka>) -> Option<Offer<Kafka>>
 }
 
 /// Session timeouts of the KRaft controller, and commands of an operator.
+#[inline(never)]
 fn of_controller(config: &Config, controller: &Controller, out: &mut Offers<'_>) {
     fire_sessions(
         config,
@@ -179,6 +180,7 @@ fn of_controller(config: &Config, controller: &Controller, out: &mut Offers<'_>)
     }
 }
 
+#[inline(never)]
 fn of_client(config: &Config, id: ClientId, client: &Client, out: &mut Offers<'_>) {
     if let Work::Application(own) = &client.work {
         return hosting::of_application(config, id, own, out);
@@ -189,6 +191,8 @@ fn of_client(config: &Config, id: ClientId, client: &Client, out: &mut Offers<'_
         _ => fire(me, client.timers.ready(), out),
     }
     if let Some(command) = client.next_command() {
-        out.push(Offer::new(Action::Command(me, command.clone())).step(me, Input::Commanded(command)));
+        out.add_in_place(Action::Command(me, command.clone()), None, |offer| {
+            offer.steps.push((me, Input::Commanded(command)));
+        });
     }
 }

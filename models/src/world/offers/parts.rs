@@ -56,8 +56,15 @@ pub(super) fn to_keepers(config: &Config, offer: Offer<Kafka>, mark: Mark) -> Of
 
 pub(super) fn fire(node: Node, timers: &[Timer], out: &mut Offers<'_>) {
     for timer in timers {
-        out.add(Action::Fire(node, *timer), cost(*timer), |_| firing(node, *timer));
+        add_timer(node, *timer, cost(*timer), out);
     }
+}
+
+#[inline]
+fn add_timer(node: Node, timer: Timer, spends: Option<Fault>, out: &mut Offers<'_>) {
+    out.add_in_place(Action::Fire(node, timer), spends, |offer| {
+        offer.steps.push((node, Input::Fired(timer)));
+    });
 }
 
 pub(super) fn firing(node: Node, timer: Timer) -> Offer<Kafka> {
@@ -90,6 +97,6 @@ pub(super) fn fire_sessions(config: &Config, keeper: Node, timers: &[Timer], sil
             Timer::Session(id) if config.pace == Pace::Free && !silent.concern(*id) => Some(Fault::Expiry),
             timer => cost(*timer),
         };
-        out.add(Action::Fire(keeper, *timer), spends, |_| firing(keeper, *timer));
+        add_timer(keeper, *timer, spends, out);
     }
 }

@@ -1,9 +1,9 @@
 //! Deliveries from queues, with the steps that follow a message, and the faults of connections.
 
-use sim_core::{Action, Arrival, Broken, Input, Offer, Op, Queue};
+use sim_core::{Action, Arrival, Input, Offer, Op, Queue, SmallVec};
 
 use super::broker::end;
-use super::parts::{Offers, environment, to_keepers};
+use super::parts::{Offers, to_keepers};
 use super::{hosting, raft_host, senders, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, Pace};
@@ -13,27 +13,38 @@ use crate::state::Slot;
 use crate::terms::{BrokerId, End, Event, Fault, Lane, Local, Mark, Node, Partition};
 
 /// Deliveries from a queue, including disconnects and overdue messages, and the faults of its connection.
-pub(super) fn of_queue(
-    config: &Config,
-    (from, to, lane): (Node, Node, Lane),
-    queue: &Queue<Msg>,
-    out: &mut Offers<'_>,
-) {
+#[inline]
+pub(super) fn of_queue(config: &Config, lane: (Node, Node, Lane), queue: &Queue<Msg>, out: &mut Offers<'_>) {
+    if !queue.is_idle() {
+        of_busy_queue(config, lane, queue, out);
+    }
+}
+
+#[inline(never)]
+fn of_busy_queue(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<Msg>, out: &mut Offers<'_>) {
     let slot = Slot::Queue(from, to, lane);
     if queue.is_bounced() || queue.head().is_some() {
-        out.add(Action::Deliver(slot), None, |_| {
-            hosting::followed(config, arrival(config, (from, to, lane), queue))
+        out.add_in_place(Action::Deliver(slot), None, |offer| {
+            match queue.head() {
+                Some(Ok(msg)) if !queue.is_bounced() => deliver(config, (from, to, lane), msg, offer),
+                Some(_) | None => *offer = failure(config, (from, to, lane), queue),
+            }
+            hosting::follow(config, offer);
         });
     }
     if let Some(msg) = queue.overdue() {
-        let received = Input::Received {
-            from,
-            msg: msg.clone(),
-            arrival: Arrival::Overdue,
-        };
-        let overdue = Offer::new(Action::DeliverOverdue(slot)).op(slot, Op::PopOverdue);
-        let overdue = senders::with_batches(overdue.step(to, received), (from, to), msg, Arrival::Overdue);
-        out.push(hosting::followed(config, overdue));
+        out.add(Action::DeliverOverdue(slot), None, |offer| {
+            let received = Input::Received {
+                from,
+                msg: msg.clone(),
+                arrival: Arrival::Overdue,
+            };
+            let overdue = offer.op(slot, Op::PopOverdue).step(to, received);
+            hosting::followed(
+                config,
+                senders::with_batches(overdue, (from, to), msg, Arrival::Overdue),
+            )
+        });
     }
     if queue.is_empty() || lane == Lane::Metadata {
         if let Node::Broker(id) = to
@@ -47,7 +58,8 @@ pub(super) fn of_queue(
         return;
     }
     // Differs from Kafka: a broker's connection to itself never breaks.
-    if from != to || !lane.is_of_transactions() {
+    let can_break = out.takes(Fault::Reset) || out.takes(Fault::Late);
+    if can_break && (from != to || !lane.is_of_transactions()) {
         of_connection(config, (from, to, lane), queue, out);
     }
 }
@@ -71,21 +83,21 @@ fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
     }
     if lane == Lane::Channel {
         // The sender retries until the receiver accepts the request. A disconnect can only duplicate it.
-        let twice = environment(Event::Late(from, to, lane)).spending(Fault::Late);
-        return out.push(twice.op(slot, Op::Repeat));
+        let twice = Action::Environment(Event::Late(from, to, lane));
+        return out.add(twice, Some(Fault::Late), |offer| offer.op(slot, Op::Repeat));
     }
     let back = Slot::Queue(to, from, lane);
-    // The final message of a process arrives over its own connection, which is separate from that of the next process.
-    let ended = queue.messages().last().is_some_and(Msg::is_farewell);
     let reset = Action::Environment(Event::Reset(from, to, lane));
     out.add(reset, Some(Fault::Reset), |offer| {
+        // The final message of a process arrives over its own connection, which is separate from that of the next process.
+        let ended = queue.messages().last().is_some_and(Msg::is_farewell);
         offer
             .op(slot, if ended { Op::Break } else { Op::Reset })
             .op(back, Op::Reset)
     });
     // ZooKeeper handles the requests of a session in order, regardless of the connection. So does its client with the
     // responses.
-    if [from, to].contains(&Node::ZooKeeper) {
+    if from == Node::ZooKeeper || to == Node::ZooKeeper {
         return;
     }
     // Only a request can be handled after its connection has closed. Responses from a closed connection are dropped.
@@ -97,9 +109,8 @@ fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &
     }
 }
 
-/// The next arrival from a queue: a refused connection at the sender, or a disconnect or the first message at the
-/// receiver.
-fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<Msg>) -> Offer<Kafka> {
+/// The arrival of a refused connection at the sender, or else of a disconnect at the receiver.
+fn failure(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<Msg>) -> Offer<Kafka> {
     let slot = Slot::Queue(from, to, lane);
     if queue.is_bounced() {
         let refused = Input::Disconnected(slot);
@@ -111,64 +122,58 @@ fn arrival(config: &Config, (from, to, lane): (Node, Node, Lane), queue: &Queue<
             _ => hosting::disconnected(config, offer, from, slot),
         };
     }
-    match queue.head().expect("the queue has an arrival") {
-        Err(Broken) => {
-            let back = match lane {
-                Lane::Answer => Lane::Ask,
-                lane => lane,
-            };
-            let broken = Offer::new(Action::Deliver(slot))
-                .op(slot, Op::Acknowledge)
-                .op(Slot::Queue(to, from, back), Op::Open)
-                .step(to, Input::Disconnected(slot));
-            let broken = match from {
-                Node::ZooKeeper if config.ensemble.is_some() => broken.step(to, Input::Local(Local::LossNoticed(lane))),
-                _ => hosting::disconnected(config, broken, to, slot),
-            };
-            match from {
-                Node::ZooKeeper if lane == Lane::Session => broken.step(to, Input::Local(Local::Reconnected)),
-                Node::ZooKeeper | Node::Controller | Node::Broker(_) => broken,
-                Node::Client(_) | Node::Voter(_) | Node::Server(_) => broken,
-            }
-        }
-        Ok(msg) => delivery(config, slot, from, to, msg),
+    let back = match lane {
+        Lane::Answer => Lane::Ask,
+        lane => lane,
+    };
+    let broken = Offer::new(Action::Deliver(slot))
+        .op(slot, Op::Acknowledge)
+        .op(Slot::Queue(to, from, back), Op::Open)
+        .step(to, Input::Disconnected(slot));
+    let broken = match from {
+        Node::ZooKeeper if config.ensemble.is_some() => broken.step(to, Input::Local(Local::LossNoticed(lane))),
+        _ => hosting::disconnected(config, broken, to, slot),
+    };
+    match from {
+        Node::ZooKeeper if lane == Lane::Session => broken.step(to, Input::Local(Local::Reconnected)),
+        Node::ZooKeeper | Node::Controller | Node::Broker(_) => broken,
+        Node::Client(_) | Node::Voter(_) | Node::Server(_) => broken,
     }
 }
 
-fn delivery(config: &Config, slot: Slot, from: Node, to: Node, msg: &Msg) -> Offer<Kafka> {
+/// Adds the effects of the arrival of a message to an offer.
+fn deliver(config: &Config, (from, to, lane): (Node, Node, Lane), msg: &Msg, offer: &mut Offer<Kafka>) {
     let received = Input::Received {
         from,
         msg: msg.clone(),
         arrival: Arrival::InOrder,
     };
+    offer.ops.push((Slot::Queue(from, to, lane), Op::Pop));
     if let (Node::Broker(_), Node::Controller, true) = (from, to, config.has_quorum()) {
         // The broker's own process routes the request to the active controller.
         let roster = config.roster();
         let process = roster
             .member(from)
             .map_or_else(|| roster.process(from)[1], |member| roster.node(member));
-        return Offer::new(Action::Deliver(slot))
-            .op(slot, Op::Pop)
-            .step(process, received);
+        return offer.steps.push((process, received));
     }
-    let mut offer = Offer::new(Action::Deliver(slot)).op(slot, Op::Pop).step(to, received);
+    offer.steps.push((to, received));
     if let (Node::Broker(id), Msg::Snapshot(_)) = (to, msg) {
-        publish(&mut offer, id, config.hosted(id));
+        publish(offer, id, config.hosted(id));
     } else if let (Node::Broker(id), Msg::Metadata(records)) = (to, msg) {
-        offer = note_departures(config, offer, id, records);
-        publish(&mut offer, id, concerned(config, id, records));
+        note_departures(config, offer, id, records);
+        publish_changed(config, offer, id, records);
     } else if let (Node::Broker(id), Msg::HeartbeatAnswer(_, Standing::ShutDownNow)) = (to, msg) {
-        offer = end(config, offer, id, End::Clean);
+        offer.change(|offer| end(config, offer, id, End::Clean));
     } else if let (Node::Broker(id), Msg::ZkAnswer(answer)) = (to, msg) {
-        offer = zookeeper::answered(config, offer, id, answer);
+        offer.change(|offer| zookeeper::answered(config, offer, id, answer));
     } else if let (Node::Broker(id), Msg::UpdateMetadata(request)) = (to, msg) {
-        offer = zookeeper::told(config, offer, id, request);
+        offer.change(|offer| zookeeper::told(config, offer, id, request));
     } else if let Msg::Request(_) = msg {
-        offer = senders::with_batches(offer, (from, to), msg, Arrival::InOrder);
+        offer.change(|offer| senders::with_batches(offer, (from, to), msg, Arrival::InOrder));
     } else if config.has_quorum() {
-        offer = raft_host::besides(config, offer, to, msg);
+        offer.change(|offer| raft_host::besides(config, offer, to, msg));
     }
-    offer
 }
 
 /// Delivers all metadata batches in flight at once, without the intermediate states. Kafka: `MetadataLoader`.
@@ -187,7 +192,7 @@ fn merged(
         };
         offer = offer.op(slot, Op::Pop).step(Node::Broker(id), received);
         if let Msg::Metadata(records) = msg {
-            offer = note_departures(config, offer, id, records);
+            note_departures(config, &mut offer, id, records);
         }
     }
     publish(&mut offer, id, config.hosted(id));
@@ -196,30 +201,39 @@ fn merged(
 
 /// With a clock: records which shutdowns of other brokers this broker has applied. Its next heartbeat reports it to the
 /// controller.
-fn note_departures(config: &Config, offer: Offer<Kafka>, id: BrokerId, records: &[Record]) -> Offer<Kafka> {
+fn note_departures(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, records: &[Record]) {
     if config.pace == Pace::Free {
-        return offer;
+        return;
     }
     let leaving = records.iter().filter_map(|record| match record {
         Record::Broker(other, known) if known.state == BrokerState::ShuttingDown && *other != id => Some(*other),
         Record::Broker(..) | Record::Topic(..) | Record::Partition(..) | Record::Placed(..) => None,
         Record::NoTopic(_) | Record::NoPartition(_) => None,
     });
-    leaving.fold(offer, |offer, leaving| {
-        to_keepers(config, offer, Mark::Applied(id, leaving))
-    })
+    for leaving in leaving {
+        offer.change(|offer| to_keepers(config, offer, Mark::Applied(id, leaving)));
+    }
 }
 
-/// Partitions of a broker that these records may affect. A change of a broker's state affects all of them.
-fn concerned<'c>(config: &'c Config, id: BrokerId, records: &'c [Record]) -> impl Iterator<Item = Partition> + 'c {
-    config.hosted(id).filter(move |partition| {
-        records.iter().any(|record| match record {
+/// Adds a step for each partition of a broker that these records may affect, in order. A change of a broker's state affects all of them.
+fn publish_changed(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, records: &[Record]) {
+    let mut changed = SmallVec::<[Partition; 8]>::new();
+    for record in records {
+        match record {
             // Kafka: `ReplicaManager.applyDelta` gets only the topics that have changed.
-            Record::Topic(topic, ..) if config.pace == Pace::Clock => config.placed(*partition).topic == *topic,
-            Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) => true,
-            Record::Partition(other, _) | Record::Placed(other, _) | Record::NoPartition(other) => other == partition,
-        })
-    })
+            Record::Topic(topic, ..) if config.pace == Pace::Clock => changed.extend(config.partitions_of(*topic)),
+            Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) => {
+                return publish(offer, id, config.hosted(id));
+            }
+            Record::Partition(partition, _) | Record::Placed(partition, _) | Record::NoPartition(partition) => {
+                changed.push(*partition);
+            }
+        }
+    }
+    changed.retain(|partition| config.placed(*partition).hosts.contains(&id));
+    changed.sort_unstable();
+    changed.dedup();
+    publish(offer, id, changed.into_iter());
 }
 
 fn publish(offer: &mut Offer<Kafka>, id: BrokerId, partitions: impl Iterator<Item = Partition>) {

@@ -175,10 +175,8 @@ pub(super) fn answered(config: &Config, offer: Offer<Kafka>, id: BrokerId, answe
     let me = Node::Broker(id);
     match answer {
         ZkResponse::Connected(_) => {
-            let channels = lanes(config).into_iter();
-            let channels = channels.filter(|(_, to, lane)| *to == me && *lane == Lane::Channel);
-            let offer = channels.fold(offer, |offer, (from, to, lane)| {
-                offer.op(Slot::Queue(from, to, lane), Op::Listen)
+            let offer = config.broker_ids().fold(offer, |offer, from| {
+                offer.op(Slot::Queue(Node::Broker(from), me, Lane::Channel), Op::Listen)
             });
             let offer = offer.step(me, Input::Local(Local::Session));
             config.hosted(id).fold(offer, |offer, partition| {

@@ -11,7 +11,6 @@ mod refusal;
 mod room;
 mod script;
 mod start_state;
-mod stillness;
 mod switches;
 mod times;
 mod topics;
@@ -38,6 +37,8 @@ use crate::scenario::event::{AdminCommand, Moves};
 use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
 
 pub use crate::scenario::CONSUMER_FAULTS;
+pub(crate) use checker::stillness::NEVER;
+pub use checker::stillness::Stillness;
 pub(crate) use clients::model_acks;
 pub use clients::{FRESH, Roster};
 pub(crate) use coordination::is_hosted;
@@ -46,8 +47,7 @@ pub use in_force::{corrected, uncounted_losses};
 pub use names::{client_properties, liveness, names, not_applicable, properties, step_properties};
 pub use refusal::Refusal;
 use refusal::{byte, refuse};
-pub use stillness::Stillness;
-pub(crate) use times::{NEVER, SETTLE_MAX};
+pub(crate) use times::SETTLE_MAX;
 pub use topics::altered;
 pub(crate) use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,

@@ -11,7 +11,7 @@ use models::{Kafka, World, latency};
 use sim_core::{Action, Harmless, Offer, Timed};
 
 use super::Built;
-use super::stillness::Stillness;
+use super::Stillness;
 use super::times::SETTLE_MAX;
 use crate::scenario::schema::Start;
 

@@ -3,7 +3,7 @@
 use models::config::{Balance, Pace, Times};
 use sim_core::{Latency, Ratio, Span};
 
-use super::{Refusal, refuse};
+use super::{NEVER, Refusal, refuse};
 use crate::input::path::Path;
 use crate::scenario::schema::{Client, Control, Scenario};
 use crate::scenario::settings::{Release, client_setting};
@@ -16,9 +16,6 @@ const ZK_SESSION: Span = Span::from_ms(18_000);
 
 /// Pings in a session timeout: so a killed broker's session ends after five sixths of it or more, as recorded.
 const PINGS: u64 = 6;
-
-/// Longest time span, used for Kafka's `Long.MAX_VALUE`: never. The sum of several such spans fits into 64 bits.
-pub(crate) const NEVER: Span = Span::from_s(1_000_000_000_000);
 
 /// Maximum virtual time to wait for the cluster to settle.
 pub(crate) const SETTLE_MAX: Span = Span::from_s(3_600);

@@ -119,7 +119,7 @@ impl Files {
     /// Notes the times of the batches that the last action has appended.
     pub(super) fn note(&mut self, timed: &Timed<'_, Kafka>) {
         let now = self.milliseconds(timed.now());
-        for place in &timed.scratch.touched {
+        for place in &timed.scratch.written {
             let Value::Log(log) = &timed.world.values()[*place] else {
                 continue;
             };

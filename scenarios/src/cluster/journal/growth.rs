@@ -1,5 +1,6 @@
 //! Keeps the scenario, the configuration and the properties of a journal up to date while its cluster grows.
 
+use checker::watch::Checked;
 use models::Kafka;
 use sim_core::{Shared, Timed};
 
@@ -33,7 +34,7 @@ impl<'c> Journal<'c, '_> {
             built.properties.extend(now);
         }
         match applied.is_some() || has_other_instances {
-            true => self.watch = built.watch(&timed.world),
+            true => (self.watch, self.checked) = (built.watch(&timed.world), Checked::default()),
             false => self.watch.grow(&timed.world),
         }
         Ok(())

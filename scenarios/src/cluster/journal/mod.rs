@@ -9,7 +9,7 @@ mod sessions;
 use std::collections::BTreeMap;
 
 use checker::losses::Acknowledged;
-use checker::watch::{Violation, Watch};
+use checker::watch::{Checked, Violation, Watch};
 use checker::witness::Reached;
 use models::library::producer::DRAW;
 use models::state::slots::Value;
@@ -219,6 +219,7 @@ pub struct Journal<'c, 'w> {
     sessions: SessionOrder,
     changes: Changes,
     watch: Watch,
+    checked: Checked,
     steps_end: usize,
     ends_as: Ended,
     pub(crate) time_end: Option<Instant>,
@@ -283,6 +284,7 @@ impl<'c, 'w> Journal<'c, 'w> {
             sessions: SessionOrder::new(seed),
             changes: Changes::of(&timed.world, hidden_topics(&built, &scenario)),
             watch: built.watch(&timed.world),
+            checked: Checked::default(),
             steps_end: bounds.steps,
             ends_as: bounds.ends_as,
             time_end: bounds.time.map(|time| begin + time.min(NEVER)),
@@ -393,7 +395,7 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
         self.reached.note(world.config(), scratch);
         self.acknowledged.note(world, scratch, action);
         let (step, time) = self.moment(now);
-        self.outages.note(world, &scratch.touched, time);
+        self.outages.note(world, &scratch.written, time);
         self.note_fault(action, time);
         let failed = failed_writes(&self.built, scratch, action);
         self.failed_writes.extend(failed.map(|error| (time, error)));
@@ -404,7 +406,7 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
             let what = what(&before, action);
             watching(&Watched { step, time, what });
         }
-        for violation in self.watch.all_after(world, scratch) {
+        for violation in self.watch.all_new(world, scratch, &mut self.checked) {
             self.violated(world, now, violation);
         }
         if self.decisions.len() >= self.steps_end && self.ended.is_none() {

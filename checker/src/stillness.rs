@@ -8,11 +8,13 @@ use models::client::Work;
 use models::metadata::Cluster;
 use models::replication::Role;
 use models::state::slots::{Slot, Value};
+use models::state::zk::Active;
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Offset};
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
-use super::times::NEVER;
+/// Longest time span, used for Kafka's `Long.MAX_VALUE`: never. The sum of several such spans fits into 64 bits.
+pub const NEVER: Span = Span::from_s(1_000_000_000_000);
 
 /// The parts of a cluster that do not change by periodic work: metadata, roles, ISRs, logs, links, what clients do.
 #[derive(Clone)]
@@ -41,20 +43,25 @@ struct Due {
 #[derive(Clone)]
 struct Seen {
     /// The metadata in it. Comparing it costs less than a digest, and it is compared at each heartbeat.
-    cluster: Option<Cluster>,
+    cluster: Option<Box<Cluster>>,
+    /// The same for the state of the controller with ZooKeeper.
+    active: Option<Box<Active>>,
     rest: Digest,
 }
 
 impl Seen {
     fn of(value: &Value, bytes: &mut Vec<u8>) -> Self {
         Self {
-            cluster: cluster(value).cloned(),
+            cluster: cluster(value).cloned().map(Box::new),
+            active: active(value).cloned().map(Box::new),
             rest: telling(value, bytes),
         }
     }
 
     fn differs(&self, value: &Value, bytes: &mut Vec<u8>) -> bool {
-        self.cluster.as_ref() != cluster(value) || self.rest != telling(value, bytes)
+        self.cluster.as_deref() != cluster(value)
+            || self.active.as_deref() != active(value)
+            || self.rest != telling(value, bytes)
     }
 }
 
@@ -74,22 +81,17 @@ impl Stillness {
     }
 
     /// Takes note of the slots that were added to the world.
-    pub(crate) fn grow(&mut self, timed: &Timed<'_, Kafka>) {
+    pub fn grow(&mut self, timed: &Timed<'_, Kafka>) {
         let new = timed.world.values()[self.seen.len()..].iter();
         self.seen.extend(new.map(|value| Seen::of(value, &mut self.bytes)));
     }
 
     /// Takes note of what the last action changed.
     pub fn note(&mut self, timed: &Timed<'_, Kafka>) {
-        // The steps of a broker for all its partitions touch its metadata once each.
-        let mut last_image = None;
         self.last_changes.clear();
-        for place in &timed.scratch.touched {
+        for place in &timed.scratch.written {
             let now = &timed.world.values()[*place];
-            if matches!(now, Value::Image(_)) && last_image.replace(place) == Some(place) {
-                continue;
-            }
-            if self.seen[*place].differs(now, &mut self.bytes) {
+            if !matches!(now, Value::Queue(_) | Value::Ledger(_)) && self.seen[*place].differs(now, &mut self.bytes) {
                 self.seen[*place] = Seen::of(now, &mut self.bytes);
                 self.changed = self.changed.max(timed.now());
                 self.last_changes.push(timed.world.slots()[*place]);
@@ -98,7 +100,7 @@ impl Stillness {
     }
 
     /// Returns the slots that the last action has changed.
-    pub(in crate::cluster) fn last_changes(&self) -> &[Slot] {
+    pub fn last_changes(&self) -> &[Slot] {
         &self.last_changes
     }
 
@@ -118,7 +120,7 @@ impl Stillness {
     }
 
     /// The time of the last change.
-    pub(in crate::cluster) fn changed(&self) -> Instant {
+    pub fn changed(&self) -> Instant {
         self.changed
     }
 
@@ -141,7 +143,9 @@ impl Stillness {
             return true;
         }
         let never = Instant::ZERO + NEVER;
-        let mut running = timed.running().filter_map(|(node, timer, since)| {
+        let candidates = timed.running().filter(|(_, timer, _)| !is_background(*timer));
+        let old = candidates.filter(|(_, _, since)| timed.now().saturating_since(*since) >= window);
+        let mut running = old.filter_map(|(node, timer, since)| {
             let end = timed.deadline(node, timer).filter(|end| *end < never)?;
             let due = Due {
                 node,
@@ -149,7 +153,7 @@ impl Stillness {
                 since,
                 end,
             };
-            (!is_background(timer) && is_due(&due)).then_some(due)
+            is_due(&due).then_some(due)
         });
         self.due.set(running.next());
         self.due.get().is_some()
@@ -178,7 +182,7 @@ impl Stillness {
 /// not make it shorter than a broker's start with its first fetch, as nothing is seen of that on the way.
 ///
 /// On a slow link two round trips may pass without a visible change: a follower asks for the end of its epoch, then fetches.
-fn window(timed: &Timed<'_, Kafka>) -> Span {
+pub fn window(timed: &Timed<'_, Kafka>) -> Span {
     let times = &timed.world.config().times;
     let periodic = 2 * times.heartbeat.max(times.fetch_wait).as_us();
     let start = times.boot.as_us() + times.fetch_wait.as_us();
@@ -213,12 +217,18 @@ fn cluster(value: &Value) -> Option<&Cluster> {
     }
 }
 
+fn active(value: &Value) -> Option<&Active> {
+    match value {
+        Value::KafkaController(controller) => controller.active.as_ref(),
+        _ => None,
+    }
+}
+
 /// A digest of what periodic work leaves alone, without the metadata.
 fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
     match value {
-        Value::Controller(_) | Value::Image(_) | Value::Committed(_) => Digest::default(),
+        Value::Controller(_) | Value::Image(_) | Value::Committed(_) | Value::KafkaController(_) => Digest::default(),
         Value::ZooKeeper(tree) => content(&(tree.controller, tree.servers_down), bytes),
-        Value::KafkaController(controller) => content(&controller.active, bytes),
         Value::Life(life) => content(&(life.stage, life.epoch, life.disk), bytes),
         Value::Replica(replica) => {
             let epochs = (replica.leader_epoch, replica.partition_epoch);
