@@ -1,12 +1,17 @@
-//! Tests the switches, placements and fault budgets of built scenarios.
+//! Tests the switches, placements, fault budgets and starts of built scenarios.
+
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use models::config::Pace;
 use models::rules::{IsrOrder, Switch};
+use models::terms::actions::Timer;
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Partition, RecordId};
-use sim_core::Budget;
+use models::world::clock;
+use models::{Kafka, World};
+use sim_core::{Action, Budget, Harmless, Span, Timed};
 
-use super::{Built, build, names};
+use super::{Built, build, names, prelude};
 use crate::scenario::load::load;
 use crate::scenario::schema::NodeId;
 
@@ -89,4 +94,59 @@ fn broker_ids_go_as_far_as_those_of_kafka() {
     for id in [0, 1001, 2_147_483_647] {
         assert_eq!(broker(id).broker(NodeId(id)), Some(BrokerId(id)));
     }
+}
+
+/// Returns the times and actions of the next two seconds.
+fn next_actions(timed: &mut Timed<'_, Kafka>) -> Vec<String> {
+    let limit = timed.now() + Span::from_s(2);
+    let next = || {
+        let action = clock::advance(timed, limit, &mut Harmless, &mut |_, _| None)?;
+        Some(format!("{:?} {action}", timed.now()))
+    };
+    std::iter::from_fn(next).collect()
+}
+
+#[test]
+fn a_built_start_equals_a_simulated_one() {
+    let planes = [
+        r#"control: Kraft(controllers: [101])"#,
+        r#"control: Kraft(controllers: [101, 102, 103])"#,
+        r#"control: ZooKeeper(ensemble: 3), preset: "zk-2.3""#,
+        r#"control: ZooKeeper(ensemble: 3, protocol: Zab), preset: "zk-3.9""#,
+    ];
+    // With 499 ms, fetches are due at the moments at which the cluster has settled.
+    let cases = planes.into_iter().flat_map(|plane| [(plane, 500), (plane, 499)]);
+    for (plane, wait) in cases.chain([(planes[0], 70), (planes[0], 2_000), (planes[2], 5_000)]) {
+        let text = format!(
+            r#"(name: "start", {plane}, brokers: [1, 2, 3], settings: {{"replica.fetch.wait.max.ms": {wait}}},
+                topics: [(name: "a", partitions: 3, replication: 3), (name: "b", assignment: [[3, 1]])],
+                clients: [Producer(id: "p", topic: "a", records: 2), Consumer(id: "c", topic: "b")])"#
+        );
+        let built = built(&text, Some(Pace::Clock));
+        let mut computed = built.timed(7);
+        let mut simulated = built.start_with(World::new(&built.config), 7, prelude::nothing);
+        assert_eq!(computed.now(), simulated.now(), "{text}");
+        assert_eq!(computed.world.values(), simulated.world.values(), "{text}");
+        assert!(computed.moments().eq(simulated.moments()), "{text}");
+        assert!(computed.running().eq(simulated.running()), "{text}");
+        assert!(computed.deadlines().eq(simulated.deadlines()), "{text}");
+        assert_eq!(next_actions(&mut computed), next_actions(&mut simulated), "{text}");
+    }
+}
+
+#[test]
+fn a_start_skips_all_empty_fetches_but_the_last() {
+    static FETCHES: AtomicUsize = AtomicUsize::new(0);
+    let built = built(SAMPLE, Some(Pace::Clock));
+    built.start_with(World::new(&built.config), 0, |timed, action, idle_until| {
+        let delay = prelude::empty_fetches(timed, action, idle_until);
+        let is_fetch = matches!(action, Action::Fire(_, Timer::FetchWait(..)));
+        FETCHES.fetch_add(usize::from(is_fetch && delay.is_none()), Ordering::Relaxed);
+        delay
+    });
+    assert_eq!(
+        FETCHES.load(Ordering::Relaxed),
+        5,
+        "five partitions have one follower each"
+    );
 }
