@@ -251,6 +251,35 @@ fn the_steps_for_a_new_topic_do_not_grow_with_the_cluster() {
 }
 
 #[test]
+fn a_large_cluster_has_room_only_for_the_replicas_that_its_controller_chooses() {
+    let create = "kafka-topics --create --topic t --partitions 4 --replication-factor 2";
+    let course = |has_room_everywhere: bool| {
+        let mut cluster = open(Scenario::new("large", Control::kraft([101]), 1..=9));
+        cluster.change(NodeId(2), ProcessChange::Kill);
+        cluster.settle();
+        if has_room_everywhere {
+            let topic = ron_options().from_str(r#"(name: "t", partitions: 4, replication: 2)"#);
+            assert_eq!(cluster.grow(Room::Topic(topic.expect("it is a topic"))), Ok(()));
+            let further = ron_options().from_str(r#"Partitions(topic: "t", partitions: 6, replication: 2)"#);
+            assert_eq!(cluster.grow(further.expect("it is room")), Ok(()));
+        }
+        run(&mut cluster, create);
+        run(&mut cluster, "kafka-topics --alter --topic t --partitions 6");
+        reassign(&mut cluster, "t", "8,9");
+        write(&mut cluster, "t", 5, "a");
+        assert_replays(&cluster);
+        let hosts = cluster.built().config.partitions.iter().map(|one| one.hosts.len());
+        (
+            hosts.sum::<usize>(),
+            run(&mut cluster, "kafka-topics --describe --topic t"),
+        )
+    };
+    let (narrow, wide) = (course(false), course(true));
+    assert_eq!((narrow.0, wide.0), (14, 54));
+    assert_eq!(narrow.1, wide.1);
+}
+
+#[test]
 fn the_console_producer_is_idempotent_from_3_0_on() {
     let copies = |scenario: Scenario, flags: &str| {
         let mut cluster = open(scenario);

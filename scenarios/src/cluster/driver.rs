@@ -152,6 +152,11 @@ pub trait Guide<'c>: Sized {
         true
     }
 
+    /// Returns true if the guide determines the replicas of new partitions.
+    fn has_placements(&self) -> bool {
+        false
+    }
+
     /// Returns the time at which the run ends.
     fn end(&self) -> Option<Instant> {
         None

@@ -1,5 +1,7 @@
 //! Growth of a running cluster: commands get room for topics, partitions, replicas and clients when they need it.
 
+use models::config::Placement;
+use models::decisions::placement::unfenced_first;
 use models::state::slots::Slot;
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, ClientId, Partition};
@@ -11,6 +13,10 @@ use super::view::controlled;
 use super::{Cluster, ProcessChange, names};
 use crate::scenario::room::Room;
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::validate::PARTITIONS_MAX;
+
+/// The number of brokers up to which a new partition gets room on all of them. The partition then has a lane for each pair of brokers.
+const BROKERS_FEW: usize = 8;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Appends room to the configuration. No time passes, and the rest of the cluster stays as it is.
@@ -81,22 +87,55 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         Ok(next)
     }
 
+    /// In a large cluster, returns the replicas that the controller chooses now for new partitions, so that only they need room.
+    /// Returns `None` if it has too few active brokers for them.
+    fn chosen_replicas(&self, partitions: u64, copies: u64) -> Option<Vec<Vec<NodeId>>> {
+        let (world, is_valid) = (&self.timed.world, (1..=PARTITIONS_MAX).contains(&partitions));
+        if world.config().brokers.len() <= BROKERS_FEW || !is_valid || self.guide.has_placements() {
+            return None;
+        }
+        let active = world
+            .config()
+            .broker_ids()
+            .filter(|id| controlled(world).is_active(*id));
+        let (active, copies) = (active.collect::<Vec<_>>(), usize::try_from(copies).ok()?);
+        let rows = unfenced_first(&active, &[], partitions as usize, copies, &mut |_, _| 0);
+        (!rows.is_empty()).then(|| rows.iter().map(|row| row.to_vec()).collect())
+    }
+
+    /// Returns a new topic with its [replicas](Self::chosen_replicas), if it names none.
+    fn placed(&self, mut topic: Topic) -> Topic {
+        if let Some((_, scenario)) = self.guide.plan().filter(|_| topic.assignment.is_none())
+            && let Some(rows) = self.chosen_replicas(scenario.partitions_of(&topic), scenario.replication_of(&topic))
+        {
+            (topic.assignment, topic.partitions, topic.replication) = (Some(rows), None, None);
+        }
+        topic
+    }
+
     /// Makes room for a topic that a command creates. A topic that the controller refuses in any case needs none.
     ///
     /// Differs from Kafka: a topic with other partitions than a deleted one of its name shares no directories with it.
     pub(crate) fn room_for_topic(&mut self, topic: &Topic) -> Result<(), NotModelled> {
-        let config = self.timed.world.config();
+        let (config, placed) = (self.timed.world.config(), self.placed(topic.clone()));
         let has_too_many_replicas = topic
             .replication
             .is_some_and(|count| count as usize > config.brokers.len());
         let fits = |index| {
+            let is_chosen = |partition| config.placed(partition).placement == Placement::Chosen;
+            // Room on all brokers fits each placement.
+            let wanted = if config.partitions_of(index).all(is_chosen) {
+                topic
+            } else {
+                &placed
+            };
             let mut plan = self.guide.plan().into_iter();
             controlled(&self.timed.world).topic(index).is_some()
-                || plan.all(|(built, scenario)| built.fits(scenario, index, topic))
+                || plan.all(|(built, scenario)| built.fits(scenario, index, wanted))
         };
         match has_too_many_replicas || names::topic(config, &topic.name).is_some_and(fits) {
             true => Ok(()),
-            false => self.grow(Room::Topic(topic.clone())),
+            false => self.grow(Room::Topic(placed)),
         }
     }
 
@@ -105,7 +144,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let is_missing = names::topic(self.timed.world.config(), name).is_none();
         let plan = self.guide.plan().filter(|_| is_missing);
         let topic = plan.map(|(built, scenario)| internal_topic(scenario, name, built.config.brokers.len()));
-        topic.map_or(Ok(()), |topic| self.grow(Room::Topic(topic)))
+        topic.map_or(Ok(()), |topic| self.grow(Room::Topic(self.placed(topic))))
     }
 
     /// Makes room for so many partitions of an existing topic.
@@ -123,6 +162,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 topic: name.to_owned(),
                 partitions,
                 replication: first.replicas.len() as u32,
+                assignment: self.chosen_replicas(
+                    u64::from(partitions) - planned.len() as u64,
+                    first.replicas.len() as u64,
+                ),
             }),
             None => Ok(()),
         }

@@ -11,7 +11,7 @@ use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 pub enum Room {
     /// A topic that a command can create. It replaces an earlier topic with its name.
     Topic(Topic),
-    /// Further partitions of a topic. The controller places them.
+    /// Further partitions of a topic.
     Partitions {
         /// The name of the topic.
         topic: String,
@@ -19,6 +19,9 @@ pub enum Room {
         partitions: u32,
         /// The number of replicas of each new partition.
         replication: u32,
+        /// The replicas of each new partition. Default: the controller places them.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        assignment: Option<Vec<Vec<NodeId>>>,
     },
     /// Further brokers that a reassignment can move a partition to.
     Replicas {

@@ -33,7 +33,8 @@ impl Built {
                 topic,
                 partitions,
                 replication,
-            } => self.add_partitions(topic, *partitions, *replication),
+                assignment,
+            } => self.add_partitions(topic, (*partitions, *replication), assignment.as_deref()),
             Room::Replicas {
                 topic,
                 partition,
@@ -120,7 +121,12 @@ impl Built {
         Ok(())
     }
 
-    fn add_partitions(&mut self, name: &str, count: u32, replication: u32) -> Result<(), Refusal> {
+    fn add_partitions(
+        &mut self,
+        name: &str,
+        (count, replication): (u32, u32),
+        rows: Option<&[Vec<NodeId>]>,
+    ) -> Result<(), Refusal> {
         let topic = self.topic(name);
         let topic = topic.ok_or_else(|| refuse(FIELD, format!("there is no topic `{name}`")))?;
         let have = self.config.partitions_of(topic).count() as u32;
@@ -130,11 +136,24 @@ impl Built {
             let sentence = format!("topic `{name}` asks for replication {replication}");
             return Err(refuse(FIELD, format!("{sentence} with {} brokers", brokers.len())));
         };
+        let is_valid = |given: &Vec<NodeId>| {
+            let is_new = |at: usize| brokers.contains(&given[at]) && !given[..at].contains(&given[at]);
+            given.len() == row.len() && (0..given.len()).all(is_new)
+        };
+        if rows.is_some_and(|rows| rows.len() != (have..count).len() || !rows.iter().all(is_valid)) {
+            let sentence =
+                format!("each new partition of `{name}` needs {replication} different brokers of the cluster");
+            return Err(refuse(FIELD, sentence));
+        }
+        let placed = |number: u32| match rows {
+            Some(rows) => PartitionConfig::new(topic, number, topics::ids(&rows[(number - have) as usize])),
+            None => PartitionConfig::new(topic, number, row.into()).placed_later(&brokers),
+        };
         self.config
             .partitions
             .extend((have..count).map(|number| PartitionConfig {
                 birth: Birth::Added,
-                ..PartitionConfig::new(topic, number, row.into()).placed_later(&brokers)
+                ..placed(number)
             }));
         Ok(())
     }

@@ -144,6 +144,10 @@ impl<'b> Guide<'b> for RecordingGuide {
         self.append(timed, room)
     }
 
+    fn has_placements(&self) -> bool {
+        true
+    }
+
     fn has_workload(&self) -> bool {
         false
     }
