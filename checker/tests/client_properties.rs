@@ -134,7 +134,7 @@ fn a_transaction_is_read_whole_and_once_or_not_at_all() {
         visible,
         &records(&[("a", aborted, 0)]),
     );
-    let split = "a in t-0 is in a transaction of which consumers get only a part of the records";
+    let split = "b in t-0 is in a transaction of which consumers get only a part of the records";
     let unknown = |second| records(&[("a", None, 1), ("b", None, second)]);
     check("exactly-once", &unknown(0), split, &unknown(1));
 }

@@ -1,7 +1,8 @@
 //! A consumer with `read_committed` gets each record of a committed transaction once, and none of an aborted one.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 
 use models::Kafka;
 use models::config::Config;
@@ -29,24 +30,42 @@ pub const ABOUT: About = About {
 
 /// Checks the records of all transactions.
 pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
-    let hidden = clients.records.iter().filter(|record| record.visible == 0);
-    let split: BTreeSet<u32> = hidden.map(|record| record.transaction).collect();
+    let shown = clients.records.iter().filter(|record| record.visible > 0);
+    let shown: BTreeSet<u32> = shown.map(|record| record.transaction).collect();
     for record in &clients.records {
-        let wrong = match (record.result, record.visible) {
-            (Some(TransactionResult::Committed), 0) => Some("was committed, but consumers do not get it"),
-            (Some(TransactionResult::Aborted), 1..) => Some("was aborted, but consumers get it"),
-            (_, 2..) => Some("was written once, but consumers get it more than once"),
-            (None, 1) if split.contains(&record.transaction) => {
-                Some("is in a transaction of which consumers get only a part of the records")
-            }
-            _ => None,
-        };
-        if let Some(wrong) = wrong {
-            let reason = format!("{} in {} {wrong}", record.value, record.partition);
-            return Err(Failure::new(record.value.clone(), reason));
-        }
+        let wrong = wrong(record.result, record.visible, || shown.contains(&record.transaction));
+        judge(&record.value, &record.partition, wrong)?;
     }
     Ok(())
+}
+
+/// Returns how many times consumers get each record, of those that markers have ended.
+pub(crate) fn visible(decided: &[(RecordId, TxnResult)]) -> BTreeMap<RecordId, usize> {
+    let mut counts = BTreeMap::new();
+    for (record, _) in decided.iter().filter(|(_, outcome)| *outcome == TxnResult::Commit) {
+        *counts.entry(*record).or_default() += 1;
+    }
+    counts
+}
+
+/// Describes a record that consumers get too often or too rarely. `shows_others` says whether they get any record of its transaction.
+fn wrong(result: Option<TransactionResult>, visible: usize, shows_others: impl Fn() -> bool) -> Option<&'static str> {
+    match (result, visible) {
+        (Some(TransactionResult::Committed), 0) => Some("was committed, but consumers do not get it"),
+        (Some(TransactionResult::Aborted), 1..) => Some("was aborted, but consumers get it"),
+        (_, 2..) => Some("was written once, but consumers get it more than once"),
+        (None, 0) if shows_others() => Some("is in a transaction of which consumers get only a part of the records"),
+        _ => None,
+    }
+}
+
+fn judge(record: impl Display, partition: impl Display, wrong: Option<&str>) -> Result<(), Failure> {
+    wrong.map_or(Ok(()), |wrong| {
+        Err(Failure::new(
+            record.to_string(),
+            format!("{record} in {partition} {wrong}"),
+        ))
+    })
 }
 
 /// Each marker below the high watermark of the elected leader ends its records as their producer has ended their transaction.
@@ -75,31 +94,23 @@ impl Property<Kafka> for ExactlyOnce {
             return Ok(());
         }
         let decided = decided(at.log.batches(), at.log.high_watermark());
-        let visible = || {
-            decided
-                .iter()
-                .filter(|(_, outcome)| *outcome == TxnResult::Commit)
-                .map(|(record, _)| *record)
-        };
-        for (record, outcome) in &decided {
+        let (visible, commits) = (visible(&decided), at.ledger.commits());
+        for (record, _) in &decided {
             let own = transaction(config, *record);
-            let ending = own.and_then(|own| at.ledger.commits().transactions.get(&own));
-            let wrong = match (ending, visible().filter(|other| other == record).count()) {
-                (_, 0) if *outcome == TxnResult::Abort && at.ledger.commits().read.contains(record) => {
-                    "was aborted, but a consumer has got it"
-                }
-                (Some(Ending::Confirmed), 0) => "was committed, but consumers do not get it",
-                (None, 1..) => "was not committed by its producer, but consumers get it",
-                (_, 2..) => "was written once, but consumers get it more than once",
-                (_, 0) if visible().any(|other| transaction(config, other) == own) => {
-                    "is in a transaction of which consumers get only a part of the records"
-                }
-                _ => continue,
+            let shows_others = || visible.keys().any(|other| transaction(config, *other) == own);
+            let count = visible.get(record).copied().unwrap_or(0);
+            let wrong = match (own.and_then(|own| commits.transactions.get(&own)), count) {
+                (_, 0) if commits.read.contains(record) => Some("was aborted, but a consumer has got it"),
+                (None, 1..) => Some("was not committed by its producer, but consumers get it"),
+                (Some(Ending::Confirmed), _) => wrong(Some(TransactionResult::Committed), count, shows_others),
+                (Some(Ending::Requested) | None, _) => wrong(None, count, shows_others),
             };
-            let reason = format!("{record} in {} {wrong}", config.partition_name(at.partition));
-            return Err(Failure::new(record.to_string(), reason));
+            if wrong.is_some() {
+                return judge(record, config.partition_name(at.partition), wrong);
+            }
         }
-        processed_once(config, at.ledger.commits(), visible())
+        let committed = decided.iter().filter(|(_, outcome)| *outcome == TxnResult::Commit);
+        processed_once(config, commits, committed.map(|(record, _)| *record))
     }
 }
 

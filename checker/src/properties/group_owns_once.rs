@@ -4,6 +4,7 @@
 use models::Kafka;
 use models::client::Client;
 use models::config::Config;
+use models::coordinator::Partitions;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::ClientId;
 use sim_core::{Failure, Property};
@@ -26,13 +27,25 @@ pub const ABOUT: About = About {
 /// Checks the members of all groups.
 pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
     let mut groups = clients.groups.iter();
-    match groups.find_map(|group| Some((group, group.shared.first()?))) {
-        Some((group, (partition, [one, other]))) => {
-            let reason = format!("{one} and {other} both process {partition}");
-            Err(Failure::new(group.name.clone(), reason))
-        }
-        None => Ok(()),
-    }
+    groups.try_for_each(|group| judge(&group.name, group.shared.first()))
+}
+
+/// Returns the partitions that two members process, each with their names.
+pub(crate) fn shared<'a>(
+    (one, own): (&'a str, &'a Partitions),
+    (other, theirs): (&'a str, &'a Partitions),
+) -> impl Iterator<Item = (String, [String; 2])> {
+    let both = own.intersection(theirs);
+    both.map(move |partition| (partition.to_string(), [one.to_owned(), other.to_owned()]))
+}
+
+fn judge(group: &str, shared: Option<&(String, [String; 2])>) -> Result<(), Failure> {
+    shared.map_or(Ok(()), |(partition, [one, other])| {
+        Err(Failure::new(
+            group.to_owned(),
+            format!("{one} and {other} both process {partition}"),
+        ))
+    })
 }
 
 sim_core::view! { Kafka, Slot, Value;
@@ -62,16 +75,9 @@ impl Property<Kafka> for GroupOwnsOnce {
         let (Some(first), Some(second)) = (subscriber(at.first), subscriber(at.second)) else {
             return Ok(());
         };
-        let Some(partition) = first.member.owned.intersection(&second.member.owned).next() else {
-            return Ok(());
-        };
-        let [one, other] = [at.one, at.other].map(|id| &config.clients[usize::from(id.0)].name);
-        let group = config
-            .coordination()
-            .group(config.coordination().members[&at.one].group);
-        Err(Failure::new(
-            group.name.clone(),
-            format!("{one} and {other} both process {partition}"),
-        ))
+        let [one, other] = [at.one, at.other].map(|id| config.clients[usize::from(id.0)].name.as_str());
+        let group = config.coordination().members[&at.one].group;
+        let first = shared((one, &first.member.owned), (other, &second.member.owned)).next();
+        judge(&config.coordination().group(group).name, first.as_ref())
     }
 }

@@ -1,6 +1,8 @@
 //! A consumer group finds the offset that it committed last.
 //! Formula, assumptions and source: [`ABOUT`].
 
+use std::fmt::Display;
+
 use models::Kafka;
 use models::config::Config;
 use models::coordinator::group::Membership;
@@ -30,22 +32,30 @@ pub const ABOUT: About = About {
 /// Checks the offsets of all groups.
 pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
     for group in &clients.groups {
-        let lost = group
-            .offsets
-            .iter()
-            .find(|offset| offset.acked.is_some() && offset.committed != offset.acked);
-        if let Some(offset) = lost {
-            let (name, partition) = (&group.name, &offset.partition);
-            let acked = offset.acked.unwrap_or_default();
-            let found = match offset.committed {
-                Some(committed) => format!("finds {committed}"),
-                None => "finds none".to_owned(),
-            };
-            let reason = format!("{name} committed offset {acked} of {partition}, but {found}");
-            return Err(Failure::new(name.clone(), reason));
+        for offset in &group.offsets {
+            judge(
+                (&group.name, &offset.partition),
+                offset.acked,
+                "finds",
+                offset.committed,
+            )?;
         }
     }
     Ok(())
+}
+
+/// Fails if a group has another offset than the acknowledged one. `finds` names the place of that offset.
+fn judge(
+    (group, partition): (&str, impl Display),
+    acked: Option<i64>,
+    finds: impl Display,
+    found: Option<i64>,
+) -> Result<(), Failure> {
+    acked.filter(|acked| found != Some(*acked)).map_or(Ok(()), |acked| {
+        let found = found.map_or("none".into(), |offset| offset.to_string());
+        let reason = format!("{group} committed offset {acked} of {partition}, but {finds} {found}");
+        Err(Failure::new(group.to_owned(), reason))
+    })
 }
 
 sim_core::view! { Kafka, Slot, Value;
@@ -111,15 +121,15 @@ impl Property<Kafka> for OffsetsKept {
                 .pending
                 .values()
                 .filter_map(|offsets| offsets.get(&name)?.as_ref());
-            let found = pending.chain(committed).map(|committed| committed.offset).max();
-            if found < Some(acked.0.into()) {
-                let (id, found) = (&group.name, found.map_or("none".into(), |offset| offset.to_string()));
-                let reason = format!(
-                    "{id} committed offset {acked} of {name}, but coordinator {} has {found}",
-                    at.broker
-                );
-                return Err(Failure::new(id.clone(), reason));
-            }
+            // A later offset belongs to a commit without a response so far.
+            let acked = i64::from(acked.0);
+            let found = pending.chain(committed).map(|own| own.offset.min(acked)).max();
+            judge(
+                (&group.name, name),
+                Some(acked),
+                format_args!("coordinator {} has", at.broker),
+                found,
+            )?;
         }
         Ok(())
     }

@@ -5,6 +5,7 @@ use models::World;
 use models::config::coordination::Stop;
 use models::coordinator::group::Phase;
 use models::coordinator::group::member::Stage;
+use models::coordinator::{Partitions, TopicPartition};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::GroupIndex;
 use sim_core::Failure;
@@ -26,13 +27,25 @@ pub const ABOUT: About = About {
 /// Checks the members of all groups.
 pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
     let mut groups = clients.groups.iter();
-    match groups.find_map(|group| Some((group, group.unowned.first()?))) {
-        Some((group, partition)) => {
-            let reason = format!("no member of {} reads {partition}", group.name);
-            Err(Failure::new(group.name.clone(), reason))
-        }
-        None => Ok(()),
-    }
+    groups.try_for_each(|group| judge(&group.name, group.unowned.first()))
+}
+
+/// Returns the first of the subscribed partitions that no member owns.
+pub(crate) fn unowned(
+    mut subscribed: impl Iterator<Item = TopicPartition>,
+    owned: impl Iterator<Item = TopicPartition>,
+) -> Option<String> {
+    let owned: Partitions = owned.collect();
+    subscribed.find(|one| !owned.contains(one)).map(|one| one.to_string())
+}
+
+fn judge(group: &str, unowned: Option<&String>) -> Result<(), Failure> {
+    unowned.map_or(Ok(()), |partition| {
+        Err(Failure::new(
+            group.to_owned(),
+            format!("no member of {group} reads {partition}"),
+        ))
+    })
 }
 
 /// Checks a quiescent world whose partitions accept writes: each partition that a running member subscribes to has an owner in its group.
@@ -80,16 +93,15 @@ pub(crate) fn check_world(world: &World<'_>) -> Result<(), Failure> {
         if hangs(index) && is_stable(&quiet, *index) {
             continue;
         }
-        let owners = || {
-            running
-                .iter()
-                .filter(|(_, own, state)| own == index && state.member.stage == Stage::Stable)
-        };
-        let mut partitions = config.subscribed(*id);
-        if let Some(partition) = partitions.find(|one| !owners().any(|(.., state)| state.positions.contains_key(one))) {
-            let reason = format!("no member of {} reads {}", group.name, config.partition_name(partition));
-            return Err(Failure::new(group.name.clone(), reason));
-        }
+        let owners = running
+            .iter()
+            .filter(|(_, own, state)| own == index && state.member.stage == Stage::Stable);
+        let owned = owners.flat_map(|(.., state)| state.positions.keys().copied());
+        let name = |partition| config.topic_partition(partition);
+        judge(
+            &group.name,
+            unowned(config.subscribed(*id).map(name), owned.map(name)).as_ref(),
+        )?;
     }
     Ok(())
 }

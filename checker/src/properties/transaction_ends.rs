@@ -6,7 +6,7 @@ use models::coordinator::txn::{Metadata, Transaction, TransactionState};
 use models::decisions::producers::{last_stable_offset, states};
 use models::state::coordinator::Leftover;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::Partition;
+use models::terms::{Batch, Partition};
 use sim_core::Failure;
 
 use super::About;
@@ -34,6 +34,14 @@ pub(super) fn check(clients: &Clients) -> Result<(), Failure> {
         }
         None => Ok(()),
     }
+}
+
+/// Returns the producer ids with an open transaction in these batches that no coordinator has.
+pub(crate) fn hanging(batches: &[Batch], has_owner: impl Fn(i64) -> bool) -> impl Iterator<Item = i64> {
+    let open = states(batches)
+        .into_iter()
+        .filter(|(_, state)| state.entry.begins.is_some());
+    open.map(|(id, _)| id).filter(move |id| !has_owner(*id))
 }
 
 /// Checks a quiescent world whose coordinators and partitions accept writes. An ongoing transaction ends with its timeout.
@@ -83,8 +91,7 @@ fn unfinished(quiet: &Quiet<'_, '_>) -> Option<Failure> {
             let mut all = known.iter().filter_map(|(_, own)| own.metadata.as_ref());
             all.any(|own| own.producer.id == id && own.partitions.contains(&name))
         };
-        let mut producers = states(log.batches()).into_iter();
-        producers.find(|(id, state)| state.entry.begins.is_some() && !has_owner(*id))?;
+        hanging(log.batches(), has_owner).next()?;
         let stable = last_stable_offset(log.batches(), log.high_watermark());
         let reason = format!(
             "{name} has an open transaction that no coordinator will end; its last stable offset stays at {stable}"

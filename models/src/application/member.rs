@@ -1,5 +1,6 @@
 //! A member of a group with one request in flight. It commits after each poll with records. Kafka: `ConsumerCoordinator`, `Fetcher`.
 
+use alloc::vec;
 use alloc::vec::Vec;
 
 use crate::Context;
@@ -7,9 +8,11 @@ use crate::config::coordination::Stop;
 use crate::config::{ClientKind, Config, Reset};
 use crate::coordinator::CoordinatorError;
 use crate::coordinator::group::member::Stage;
-use crate::coordinator::group::{Fetched, Response};
+use crate::coordinator::group::{Committed, Fetched, Response};
 use crate::fact::{Fact, Progress};
-use crate::library::subscription::{self, commit_request, fetch_request, fetched_position};
+use crate::library::subscription::{
+    self, Remedy, commit_request, fetch_request, fetched_position, offsets_refused, remedy,
+};
 use crate::message::coordination::Call;
 use crate::message::{Msg, Visible};
 use crate::state::Slot;
@@ -93,7 +96,7 @@ pub(super) fn send(own: &mut Subscriber, network: &mut Network, cx: &mut Context
         Task::Commit(partition, offset) => commit_request(
             &own.member,
             &settings,
-            [(config.topic_partition(partition), offset.0.into())],
+            vec![(config.topic_partition(partition), Committed::at(offset.0.into()))],
         ),
     };
     let group = config.coordination().members[&me].group;
@@ -162,7 +165,6 @@ fn on_coordinator(
     (me, task): (ClientId, Task),
     response: Response,
 ) {
-    use CoordinatorError as E;
     let config = cx.config();
     if matches!(response, Response::Refused(error) if error.misses_coordinator()) {
         network.leaders.remove(&target(config, me, task));
@@ -174,7 +176,10 @@ fn on_coordinator(
             let group = config.coordination().members[&me].group;
             cx.announce(Fact::Progress(Progress::OffsetCommitted(group, partition, offset)));
         }
-        (_, Response::Refused(E::StaleMemberEpoch)) => own.heartbeat_due = true,
+        (Task::Commit(..) | Task::Offsets, Response::Refused(error)) => {
+            own.heartbeat_due |= offsets_refused(&mut own.member, error, &config.member_settings(me));
+            follow_assignment(own, config);
+        }
         (_, Response::Fetched(offsets)) => on_offsets(own, config, me, &offsets),
         (_, mut response) => {
             if let Response::Joined(joined) = &mut response
@@ -226,10 +231,10 @@ fn on_records(
             own.positions.insert(partition, Position::At(last.plus(1)));
             own.task = Some(Task::Commit(partition, last.plus(1)));
         }
-        Err(Code::OffsetOutOfRange) => {
-            own.positions.insert(partition, reset(cx.config(), me));
-        }
-        Err(_) => return Err(partition),
+        Err(code) => match remedy(*code) {
+            Remedy::Reset => drop(own.positions.insert(partition, reset(cx.config(), me))),
+            Remedy::FindLeader => return Err(partition),
+        },
     }
     Ok(())
 }
@@ -253,9 +258,11 @@ fn next_task(own: &Subscriber) -> Option<Task> {
 
 /// Returns a fetch for each partition in which the workload may still have records for the member.
 fn readable(config: &Config, own: &Subscriber) -> Vec<Task> {
-    let read = |(partition, position): (&Partition, &Position)| match position {
-        Position::At(offset) if *offset < config.planned_end(*partition) => Some(Task::Read(*partition, *offset)),
-        Position::At(_) | Position::Unknown | Position::Latest | Position::Missing => None,
+    let read = |(partition, position): (&Partition, &Position)| {
+        let offset = position
+            .offset()
+            .filter(|offset| *offset < config.planned_end(*partition));
+        Some(Task::Read(*partition, offset?))
     };
     own.positions.iter().filter_map(read).collect()
 }

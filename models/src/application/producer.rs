@@ -12,7 +12,7 @@ use crate::Context;
 use crate::config::Config;
 use crate::config::coordination::Workload;
 use crate::coordinator::TxnResult;
-use crate::coordinator::txn::{Producer, Request, Response, Version};
+use crate::coordinator::txn::{Producer, Response};
 use crate::fact::{Ending, Fact, Progress};
 use crate::message::Msg;
 use crate::message::coordination::Call;
@@ -70,9 +70,8 @@ pub(super) fn take(own: &mut Numbering, cx: &Context<'_>, me: ClientId) {
         attempt: Attempt::New,
     });
     own.taken += 1;
-    if workload(config, me).is_some() && config.coordination().version() == Version::One && own.added.insert(partition)
-    {
-        own.request = Some(TxnRequest::Add(partition));
+    if workload(config, me).is_some() {
+        own.request = own.enlist(partition, config.coordination().version());
     }
 }
 
@@ -229,11 +228,7 @@ fn on_refused(
         Code::NotLeaderOrFollower | Code::UnknownTopicOrPartition => {
             network.leaders.remove(&batch.partition);
         }
-        Code::OutOfOrderSequence | Code::UnknownProducerId | Code::InvalidProducerEpoch | Code::InvalidTxnState
-            if workload(cx.config(), me).is_some() =>
-        {
-            abandon(own, cx, Some(code));
-        }
+        _ if code.fails_transaction() && workload(cx.config(), me).is_some() => abandon(own, cx, Some(code)),
         Code::OutOfOrderSequence | Code::UnknownProducerId => {
             let is_current =
                 matches!(batch.attempt, Attempt::Sent(_, epoch) if own.producer.is_some_and(|own| own.epoch == epoch));
@@ -273,15 +268,9 @@ fn ask_coordinator(own: &Numbering, network: &mut Network, cx: &mut Context<'_>,
     let Some((broker, _)) = network.leader(coordination.transaction(workload.id).home) else {
         return;
     };
-    let request = match (request, own.producer) {
-        (TxnRequest::Init, current) | (_, current @ None) => Request::Init {
-            timeout: TIMEOUT,
-            current,
-        },
-        (TxnRequest::Add(partition), Some(own)) => Request::Add(own, [config.topic_partition(partition)].into()),
-        (TxnRequest::End(outcome), Some(own)) => Request::End(own, outcome, coordination.version()),
-        (TxnRequest::Abandon, Some(own)) => Request::End(own, TxnResult::Abort, coordination.version()),
-    };
+    let request = own.to_coordinator(request, (coordination.version(), TIMEOUT), |one| {
+        config.topic_partition(one)
+    });
     network.call(cx, broker, |turn| Call::Transaction(workload.id, turn, request));
 }
 
@@ -301,20 +290,19 @@ fn on_coordinator(own: &mut Numbering, network: &mut Network, cx: &mut Context<'
             return;
         }
     };
-    own.continue_as(producer);
-    let Some(request @ (TxnRequest::End(_) | TxnRequest::Abandon)) = own.request.take() else {
-        return;
+    let Some(request) = own.request.take() else {
+        return own.continue_as(producer);
     };
+    let next = own.confirm(request, producer, coordination.version());
+    if matches!(request, TxnRequest::Init | TxnRequest::Add(_)) {
+        return;
+    }
     if request == TxnRequest::End(TxnResult::Commit) {
         cx.announce(Fact::Progress(Progress::Commit(own.ended, Ending::Confirmed)));
     }
     own.ended += 1;
     own.taken = workload.records * u32::from(own.ended);
-    own.added.clear();
-    let continues = usize::from(own.ended) < workload.ends.len();
-    if request == TxnRequest::Abandon && coordination.version() == Version::One && continues {
-        own.request = Some(TxnRequest::Init);
-    }
+    own.request = next.filter(|_| usize::from(own.ended) < workload.ends.len());
 }
 
 fn workload(config: &Config, me: ClientId) -> Option<&Workload> {

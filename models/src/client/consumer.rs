@@ -6,6 +6,7 @@ use super::ClientSide;
 use crate::Context;
 use crate::config::{ClientKind, Reset};
 use crate::fact::Fact;
+use crate::library::subscription::{Validation, validate};
 use crate::message::{EpochEnd, Visible};
 use crate::state::client::Work;
 use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, Timer};
@@ -176,24 +177,19 @@ pub fn on_validated(
     at.client.waits_for = None;
     at.client.timers.cancel(Timer::Request);
     consuming.abandon();
-    let end = match result {
-        Ok(EpochEnd::Named(epoch, end)) => Some((end, Some(epoch))),
-        Ok(EpochEnd::Unnamed(end)) => Some((end, None)),
-        Ok(EpochEnd::Unknown) => None,
-        Err(_) => {
-            at.client.leader = None;
-            return;
-        }
+    let Ok(end) = result else {
+        at.client.leader = None;
+        return;
     };
     consuming.validated = current;
-    match (end, consumer.reset) {
-        (Some((end, _)), _) if end >= consuming.position => {}
+    match (validate(consuming.position, end), consumer.reset) {
+        (Validation::Valid, _) => {}
         (_, Reset::Fail) => consuming.busy = true,
-        (Some((end, epoch)), Reset::Earliest | Reset::Latest) => {
+        (Validation::Truncated(end, epoch), Reset::Earliest | Reset::Latest) => {
             consuming.position = end;
             consuming.last = epoch.map(|epoch| (None, epoch));
         }
-        (None, Reset::Earliest | Reset::Latest) => consuming.start_over(),
+        (Validation::Unknown, Reset::Earliest | Reset::Latest) => consuming.start_over(),
     }
 }
 

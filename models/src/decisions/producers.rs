@@ -6,7 +6,7 @@ use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 use super::sequence::{BATCHES_RETAINED, Numbered, place};
-use crate::coordinator::txn::{Marker, ProducerEntry};
+use crate::coordinator::txn::{Marker, ProducerEntry, Version};
 use crate::coordinator::{CoordinatorError, TxnResult};
 use crate::message::Sequence;
 use crate::rules::coordination::{MarkerEpoch, Rules, UnknownProducer};
@@ -100,6 +100,29 @@ pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool 
         && matches!(next.header.as_deref(), Some(Header::Data(stamp)) if is_unknown(stamp))
 }
 
+/// Returns true if a leader asks the coordinator before it appends a transactional batch with this epoch (KIP-890).
+///
+/// # Errors
+/// If the marker of the previous transaction is still missing (KAFKA-18575).
+pub fn needs_verification(known: &ProducerEntry, epoch: i16, version: Version) -> Result<bool, Code> {
+    match known.begins {
+        Some(_) if version == Version::Two && known.epoch < epoch => Err(Code::ConcurrentTransactions),
+        begins => Ok(begins.is_none()),
+    }
+}
+
+/// Returns the error for a batch whose verification has failed. Kafka: `AddPartitionsToTxnManager`, `ReplicaManager.handleProduceAppend`.
+pub fn unverified(error: CoordinatorError, version: Version) -> Code {
+    match error {
+        CoordinatorError::ConcurrentTransactions if version == Version::Two => Code::ConcurrentTransactions,
+        CoordinatorError::ConcurrentTransactions
+        | CoordinatorError::NotCoordinator
+        | CoordinatorError::CoordinatorNotAvailable => Code::NotEnoughReplicas,
+        CoordinatorError::ProducerFenced => Code::InvalidProducerEpoch,
+        _ => Code::InvalidTxnState,
+    }
+}
+
 /// Checks a marker against a log. Kafka: `ProducerAppendInfo.appendEndTxnMarker`.
 ///
 /// # Errors
@@ -162,6 +185,14 @@ pub fn aborted(batches: &[Batch]) -> Vec<Offset> {
 }
 
 impl ProducerState {
+    /// Returns true if a marker at the offset `since` or later has ended the transaction of a batch with this epoch.
+    pub fn has_ended(&self, epoch: i16, since: Offset, version: Version) -> bool {
+        // With version 2, a marker with the epoch of the batch ends the previous transaction.
+        let is_previous = |own| version == Version::Two && own == epoch;
+        self.marker
+            .is_some_and(|(offset, own)| offset >= since && !is_previous(own))
+    }
+
     fn add_batch(&mut self, batch: &Batch, stamp: Stamp) {
         let numbered = numbered(stamp, batch.records.len());
         self.enter(numbered.epoch);
@@ -186,7 +217,8 @@ fn numbered(stamp: Stamp, records: usize) -> Numbered {
     }
 }
 
-fn code(error: CoordinatorError) -> Code {
+/// Returns the error of a leader for a failed check of a [`ProducerEntry`].
+pub fn code(error: CoordinatorError) -> Code {
     match error == CoordinatorError::TransactionCoordinatorFenced {
         true => Code::TransactionCoordinatorFenced,
         false => Code::InvalidProducerEpoch,

@@ -9,7 +9,6 @@ use core::mem;
 use sim_core::Arrival;
 
 use crate::Context;
-use crate::coordinator::CoordinatorError;
 use crate::coordinator::txn::{Response, Version};
 use crate::decisions::producers::{self, ProducerState};
 use crate::message::Msg;
@@ -51,17 +50,15 @@ pub fn on_batch(mut at: PurgatorySide<'_>, cx: &mut Context<'_>, client: ClientI
     };
     let known = at.producer(stamp).entry;
     let home = at.image.0.partition(coordination.transaction(batch.id).home);
-    match (known.begins, home.and_then(|state| state.leader)) {
-        // The marker of the previous transaction is still missing (KAFKA-18575).
-        (Some(_), _) if is_second && known.epoch < stamp.producer.epoch => {
-            cx.reply(Node::Client(client), refusal(batch, Code::ConcurrentTransactions));
-        }
-        (Some(_), _) => on_numbered(&mut at.replicated(), cx, client, record, stamp),
-        (None, Some(coordinator)) => {
+    let needed = producers::needs_verification(&known, stamp.producer.epoch, coordination.version());
+    match (needed, home.and_then(|state| state.leader)) {
+        (Err(code), _) => cx.reply(Node::Client(client), refusal(batch, code)),
+        (Ok(false), _) => on_numbered(&mut at.replicated(), cx, client, record, stamp),
+        (Ok(true), Some(coordinator)) => {
             at.purgatory.batches.push((coordinator, batch));
             cx.send(Node::Broker(coordinator), Msg::Call(Box::new(Call::Verify(batch))));
         }
-        (None, None) => cx.reply(Node::Client(client), refusal(batch, Code::NotEnoughReplicas)),
+        (Ok(true), None) => cx.reply(Node::Client(client), refusal(batch, Code::NotEnoughReplicas)),
     }
 }
 
@@ -73,7 +70,6 @@ pub fn on_verified(
     batch: Verification,
     result: Response,
 ) {
-    use CoordinatorError as E;
     let Some(place) = at.purgatory.batches.iter().position(|own| *own == (from, batch)) else {
         return;
     };
@@ -82,21 +78,14 @@ pub fn on_verified(
     let code = match result {
         Ok(_) if has_ended(&at.producer(batch.stamp), batch, version) => Code::InvalidTxnState,
         Ok(_) => return on_numbered(&mut at.replicated(), cx, batch.client, batch.record, batch.stamp),
-        Err(E::ConcurrentTransactions) if version == Version::Two => Code::ConcurrentTransactions,
-        Err(E::ConcurrentTransactions | E::NotCoordinator | E::CoordinatorNotAvailable) => Code::NotEnoughReplicas,
-        Err(E::ProducerFenced) => Code::InvalidProducerEpoch,
-        Err(_) => Code::InvalidTxnState,
+        Err(error) => producers::unverified(error, version),
     };
     cx.send(Node::Client(batch.client), refusal(batch, code));
 }
 
 /// Returns true if a marker has ended the transaction of a batch since its leader asked the coordinator.
 pub(super) fn has_ended(producer: &ProducerState, batch: Verification, version: Version) -> bool {
-    // With version 2, a marker with the epoch of the batch ends the previous transaction.
-    let is_previous = |epoch| version == Version::Two && epoch == batch.stamp.producer.epoch;
-    producer
-        .marker
-        .is_some_and(|(offset, epoch)| offset >= batch.since.1 && !is_previous(epoch))
+    producer.has_ended(batch.stamp.producer.epoch, batch.since.1, version)
 }
 
 /// Appends a marker. The response waits for the high watermark.

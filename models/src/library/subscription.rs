@@ -1,12 +1,64 @@
-//! The positions of a consumer, and its requests about offsets. Kafka: `SubscriptionState`, `ConsumerCoordinator`.
+//! The positions of a consumer, its requests about offsets, and their errors. Kafka: `SubscriptionState`, `ConsumerCoordinator`.
 
 use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
 
 use crate::coordinator::group::member::{Member, Settings};
 use crate::coordinator::group::{Commit, Committed, Fetched, Request};
-use crate::coordinator::{Partitions, TopicPartition};
+use crate::coordinator::{CoordinatorError, Partitions, TopicPartition};
+use crate::message::EpochEnd;
 use crate::state::application::Position;
-use crate::terms::Offset;
+use crate::terms::{Code, LeaderEpoch, Offset};
+
+/// The result of a position's validation (KIP-320).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Validation {
+    Valid,
+    /// The log of the leader diverges at this offset, which is the end of this epoch.
+    Truncated(Offset, Option<LeaderEpoch>),
+    /// The leader has no end of the position's epoch. The reset policy applies.
+    Unknown,
+}
+
+/// The next step of a consumer after an error of a leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remedy {
+    /// It applies its reset policy.
+    Reset,
+    /// It refreshes its metadata, and repeats the request.
+    FindLeader,
+}
+
+/// Compares a position with the end of its epoch at the leader. Kafka: `SubscriptionState.maybeCompleteValidation`.
+pub fn validate(position: Offset, end: EpochEnd) -> Validation {
+    match end {
+        EpochEnd::Named(_, end) | EpochEnd::Unnamed(end) if end >= position => Validation::Valid,
+        EpochEnd::Named(epoch, end) => Validation::Truncated(end, Some(epoch)),
+        EpochEnd::Unnamed(end) => Validation::Truncated(end, None),
+        EpochEnd::Unknown => Validation::Unknown,
+    }
+}
+
+/// Classifies the error of a leader. Kafka: `FetchCollector.handleInitializeErrors`.
+///
+/// Differs from Kafka: it repeats a request after `UNKNOWN_LEADER_EPOCH` without new metadata.
+pub fn remedy(error: Code) -> Remedy {
+    match error == Code::OffsetOutOfRange {
+        true => Remedy::Reset,
+        false => Remedy::FindLeader,
+    }
+}
+
+/// Handles an error of `OffsetCommit` or `OffsetFetch`. Returns true if the next heartbeat resolves it.
+///
+/// Kafka: `OffsetCommitResponseHandler`, `CommitRequestManager`.
+pub fn offsets_refused(member: &mut Member, error: CoordinatorError, settings: &Settings) -> bool {
+    let is_stale = error == CoordinatorError::StaleMemberEpoch;
+    if !is_stale {
+        member.refused(error, settings);
+    }
+    is_stale
+}
 
 /// Drops the positions of revoked partitions, and adds those of new ones.
 pub fn follow_assignment<P: Ord>(positions: &mut BTreeMap<P, Position>, owned: impl Iterator<Item = P>) {
@@ -37,15 +89,10 @@ pub fn fetch_request(partitions: Partitions, require_stable: bool) -> Request {
 }
 
 /// Returns the `OffsetCommit` of a member.
-pub fn commit_request(
-    member: &Member,
-    settings: &Settings,
-    offsets: impl IntoIterator<Item = (TopicPartition, i64)>,
-) -> Request {
-    let entry = |(partition, offset)| (partition, Committed::at(offset));
+pub fn commit_request(member: &Member, settings: &Settings, offsets: Vec<(TopicPartition, Committed)>) -> Request {
     Request::Commit(Commit {
         sender: member.sender(settings),
         producer: None,
-        offsets: offsets.into_iter().map(entry).collect(),
+        offsets,
     })
 }

@@ -6,7 +6,7 @@ use crate::coordinator::group::assignor::Library;
 use crate::coordinator::group::{Commit, Committed};
 use crate::coordinator::txn::{Producer, Request, Response, Version};
 use crate::coordinator::{CoordinatorError, TopicPartition, TxnResult};
-use crate::state::application::Numbering;
+use crate::state::application::{Numbering, TxnRequest};
 use crate::terms::Partition;
 
 /// The success or the error that a method of the producer returns.
@@ -69,11 +69,8 @@ pub trait Host {
     /// Sends a request to the transaction coordinator. Returns `None` after a timeout.
     fn ask(&mut self, request: Request) -> Option<Response>;
 
-    /// Returns whether the leader of a partition accepts a record of this producer, or `None` after a timeout.
-    fn admit(&mut self, partition: Partition, producer: Producer, version: Version) -> Option<Response>;
-
-    /// Sends a record with this sequence number.
-    fn write(&mut self, partition: Partition, producer: Producer, sequence: i32, value: &str);
+    /// Sends a record with this sequence number. Its leader asks the coordinator about the first one of a transaction (KIP-890).
+    fn write(&mut self, partition: Partition, producer: Producer, sequence: i32, version: Version, value: &str);
 
     /// Sends `TxnOffsetCommit` to the coordinator of a group. Returns false after a timeout.
     fn commit_offsets(&mut self, group: &str, commit: Commit) -> bool;
@@ -84,8 +81,8 @@ pub trait Host {
     /// Drops the records without a result.
     fn drop_records(&mut self);
 
-    /// Returns true if a leader has refused a record since the last call.
-    fn take_refusal(&mut self) -> bool;
+    /// Returns the error with which a leader has refused a record since the last call.
+    fn take_refusal(&mut self) -> Option<CoordinatorError>;
 }
 
 /// A producer with a `transactional.id`.
@@ -93,8 +90,12 @@ pub trait Host {
 pub struct Transactional {
     pub library: Library,
     version: Version,
+    /// `transaction.timeout.ms`
+    timeout: Span,
     numbering: Numbering,
     has_begun: bool,
+    /// Whether its coordinator may have the open transaction.
+    is_started: bool,
     /// The end of the transaction that got no response. The client can only repeat it.
     unfinished: Option<TxnResult>,
     /// The error of all further calls. An abort clears [`CallResult::MustAbort`].
@@ -112,7 +113,9 @@ impl Transactional {
                 producer: response.and_then(Result::ok),
                 ..Numbering::default()
             },
+            timeout,
             has_begun: false,
+            is_started: false,
             unfinished: None,
             error: match response {
                 Some(Ok(_)) => None,
@@ -138,15 +141,14 @@ impl Transactional {
 
     /// `send`: the first record begins the transaction.
     pub fn send(&mut self, host: &mut impl Host, partition: Partition, value: &str) -> Result<(), CallResult> {
-        let refuser = match self.version {
-            Version::One => Refuser::Coordinator,
-            Version::Two => Refuser::Leader,
-        };
-        self.add(host, partition, refuser)?;
-        let admitted = host.admit(partition, self.producer(), self.version);
-        self.take(admitted, Refuser::Leader)?;
+        self.enter()?;
+        if let Some(request) = self.numbering.enlist(partition, self.version) {
+            let added = self.ask(host, request);
+            added.inspect_err(|_| _ = self.numbering.added.remove(&partition))?;
+        }
+        self.is_started = true;
         let sequence = self.numbering.take_sequence(partition);
-        host.write(partition, self.producer(), sequence, value);
+        host.write(partition, self.producer(), sequence, self.version, value);
         self.check_records(host)
     }
 
@@ -158,9 +160,10 @@ impl Transactional {
         partition: TopicPartition,
         offset: i64,
     ) -> Result<(), CallResult> {
-        // The coordinator of the group checks the producer like the leader of any partition.
-        self.numbering.added.remove(&home);
-        self.add(host, home, Refuser::Coordinator)?;
+        self.enter()?;
+        self.is_started |= self.version == Version::Two;
+        self.ask(host, TxnRequest::Add(home))?;
+        self.is_started = true;
         let commit = Commit {
             producer: Some(self.producer().id),
             offsets: [(partition, Committed::at(offset))].into(),
@@ -172,8 +175,11 @@ impl Transactional {
 
     /// `commitTransaction` and `abortTransaction`
     pub fn end(&mut self, host: &mut impl Host, outcome: TxnResult) -> Result<(), CallResult> {
-        self.error
-            .take_if(|error| (*error, outcome) == (CallResult::MustAbort, TxnResult::Abort));
+        let is_cleared = |error: &mut CallResult| (*error, outcome) == (CallResult::MustAbort, TxnResult::Abort);
+        let request = match self.error.take_if(is_cleared) {
+            Some(_) => TxnRequest::Abandon,
+            None => TxnRequest::End(outcome),
+        };
         self.check()?;
         if !self.has_begun {
             return Err(CallResult::NoTransaction);
@@ -181,57 +187,49 @@ impl Transactional {
         if self.unfinished.is_some_and(|unfinished| unfinished != outcome) {
             return Err(CallResult::Unfinished);
         }
-        let ended = self.send_end(host, outcome);
+        let ended = self.send_end(host, request);
         self.unfinished = (ended == Err(CallResult::TimedOut)).then_some(outcome);
-        self.numbering.continue_as(ended?);
-        self.numbering.added.clear();
-        self.has_begun = false;
+        ended?;
+        (self.has_begun, self.is_started) = (false, false);
         Ok(())
     }
 
-    /// Flushes or drops the records, and sends `EndTxn`. Returns the producer of the next transaction.
-    fn send_end(&mut self, host: &mut impl Host, outcome: TxnResult) -> Result<Producer, CallResult> {
-        match outcome {
-            TxnResult::Commit if !host.flush() => return Err(CallResult::TimedOut),
-            TxnResult::Commit => self.check_records(host)?,
-            TxnResult::Abort => host.drop_records(),
+    /// Flushes or drops the records, and sends `EndTxn`.
+    fn send_end(&mut self, host: &mut impl Host, request: TxnRequest) -> Result<(), CallResult> {
+        match request == TxnRequest::End(TxnResult::Commit) {
+            true if !host.flush() => return Err(CallResult::TimedOut),
+            true => self.check_records(host)?,
+            false => host.drop_records(),
         }
-        if self.numbering.added.is_empty() {
-            return Ok(self.producer());
-        }
-        let response = host.ask(Request::End(self.producer(), outcome, self.version));
-        self.take(response, Refuser::Coordinator)
-    }
-
-    /// Begins a transaction if there is none, and adds a partition to it. With version 2 the leader asks the coordinator.
-    fn add(&mut self, host: &mut impl Host, partition: Partition, refuser: Refuser) -> Result<(), CallResult> {
-        self.has_begun = true;
-        self.check()?;
-        if self.unfinished.is_some() {
-            return Err(CallResult::Unfinished);
-        }
-        if !self.numbering.added.contains(&partition) {
-            let response = host.ask(Request::Add(self.producer(), [host.name(partition)].into()));
-            // With version 2 the client counts the partition before any response, so that an abort reaches the coordinator.
-            if self.version == Version::Two {
-                self.numbering.added.insert(partition);
-            }
-            self.take(response, refuser)?;
-            self.numbering.added.insert(partition);
-        }
-        Ok(())
-    }
-
-    fn check_records(&mut self, host: &mut impl Host) -> Result<(), CallResult> {
-        match host.take_refusal() {
-            true => Err(self.fail(CoordinatorError::InvalidProducerEpoch, Refuser::Leader)),
+        match self.is_started {
+            true => self.ask(host, request),
             false => Ok(()),
         }
     }
 
-    fn take(&mut self, response: Option<Response>, refuser: Refuser) -> Result<Producer, CallResult> {
-        let response = response.ok_or(CallResult::TimedOut)?;
-        response.map_err(|error| self.fail(error, refuser))
+    /// Begins a transaction if there is none.
+    fn enter(&mut self) -> Result<(), CallResult> {
+        self.has_begun = true;
+        self.check()?;
+        self.unfinished.map_or(Ok(()), |_| Err(CallResult::Unfinished))
+    }
+
+    /// Sends a request to the coordinator, and the one that must follow it.
+    fn ask(&mut self, host: &mut impl Host, request: TxnRequest) -> Result<(), CallResult> {
+        let sent = self
+            .numbering
+            .to_coordinator(request, (self.version, self.timeout), |one| host.name(one));
+        let response = host.ask(sent).ok_or(CallResult::TimedOut)?;
+        let producer = response.map_err(|error| self.fail(error, Refuser::Coordinator))?;
+        let next = self.numbering.confirm(request, producer, self.version);
+        next.map_or(Ok(()), |next| self.ask(host, next))
+    }
+
+    fn check_records(&mut self, host: &mut impl Host) -> Result<(), CallResult> {
+        match host.take_refusal() {
+            Some(error) => Err(self.fail(error, Refuser::Leader)),
+            None => Ok(()),
+        }
     }
 
     /// Returns the result of a call that failed, and keeps it for later calls.

@@ -6,7 +6,7 @@ use alloc::sync::Arc;
 use sim_core::{Arrival, Since, SmallVec};
 
 use super::isr::counts_for_high_watermark;
-use super::{PartitionSide, append};
+use super::{PartitionSide, append, reader};
 use crate::Context;
 use crate::config::{Config, Flush, Pace};
 use crate::fact::{Fact, Stored};
@@ -399,17 +399,14 @@ impl PartitionSide<'_> {
         cx: &Context<'_>,
         state: Option<&PartitionState>,
     ) -> Option<(BrokerId, LeaderEpoch)> {
-        if cx.config().pace == Pace::Free || !cx.config().rules(self.me).leader_in_errors().is_on() {
+        if !reader::names_leaders(cx.config(), self.me) {
             return None;
         }
         Some((state?.leader?, state?.leader_epoch))
     }
 
     pub(super) fn why_not_leader(&self) -> Code {
-        match self.cluster().partition(self.partition) {
-            Some(_) => Code::NotLeaderOrFollower,
-            None => Code::UnknownTopicOrPartition,
-        }
+        reader::why_not_leader(self.cluster(), self.partition)
     }
 
     /// Validates a fetch: topic id, leader epoch, leadership, broker epoch, divergence and offset range.
@@ -418,7 +415,7 @@ impl PartitionSide<'_> {
         if fetch.topic != self.log.topic() && cx.config().rules(self.me).topic_identity() == TopicIdentity::Id {
             return Err(FetchResult::Error(Code::InconsistentTopicId));
         }
-        match (self.check_epoch(fetch.epoch), fetch.epoch) {
+        match (reader::check_epoch(self.replica, fetch.epoch), fetch.epoch) {
             (Err(Code::FencedLeaderEpoch), Some(epoch)) => return Err(FetchResult::Fenced(epoch)),
             (Err(code), _) => return Err(FetchResult::Error(code)),
             (Ok(()), _) => {}

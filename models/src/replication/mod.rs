@@ -7,6 +7,7 @@ mod isr;
 mod leader;
 mod ordered;
 mod publish;
+mod reader;
 mod reads;
 mod relayed;
 pub mod segments;
@@ -28,6 +29,7 @@ pub use leader::{
 };
 pub use ordered::{OrderedSide, on_ask_again, on_leader_and_isr, on_stop_replica, on_told};
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
+pub use reader::Reader;
 pub use reads::{on_ask_end, on_read, on_slice};
 pub use relayed::on_relayed;
 pub use stamped::{Leadership, on_numbered};

@@ -6,7 +6,6 @@ use sim_core::{Arrival, Since, SmallVec};
 
 use super::PartitionSide;
 use crate::Context;
-use crate::config::MessageFormat;
 use crate::decisions::producers;
 use crate::message::{Msg, Visible};
 use crate::metadata::PartitionState;
@@ -86,12 +85,7 @@ fn respond(
     from: Offset,
     result: Result<Visible, Code>,
 ) {
-    let leader = match result {
-        Err(Code::NotLeaderOrFollower | Code::FencedLeaderEpoch) => {
-            at.new_leader(cx, at.cluster().partition(at.partition))
-        }
-        Ok(_) | Err(_) => None,
-    };
+    let leader = result.as_ref().err().and_then(|code| at.reader(cx).successor(*code));
     cx.reply(
         Node::Client(client),
         Msg::ReadAnswer {
@@ -114,19 +108,9 @@ pub fn on_slice(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId) {
     }
 }
 
-/// Returns the end offset to a client. Kafka: `Partition.fetchOffsetForTimestamp` for the latest offset.
+/// Returns the end offset to a client.
 pub fn on_ask_end(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, current: LeaderEpoch) {
-    let rules = cx.config().rules(at.me);
-    let named = rules.fetch_epoch().is_on().then_some(current);
-    let end = at.log.high_watermark();
-    let result = at.check_epoch(named).and_then(|()| match &at.replica.role {
-        Role::Leader(leading) if rules.end_offset_gate().is_on() && end < leading.epoch_start => {
-            Err(Code::OffsetNotAvailable)
-        }
-        Role::Leader(_) => Ok(end),
-        Role::Follower(_) | Role::Offline => Err(at.why_not_leader()),
-    });
-    let partition = at.partition;
+    let (partition, result) = (at.partition, at.reader(cx).end_offset(Some(current)));
     cx.reply(Node::Client(client), Msg::End { partition, result });
 }
 
@@ -141,25 +125,8 @@ impl PartitionSide<'_> {
         (epoch, from): (Option<LeaderEpoch>, Offset),
         wanted: Range<Offset>,
     ) -> Result<Visible, Code> {
-        let rules = cx.config().rules(self.me);
-        // Without a replica there is no leader epoch to compare. Kafka: `ReplicaManager.getPartitionOrError`.
-        let state = self.cluster().partition(self.partition);
-        let is_replica = state.is_some_and(|state| state.replicas.contains(&self.me));
-        if self.replica.role == Role::Offline && !is_replica {
-            return Err(self.why_not_leader());
-        }
-        if rules.fetch_epoch().is_on() {
-            self.check_epoch(epoch)?;
-        }
-        let serves = match &self.replica.role {
-            Role::Leader(_) => true,
-            Role::Follower(_) => rules.redirect_by() != RedirectBy::Nobody,
-            Role::Offline => false,
-        };
-        if !serves {
-            return Err(self.why_not_leader());
-        }
-        let end = self.log.high_watermark();
+        let reader = self.reader(cx);
+        reader.check_fetch(epoch)?;
         if let Some(preferred) = self.preferred_read_replica(cx, client, from) {
             return Ok(Visible {
                 records: SmallVec::new(),
@@ -167,14 +134,11 @@ impl PartitionSide<'_> {
                 before: None,
                 topic: self.log.topic(),
                 start: self.log.start(),
-                end,
+                end: self.log.high_watermark(),
                 preferred: Some(preferred),
             });
         }
-        if wanted.start > self.log.end() || wanted.start < self.log.start() {
-            return Err(Code::OffsetOutOfRange);
-        }
-        Ok(self.between(cx, wanted.start, wanted.end.min(end), end))
+        reader.fetch(epoch, wanted)
     }
 
     /// Whether the records are read later than the bounds of the read, and the delay can change the result.
@@ -197,8 +161,8 @@ impl PartitionSide<'_> {
     fn take(&self, cx: &mut Context<'_>, read: &Slice) {
         let high_watermark = self.log.high_watermark();
         let result = Ok(match reads_committed(cx, read.client) {
-            true => self.without_aborted(self.between(cx, read.from, high_watermark, high_watermark)),
-            false => self.between(cx, read.from, self.log.end(), read.end),
+            true => self.without_aborted(self.reader(cx).between(read.from, high_watermark, high_watermark)),
+            false => self.reader(cx).between(read.from, self.log.end(), read.end),
         });
         let (partition, from) = (self.partition, read.from);
         let answer = Msg::ReadAnswer {
@@ -222,28 +186,6 @@ impl PartitionSide<'_> {
         for read in core::mem::take(&mut self.replica.slices) {
             self.replica.timers.cancel(Timer::Slice(self.partition, read.client));
             self.take(cx, &read);
-        }
-    }
-
-    /// Records between two offsets, with the end offset that the consumer gets.
-    fn between(&self, cx: &Context<'_>, from: Offset, to: Offset, end: Offset) -> Visible {
-        let to = to.min(self.log.readable_end());
-        let named = cx.config().topic_of(self.partition).format == MessageFormat::WithEpochs;
-        let before = from.0.checked_sub(1).and_then(|offset| self.log.at(Offset(offset)));
-        let records = self.log.records(from, to);
-        Visible {
-            records: records.map(|(offset, record, _)| (offset, record)).collect(),
-            last_epoch: self
-                .log
-                .records(from, to)
-                .last()
-                .filter(|_| named)
-                .map(|(_, _, epoch)| epoch),
-            before: before.map(|(record, _)| record),
-            topic: self.log.topic(),
-            start: self.log.start(),
-            end,
-            preferred: None,
         }
     }
 

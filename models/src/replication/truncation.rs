@@ -29,7 +29,7 @@ pub fn on_ask_epoch_end(
     current: Option<LeaderEpoch>,
     asked: LeaderEpoch,
 ) {
-    let (partition, result) = (at.partition, at.end_as_leader(cx, current, asked));
+    let (partition, result) = (at.partition, at.reader(cx).epoch_end(current, asked));
     cx.reply(
         Node::Broker(follower),
         Msg::EpochEnded {
@@ -49,7 +49,7 @@ pub fn on_validate(
     current: LeaderEpoch,
     asked: LeaderEpoch,
 ) {
-    let (partition, result) = (at.partition, at.end_as_leader(cx, Some(current), asked));
+    let (partition, result) = (at.partition, at.reader(cx).epoch_end(Some(current), asked));
     cx.reply(
         Node::Client(client),
         Msg::Validated {
@@ -92,7 +92,7 @@ pub fn on_epoch_ended(
 }
 
 /// The end offset of an epoch in this log, as a leader with these rules returns it.
-fn end_of(log: &Log, rules: Truncation, asked: LeaderEpoch) -> EpochEnd {
+pub(super) fn end_of(log: &Log, rules: Truncation, asked: LeaderEpoch) -> EpochEnd {
     match rules {
         Truncation::HighWatermark | Truncation::EndOfEpoch => match log.end_by_next_epoch(asked) {
             Some(end) => EpochEnd::Unnamed(end),
@@ -117,29 +117,6 @@ pub(super) fn truncation_point(log: &Log, epoch: LeaderEpoch, end: Offset) -> (O
 }
 
 impl PartitionSide<'_> {
-    /// Compares the leader epoch of a request, if it has one, with the local leader epoch (KIP-320).
-    pub(super) fn check_epoch(&self, named: Option<LeaderEpoch>) -> Result<(), Code> {
-        let local = self.replica.leader_epoch;
-        match named {
-            Some(epoch) if epoch < local => Err(Code::FencedLeaderEpoch),
-            Some(epoch) if epoch > local => Err(Code::UnknownLeaderEpoch),
-            Some(_) | None => Ok(()),
-        }
-    }
-
-    fn end_as_leader(
-        &self,
-        cx: &Context<'_>,
-        current: Option<LeaderEpoch>,
-        asked: LeaderEpoch,
-    ) -> Result<EpochEnd, Code> {
-        self.check_epoch(current)?;
-        match self.replica.role {
-            Role::Leader(_) => Ok(end_of(self.log, cx.config().rules(self.me).truncation(), asked)),
-            Role::Follower(_) | Role::Offline => Err(Code::NotLeaderOrFollower),
-        }
-    }
-
     /// Starts to fetch from a new leader, or in a new leader epoch.
     pub(super) fn start_fetching(&mut self, cx: &mut Context<'_>) {
         match cx.config().rules(self.me).truncation() {

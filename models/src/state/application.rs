@@ -121,6 +121,16 @@ pub enum Position {
     At(Offset),
 }
 
+impl Position {
+    /// Returns the offset that the member reads next, if it has one.
+    pub fn offset(self) -> Option<Offset> {
+        match self {
+            Self::At(offset) => Some(offset),
+            Self::Unknown | Self::Latest | Self::Missing => None,
+        }
+    }
+}
+
 /// A request of a member.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Task {

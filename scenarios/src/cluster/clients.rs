@@ -17,9 +17,9 @@ use models::terms::{Header, Stamp};
 use sim_core::{Action, Instant, Op, Span};
 
 use super::Cluster;
+use super::coordinators::Mark;
 use super::driver::{Guide, Work};
 use super::execute::{Reply, Ticket};
-use super::transactions::Mark;
 use crate::command::ProduceResult;
 use crate::command::client::Properties;
 use crate::ids::Offset;

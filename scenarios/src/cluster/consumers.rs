@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use sim_core::Span;
 
+use super::applications::ConsumerSettings;
 use super::driver::Guide;
-use super::groups::ConsumerSettings;
 use super::jobs::{Job, Printer, Source};
 use super::producers::milliseconds;
 use super::{Cluster, NotModelled};

@@ -366,7 +366,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let next = self.agenda.iter().map(|(at, _)| *at);
         let next = next
             .chain(self.workload.next())
-            .chain(self.groups.next())
+            .chain(self.applications.next)
             .chain(self.coordinators.next())
             .chain(self.next_upkeep())
             .chain(again.map(|all| all.ask_again(&self.timed)));

@@ -4,9 +4,9 @@ use models::message::Code;
 use models::terms::ids::BrokerId;
 use sim_core::Span;
 
+use super::applications::problem;
 use super::driver::{Goal, Guide};
 use super::operator::{Order, unanswered};
-use super::transactions::problem;
 use super::view::live;
 use super::{Cluster, state, view};
 use crate::command::client::ClientCommand;

@@ -46,7 +46,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             .chain(self.next_upkeep())
             .chain(planned)
             .chain(self.next_of_transactions());
-        let next = next.chain(self.groups.next_change().filter(|at| *at > now)).min();
+        let next = next.chain(self.next_of_groups()).min();
         let idle = next.map_or(limit, |next| next.min(limit)).saturating_since(now);
         if idle >= SKIP_MIN {
             self.timed.skip(idle, &is_fixed, &|moment| moment == Moment::Active);
@@ -73,7 +73,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         let upkeep = self.next_upkeep().filter(|_| now < self.upkeep_ends(changed));
         let planned = self.agenda.iter().map(|(at, _)| *at);
-        let groups = self.groups.next_change().filter(|at| *at > now);
+        let groups = self.next_of_groups();
         let next = planned.chain(upkeep).chain(self.next_of_transactions()).chain(groups);
         let idle = next.fold(limit, Instant::min).saturating_since(now);
         let period = self.timed.world.config().times.balance;

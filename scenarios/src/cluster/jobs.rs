@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::terms::ids::Offset;
 use sim_core::{Instant, Span};
 
+use super::applications::{ConsumerChange, ConsumerSettings, Received};
 use super::driver::{Goal, Guide};
-use super::groups::{ConsumerChange, ConsumerSettings, Received};
 use super::producers::milliseconds;
 use super::{Cluster, NotModelled};
 use crate::scenario::event::Isolation;
@@ -259,18 +259,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             let Some((leader, place)) = self.leader_of(partition) else {
                 continue;
             };
-            let visible = (isolation == Isolation::ReadCommitted).then(|| self.committed_offsets(partition));
-            for (offset, record) in self.readable(leader, place, Offset(*next as u32)) {
-                let offset = i64::from(offset.0);
-                if !self.clients.is_marker(record) && visible.as_ref().is_none_or(|all| all.contains(&offset)) {
-                    *next = offset + 1;
-                    records.push(Received {
-                        partition: partition.clone(),
-                        offset,
-                        key: self.clients.key(record).map(str::to_owned),
-                        value: self.text(record),
-                    });
-                }
+            let readable = self.readable(leader, place, Offset(*next as u32));
+            for record in self
+                .shown((leader, place), &readable, isolation)
+                .iter()
+                .filter(|one| !one.is_hidden)
+            {
+                *next = i64::from(record.offset.0) + 1;
+                records.push(self.content_at(partition.clone(), record.offset, record.id));
             }
         }
         records

@@ -13,10 +13,10 @@
 //! | `sending` | a producer with its properties and its partitioner |
 //! | `libraries` | the defaults of the Java client and of librdkafka |
 //! | `clients` | the workload of a scenario, and single requests of clients |
-//! | `client_state` | checks the properties of groups and transactions |
+//! | `losses` | the acknowledged records that consumers cannot read |
 //! | `files` | the files of the logs, with retention and compaction |
 //! | [`film`], `offer` | a run as plain data over time, and writes in the background, for a page |
-//! | [`groups`] | consumers in groups |
+//! | [`applications`] | consumers in groups, and transactional producers |
 //! | `coordinators` | the coordinators on the leaders of the internal topics, and the requests to them |
 //! | [`outside`], [`admin`] | requests of clients outside the simulation |
 //! | `grow` | makes room for the topics, partitions, clients and brokers that commands need |
@@ -24,13 +24,12 @@
 //! | `session`, `saved` | opens the cluster of a scenario; goes back to an earlier state |
 //! | `journal` | makes the random choices of a seed, checks properties, notes what happens |
 //! | `names`, `state`, `action_text` | types and small functions of the others |
-//! | `transactions` | transactional producers |
 //! | [`view`] | the state as Kafka's tools show it |
 
 pub(crate) mod action_text;
 pub mod admin;
+pub mod applications;
 pub mod build;
-mod client_state;
 mod clients;
 mod consumers;
 mod coordinators;
@@ -38,13 +37,13 @@ pub(crate) mod driver;
 pub(crate) mod execute;
 mod files;
 pub mod film;
-pub mod groups;
 mod grow;
 mod idle;
 mod inspect;
 mod jobs;
 pub(crate) mod journal;
 mod libraries;
+mod losses;
 pub(crate) mod meanwhile;
 pub(crate) mod names;
 mod offer;
@@ -57,7 +56,6 @@ mod saved;
 pub(crate) mod sending;
 pub(crate) mod session;
 pub(crate) mod state;
-mod transactions;
 pub mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,6 +68,7 @@ use sim_core::{Action, Instant, Span, Timed};
 use crate::scenario::schema::NodeId;
 use crate::tools::configs::Given;
 use crate::tools::{self, Edition};
+use applications::Applications;
 use build::Stillness;
 use clients::{Clients, Workload};
 use coordinators::Coordinators;
@@ -78,13 +77,13 @@ pub(crate) use execute::Origin;
 pub(crate) use execute::Reply;
 use execute::Ticket;
 use files::Files;
-use groups::Groups;
-use transactions::Transactions;
 
 pub use crate::command::files::LogFile;
 pub use crate::command::process::ProcessChange;
 #[doc(hidden)]
 pub use crate::shell as typed;
+#[doc(hidden)]
+pub use applications as groups;
 pub use coordinators::{Exchange, RequestKind, Responded};
 pub(crate) use coordinators::{STATE_PARTITIONS, TRANSACTION_STATE};
 pub use driver::Moment;
@@ -146,8 +145,7 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     pub(crate) clients: Clients,
     quorum_fetches: operator::QuorumFetches,
     coordinators: Coordinators,
-    groups: Groups,
-    transactions: Transactions,
+    pub(crate) applications: Applications,
     files: Files,
     jobs: jobs::Jobs,
     /// The nodes whose disks are not formatted.
@@ -197,8 +195,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             clients: Clients::default(),
             quorum_fetches: operator::QuorumFetches::default(),
             coordinators: Coordinators::default(),
-            groups: Groups::default(),
-            transactions: Transactions::default(),
+            applications: Applications::default(),
             files: Files::new(begin),
             jobs: jobs::Jobs::default(),
             blank_disks: BTreeSet::new(),

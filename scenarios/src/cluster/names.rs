@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::config::Config;
+use models::coordinator;
 use models::terms::ids::{Partition, RecordId, TopicIndex};
 
 use crate::tools::TopicPartition;
@@ -41,4 +42,14 @@ pub(crate) fn with_names(config: &Config, values: &BTreeMap<RecordId, String>, s
 pub(crate) fn name(config: &Config, partition: Partition) -> TopicPartition {
     let topic = config.topic_of(partition).name.clone();
     TopicPartition::new(topic, config.placed(partition).number)
+}
+
+/// Returns a partition as requests to a coordinator name it.
+pub(super) fn requested(partition: &TopicPartition) -> coordinator::TopicPartition {
+    coordinator::TopicPartition::new(&partition.topic, partition.partition.0.cast_signed())
+}
+
+/// Returns a partition in the response of a coordinator as tools name it.
+pub(super) fn responded(partition: &coordinator::TopicPartition) -> TopicPartition {
+    TopicPartition::new(&partition.topic, partition.partition.cast_unsigned())
 }

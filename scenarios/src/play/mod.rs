@@ -300,7 +300,7 @@ impl<'p, 'w> Player<'p, 'w> {
 
     fn played(self, seed: u64) -> Played {
         let groups = self.cluster.all_groups();
-        let repeated = self.cluster.repeated_reads();
+        let repeated = self.cluster.applications.ledger.repeated_reads();
         let unchecked = self.cluster.without_coordinator();
         let losses = self.cluster.losses();
         let guide = &self.cluster.guide;

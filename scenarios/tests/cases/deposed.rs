@@ -32,7 +32,7 @@ fn play(script: &[&str]) -> String {
 
 /// Returns the whole seconds of the first line with this text.
 #[track_caller]
-fn second(lines: &str, text: &str) -> u64 {
+pub(super) fn second(lines: &str, text: &str) -> u64 {
     let time = line(lines, text).and_then(|line| line.split_whitespace().nth(1)?.split('.').next()?.parse().ok());
     time.unwrap_or_else(|| panic!("no line has `{text}`:\n{lines}"))
 }

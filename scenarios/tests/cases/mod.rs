@@ -7,6 +7,7 @@ mod clients;
 mod coordinators;
 mod deposed;
 mod extremes;
+mod fetches;
 mod libraries;
 mod limits;
 mod losses;

@@ -1,4 +1,4 @@
-//! A consumer joins, sends heartbeats, refreshes its metadata and leaves. Kafka: `AbstractCoordinator`.
+//! A consumer joins, sends heartbeats and leaves. Kafka: `AbstractCoordinator`.
 
 use alloc::borrow::ToOwned;
 use alloc::string::String;
@@ -7,9 +7,10 @@ use sim_core::Span;
 
 use super::state::{Consumer, Delivery, Fatal, Host, Notice, Purpose};
 use crate::coordinator::CoordinatorError;
-use crate::coordinator::group::Response;
 use crate::coordinator::group::assignor::Library;
 use crate::coordinator::group::member::{Stage, Strategy};
+use crate::coordinator::group::{Membership, Phase, Response};
+use crate::library::subscription::offsets_refused;
 
 impl Consumer {
     /// Reads the responses, and sends the requests that are due.
@@ -39,6 +40,28 @@ impl Consumer {
             }
         }
         self.fetch_offsets(host);
+    }
+
+    /// Returns true if it has offsets to commit, or its next request changes something at a coordinator with this group.
+    pub fn has_news(&self, known: Option<&Membership>, partition_count: impl Fn(&str) -> u32) -> bool {
+        if !self.responses.is_empty() || !self.polls() || self.awaits(Purpose::Membership) {
+            return !self.responses.is_empty();
+        }
+        let member = &self.member;
+        let is_current = match known {
+            None | Some(Membership::Absent) => false,
+            Some(Membership::Classic(group)) => group.phase == Phase::Stable && group.members.contains_key(&member.id),
+            Some(Membership::Consumer(group)) => {
+                let has_topics = group
+                    .topics
+                    .iter()
+                    .all(|(topic, count)| partition_count(topic) == *count);
+                let own = group.members.get(&member.id);
+                let has_target = own.is_some_and(|own| own.has_reached(group.epoch) && own.assigned == member.owned);
+                has_target && (has_topics || matches!(self.settings.member.strategy, Strategy::Classic(_)))
+            }
+        };
+        member.stage != Stage::Stable || !is_current || self.will_commit()
     }
 
     /// Commits, if commits are automatic, and leaves the group.
@@ -90,8 +113,16 @@ impl Consumer {
             (Purpose::Background, Response::Reconciled(reconciled)) => self.member.generation = Some(reconciled.epoch),
             (Purpose::Background, Response::Refused(error)) => self.member.refused(error, &self.settings.member),
             (Purpose::Fetch, Response::Fetched(fetched)) => self.take_offsets(host, &fetched),
-            // The next automatic commit has all positions.
-            (Purpose::Commit, Response::Refused(_)) => self.committed.clear(),
+            (Purpose::Commit | Purpose::Fetch, Response::Refused(error)) => {
+                // The next automatic commit has all positions.
+                if purpose == Purpose::Commit {
+                    self.committed.clear();
+                }
+                // The error of a request from before a rebalance in progress changes nothing.
+                if self.member.stage == Stage::Stable && !self.awaits(Purpose::Membership) {
+                    offsets_refused(&mut self.member, error, &self.settings.member);
+                }
+            }
             (Purpose::Background | Purpose::Fetch | Purpose::Commit | Purpose::Leave, _) => {}
         }
     }
@@ -123,27 +154,6 @@ impl Consumer {
             if let Some(request) = stable.request(&self.settings.member, String::new) {
                 self.send(host, Purpose::Background, request, Delivery::Once);
             }
-        }
-    }
-
-    /// A leader joins again when new metadata has other partitions. Kafka: `ConsumerCoordinator.rejoinNeededOrPending`.
-    ///
-    /// Differs from Kafka: a consumer also refreshes its metadata when the leader of a partition changes.
-    fn refresh_metadata(&mut self, host: &impl Host) {
-        let (now, age) = (host.now(), self.settings.metadata_age.max(Span::from_ms(1)));
-        if now >= self.next_metadata {
-            let periods = now.saturating_since(self.next_metadata).as_us() / age.as_us() + 1;
-            self.next_metadata += age * periods;
-            let topics = self.settings.member.topics.iter();
-            let counts = topics.map(|topic| (topic.clone(), host.partition_count(topic)));
-            self.metadata = counts.filter(|(_, count)| *count > 0).collect();
-        }
-        let count = |topic: &str| {
-            let known = self.metadata.get(topic).copied();
-            known.unwrap_or_else(|| host.partition_count(topic))
-        };
-        if self.member.has_divided_other_topics(&count) {
-            self.member.stage = Stage::Joining;
         }
     }
 }

@@ -1,30 +1,28 @@
-//! The offsets of a consumer: where it begins, how far it has read, and what it commits. Kafka: `ConsumerCoordinator`, `Fetcher`.
+//! The offsets of a consumer: where it begins, and what it commits. Kafka: `ConsumerCoordinator`.
 
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-use super::state::{Consumer, Delivery, Fatal, Host, Notice, Offsets, POLL, Purpose, Read, ResetPolicy};
-use crate::coordinator::group::Fetched;
+use sim_core::Instant;
+
+use super::state::{Consumer, Cursor, Delivery, Fatal, Host, Notice, Offsets, POLL, Purpose, ResetPolicy};
 use crate::coordinator::group::assignor::Library;
+use crate::coordinator::group::{Committed, Fetched};
 use crate::coordinator::{Partitions, TopicPartition};
 use crate::library::subscription::{commit_request, fetch_request, fetched_position, follow_assignment};
 use crate::state::application::Position;
-use crate::terms::Offset;
+use crate::terms::{LeaderEpoch, Offset};
 
 impl Consumer {
-    /// Reads all partitions, and commits if that is due.
+    /// Gives the application the records that have arrived, asks for the next ones, and commits if that is due.
     pub fn poll(&mut self, host: &mut impl Host) {
         if !self.polls() || self.failure.is_some() {
             return;
         }
-        let mut processed = Offsets::new();
-        for (partition, position) in self.positions.clone() {
-            let from = match position {
-                Position::At(offset) => Some(offset),
-                Position::Latest => self.begin_by_policy(host, &partition),
-                Position::Unknown | Position::Missing => None,
-            };
-            let last = from.and_then(|from| self.read(host, &partition, from));
-            processed.extend(last.map(|last| (partition, i64::from(last.0) + 1)));
+        let processed = self.collect(host);
+        if self.polls() && self.failure.is_none() {
+            self.refresh_metadata(host);
+            self.fetch(host);
         }
         if self.settings.commits_records {
             self.commit(host, processed, Delivery::Repeated);
@@ -38,15 +36,35 @@ impl Consumer {
         }
     }
 
-    /// Sends a commit. It fails at once without a generation.
+    /// Commits offsets that the application names. They have no leader epochs.
     pub fn commit(&mut self, host: &mut impl Host, offsets: Offsets, delivery: Delivery) {
+        self.send_commit(host, offsets, &BTreeMap::new(), delivery);
+    }
+
+    /// Sends a commit with the leader epochs of these cursors. It fails at once without a generation.
+    fn send_commit(
+        &mut self,
+        host: &mut impl Host,
+        offsets: Offsets,
+        cursors: &BTreeMap<TopicPartition, Cursor>,
+        delivery: Delivery,
+    ) {
         if offsets.is_empty() {
             return;
         }
         if self.member.generation.is_none() {
             return host.notice(Notice::CommitFailed);
         }
-        let request = commit_request(&self.member, &self.settings.member, offsets.clone());
+        let entry = |(partition, offset): (&TopicPartition, &i64)| {
+            let is_position = self.offset(partition).is_some_and(|own| i64::from(own.0) == *offset);
+            let epoch = cursors.get(partition).and_then(|cursor| cursor.epoch);
+            let committed = Committed {
+                leader_epoch: epoch.filter(|_| is_position).map(|epoch| epoch.0.into()),
+                ..Committed::at(*offset)
+            };
+            (partition.clone(), committed)
+        };
+        let request = commit_request(&self.member, &self.settings.member, offsets.iter().map(entry).collect());
         self.send(host, Purpose::Commit, request, delivery);
         self.committed.extend(offsets);
         self.last_commit = host.now();
@@ -57,11 +75,19 @@ impl Consumer {
     /// Differs from Kafka: the Java client commits all positions each time. [`Self::renew_offsets`] and [`Self::commit_again`] make up for it.
     pub fn commit_positions(&mut self, host: &mut impl Host, delivery: Delivery) {
         let changed = self.uncommitted().collect();
-        self.commit(host, changed, delivery);
+        self.send_commit(host, changed, &self.cursors.clone(), delivery);
+    }
+
+    /// Returns the times of its next heartbeat, and of its next automatic commit with an offset.
+    pub fn timers(&self) -> impl Iterator<Item = Instant> {
+        self.will_commit()
+            .then_some(self.next_commit)
+            .into_iter()
+            .chain([self.next_heartbeat])
     }
 
     /// Returns true if its next automatic commit has an offset.
-    pub fn will_commit(&self) -> bool {
+    pub(super) fn will_commit(&self) -> bool {
         self.settings.auto_commit.is_some() && self.uncommitted().next().is_some()
     }
 
@@ -70,7 +96,7 @@ impl Consumer {
         let age = host.now().saturating_since(self.last_commit);
         let repeats = self.settings.member.library == Library::Java && self.settings.auto_commit.is_some();
         if repeats && age * 100 > self.settings.retention {
-            self.commit(host, self.committed.clone(), Delivery::Once);
+            self.send_commit(host, self.committed.clone(), &self.cursors.clone(), Delivery::Once);
         }
     }
 
@@ -85,33 +111,14 @@ impl Consumer {
     pub fn drop_topic(&mut self, topic: &str) {
         self.positions.retain(|partition, _| partition.topic != topic);
         self.committed.retain(|partition, _| partition.topic != topic);
+        self.cursors.retain(|partition, _| partition.topic != topic);
+        self.leaders.retain(|partition, _| partition.topic != topic);
     }
 
     fn uncommitted(&self) -> impl Iterator<Item = (TopicPartition, i64)> {
         let offsets = self.offsets().map(|(partition, offset)| (partition, offset.0.into()));
         let changed = offsets.filter(|(partition, offset)| self.committed.get(partition) != Some(offset));
         changed.map(|(partition, offset)| (partition.clone(), offset))
-    }
-
-    /// Reads a partition, after a reset if the position is out of range. Returns the offset of the last record.
-    fn read(&mut self, host: &mut impl Host, partition: &TopicPartition, from: Offset) -> Option<Offset> {
-        let mut read = host.read(partition, from, self.records_left)?;
-        if read == Read::OutOfRange {
-            if self.settings.reset == ResetPolicy::Fail {
-                self.failure = Some(Fatal::OutOfRange);
-                return None;
-            }
-            let to = host.list_offset(partition, self.settings.reset)?;
-            read = host.read(partition, to, self.records_left)?;
-            let partition = partition.clone();
-            host.notice(Notice::Reset { partition, from, to });
-        }
-        let Read::Records { count, last, next } = read else {
-            return None;
-        };
-        self.records_left = self.records_left.map(|left| left - count);
-        *self.positions.get_mut(partition)? = Position::At(next);
-        last
     }
 
     /// Calls the rebalance listener for the changes since its last call. Kafka: `ConsumerRebalanceListener`.
@@ -144,6 +151,7 @@ impl Consumer {
         }
         follow_assignment(&mut self.positions, self.member.owned.iter().cloned());
         self.committed.retain(|one, _| self.member.owned.contains(one));
+        self.cursors.retain(|one, _| self.member.owned.contains(one));
     }
 
     /// Asks for the committed offsets of new partitions.
@@ -174,22 +182,28 @@ impl Consumer {
             match position {
                 Position::Unknown => self.next_fetch = host.now() + POLL,
                 Position::Missing => return self.failure = Some(Fatal::NoOffset),
-                Position::Latest => drop(self.begin_by_policy(host, &partition)),
-                Position::At(first) => self.begin(host, partition, Some(first.0.into()), first),
+                Position::Latest => {}
+                Position::At(first) => {
+                    let stored = fetched[&partition].as_ref().ok().and_then(Option::as_ref);
+                    self.begin(host, partition, stored, first);
+                }
             }
         }
     }
 
-    /// Begins at the offset that `auto.offset.reset` selects, if the partition has a leader.
-    fn begin_by_policy(&mut self, host: &mut impl Host, partition: &TopicPartition) -> Option<Offset> {
-        let first = host.list_offset(partition, self.settings.reset)?;
-        self.begin(host, partition.clone(), None, first);
-        Some(first)
-    }
-
-    fn begin(&mut self, host: &mut impl Host, partition: TopicPartition, stored: Option<i64>, first: Offset) {
+    /// Begins at a committed offset, or at the one that `auto.offset.reset` has selected.
+    pub(super) fn begin(
+        &mut self,
+        host: &mut impl Host,
+        partition: TopicPartition,
+        stored: Option<&Committed>,
+        first: Offset,
+    ) {
+        let epoch = stored.and_then(|stored| Some(LeaderEpoch(stored.leader_epoch?.try_into().ok()?)));
+        let stored = stored.map(|stored| stored.offset);
         self.committed.extend(stored.map(|offset| (partition.clone(), offset)));
-        self.positions.insert(partition.clone(), Position::At(first));
+        self.seek(&partition, first, epoch);
+        self.see_epoch(&partition, epoch.unwrap_or_default());
         self.next_commit = host.now() + self.settings.auto_commit.unwrap_or_default();
         host.notice(Notice::Begins {
             partition,

@@ -1,6 +1,6 @@
 //! The state of a consumer, its settings, and the interface to its host.
 
-use alloc::collections::{BTreeMap, VecDeque};
+use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -9,8 +9,9 @@ use sim_core::{Instant, Span};
 use crate::coordinator::group::member::{self, Member};
 use crate::coordinator::group::{Request, Response};
 use crate::coordinator::{CoordinatorError, PartitionCounts, Partitions, TopicPartition};
+use crate::message::EpochEnd;
 use crate::state::application::Position;
-use crate::terms::Offset;
+use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, RecordId, TopicId};
 
 /// The interval between two reads (`fetch.max.wait.ms`), and between two tries to get the committed offsets.
 pub const POLL: Span = Span::from_ms(500);
@@ -34,6 +35,8 @@ pub struct Settings {
     pub metadata_age: Span,
     /// Whether `OffsetFetch` waits for open transactions (KIP-447).
     pub require_stable: bool,
+    /// Whether it uses leader epochs in its metadata, its requests and its positions (KIP-320).
+    pub has_epochs: bool,
     /// `offsets.retention.minutes` of its coordinator.
     pub retention: Span,
 }
@@ -69,16 +72,67 @@ pub enum Delivery {
     Repeated,
 }
 
-/// The response of a leader to a fetch.
+/// A partition in the metadata of a broker or of a consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Read {
-    OutOfRange,
-    /// The application has got `count` records, up to the offset `last`. `next` is behind the markers that follow them.
-    Records {
-        count: u32,
-        last: Option<Offset>,
-        next: Offset,
-    },
+pub struct Leader {
+    pub topic: TopicId,
+    /// `None` without a leader, and after an error of the last one.
+    pub broker: Option<BrokerId>,
+    pub epoch: LeaderEpoch,
+}
+
+/// A request to the broker that a consumer takes for the leader of a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Question {
+    pub broker: BrokerId,
+    /// The leader epoch in the metadata of the consumer.
+    pub current: Option<LeaderEpoch>,
+    pub query: Query,
+}
+
+/// The content of a [`Question`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Query {
+    /// `ListOffsets`
+    Offset(ResetPolicy),
+    /// `OffsetsForLeaderEpoch`
+    EpochEnd(LeaderEpoch),
+    /// `Fetch`
+    Records(Offset),
+}
+
+/// The result of a [`Question`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Found {
+    Offset(Offset),
+    EpochEnd(EpochEnd),
+    Records(Vec<Record>),
+    /// An error, with the new leader if the response names one (KIP-951).
+    Error(Code, Option<(BrokerId, LeaderEpoch)>),
+}
+
+/// An offset in the response to a fetch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Record {
+    pub offset: Offset,
+    pub id: RecordId,
+    /// The leader epoch of its batch, if the message format has one.
+    pub epoch: Option<LeaderEpoch>,
+    /// Whether the application gets nothing at this offset: it has a marker, or a record that is aborted or compacted.
+    pub is_hidden: bool,
+}
+
+/// The progress of a consumer at the leader of a partition. Kafka: `SubscriptionState.FetchPosition`.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Cursor {
+    /// The leader epoch of the record before the position.
+    pub(super) epoch: Option<LeaderEpoch>,
+    /// The leader epoch in which the position was last found valid.
+    pub(super) validated: Option<LeaderEpoch>,
+    /// The position that a reset in progress replaces.
+    pub(super) invalid: Option<Offset>,
+    /// The request in flight.
+    pub(super) asked: Option<Question>,
 }
 
 /// The reason why a consumer ends.
@@ -90,6 +144,8 @@ pub enum Fatal {
     NoOffset,
     /// A position is outside the log, with `auto.offset.reset=none`.
     OutOfRange,
+    /// The log was truncated below a position, with `auto.offset.reset=none`.
+    Truncated,
 }
 
 /// An event that the application or its log would show.
@@ -113,6 +169,14 @@ pub enum Notice {
         from: Offset,
         to: Offset,
     },
+    /// The log of a new leader diverges before its position, so it continues at `to`.
+    Truncated {
+        partition: TopicPartition,
+        from: Offset,
+        to: Offset,
+    },
+    /// Its position has passed these offsets, and its application gets their records.
+    Read(TopicPartition, Vec<Record>),
     /// A commit has failed at once, because the member has no generation.
     CommitFailed,
 }
@@ -136,11 +200,13 @@ pub trait Host {
     /// Sends a request to the coordinator. Its result comes through [`Consumer::deliver`].
     fn send(&mut self, purpose: Purpose, request: Request, delivery: Delivery);
 
-    /// `ListOffsets`. Returns `None` without a leader.
-    fn list_offset(&self, partition: &TopicPartition, policy: ResetPolicy) -> Option<Offset>;
+    /// Returns the partitions of these topics in the metadata of any broker.
+    fn look_up(&mut self, topics: &BTreeSet<String>) -> Vec<(TopicPartition, Leader)>;
 
-    /// Gives the application at most `limit` records from this offset on. Returns `None` without a leader.
-    fn read(&mut self, partition: &TopicPartition, from: Offset, limit: Option<u32>) -> Option<Read>;
+    /// Sends a request to a leader. Its result comes through [`Consumer::deliver_from_leader`].
+    ///
+    /// Returns false instead for a fetch that finds no records. It would only wait for the next poll.
+    fn ask_leader(&mut self, partition: &TopicPartition, question: Question) -> bool;
 
     fn notice(&mut self, notice: Notice);
 }
@@ -157,8 +223,10 @@ pub struct Consumer {
     pub failure: Option<Fatal>,
     /// The number of partitions of each topic in its metadata.
     pub metadata: PartitionCounts,
+    /// The partitions of its topics in its metadata.
+    pub leaders: BTreeMap<TopicPartition, Leader>,
     pub next_metadata: Instant,
-    pub next_heartbeat: Instant,
+    pub(super) next_heartbeat: Instant,
     /// The time of the last response of a coordinator about its membership.
     pub last_contact: Instant,
     pub(super) last_poll: Instant,
@@ -166,11 +234,16 @@ pub struct Consumer {
     pub(super) next_commit: Instant,
     /// The earliest time of its next `OffsetFetch`.
     pub(super) next_fetch: Instant,
+    /// The earliest time at which it looks a missing leader up.
+    pub(super) next_lookup: Instant,
     /// The purposes of its requests without a response.
     pub(super) awaited: Vec<Purpose>,
     /// The responses that it has not read yet.
     pub(super) responses: VecDeque<(Purpose, Response)>,
+    /// The responses of leaders that wait for its next poll.
+    pub(super) completed: Vec<(TopicPartition, Question, Found)>,
     pub(super) positions: BTreeMap<TopicPartition, Position>,
+    pub(super) cursors: BTreeMap<TopicPartition, Cursor>,
     /// The offsets that it has committed or is committing.
     pub(super) committed: Offsets,
     /// Its partitions at the last call of its rebalance listener.
@@ -186,6 +259,7 @@ impl Consumer {
             records_left: None,
             failure: None,
             metadata: PartitionCounts::new(),
+            leaders: BTreeMap::new(),
             next_metadata: now,
             next_heartbeat: now,
             last_contact: now,
@@ -193,9 +267,12 @@ impl Consumer {
             last_commit: now,
             next_commit: now,
             next_fetch: now,
+            next_lookup: now,
             awaited: Vec::new(),
             responses: VecDeque::new(),
+            completed: Vec::new(),
             positions: BTreeMap::new(),
+            cursors: BTreeMap::new(),
             committed: Offsets::new(),
             announced: Partitions::new(),
         }
@@ -206,9 +283,9 @@ impl Consumer {
         self.responses.push_back((purpose, response));
     }
 
-    /// Returns true if it has not read all responses.
-    pub fn has_responses(&self) -> bool {
-        !self.responses.is_empty()
+    /// Keeps the result of a request to a leader until the next [`Consumer::poll`].
+    pub fn deliver_from_leader(&mut self, partition: TopicPartition, question: Question, found: Found) {
+        self.completed.push((partition, question, found));
     }
 
     /// Returns true if its application calls `poll`.
@@ -223,12 +300,8 @@ impl Consumer {
 
     /// Returns the next offset to read of each partition that has one.
     pub fn offsets(&self) -> impl Iterator<Item = (&TopicPartition, Offset)> {
-        self.positions
-            .iter()
-            .filter_map(|(partition, position)| match position {
-                Position::At(offset) => Some((partition, *offset)),
-                Position::Unknown | Position::Latest | Position::Missing => None,
-            })
+        let positions = self.positions.iter();
+        positions.filter_map(|(partition, position)| Some((partition, position.offset()?)))
     }
 
     pub(super) fn send(&mut self, host: &mut impl Host, purpose: Purpose, request: Request, delivery: Delivery) {
@@ -243,6 +316,7 @@ impl core::fmt::Display for Fatal {
             Self::Refused(error) => write!(f, "{error}"),
             Self::NoOffset => f.write_str("NoOffsetForPartitionException"),
             Self::OutOfRange => f.write_str("OffsetOutOfRangeException"),
+            Self::Truncated => f.write_str("LogTruncationException"),
         }
     }
 }

@@ -1,15 +1,41 @@
 //! Writes entries, records and markers into the log of a leader, as one action of the world.
 
+use models::coordinator::TxnResult;
 use models::coordinator::group::{Entry, Membership};
+use models::coordinator::txn::{Marker, Producer};
 use models::hosting::runtime::Record;
 use models::message::{Acks, Command, Relayed, Sequence};
-use models::terms::ids::{Node, Offset, RecordId};
-use sim_core::Action;
+use models::terms::{Batch, Header, LeaderEpoch, Node, Offset, RecordId, Stamp};
+use sim_core::{Action, Instant};
 
+use super::groups::Unconfirmed;
 use super::{COORDINATOR, Place, TRANSACTIONS};
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
-use crate::cluster::transactions::Mark;
+
+/// The part of a record that belongs to a transaction. The batches of a play have no headers, because stored traces have their digests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mark {
+    /// A record of a transaction, with its sequence number.
+    Written(Producer, u32, Instant),
+    /// The end of a transaction, with the epoch of its coordinator.
+    Ended(Producer, TxnResult, i32, Instant),
+}
+
+impl Mark {
+    fn header(self) -> Header {
+        match self {
+            Self::Written(producer, sequence, _) => Header::Data(Stamp {
+                producer,
+                sequence: sequence.cast_signed(),
+                transactional: true,
+            }),
+            Self::Ended(producer, outcome, epoch, _) => {
+                Header::Marker(Marker { producer, outcome }, LeaderEpoch(epoch as u16))
+            }
+        }
+    }
+}
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Appends a batch of a coordinator to its own log.
@@ -30,8 +56,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         let base = self.log_end(place);
         if let Record::Group(name, entries) = &record {
-            self.groups
-                .expect_replication(place.1, (base, records[0]), name, entries);
+            self.coordinators.unconfirmed.push(Unconfirmed {
+                home: place.1,
+                base,
+                first: records[0],
+                group: name.clone(),
+                entries: entries.clone(),
+            });
         }
         self.coordinators.stored.insert(records[0], record);
         self.append(writer, place, &records, Sequence::Next);
@@ -49,6 +80,20 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         record
     }
 
+    /// Returns the records and the markers of transactions in a replica, with the headers that the rules for producers read.
+    pub(in crate::cluster) fn transactional_batches(&self, (id, partition): Place) -> Vec<Batch> {
+        let log = self.log(id, partition).into_iter();
+        let kept = log.flat_map(|log| log.batches().iter().filter(|batch| batch.end() > log.start()));
+        let with_header = |batch: &Batch| {
+            let header = Some(Box::new(self.clients.marked(*batch.records.first()?)?.header()));
+            Some(Batch {
+                header,
+                ..batch.clone()
+            })
+        };
+        kept.filter_map(with_header).collect()
+    }
+
     /// Appends a record of a transaction or a marker, unless the log has it. Returns its offset.
     pub(super) fn append_once(&mut self, place: Place, record: RecordId) -> Offset {
         let known = self.log(place.0, place.1).and_then(|log| log.base_of(record));
@@ -57,7 +102,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         known.unwrap_or(end)
     }
 
-    fn log_end(&self, (id, partition): Place) -> Offset {
+    pub(super) fn log_end(&self, (id, partition): Place) -> Offset {
         self.log(id, partition).expect("a leader has a log").end()
     }
 

@@ -1,11 +1,11 @@
 //! Records each attempt of a request with its response, for the trace of a play.
 
 use models::coordinator::{group, txn};
+use models::library::consumer::{Found, Query};
 use models::message::coordination::{Call as Message, Turn};
 use models::terms::ids::{BrokerId, GroupIndex, TransactionIndex};
 
-use super::Place;
-use super::requests::{Call, Reply, Sender};
+use super::{Call, Place, Reply, Sender};
 use crate::cluster::driver::{Guide, Moment};
 use crate::cluster::{Cluster, names};
 
@@ -60,7 +60,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let place = names::name(self.timed.world.config(), partition);
         let (client, own) = match (sender, self.coordinators.names.get(sender)) {
             (_, Some(names)) => names.clone(),
-            (Sender::Coordinator((id, _), subject), None) => (format!("broker {id}"), subject.clone()),
+            (Sender::Broker((id, _), subject), None) => (format!("broker {id}"), subject.clone()),
             (_, None) => ("tool".to_owned(), place.to_string()),
         };
         let (subject, request) = match call {
@@ -72,7 +72,16 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 let message = Message::Transaction(TransactionIndex(0), Turn(0), request.clone());
                 (id, message.to_string())
             }
-            Call::Produce(record) => (&own, format!("Produce {} to {place}", self.text(*record))),
+            Call::Verify(asked) => {
+                let message = Message::Transaction(TransactionIndex(0), Turn(0), asked.request.clone());
+                (&own, message.to_string())
+            }
+            Call::Read(_, question, _) => match question.query {
+                Query::Offset(_) => (&own, format!("ListOffsets {place}")),
+                Query::EpochEnd(epoch) => (&own, format!("OffsetsForLeaderEpoch {place} {epoch}")),
+                Query::Records(from) => (&own, format!("Fetch {place} from {from}")),
+            },
+            Call::Produce(batch) => (&own, format!("Produce {} to {place}", self.text(batch.record))),
             Call::Mark(marker, _) => (&own, format!("WriteTxnMarkers {} to {place}", marker.outcome.marker())),
         };
         let (all, _) = self.guide.exchanges(self.timed.now())?;
@@ -98,8 +107,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 Message::TransactionResponse(Turn(0), *response).to_string(),
                 response.is_ok(),
             ),
-            Reply::Appended(Ok(offset)) => (format!("offset {offset}"), true),
-            Reply::Appended(Err(code)) => (code.to_string(), false),
+            Reply::Read(Found::EpochEnd(end)) => (format!("end {end}"), true),
+            Reply::Read(Found::Records(records)) => match records.last() {
+                Some(last) => (format!("records up to offset {}", last.offset), true),
+                None => ("no records".to_owned(), true),
+            },
+            Reply::Appended(Ok(offset)) | Reply::Read(Found::Offset(offset)) => (format!("offset {offset}"), true),
+            Reply::Appended(Err(code)) | Reply::Read(Found::Error(code, _)) => (code.to_string(), false),
             Reply::Missing => ("no response".to_owned(), false),
         };
         if let Some((all, at)) = self.guide.exchanges(self.timed.now()) {
@@ -113,6 +127,7 @@ fn kind(call: &Call) -> RequestKind {
         Call::Group(_, group::Request::Heartbeat(_) | group::Request::ConsumerHeartbeat(_)) => RequestKind::Heartbeat,
         Call::Group(_, group::Request::Commit(_)) | Call::Transaction(_, txn::Request::End(..)) => RequestKind::Commit,
         Call::Group(_, group::Request::Fetch { .. }) => RequestKind::Fetch,
-        Call::Group(..) | Call::Transaction(..) | Call::Produce(_) | Call::Mark(..) => RequestKind::Other,
+        Call::Group(..) | Call::Transaction(..) | Call::Read(..) => RequestKind::Other,
+        Call::Produce(_) | Call::Verify(_) | Call::Mark(..) => RequestKind::Other,
     }
 }

@@ -6,15 +6,20 @@
 //! |---|---|
 //! | `topics` | the internal topics, and the clients of the model that carry their batches |
 //! | `seat` | a broker as the host of a runtime |
+//! | `groups` | the groups at their current coordinators, and the retention of offsets |
+//! | `calls` | the senders, the contents and the results of requests |
 //! | `requests` | requests in flight, with lookups, timeouts and retries |
 //! | `exchanges` | the requests and responses as the trace of a play shows them |
-//! | `serve` | the broker's side of each request |
+//! | `serve`, `reads` | the broker's side of each request |
 //! | `batches` | writes records into the log of a leader |
 //!
 //! Differs from Kafka: these requests have a constant latency. A trace has them between its steps.
 
 mod batches;
+mod calls;
 mod exchanges;
+mod groups;
+mod reads;
 mod requests;
 mod seat;
 mod serve;
@@ -25,20 +30,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::coordinator::txn;
 use models::hosting::runtime::{Record, Runtime};
 use models::replication::Leadership;
-use models::state::coordinator::{Alarm, Coordinator};
+use models::state::coordinator::{Alarm, Coordinator, Owner};
 use models::state::slots::Slot;
 use models::terms::Disk;
-use models::terms::ids::{BrokerId, Partition, RecordId};
+use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use sim_core::{Instant, Span};
 
 use super::Cluster;
 use super::driver::Guide;
+use super::operator::GROUP_OFFSETS;
 use super::state::{has_ended, is_working};
 use super::view::controlled;
 
+pub(crate) use batches::Mark;
+pub(super) use calls::{Call, Produce, Reply, Sender};
 pub use exchanges::{Exchange, RequestKind, Responded};
 use requests::Requests;
-pub(super) use requests::{Call, Number, Reply, Sender, Tries};
+pub(super) use requests::{Number, Tries};
 use seat::{ProducerIds, Seat};
 pub(crate) use topics::{COORDINATOR, STATE_PARTITIONS, TRANSACTION_STATE, TRANSACTIONS, writer};
 
@@ -59,6 +67,14 @@ pub(crate) struct Coordinators {
     deposed: BTreeSet<Place>,
     /// The content of the batches of coordinators, by their first records.
     stored: BTreeMap<RecordId, Record<String, String>>,
+    /// The groups and the transactional ids that clients have used, each with whether it has had a coordinator.
+    pub(super) groups: BTreeMap<String, bool>,
+    pub(super) ids: BTreeMap<String, bool>,
+    /// The last line about the members of each group in the journal.
+    summaries: BTreeMap<String, String>,
+    unconfirmed: Vec<groups::Unconfirmed>,
+    /// The time of the next check of the retention of offsets.
+    next_retention: Instant,
     requests: Requests,
     /// The name of each client, with its group or its `transactional.id`.
     names: BTreeMap<Sender, (String, String)>,
@@ -205,12 +221,61 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 }
                 self.coordinate(place, |runtime| runtime.follow());
                 if !was_loaded {
-                    self.groups_loaded(place);
-                    self.transactions_loaded(place);
+                    self.note_loaded(place);
                 }
                 self.note_replicated(place);
             }
         }
+    }
+
+    /// Notes the groups and the transactional ids that a replica has taken over from another coordinator.
+    fn note_loaded(&mut self, (broker, home): Place) {
+        let own = |topic, all: &BTreeMap<String, bool>| -> Vec<String> {
+            let names = all.keys().filter(|name| self.partition_for(topic, name) == Some(home));
+            names.cloned().collect()
+        };
+        let (groups, ids) = (
+            own(GROUP_OFFSETS, &self.coordinators.groups),
+            own(TRANSACTION_STATE, &self.coordinators.ids),
+        );
+        let (now, text) = (self.timed.now(), format!("broker {broker} coordinates it now"));
+        for name in groups {
+            if self.coordinators.groups.insert(name.clone(), true) == Some(true) {
+                self.guide.noted(now, format!("group {name}: {text}"));
+                self.commit_again(&name);
+            }
+        }
+        for id in ids {
+            if self.coordinators.ids.insert(id.clone(), true) == Some(true) {
+                self.guide.noted(now, format!("transactional.id={id}: {text}"));
+            }
+        }
+    }
+
+    /// Returns true if tools, commits and fetches have their results, and the current coordinators wait for no append of a group.
+    pub(super) fn are_groups_written(&self) -> bool {
+        let is_awaited = |_: &Sender, call: &Call, tries| match call {
+            Call::Read(_, question, _) => self.serves(question.broker),
+            _ => matches!(call, Call::Group(..)) && tries != Tries::Once,
+        };
+        let mut writes = self.all_current().flat_map(|(_, shard)| &shard.writes);
+        !self.has_request(is_awaited) && !writes.any(|(_, owner)| matches!(owner, Owner::Group(_)))
+    }
+
+    /// Returns true if the current coordinators wait only for markers in partitions without leaders.
+    pub(super) fn are_transactions_written(&self) -> bool {
+        let mut shards = self.all_current().filter(|(_, shard)| !shard.transactions.is_empty());
+        let is_acknowledged = matches!(self.writer(TRANSACTIONS), Some(Node::Client(id)) if self.client(id).is_idle());
+        is_acknowledged
+            && shards.all(|(_, shard)| {
+                let mut markers = shard.transactions.values().flat_map(|own| own.markers.keys());
+                shard.writes.is_empty() && markers.all(|partition| self.working_leader(*partition).is_none())
+            })
+    }
+
+    /// Returns true if all records of a transactional producer have their results.
+    pub(super) fn is_flushed(&self, client: u32) -> bool {
+        !self.has_request(|sender, call, _| *sender == Sender::Client(client) && matches!(call, Call::Produce(_)))
     }
 
     fn fire_timers(&mut self, place: Place) {
@@ -250,7 +315,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Does everything that is due at coordinators and consumers.
     pub(super) fn advance_clients(&mut self) {
         self.advance_coordinators();
-        self.advance_groups();
+        self.advance_consumers();
         self.advance_coordinators();
     }
 }

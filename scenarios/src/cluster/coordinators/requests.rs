@@ -4,12 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::coordinator::{RequestId, group, txn};
+use models::coordinator::{RequestId, group};
+use models::library::consumer::Leader;
 use models::message::Code;
-use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Instant, Span};
 
-use super::Place;
+use super::{Call, Place, Reply, Sender, TRANSACTION_STATE};
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
 use crate::cluster::state::{has_ended, image, links};
@@ -24,39 +25,6 @@ const JOIN_MARGIN: Span = Span::from_s(5);
 /// Identifies a request over all its attempts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Number(u64);
-
-/// The process that sends a request.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::cluster) enum Sender {
-    /// A consumer, by its number.
-    Consumer(u32),
-    /// A transactional producer, by its number.
-    Producer(u32),
-    Tool,
-    /// A transaction coordinator, for this `transactional.id`.
-    Coordinator(Place, String),
-}
-
-/// The content of a request.
-#[derive(Clone, Debug)]
-pub(in crate::cluster) enum Call {
-    Group(String, group::Request),
-    Transaction(String, txn::Request),
-    /// A record of a transaction.
-    Produce(RecordId),
-    /// A marker with the epoch of its coordinator.
-    Mark(txn::Marker, i32),
-}
-
-/// The result of a request.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::cluster) enum Reply {
-    Group(group::Response),
-    Transaction(txn::Response),
-    Appended(Result<Offset, Code>),
-    /// The connection has failed, or the request has timed out.
-    Missing,
-}
 
 /// Whether a sender repeats a request after a retriable error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +74,8 @@ enum Lookup {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
     open: BTreeMap<Number, Request>,
+    /// The attempts that their senders have given up before their brokers read them.
+    late: Vec<(Number, Request)>,
     count: u64,
     /// The lookup of each sender, with the number of its lookups so far.
     leaders: BTreeMap<(Sender, Partition), (Lookup, usize)>,
@@ -117,6 +87,12 @@ impl Requests {
         self.open.values().any(|request| request.partition == partition)
     }
 
+    /// Keeps the current attempt of a request for its broker, if that has not read it yet.
+    fn give_up(&mut self, number: Number) {
+        let unread = self.open.get(&number).filter(|own| matches!(own.stage, Stage::Sent(_)));
+        self.late.extend(unread.map(|own| (number, own.clone())));
+    }
+
     /// Lets a sender look the leader up again, if it takes this broker for it.
     fn forget(&mut self, sender: &Sender, (broker, partition): Place, again: Instant) {
         if let Some((lookup, _)) = self.leaders.get_mut(&(sender.clone(), partition))
@@ -124,22 +100,6 @@ impl Requests {
         {
             *lookup = Lookup::Pending(again);
         }
-    }
-}
-
-impl Reply {
-    /// Returns true if the sender must look for another broker.
-    fn misses_leader(&self) -> bool {
-        match self {
-            Self::Group(group::Response::Refused(error)) | Self::Transaction(Err(error)) => error.misses_coordinator(),
-            Self::Appended(Err(code)) => matches!(code, Code::NotLeaderOrFollower | Code::NotEnoughReplicas),
-            Self::Group(_) | Self::Transaction(Ok(_)) | Self::Appended(Ok(_)) => false,
-            Self::Missing => true,
-        }
-    }
-
-    fn is_retriable(&self) -> bool {
-        self.misses_leader() || matches!(self, Self::Transaction(Err(error)) if error.is_retriable())
     }
 }
 
@@ -173,18 +133,23 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         number
     }
 
-    /// Sends a marker of a coordinator to the broker that its metadata names.
-    pub(super) fn send_marker(&mut self, from: Place, id: String, (leader, partition): Place, marker: txn::Marker) {
-        let epoch = self.leadership(from).map_or(0, |own| own.epoch.0.into());
-        let call = Call::Mark(marker, epoch);
-        let number = self.request(Sender::Coordinator(from, id), partition, call, Tries::Once);
-        self.transmit(number, leader);
+    /// Sends a request to the broker that the metadata of its sender names.
+    pub(in crate::cluster) fn request_once(&mut self, sender: Sender, (broker, partition): Place, call: Call) {
+        let number = self.request(sender, partition, call, Tries::Once);
+        self.transmit(number, broker);
     }
 
     /// Drops the requests of a sender that `is_meant` selects. They get no result.
     pub(in crate::cluster) fn cancel_requests(&mut self, sender: &Sender, is_meant: impl Fn(&Call) -> bool) {
-        let open = &mut self.coordinators.requests.open;
-        open.retain(|_, request| request.sender != *sender || !is_meant(&request.call));
+        let own = &mut self.coordinators.requests;
+        let meant = own
+            .open
+            .iter()
+            .filter(|(_, one)| one.sender == *sender && is_meant(&one.call));
+        for number in meant.map(|(number, _)| *number).collect::<Vec<_>>() {
+            own.give_up(number);
+            own.open.remove(&number);
+        }
     }
 
     /// Ends the requests of a process that was killed. Each one that can leave it now still arrives, but is not repeated.
@@ -209,8 +174,20 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 (&one.call, &one.stage),
                 (Call::Group(_, group::Request::Join(_)), Stage::Handled)
             );
-            !is_joining && !matches!(one.sender, Sender::Coordinator(..)) && self.is_writable(one.partition)
+            let is_stuck = matches!(&one.call, Call::Produce(batch) if !self.reaches_home(one.partition, &batch.id));
+            !is_joining && !is_stuck && !matches!(one.sender, Sender::Broker(..)) && self.is_writable(one.partition)
         })
+    }
+
+    /// Returns true if the leader of a partition reaches a coordinator of this `transactional.id` that can write.
+    fn reaches_home(&self, partition: Partition, id: &str) -> bool {
+        let home = self
+            .partition_for(TRANSACTION_STATE, id)
+            .filter(|home| self.is_writable(*home));
+        let ends = self
+            .working_leader(partition)
+            .zip(home.and_then(|home| self.working_leader(home)));
+        ends.is_some_and(|(from, to)| !self.is_cut((from, to)) && !self.is_cut((to, from)))
     }
 
     /// Returns the partition of a request without a result.
@@ -226,9 +203,25 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
     }
 
-    /// Returns the broker that a sender takes for the leader. Otherwise looks it up, and returns the time of the next response.
+    /// Returns the broker that gets a client's request for metadata with this number.
     ///
     /// Differs from Kafka: a client asks the brokers that serve in turn. Kafka draws one of those with the fewest requests in flight.
+    pub(in crate::cluster) fn broker_in_turn(&self, count: usize) -> Option<BrokerId> {
+        let brokers = || self.timed.world.config().broker_ids().filter(|id| self.serves(*id));
+        brokers().nth(count % brokers().count().max(1))
+    }
+
+    /// Returns a partition in the metadata of a broker. A leader that refuses connections is left out.
+    pub(in crate::cluster) fn leader_at(&self, asked: BrokerId, partition: Partition) -> Option<Leader> {
+        let (world, known) = (&self.timed.world, image(&self.timed.world, asked));
+        known.partition(partition).map(|state| Leader {
+            topic: known.topic_id(world.config().placed(partition).topic),
+            broker: state.leader.filter(|id| !has_ended(world, *id)),
+            epoch: state.leader_epoch,
+        })
+    }
+
+    /// Returns the broker that a sender takes for the leader. Otherwise looks it up, and returns the time of the next response.
     pub(in crate::cluster) fn find_leader(
         &mut self,
         sender: Sender,
@@ -238,11 +231,9 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let first = (Lookup::Pending(now + self.latency(None) * 2), 0);
         let (mut lookup, mut count) = self.coordinators.requests.leaders.get(&key).copied().unwrap_or(first);
         if matches!(lookup, Lookup::Pending(at) if at <= now) {
-            let world = &self.timed.world;
-            let brokers: Vec<BrokerId> = world.config().broker_ids().filter(|id| self.serves(*id)).collect();
-            let asked = brokers.get(count % brokers.len().max(1));
-            let leader = asked.and_then(|id| image(world, *id).partition(partition)?.leader);
-            let listening = leader.filter(|id| !has_ended(world, *id));
+            let listening = self
+                .broker_in_turn(count)
+                .and_then(|id| self.leader_at(id, partition)?.broker);
             (lookup, count) = (
                 listening.map_or(Lookup::Pending(now + BACKOFF), Lookup::Known),
                 count + 1,
@@ -257,26 +248,33 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Sends the response to an attempt, unless the sender has given that up.
     pub(super) fn respond(&mut self, id: RequestId, reply: Reply) {
-        let number = Number(id.0 >> u16::BITS);
-        let is_waiting = |request: &&Request| {
-            request.attempts == id.0 as u16 && matches!(request.stage, Stage::Handled | Stage::Replicating(_))
-        };
-        if let Some(request) = self.coordinators.requests.open.get(&number).filter(is_waiting) {
-            let arrival = self.timed.now() + self.latency(link(request));
+        if let Some((number, between)) = self.waiting(id) {
+            let arrival = self.timed.now() + self.latency(between);
             self.set_stage(number, Stage::Answered(arrival, reply));
         }
     }
 
     /// Lets the response to an attempt wait until the record at this offset is replicated.
     pub(super) fn respond_when_replicated(&mut self, id: RequestId, offset: Offset) {
-        self.set_stage(Number(id.0 >> u16::BITS), Stage::Replicating(offset));
+        if let Some((number, _)) = self.waiting(id) {
+            self.set_stage(number, Stage::Replicating(offset));
+        }
+    }
+
+    /// Returns the request and the link of an attempt, if its sender waits for the broker's response.
+    fn waiting(&self, id: RequestId) -> Option<(Number, Option<(BrokerId, BrokerId)>)> {
+        let number = Number(id.0 >> u16::BITS);
+        let request = self.coordinators.requests.open.get(&number)?;
+        let is_handled = matches!(request.stage, Stage::Handled | Stage::Replicating(_));
+        (request.attempts == id.0 as u16 && is_handled).then(|| (number, link(request)))
     }
 
     /// Fails the attempts at a broker whose process has ended, and drops its own requests.
     pub(super) fn break_connections(&mut self, broker: BrokerId) {
         let arrival = self.timed.now() + self.latency(None);
-        let open = &mut self.coordinators.requests.open;
-        open.retain(|_, request| !matches!(request.sender, Sender::Coordinator((own, _), _) if own == broker));
+        let Requests { open, late, .. } = &mut self.coordinators.requests;
+        late.retain(|(_, request)| request.connection.is_some_and(|(to, _)| to != broker));
+        open.retain(|_, request| !matches!(request.sender, Sender::Broker((own, _), _) if own == broker));
         for request in open.values_mut() {
             let is_lost = request.connection.is_some_and(|(to, _)| to == broker);
             if is_lost && !matches!(request.stage, Stage::Answered(_, Reply::Missing)) {
@@ -287,24 +285,33 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns the times at which requests move on by themselves.
     pub(super) fn next_of_requests(&self) -> impl Iterator<Item = Instant> {
-        self.coordinators.requests.open.values().flat_map(|request| {
-            let stage = match request.stage {
-                Stage::Due(at) | Stage::Sent(at) | Stage::Answered(at, _) => Some(at),
-                Stage::Handled | Stage::Replicating(_) => None,
-            };
-            let end = match request.tries {
-                Tries::Until(end) => Some(end),
-                Tries::Once => None,
-            };
-            [stage, request.connection.map(|(_, timeout)| timeout), end]
-                .into_iter()
-                .flatten()
-        })
+        let Requests { open, late, .. } = &self.coordinators.requests;
+        open.values()
+            .chain(late.iter().map(|(_, own)| own))
+            .flat_map(|request| {
+                let stage = match request.stage {
+                    Stage::Due(at) | Stage::Sent(at) | Stage::Answered(at, _) => Some(at),
+                    Stage::Handled | Stage::Replicating(_) => None,
+                };
+                let end = match request.tries {
+                    Tries::Until(end) => Some(end),
+                    Tries::Once => None,
+                };
+                [stage, request.connection.map(|(_, timeout)| timeout), end]
+                    .into_iter()
+                    .flatten()
+            })
     }
 
     /// Moves each request on by one stage, if that is due. The requests of a sender to one leader keep their order.
     pub(super) fn advance_requests(&mut self) {
         let now = self.timed.now();
+        for (number, request) in std::mem::take(&mut self.coordinators.requests.late) {
+            match request.connection.filter(|_| self.has_arrived(&request)) {
+                Some((broker, _)) => self.serve((broker, request.partition), attempt(number, &request), request.call),
+                None => self.coordinators.requests.late.push((number, request)),
+            }
+        }
         let (mut unsent, mut repeated) = (BTreeSet::new(), BTreeSet::new());
         for number in self.coordinators.requests.open.keys().copied().collect::<Vec<_>>() {
             let Some(request) = self.coordinators.requests.open.get(&number) else {
@@ -313,7 +320,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             let key = (request.sender.clone(), request.partition);
             let is_behind = unsent.contains(&key) || request.tries != Tries::Once && !repeated.insert(key.clone());
             match (&request.stage, request.connection) {
-                _ if matches!(request.tries, Tries::Until(end) if end <= now) => self.finish(number, Reply::Missing),
+                _ if matches!(request.tries, Tries::Until(end) if end <= now) => {
+                    self.coordinators.requests.give_up(number);
+                    self.finish(number, Reply::Missing);
+                }
                 (Stage::Due(at), _) if is_behind || now < *at => drop(unsent.insert(key)),
                 (Stage::Due(_), _) => match self.find_leader(key.0.clone(), key.1) {
                     Ok(broker) => self.transmit(number, broker),
@@ -328,23 +338,38 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
     }
 
+    /// Returns true if the broker of an attempt reads it now.
+    fn has_arrived(&self, request: &Request) -> bool {
+        matches!(request.stage, Stage::Sent(at) if at <= self.timed.now())
+            && request.connection.is_some_and(|(broker, _)| self.serves(broker))
+            && !link(request).is_some_and(|ends| self.is_cut(ends))
+    }
+
+    fn is_cut(&self, (from, to): (BrokerId, BrokerId)) -> bool {
+        links(&self.timed.world).is_cut(Node::Broker(from), Node::Broker(to))
+    }
+
     fn advance_attempt(&mut self, number: Number, broker: BrokerId, timeout: Instant) {
         let (now, request) = (self.timed.now(), &self.coordinators.requests.open[&number]);
         let (id, place) = (attempt(number, request), (broker, request.partition));
-        let cut = |(from, to)| links(&self.timed.world).is_cut(Node::Broker(from), Node::Broker(to));
         let between = link(request);
-        // A suspended coordinator reads no response, and its timeouts stand still.
+        // A suspended broker reads no response, and its timeouts stand still.
         let listens = between.is_none_or(|(own, _)| self.serves(own));
         match &request.stage {
-            Stage::Sent(at) if *at <= now && self.serves(broker) && !between.is_some_and(cut) => {
+            Stage::Sent(_) if self.has_arrived(request) => {
                 let call = request.call.clone();
                 self.set_stage(number, Stage::Handled);
                 self.serve(place, id, call);
             }
-            Stage::Answered(at, reply) if *at <= now && listens && !between.is_some_and(|(own, to)| cut((to, own))) => {
+            Stage::Answered(at, reply)
+                if *at <= now && listens && !between.is_some_and(|(own, to)| self.is_cut((to, own))) =>
+            {
                 self.receive(number, place, reply.clone());
             }
-            _ if timeout <= now && listens => self.receive(number, place, Reply::Missing),
+            _ if timeout <= now && listens => {
+                self.coordinators.requests.give_up(number);
+                self.receive(number, place, Reply::Missing);
+            }
             Stage::Replicating(offset) if self.serves(broker) => match self.leadership(place) {
                 None => self.respond(id, Reply::Appended(Err(Code::NotLeaderOrFollower))),
                 Some(own) if own.has_replicated(offset.plus(1)) => self.respond(id, Reply::Appended(Ok(*offset))),
@@ -366,7 +391,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         request.exchange = exchange;
         let timeout = match &request.call {
             Call::Group(_, group::Request::Join(join)) => REQUEST_TIMEOUT.max(join.rebalance + JOIN_MARGIN),
-            Call::Group(..) | Call::Transaction(..) | Call::Produce(_) | Call::Mark(..) => REQUEST_TIMEOUT,
+            _ => REQUEST_TIMEOUT,
         };
         (request.connection, request.attempts) = (Some((broker, now + timeout)), request.attempts.wrapping_add(1));
         let between = link(request);
@@ -402,15 +427,15 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let request = own.requests.open.remove(&number).expect("only an open request ends");
         own.has_news = true;
         match (request.sender, request.call) {
-            (Sender::Consumer(consumer), _) => self.consumer_gets(consumer, number, reply),
-            (Sender::Producer(producer), call) => self.producer_gets(producer, &call, reply),
+            (Sender::Client(client), call) => self.client_gets(client, number, call, reply),
             // Each call of a tool is a new process.
             (Sender::Tool, _) => drop(own.requests.leaders.remove(&(Sender::Tool, request.partition))),
-            (Sender::Coordinator(place, id), Call::Mark(marker, epoch)) => {
+            (Sender::Broker(place, id), Call::Mark(marker, epoch)) => {
                 let (leader, _) = request.connection.expect("a marker is sent at once");
                 self.marker_answered((place, epoch), &id, (leader, request.partition), marker, &reply);
             }
-            (Sender::Coordinator(..), call) => unreachable!("a coordinator sends only markers, not {call:?}"),
+            (Sender::Broker(place, _), Call::Verify(asked)) => self.verified(place, &asked, reply),
+            (Sender::Broker(..), call) => unreachable!("a broker sends only markers and verifications, not {call:?}"),
         }
     }
 
@@ -440,7 +465,7 @@ fn attempt(number: Number, request: &Request) -> RequestId {
 /// Returns the sender and the receiver of a request between brokers.
 fn link(request: &Request) -> Option<(BrokerId, BrokerId)> {
     match request.sender {
-        Sender::Coordinator((own, _), _) => Some((own, request.connection?.0)),
-        Sender::Consumer(_) | Sender::Producer(_) | Sender::Tool => None,
+        Sender::Broker((own, _), _) => Some((own, request.connection?.0)),
+        Sender::Client(_) | Sender::Tool => None,
     }
 }

@@ -9,9 +9,9 @@ use models::state::coordinator::{HostedGroup, HostedTransaction};
 use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Instant, Span};
 
-use super::{Place, Reply};
+use super::{Call, Place, Reply, Sender};
 use crate::cluster::driver::Guide;
-use crate::cluster::groups::responded;
+use crate::cluster::names::responded;
 use crate::cluster::state::image;
 use crate::cluster::{Cluster, names};
 
@@ -166,7 +166,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             match effect {
                 Effect::Append(record) => self.append_entries(place, record),
                 Effect::Respond(request, reply) => self.respond(request, reply),
-                Effect::Mark(id, leader, marker) => self.send_marker(place, id, leader, marker),
+                Effect::Mark(id, leader, marker) => {
+                    let epoch = self.leadership(place).map_or(0, |own| own.epoch.0.into());
+                    self.request_once(Sender::Broker(place, id), leader, Call::Mark(marker, epoch));
+                }
                 Effect::TakeProducerId => drop(self.coordinators.producer_ids.take(place.0)),
             }
         }

@@ -9,12 +9,12 @@ use crate::cluster::Cluster;
 use crate::cluster::build::{MIN_ISR, NEVER};
 use crate::cluster::driver::Guide;
 use crate::cluster::execute::NotModelled;
-use crate::cluster::names::topic;
+use crate::cluster::names::{partition, topic};
 use crate::cluster::operator::GROUP_OFFSETS;
 use crate::cluster::state::is_working;
 use crate::cluster::view::controlled;
-use crate::tools::Edition;
 use crate::tools::java_hash::string_hash;
+use crate::tools::{Edition, TopicPartition};
 
 /// The name of the client that gets the acknowledgements for `__consumer_offsets`.
 pub(crate) const COORDINATOR: &str = "group coordinator";
@@ -179,6 +179,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let cluster = controlled(&self.timed.world);
         let mut all = self.timed.world.config().all_partitions();
         all.any(|partition| cluster.partition(partition).is_some() && self.working_leader(partition).is_none())
+    }
+
+    /// Returns the working leader of a partition with this name, and the partition.
+    pub(crate) fn leader_of(&self, name: &TopicPartition) -> Option<(BrokerId, Partition)> {
+        let place = partition(self.timed.world.config(), name)?;
+        Some((self.working_leader(place)?, place))
     }
 
     /// Returns the leader of a partition, if it works.

@@ -1,6 +1,7 @@
 //! The times of records, and the offsets that belong to times. All times are in milliseconds since 1970.
 
-use models::state::log::Batch;
+use models::state::log::{Batch, Log};
+use models::terms::ids::Offset;
 
 use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
@@ -32,7 +33,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Kafka: `UnifiedLog.fetchOffsetByTimestamp`.
     pub(in crate::cluster) fn offset_at(&self, name: &TopicPartition, position: Position) -> Option<i64> {
         let (leader, place) = self.leader_of(name)?;
-        let log = self.log(leader, place)?;
+        let offset = self.offset_in(self.log(leader, place)?, position)?;
+        Some(offset.0.into())
+    }
+
+    /// Returns such an offset in the log of any replica.
+    pub(in crate::cluster) fn offset_in(&self, log: &Log, position: Position) -> Option<Offset> {
         let is_readable = |batch: &&Batch| batch.end() > log.start() && batch.base < log.high_watermark();
         let readable = || log.batches().iter().filter(is_readable);
         let first_at = |time| readable().find(|batch| self.time_of(batch) >= time);
@@ -42,6 +48,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Position::Time(time) => first_at(time)?.base,
             Position::Newest => first_at(readable().map(|batch| self.time_of(batch)).max()?)?.base,
         };
-        Some(i64::from(offset.max(log.start()).0))
+        Some(offset.max(log.start()))
     }
 }

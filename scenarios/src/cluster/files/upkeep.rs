@@ -10,6 +10,7 @@ use crate::cluster::Cluster;
 use crate::cluster::driver::Guide;
 use crate::cluster::names::{name, topic};
 use crate::cluster::state::{has_ended, is_working};
+use crate::scenario::event::Isolation;
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the next time at which segments may be deleted or compacted.
@@ -120,7 +121,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.update_files(id, partition);
         let Some(log) = self.log(id, partition) else { return };
         let stable = match task {
-            Task::Compaction => self.last_stable_offset(partition, log.high_watermark()),
+            Task::Compaction => self.visible_end((id, partition), Isolation::ReadCommitted),
             Task::Retention => log.high_watermark(),
         };
         let standing = Standing {

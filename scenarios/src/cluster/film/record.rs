@@ -17,9 +17,9 @@ use super::{
     Election, Film, Gone, Group, LOGS_MAX, Link, LogEnd, NodeState, PartitionFilm, PartitionState, Process,
     RECORDS_MAX, Transaction, shortened,
 };
+use crate::cluster::coordinators::Mark;
 use crate::cluster::operator::GROUP_OFFSETS;
 use crate::cluster::state::{links, replica};
-use crate::cluster::transactions::Mark;
 use crate::cluster::view::controlled;
 use crate::cluster::{Cluster, Journal, TRANSACTION_STATE};
 use crate::losses::State;

@@ -1,5 +1,6 @@
 //! `kafka-consumer-groups`: lists, describes and deletes groups.
 
+use models::coordinator::group::Request;
 use sim_core::Span;
 
 use crate::cluster::Cluster;
@@ -92,7 +93,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 Some(_) => None,
             };
             if error.is_none() {
-                self.forget_group(&name);
+                self.applications.ledger.forget_readings(&name);
+                self.ask_group(&name, Request::Delete);
                 self.wait_for_writes().then_some(()).ok_or(NoOutput::Unanswered)?;
             }
             results.push((name, error));

@@ -9,6 +9,7 @@ mod reassignments;
 mod records;
 mod storage;
 mod topics;
+mod transactions;
 
 use models::message::Command;
 use models::terms::ids::{BrokerId, TopicIndex};

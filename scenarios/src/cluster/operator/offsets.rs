@@ -5,9 +5,11 @@
 use std::collections::BTreeMap;
 
 use jiff::{SpanRelativeTo, Timestamp};
+use models::coordinator::group::Request;
 
 use crate::cluster::driver::Guide;
 use crate::cluster::execute::{Executed, NoOutput};
+use crate::cluster::names::requested;
 use crate::cluster::view::controlled;
 use crate::cluster::{Cluster, names};
 use crate::command::tools::admin::Position;
@@ -112,11 +114,8 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             };
         }
         for (group, offsets) in new.iter().filter(|(_, offsets)| flags.execute && !offsets.is_empty()) {
-            self.forget_readings(group);
-            self.store_offsets(
-                group,
-                offsets.iter().map(|(name, offset)| (name.clone(), Some(*offset))),
-            );
+            self.applications.ledger.forget_readings(group);
+            self.store_offsets(group, offsets.iter().map(|(name, offset)| (name.clone(), *offset)));
             self.wait_for_writes().then_some(()).ok_or(NoOutput::Unanswered)?;
         }
         output.stdout.extend(match flags.export {
@@ -237,7 +236,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                     Some(_) => None,
                 };
                 if error.is_none() {
-                    self.store_offsets(group, [(name.clone(), None)]);
+                    self.ask_group(group, Request::DeleteOffsets([requested(&name)].into()));
                 }
                 results.push((name.topic, Some(name.partition), error));
             }

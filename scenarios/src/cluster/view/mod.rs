@@ -1,5 +1,6 @@
 //! Converts a state of the cluster to the tables of Kafka's tools, from the metadata of the controller or of one broker.
 
+mod groups;
 pub mod proposal;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Run;
-use crate::cluster::groups::{ConsumerChange, ConsumerSettings};
+use crate::cluster::applications::{ConsumerChange, ConsumerSettings};
 use crate::command::client::ClientCommand;
 use crate::conform::cells::Row;
 use crate::conform::state_rows::{assignment_rows, call_row, read_rows};

@@ -100,6 +100,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             metadata_age: settings.metadata_age,
             // KIP-447
             require_stable: is_java && self.version() >= (2, 5) || settings.isolation == Isolation::ReadCommitted,
+            has_epochs: self.timed.world.config().client_rules().consumer_epoch().is_on(),
             retention: self.group_config().retention,
         })
     }
@@ -188,7 +189,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// `offsets.retention.check.interval.ms`
-    pub(super) fn retention_check(&self) -> Span {
+    pub(in crate::cluster) fn retention_check(&self) -> Span {
         let interval = self.millis("offsets.retention.check.interval.ms", Span::from_s(600));
         interval.max(Span::from_ms(1))
     }

@@ -1,18 +1,19 @@
-//! The transactions as consumers and `kafka-transactions` show them.
+//! `kafka-transactions`: the transactions of coordinators, and the producers of leaders.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use models::coordinator::txn::{Marker, Metadata, ProducerEntry};
-use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
+use models::coordinator::TopicPartition as Requested;
+use models::coordinator::txn::{Marker, Metadata, Producer, ProducerEntry};
+use models::decisions::producers::states;
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Instant, Span};
 
-use super::{Mark, Producer, TIMEOUT};
 use crate::cluster::Cluster;
-use crate::cluster::coordinators::{Call, Place, Sender, TRANSACTION_STATE, Tries};
+use crate::cluster::applications::TIMEOUT;
+use crate::cluster::coordinators::{Call, Mark, Sender, TRANSACTION_STATE, Tries};
 use crate::cluster::driver::{Goal, Guide};
 use crate::cluster::execute::{Executed, NoOutput};
-use crate::cluster::groups::{requested, responded};
-use crate::cluster::names;
+use crate::cluster::names::{self, requested, responded};
 use crate::cluster::operator::SOME_TIME;
 use crate::cluster::view::controlled;
 use crate::command::tools::groups::TransactionVerb;
@@ -24,68 +25,7 @@ fn millis(time: Instant) -> i64 {
     (time.as_us() / 1_000) as i64
 }
 
-/// Applies a record or a marker to the state of its producer.
-fn apply(entries: &mut BTreeMap<i64, (ProducerEntry, Instant)>, mark: Mark, offset: i64) {
-    let (Mark::Written(producer, _, time) | Mark::Ended(producer, _, _, time)) = mark;
-    let (entry, last) = entries.entry(producer.id).or_default();
-    *last = time;
-    match mark {
-        Mark::Written(_, sequence, _) => entry.add_record(producer.epoch, sequence.cast_signed(), offset),
-        Mark::Ended(_, _, coordinator_epoch, _) => entry.add_marker(producer.epoch, coordinator_epoch),
-    }
-}
-
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Returns the offsets of a partition that consumers with `read_committed` get, below the last stable offset.
-    pub(crate) fn committed_offsets(&self, partition: &TopicPartition) -> BTreeSet<i64> {
-        let mut open: BTreeMap<i64, Vec<i64>> = BTreeMap::new();
-        let mut visible = BTreeSet::new();
-        let mut end = 0;
-        for (offset, record) in self.records_of(partition) {
-            end = offset + 1;
-            match self.clients.marked(record) {
-                None => {
-                    visible.insert(offset);
-                }
-                Some(Mark::Written(producer, ..)) => open.entry(producer.id).or_default().push(offset),
-                Some(Mark::Ended(producer, outcome, ..)) => {
-                    let written = open.remove(&producer.id).unwrap_or_default();
-                    visible.extend(written.into_iter().filter(|_| outcome == TxnResult::Commit));
-                }
-            }
-        }
-        let last_stable = open.values().flatten().min().copied().unwrap_or(end);
-        visible.retain(|offset| *offset < last_stable);
-        visible
-    }
-
-    /// Returns the first offset of an open transaction in a partition.
-    pub(in crate::cluster) fn first_open(&self, partition: Partition) -> Option<Offset> {
-        let name = names::name(self.timed.world.config(), partition);
-        let producers = self.producers_of(&name).into_iter();
-        let open = producers.filter_map(|producer| producer.begins);
-        open.min().map(|offset| Offset(offset as u32))
-    }
-
-    /// Returns the offset up to which no transaction of a partition is open.
-    pub(in crate::cluster) fn last_stable_offset(&self, partition: Partition, high_watermark: Offset) -> Offset {
-        let first = self.first_open(partition);
-        first.map_or(high_watermark, |first| first.min(high_watermark))
-    }
-
-    /// Returns the committed records of a partition with their offsets.
-    pub(in crate::cluster) fn records_of(&self, partition: &TopicPartition) -> Vec<(i64, RecordId)> {
-        let log = self
-            .leader_of(partition)
-            .and_then(|(leader, place)| self.log(leader, place));
-        let records = log
-            .into_iter()
-            .flat_map(|log| log.records(log.start(), log.high_watermark()));
-        records
-            .map(|(offset, record, _)| (i64::from(offset.0), record))
-            .collect()
-    }
-
     /// `kafka-transactions`
     pub(in crate::cluster) fn transactions_tool(&mut self, verb: &TransactionVerb) -> Executed {
         // Records have the time since the start of the run.
@@ -160,7 +100,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the transactions whose coordinators work, for `list`.
     pub(in crate::cluster) fn listed_transactions(&self) -> Vec<Listed> {
         let config = self.timed.world.config();
-        let listed = self.transactions.ids.keys().filter_map(|id| {
+        let listed = self.coordinators.ids.keys().filter_map(|id| {
             let (coordinator, stored) = self.current_transaction(id)?;
             let place = self.partition_for(TRANSACTION_STATE, id)?;
             Some(Listed {
@@ -196,9 +136,17 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the state of each producer id in a partition, with the time of its last record or marker.
     fn producer_entries(&self, partition: &TopicPartition) -> BTreeMap<i64, (ProducerEntry, Instant)> {
         let mut entries = BTreeMap::new();
-        for (offset, record) in self.records_of(partition) {
-            if let Some(mark) = self.clients.marked(record) {
-                apply(&mut entries, mark, offset);
+        let leader = self.leader_of(partition);
+        let Some((place, log)) = leader.and_then(|place| Some((place, self.log(place.0, place.1)?))) else {
+            return entries;
+        };
+        let batches = self.transactional_batches(place);
+        let states = states(batches.iter().filter(|batch| batch.end() <= log.high_watermark()));
+        for (_, record, _) in log.records(log.start(), log.high_watermark()) {
+            if let Some(Mark::Written(producer, _, time) | Mark::Ended(producer, .., time)) =
+                self.clients.marked(record)
+            {
+                entries.insert(producer.id, (states[&producer.id].entry, time));
             } else if let Some(own) = self.clients.numbered(record) {
                 let entry = ProducerEntry {
                     epoch: own.stamp.producer.epoch,
@@ -209,18 +157,6 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             }
         }
         entries
-    }
-
-    /// Returns the state of a producer id that the next record meets in the log of a replica.
-    pub(in crate::cluster) fn producer_entry(&self, (id, partition): Place, producer: i64) -> ProducerEntry {
-        let mut entries = BTreeMap::new();
-        let log = self.log(id, partition).into_iter();
-        for (offset, record, _) in log.flat_map(|log| log.records(log.start(), log.end())) {
-            if let Some(mark) = self.clients.marked(record) {
-                apply(&mut entries, mark, offset.0.into());
-            }
-        }
-        entries.remove(&producer).unwrap_or_default().0
     }
 
     /// Returns the producers of a partition. Times are in milliseconds.
@@ -267,7 +203,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             }
             for mut producer in self.producers_of(&partition) {
                 let is_old = now - producer.last_time > (longest.as_us() / 1_000) as i64;
-                if producer.begins.is_some() && is_old && !self.has_open(producer.id, place) {
+                if producer.begins.is_some() && is_old && !self.has_open(producer.id.into(), &requested(&partition)) {
                     let minutes = (now - producer.last_time) / 60_000;
                     producer.last_time += first_time;
                     let partition = partition.clone();
@@ -283,37 +219,19 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// Returns true if a coordinator has an open transaction of this producer with this partition, or will write its marker.
-    fn has_open(&self, producer: u32, place: Partition) -> bool {
-        let partition = requested(&names::name(self.timed.world.config(), place));
+    pub(in crate::cluster) fn has_open(&self, producer: i64, partition: &Requested) -> bool {
         let mut own = self
             .coordinators
             .states()
-            .filter(|(_, stored)| stored.producer.id == i64::from(producer));
+            .filter(|(_, stored)| stored.producer.id == producer);
         own.any(|(id, _)| {
             // A coordinator that does not work may have it open.
             let shard = self
                 .partition_for(TRANSACTION_STATE, id)
                 .and_then(|home| self.current(home));
-            let is_open = |(_, one): (_, &Metadata)| {
-                one.producer.id == i64::from(producer) && one.partitions.contains(&partition)
-            };
+            let is_open = |(_, one): (_, &Metadata)| one.producer.id == producer && one.partitions.contains(partition);
             shard.is_none() || self.current_transaction(id).is_some_and(is_open)
         })
-    }
-
-    /// Returns the partitions with an open transaction that no coordinator has open, each with its producer.
-    pub(in crate::cluster) fn hanging_partitions(&self) -> Vec<(String, u32)> {
-        let config = self.timed.world.config();
-        let mut hanging = Vec::new();
-        for place in self.transactions.partitions() {
-            let name = names::name(config, place);
-            let open = self.producers_of(&name).into_iter();
-            let open = open.filter(|producer| producer.begins.is_some() && !self.has_open(producer.id, place));
-            if self.is_all_readable(place) {
-                hanging.extend(open.map(|producer| (name.to_string(), producer.id)));
-            }
-        }
-        hanging
     }
 
     /// `abort`: writes a marker for the open transaction that begins at this offset. Its coordinator does not

@@ -1,20 +1,19 @@
 //! Passes the calls of a script to a [`Transactional`] producer, and carries its requests under virtual time.
 
 use models::coordinator::group::{self, Commit};
-use models::coordinator::txn::{Request, Response, Version};
-use models::coordinator::{TopicPartition as Requested, TxnResult};
+use models::coordinator::txn::{Producer, Request, Response, Version};
+use models::coordinator::{CoordinatorError, TopicPartition as Requested, TxnResult};
 use models::library::transactional::{Host, Transactional};
 use models::terms::ids::Partition;
 use sim_core::{Instant, Span};
 
-use super::{Mark, Producer, TIMEOUT, Written};
+use super::{Hosted, TIMEOUT};
 use crate::cluster::Cluster;
 use crate::cluster::build::NEVER;
-use crate::cluster::coordinators::{Call, Reply, Sender, TRANSACTION_STATE, TRANSACTIONS, Tries};
+use crate::cluster::coordinators::{Call, Mark, Produce, Reply, Sender, TRANSACTION_STATE, TRANSACTIONS, Tries};
 use crate::cluster::driver::{Goal, Guide};
 use crate::cluster::execute::NotModelled;
-use crate::cluster::groups::requested;
-use crate::cluster::names;
+use crate::cluster::names::{self, requested};
 use crate::groups::Library;
 use crate::tools::TopicPartition;
 use crate::tools::transactions::Answer;
@@ -31,44 +30,38 @@ pub(super) struct Process {
     id: String,
     /// The number of its transaction, counted over all clients.
     transaction: u32,
-}
-
-/// A process in its cluster, during one call of its producer.
-struct ProducerHost<'a, 'c, G> {
-    cluster: &'a mut Cluster<'c, G>,
-    process: &'a mut Process,
-    /// The timeout of the whole call. Without one, each request has its own.
+    /// The timeout of the call in progress. Without one, each request has its own.
     end: Option<Instant>,
 }
 
-impl<'c, G: Guide<'c>> ProducerHost<'_, 'c, G> {
+impl<'c, G: Guide<'c>> Hosted<'_, 'c, G, Process> {
     fn sender(&self) -> Sender {
-        Sender::Producer(self.process.number)
+        Sender::Client(self.process.number)
     }
 
     fn end(&self) -> Instant {
-        self.end.unwrap_or(self.cluster.now() + TIMEOUT)
+        self.process.end.unwrap_or(self.cluster.now() + TIMEOUT)
     }
 
     fn await_reply(&mut self, home: Partition, call: Call) -> Reply {
         let (sender, end) = (self.sender(), self.end());
-        self.cluster.transactions.response = None;
+        self.cluster.applications.response = None;
         let number = self.cluster.request(sender, home, call, Tries::Until(end));
         self.cluster.run(end, &Goal::Responded(number));
-        self.cluster.transactions.response.take().unwrap_or(Reply::Missing)
+        self.cluster.applications.response.take().unwrap_or(Reply::Missing)
     }
 }
 
-impl<'c, G: Guide<'c>> Host for ProducerHost<'_, 'c, G> {
+impl<'c, G: Guide<'c>> Host for Hosted<'_, 'c, G, Process> {
     fn name(&self, partition: Partition) -> Requested {
-        requested(&names::name(self.cluster.timed.world.config(), partition))
+        self.cluster.timed.world.config().topic_partition(partition)
     }
 
     fn ask(&mut self, request: Request) -> Option<Response> {
         let id = self.process.id.clone();
         let home = self.cluster.partition_for(TRANSACTION_STATE, &id)?;
         let is_loaded = self.cluster.current(home).is_some();
-        self.cluster.transactions.ids.entry(id.clone()).or_insert(is_loaded);
+        self.cluster.coordinators.ids.entry(id.clone()).or_insert(is_loaded);
         let Reply::Transaction(response) = self.await_reply(home, Call::Transaction(id, request)) else {
             return None;
         };
@@ -77,37 +70,23 @@ impl<'c, G: Guide<'c>> Host for ProducerHost<'_, 'c, G> {
         Some(response)
     }
 
-    /// From 3.6 on, the coordinator confirms the first record of a transaction in a partition (KIP-890).
-    fn admit(&mut self, partition: Partition, producer: Producer, version: Version) -> Option<Response> {
-        let leader = self.cluster.working_leader(partition);
-        let entry = leader.map(|id| self.cluster.producer_entry((id, partition), producer.id));
-        let entry = entry.unwrap_or_default();
-        if let Err(error) = entry.check_record(producer.epoch) {
-            return Some(Err(error));
-        }
-        match version {
-            _ if entry.begins.is_some() || self.cluster.version() < (3, 6) => Some(Ok(producer)),
-            Version::One => self.ask(Request::Verify(producer, self.name(partition))),
-            Version::Two => self.ask(Request::Add(producer, [self.name(partition)].into())),
-        }
-    }
-
-    fn write(&mut self, partition: Partition, producer: Producer, sequence: i32, value: &str) {
-        let (sender, now, sequence) = (self.sender(), self.cluster.now(), sequence.cast_unsigned());
-        let cluster = &mut *self.cluster;
-        let record = cluster.transactional_record(Some(value), Mark::Written(producer, sequence, now));
-        cluster.transactions.written.push(Written {
-            record,
-            transaction: self.process.transaction,
+    fn write(&mut self, partition: Partition, producer: Producer, sequence: i32, version: Version, value: &str) {
+        let (sender, name, now) = (self.sender(), self.name(partition), self.cluster.now());
+        let (cluster, id) = (&mut *self.cluster, self.process.id.clone());
+        let record = cluster.transactional_record(Some(value), Mark::Written(producer, sequence.cast_unsigned(), now));
+        cluster
+            .applications
+            .ledger
+            .wrote(self.process.transaction, record, name, value);
+        let call = Call::Produce(Produce {
+            id,
             producer,
-            partition,
-            sequence,
-            value: value.to_owned(),
-            offset: None,
-            result: None,
+            version,
+            record,
         });
-        let number = cluster.request(sender, partition, Call::Produce(record), Tries::Until(now + NEVER));
+        let number = cluster.request(sender, partition, call, Tries::Until(now + NEVER));
         cluster.run(now + TIMEOUT, &Goal::Written(number));
+        cluster.run(cluster.now() + MARKER_PATIENCE, &Goal::TransactionsWritten);
     }
 
     fn commit_offsets(&mut self, group: &str, commit: Commit) -> bool {
@@ -129,8 +108,8 @@ impl<'c, G: Guide<'c>> Host for ProducerHost<'_, 'c, G> {
         self.take_refusal();
     }
 
-    fn take_refusal(&mut self) -> bool {
-        self.cluster.transactions.fenced.remove(&self.process.number)
+    fn take_refusal(&mut self) -> Option<CoordinatorError> {
+        self.cluster.applications.refusals.remove(&self.process.number)
     }
 }
 
@@ -166,19 +145,16 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             Version::One
         };
         let mut process = Process {
-            number: self.transactions.next_number(),
+            number: self.new_client(client, id),
             id: id.to_owned(),
-            transaction: self.transactions.next_number(),
-        };
-        self.name_sender(Sender::Producer(process.number), client, id);
-        let mut host = ProducerHost {
-            cluster: self,
-            process: &mut process,
+            transaction: self.applications.next_number(),
             end: None,
         };
-        let producer = Transactional::init(&mut host, library, newest, timeout);
+        let producer = Transactional::init(&mut self.host(&mut process), library, newest, timeout);
         let answer = producer.check().err().unwrap_or(Answer::Done);
-        self.transactions.clients.insert(client.to_owned(), (producer, process));
+        self.applications
+            .producers
+            .insert(client.to_owned(), (producer, process));
         Ok(answer)
     }
 
@@ -190,7 +166,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns the name that the library of a client has for a result.
     pub fn answer_name(&self, client: &str, answer: Answer) -> &'static str {
-        match self.transactions.clients.get(client).map(|(own, _)| own.library) {
+        match self.applications.producers.get(client).map(|(own, _)| own.library) {
             Some(Library::Java) => answer.java_name(),
             Some(Library::Librdkafka) | None => answer.name(),
         }
@@ -235,12 +211,11 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// If the client has no `transactional.id`.
     pub fn end_transaction(&mut self, client: &str, outcome: TxnResult, limit: Span) -> Result<Answer, NotModelled> {
         self.call(client, |producer, host| {
-            host.end = Some(host.cluster.now() + limit);
+            host.process.end = Some(host.cluster.now() + limit);
             producer.end(host, outcome)?;
-            let all = &mut host.cluster.transactions;
-            let ended = std::mem::replace(&mut host.process.transaction, all.next_number());
-            let own = all.written.iter_mut().filter(|record| record.transaction == ended);
-            own.for_each(|record| record.result = Some(outcome));
+            let all = &mut host.cluster.applications;
+            all.ledger.ended(host.process.transaction, outcome);
+            host.process.transaction = all.next_number();
             Ok(())
         })
     }
@@ -249,18 +224,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     fn call(
         &mut self,
         name: &str,
-        call: impl FnOnce(&mut Transactional, &mut ProducerHost<'_, 'c, G>) -> Result<(), Answer>,
+        call: impl FnOnce(&mut Transactional, &mut Hosted<'_, 'c, G, Process>) -> Result<(), Answer>,
     ) -> Result<Answer, NotModelled> {
-        let client = self.transactions.clients.get(name).cloned();
+        let client = self.applications.producers.get(name).cloned();
         let (mut producer, mut process) =
             client.ok_or_else(|| NotModelled(format!("{name} has no transactional.id")))?;
-        let mut host = ProducerHost {
-            cluster: self,
-            process: &mut process,
-            end: None,
-        };
-        let result = call(&mut producer, &mut host);
-        self.transactions.clients.insert(name.to_owned(), (producer, process));
+        process.end = None;
+        let result = call(&mut producer, &mut self.host(&mut process));
+        self.applications.producers.insert(name.to_owned(), (producer, process));
         Ok(result.err().unwrap_or(Answer::Done))
     }
 }

@@ -1,0 +1,174 @@
+//! The responses of a replica to requests that change nothing: `Fetch` of consumers, `ListOffsets` and `OffsetsForLeaderEpoch`.
+
+use core::ops::Range;
+
+use super::PartitionSide;
+use super::truncation::end_of;
+use crate::config::{Config, MessageFormat, Pace};
+use crate::message::{EpochEnd, Visible};
+use crate::metadata::Cluster;
+use crate::rules::RedirectBy;
+use crate::state::log::Log;
+use crate::state::replica::{Replica, Role};
+use crate::state::{Slot, Value};
+use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, Partition};
+use crate::{Context, World};
+
+/// A replica as a consumer reaches it, with a message of the world or beside it. The controller may have replaced its leader.
+pub struct Reader<'a> {
+    pub(super) config: &'a Config,
+    pub(super) me: BrokerId,
+    pub(super) partition: Partition,
+    pub(super) cluster: &'a Cluster,
+    pub(super) replica: &'a Replica,
+    pub log: &'a Log,
+}
+
+impl<'a> Reader<'a> {
+    /// Returns the replica of a partition on a broker, if the broker may have one.
+    pub fn of(world: &'a World<'_>, me: BrokerId, partition: Partition) -> Option<Self> {
+        let slots = [Slot::Image(me), Slot::Replica(me, partition), Slot::Log(me, partition)];
+        match world.has(slots[1]).then(|| slots.map(|slot| world.get(slot)))? {
+            [Value::Image(image), Value::Replica(replica), Value::Log(log)] => Some(Self {
+                config: world.config(),
+                me,
+                partition,
+                cluster: &image.0,
+                replica,
+                log,
+            }),
+            other => panic!("the slots of a replica hold {other:?}"),
+        }
+    }
+
+    /// Returns the records in this range that are below the high watermark. Kafka: `Partition.fetchRecords`.
+    ///
+    /// # Errors
+    /// If the replica serves no consumer with this leader epoch, or the range begins outside its log.
+    pub fn fetch(&self, current: Option<LeaderEpoch>, wanted: Range<Offset>) -> Result<Visible, Code> {
+        self.check_fetch(current)?;
+        if wanted.start > self.log.end() || wanted.start < self.log.start() {
+            return Err(Code::OffsetOutOfRange);
+        }
+        let end = self.log.high_watermark();
+        Ok(self.between(wanted.start, wanted.end.min(end), end))
+    }
+
+    /// Returns the log start offset.
+    ///
+    /// # Errors
+    /// If the replica is not the leader in this epoch.
+    pub fn start_offset(&self, current: Option<LeaderEpoch>) -> Result<Offset, Code> {
+        self.check_named(current)?;
+        match self.replica.role {
+            Role::Leader(_) => Ok(self.log.start()),
+            Role::Follower(_) | Role::Offline => Err(why_not_leader(self.cluster, self.partition)),
+        }
+    }
+
+    /// Returns the high watermark. Kafka: `Partition.fetchOffsetForTimestamp` for the latest offset.
+    ///
+    /// # Errors
+    /// If the replica is not the leader in this epoch, or its high watermark is still below the start of the epoch (KIP-207).
+    pub fn end_offset(&self, current: Option<LeaderEpoch>) -> Result<Offset, Code> {
+        self.start_offset(current)?;
+        let (rules, end) = (self.config.rules(self.me), self.log.high_watermark());
+        match &self.replica.role {
+            Role::Leader(leading) if rules.end_offset_gate().is_on() && end < leading.epoch_start => {
+                Err(Code::OffsetNotAvailable)
+            }
+            Role::Leader(_) | Role::Follower(_) | Role::Offline => Ok(end),
+        }
+    }
+
+    /// Returns the end offset of the epoch `asked`. Kafka: `ReplicaManager.lastOffsetForLeaderEpoch`.
+    ///
+    /// # Errors
+    /// If the replica is not the leader in the epoch `current`.
+    pub fn epoch_end(&self, current: Option<LeaderEpoch>, asked: LeaderEpoch) -> Result<EpochEnd, Code> {
+        check_epoch(self.replica, current)?;
+        match self.replica.role {
+            Role::Leader(_) => Ok(end_of(self.log, self.config.rules(self.me).truncation(), asked)),
+            Role::Follower(_) | Role::Offline => Err(Code::NotLeaderOrFollower),
+        }
+    }
+
+    /// Returns the leader that the response to a fetch with this error names (KIP-951).
+    pub fn successor(&self, error: Code) -> Option<(BrokerId, LeaderEpoch)> {
+        let has_moved = matches!(error, Code::NotLeaderOrFollower | Code::FencedLeaderEpoch);
+        if !has_moved || !names_leaders(self.config, self.me) {
+            return None;
+        }
+        let state = self.cluster.partition(self.partition)?;
+        Some((state.leader?, state.leader_epoch))
+    }
+
+    pub(super) fn check_fetch(&self, current: Option<LeaderEpoch>) -> Result<(), Code> {
+        // Without a replica there is no leader epoch to compare. Kafka: `ReplicaManager.getPartitionOrError`.
+        let state = self.cluster.partition(self.partition);
+        if self.replica.role != Role::Offline || state.is_some_and(|state| state.replicas.contains(&self.me)) {
+            self.check_named(current)?;
+        }
+        match self.replica.role {
+            Role::Leader(_) => Ok(()),
+            Role::Follower(_) if self.config.rules(self.me).redirect_by() != RedirectBy::Nobody => Ok(()),
+            Role::Follower(_) | Role::Offline => Err(why_not_leader(self.cluster, self.partition)),
+        }
+    }
+
+    fn check_named(&self, current: Option<LeaderEpoch>) -> Result<(), Code> {
+        let checks = self.config.rules(self.me).fetch_epoch().is_on();
+        check_epoch(self.replica, current.filter(|_| checks))
+    }
+
+    /// Returns the records between two offsets, with the end offset that the consumer gets.
+    pub(super) fn between(&self, from: Offset, to: Offset, end: Offset) -> Visible {
+        let to = to.min(self.log.readable_end());
+        let named = self.config.topic_of(self.partition).format == MessageFormat::WithEpochs;
+        let before = from.0.checked_sub(1).and_then(|offset| self.log.at(Offset(offset)));
+        let records = || self.log.records(from, to);
+        Visible {
+            records: records().map(|(offset, record, _)| (offset, record)).collect(),
+            last_epoch: records().last().filter(|_| named).map(|(_, _, epoch)| epoch),
+            before: before.map(|(record, _)| record),
+            topic: self.log.topic(),
+            start: self.log.start(),
+            end,
+            preferred: None,
+        }
+    }
+}
+
+/// Compares the leader epoch of a request, if it has one, with the local leader epoch (KIP-320).
+pub(super) fn check_epoch(replica: &Replica, named: Option<LeaderEpoch>) -> Result<(), Code> {
+    match named {
+        Some(epoch) if epoch < replica.leader_epoch => Err(Code::FencedLeaderEpoch),
+        Some(epoch) if epoch > replica.leader_epoch => Err(Code::UnknownLeaderEpoch),
+        Some(_) | None => Ok(()),
+    }
+}
+
+pub(super) fn why_not_leader(cluster: &Cluster, partition: Partition) -> Code {
+    match cluster.partition(partition) {
+        Some(_) => Code::NotLeaderOrFollower,
+        None => Code::UnknownTopicOrPartition,
+    }
+}
+
+/// Returns true if the errors of a broker name the new leader.
+pub(super) fn names_leaders(config: &Config, me: BrokerId) -> bool {
+    config.pace != Pace::Free && config.rules(me).leader_in_errors().is_on()
+}
+
+impl PartitionSide<'_> {
+    pub(super) fn reader<'r, 'c: 'r>(&'r self, cx: &Context<'c>) -> Reader<'r> {
+        Reader {
+            config: cx.config(),
+            me: self.me,
+            partition: self.partition,
+            cluster: self.cluster(),
+            replica: self.replica,
+            log: self.log,
+        }
+    }
+}
