@@ -2,7 +2,7 @@
 """Measures searches and runs: python3 benches/search.py target/release/sim [SECTION..]
 
   worlds, open   two faults in `two-records.ron`: pairs that end within a minute, and larger ones
-  threads        one thread against two
+  threads        one thread against two, and against two searches side by side
   catalogue      the small world of each bug, with and without steps that go first
   processes      one, two and three processes; a killed, a paused and a foreign one
   peers          two specifications against Stateright and SPIN. It builds them with cargo, spin and gcc
@@ -84,10 +84,20 @@ def larger():
 
 
 def threads():
-    one, two = (search(TWO_RECORDS, "--faults", "kill=2", jobs=jobs) for jobs in (1, 2))
-    row("kill=2, 1 thread", one)
-    row("kill=2, 2 threads", two)
-    print(f"two threads are {one['wall'] / two['wall']:.2f} times as quick by the clock")
+    """Two searches side by side share only the machine, so their gain is the most that two threads can have."""
+    line = lambda jobs: [SIM, "check", TWO_RECORDS, "--faults", "kill=2", "--jobs", str(jobs), "--out", FOLDER]
+
+    def clock(*lines):
+        begun = time.monotonic()
+        started = [subprocess.Popen(line, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) for line in lines]
+        if any([process.wait() for process in started]):
+            sys.exit(f"{' '.join(lines[0])} failed")
+        return time.monotonic() - begun
+
+    rounds = [(clock(line(1)), clock(line(2)), clock(line(1), line(1))) for _ in range(ROUNDS)]
+    one, two, both = map(statistics.median, zip(*rounds))
+    print(f"kill=2 by the clock: {one:.1f} s with 1 thread, {two:.1f} s with 2, {both:.1f} s for two searches side by side")
+    print(f"two threads are {one / two:.2f} times as quick; the machine allows {2 * one / both:.2f}")
 
 
 def catalogue():
