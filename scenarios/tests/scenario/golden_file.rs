@@ -559,7 +559,7 @@ fn values_of_a_wrong_kind() {
             13 | ...   Producr(id: "p1", topic: "skcc-college", acks: All, idempotent: tr...
                |       ^^^^^^^
               = help: did you mean `Producer`? one of Producer, Consumer, Group, Member,
-                      Idempotent, Transactional
+                      Idempotent, Transactional, KafkaProducer
         "#]],
     );
     check_sample(
