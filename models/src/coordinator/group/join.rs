@@ -120,6 +120,9 @@ impl ClassicGroup {
         out.refuse(member.syncing.take(), CoordinatorError::FencedInstanceId);
         out.cancel(Timer::Session(old.into()));
         out.set(Timer::Session(id.clone()), member.session);
+        if !out.context.config.release.keeps_first_client {
+            member.client = join.client.clone();
+        }
         member.update(request, join, out);
         member.owes_sync = false;
         self.members.insert(id.clone(), member);

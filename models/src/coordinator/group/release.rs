@@ -27,6 +27,8 @@ pub struct Release {
     pub follows_assignor: bool,
     /// 4.4: the target of a group reaches its epoch when the last member leaves. Kafka: `consumerGroupFenceMembers`.
     pub settles_when_empty: bool,
+    /// All releases: the successor of a static member of the classic protocol keeps its `client.id`.
+    pub keeps_first_client: bool,
 }
 
 impl Release {
@@ -34,8 +36,10 @@ impl Release {
     pub const LATEST: Self = Self::of((4, 4));
 
     /// The rules of 4.4 for a search. It omits the entry of a new group, which adds states and changes only error codes.
+    /// A member has the `client.id` of its current process, because a search finds the sessions of a client by it.
     pub const SEARCHED: Self = Self {
         stores_new_groups: false,
+        keeps_first_client: false,
         ..Self::LATEST
     };
 
@@ -57,6 +61,7 @@ impl Release {
             accepts_older_epochs: since(version, 3),
             follows_assignor: since(version, 4),
             settles_when_empty: since(version, 4),
+            keeps_first_client: true,
         }
     }
 }
