@@ -75,7 +75,7 @@ fn answers(line: &str) -> Vec<(TopicPartition, ElectionResult)> {
 #[test]
 fn recorded_directories_are_formatted_with_the_same_lines() {
     let recorded = commands("kafka-storage");
-    assert_eq!(recorded.len(), 159);
+    assert_eq!(recorded.len(), 166);
     for command in recorded {
         let mut directories: Vec<LogDirectory> = command.stdout.iter().filter_map(|line| formatted(line)).collect();
         if command.has("--standalone") {
@@ -169,7 +169,7 @@ fn recorded_commands_about_topics_print_the_same_lines() {
         done += 1;
         failed += usize::from(output.exit_code != 0);
     }
-    assert_eq!((done, failed), (302, 38));
+    assert_eq!((done, failed), (319, 38));
 }
 
 /// Returns the error of a failed command as data. Returns `None` if the command succeeded or was interrupted.

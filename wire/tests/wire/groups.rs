@@ -13,6 +13,7 @@ use kafka_protocol::messages::{
     OffsetFetchRequest, SyncGroupRequest,
 };
 use kafka_protocol::records::RecordBatchDecoder;
+use scenarios::scenario::config_value::ConfigValue;
 use wire::Cluster;
 
 use crate::admin::metadata;
@@ -227,7 +228,11 @@ fn the_coordinator_assigns_partitions_by_topic_id_with_the_consumer_protocol() {
 
 #[test]
 fn a_pattern_subscribes_to_the_topics_that_match_now_and_later() {
-    let cluster = with_orders(quick());
+    let mut options = quick();
+    // The interval between two targets (KIP-1263) takes real time, like all timers of groups.
+    let interval = "group.consumer.assignment.interval.ms".to_owned();
+    options.scenario.settings.insert(interval, ConfigValue::of_text("0"));
+    let cluster = with_orders(options);
     cluster
         .run("kafka-topics --create --topic __consumer_offsets --replica-assignment 1:2:3")
         .unwrap();
@@ -243,8 +248,6 @@ fn a_pattern_subscribes_to_the_topics_that_match_now_and_later() {
     cluster
         .run("kafka-topics --create --topic ordinals\nkafka-topics --create --topic words")
         .unwrap();
-    // The coordinator computes one target in a second at most (KIP-1263).
-    cluster.run(".advance 1s").unwrap();
     let beat = ConsumerGroupHeartbeatRequest::default()
         .with_group_id(text("modern"))
         .with_member_id(text("m"))
