@@ -51,7 +51,7 @@ pub use offers::{Candidate, Offers};
 pub use property::{Failure, Instance, Property, Registered, StepCheck, StepProperty, register};
 pub use queue::{Broken, Hold, Queue};
 pub use rng::{Latency, Purpose, Ratio, Stream};
-pub use sampler::{Enabled, Sampler};
+pub use sampler::{Enabled, Sampler, Selected};
 pub use shared::Shared;
 pub use time::{Instant, Span};
 pub use timed::Timed;

@@ -249,7 +249,10 @@ impl<Msg> Queue<Msg> {
             !self.messages.is_empty() && !self.broken,
             "popped a queue that has no head"
         );
-        self.messages.remove(0);
+        match self.messages.len() {
+            1 => self.messages.clear(),
+            _ => drop(self.messages.remove(0)),
+        }
     }
 
     /// Removes the first overdue message.

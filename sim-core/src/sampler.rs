@@ -17,12 +17,15 @@ pub trait Sampler<M: Model> {
     /// Returns the candidate that [`pick`](Self::pick) selects among all possible actions. There is at least one.
     ///
     /// A run calls it once after each update of `enabled`, so a sampler can limit its work to the [renewed](Enabled::renewed) slots.
-    fn select<'e>(&mut self, enabled: &'e Enabled<M>, stream: &mut Stream) -> Option<&'e Candidate<M>> {
+    fn select<'e>(&mut self, enabled: &'e Enabled<M>, stream: &mut Stream) -> Option<Selected<'e, M>> {
         let mut candidates = SmallVec::<[&Candidate<M>; CANDIDATES_USUAL]>::new();
         enabled.candidates().for_each(|candidate| candidates.push(candidate));
-        Some(candidates[self.pick(&candidates, stream)?])
+        enabled.nth(self.pick(&candidates, stream)?)
     }
 }
+
+/// A possible action, with the index of its slot.
+pub type Selected<'e, M> = (usize, &'e Candidate<M>);
 
 /// A small cluster has fewer possible actions.
 const CANDIDATES_USUAL: usize = 64;
@@ -134,6 +137,15 @@ impl<M: Model> Enabled<M> {
     /// Returns the actions that the fault budget allows, in canonical order.
     pub fn candidates(&self) -> impl Iterator<Item = &Candidate<M>> + Clone {
         self.busy().flat_map(|place| self.of(place))
+    }
+
+    /// Returns the candidate at this position.
+    pub fn nth(&self, mut at: usize) -> Option<Selected<'_, M>> {
+        self.busy().find_map(|place| {
+            let found = self.of(place).get(at);
+            at = at.saturating_sub(self.of(place).len());
+            Some((place, found?))
+        })
     }
 
     /// Collects the [`candidates`](Self::candidates). `world` is the one of the last update.

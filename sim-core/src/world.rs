@@ -265,6 +265,17 @@ impl<'m, M: Model> World<'m, M> {
         Some(buffer.insert(M::scripted(&self.config, action)?))
     }
 
+    /// Like [`World::find_in`], for an action that [`Enabled`](crate::Enabled) lists for the slot with this index.
+    pub fn listed<'b>(&self, place: usize, action: &Action<M>, buffer: &'b mut Option<Offer<M>>) -> &'b Offer<M> {
+        let mut offers = Offers::one(action, buffer);
+        M::offers(&self.config, self.slots[place], &self.values[place], &mut offers);
+        let has_found = offers.has_found();
+        buffer
+            .as_ref()
+            .filter(|_| has_found)
+            .expect("a listed action is possible")
+    }
+
     /// Performs exactly one action. Its effects are in `scratch` afterwards.
     pub fn apply(&mut self, offer: &Offer<M>, chooser: &mut dyn Chooser, scratch: &mut Scratch<M>) {
         scratch.begin();

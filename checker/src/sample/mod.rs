@@ -96,9 +96,8 @@ impl<M: Model, S: Sampler<M>> Run for WorldRun<'_, '_, M, S> {
         // Only when another step follows: a run reports the switches that it reads, and offers read them, too.
         self.enabled.update(self.world, &self.scratch.written);
         self.enabled.busy().next()?;
-        let picked = self.sampler.select(&self.enabled, &mut self.schedule)?;
-        let offer = self.world.find_in(&picked.action, &mut self.offer);
-        let offer = offer.expect("a listed action is possible");
+        let (place, picked) = self.sampler.select(&self.enabled, &mut self.schedule)?;
+        let offer = self.world.listed(place, &picked.action, &mut self.offer);
         self.world
             .apply(offer, &mut Seeded(&mut self.choices), &mut self.scratch);
         Some(picked.clone())

@@ -11,7 +11,7 @@ use models::terms::actions::Event;
 use models::terms::faults::Fault;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
-use sim_core::{Action, Candidate, Enabled, Fingerprint, Purpose, Sampler, Scratch, Stream};
+use sim_core::{Action, Candidate, Enabled, Fingerprint, Purpose, Sampler, Scratch, Selected, Stream};
 
 use super::{Plan, SamplerKind};
 use crate::losses::{Acknowledged, Fate};
@@ -245,7 +245,7 @@ impl<S: Sampler<Kafka>> Sampler<Kafka> for UntilQuiet<S> {
         self.sampler.pick(candidates, stream)
     }
 
-    fn select<'e>(&mut self, enabled: &'e Enabled<Kafka>, stream: &mut Stream) -> Option<&'e Candidate<Kafka>> {
+    fn select<'e>(&mut self, enabled: &'e Enabled<Kafka>, stream: &mut Stream) -> Option<Selected<'e, Kafka>> {
         if self.stays_down && only_starts(enabled.candidates()) {
             return None;
         }

@@ -9,7 +9,7 @@ use models::terms::actions::{Event, Timer};
 use models::terms::faults::Fault;
 use models::terms::ids::Node;
 use rustc_hash::FxHashMap;
-use sim_core::{Action, Candidate, Enabled, Purpose, Sampler, Stream};
+use sim_core::{Action, Candidate, Enabled, Purpose, Sampler, Selected, Stream};
 
 /// Number of action classes with their own weight.
 const CLASSES: usize = 12;
@@ -197,21 +197,17 @@ impl Sampler<Kafka> for Swarm {
         picked.or_else(|| Some(self.pick_fault(candidates.len(), stream)))
     }
 
-    fn select<'e>(&mut self, enabled: &'e Enabled<Kafka>, stream: &mut Stream) -> Option<&'e Candidate<Kafka>> {
+    fn select<'e>(&mut self, enabled: &'e Enabled<Kafka>, stream: &mut Stream) -> Option<Selected<'e, Kafka>> {
         self.weigh(enabled);
         let picked = if self.total == 0 {
             let count = enabled.candidates().count();
-            enabled.candidates().nth(self.pick_fault(count, stream))
+            enabled.nth(self.pick_fault(count, stream))
         } else {
             let mut rest = stream.below(self.total);
             let place = enabled.busy().find(|place| hits(&mut rest, self.sums[*place]))?;
             let (last, others) = enabled.of(place).split_last()?;
-            let mut others = others.iter();
-            Some(
-                others
-                    .find(|one| hits(&mut rest, self.weight(one).into()))
-                    .unwrap_or(last),
-            )
+            let picked = others.iter().find(|one| hits(&mut rest, self.weight(one).into()));
+            Some((place, picked.unwrap_or(last)))
         };
         self.step += 1;
         picked
