@@ -143,7 +143,12 @@ fn a_search_that_is_killed_goes_on_from_its_last_checkpoint() {
         "tour --faults kill=1 --checkpoint kept --resume --max-states 60000",
         3,
     );
-    let whole = check(&folder, "tour --faults kill=1 --checkpoint other --max-states 60000", 3);
+    // With more threads than processors, they take blocks from each other.
+    let whole = check(
+        &folder,
+        "tour --faults kill=1 --checkpoint other --max-states 60000 --jobs 7",
+        3,
+    );
     assert_eq!(resumed.stdout, whole.stdout);
 }
 
@@ -254,7 +259,7 @@ fn a_member_that_its_twin_has_fenced_needs_no_partition() {
         "twins.ron",
         format!(r#"(name: "twins", {cluster}, clients: [{clients}])"#),
     );
-    let ran = folder.line("check twins.ron");
+    let ran = folder.line("check twins.ron --max-states 200000");
     assert!(ran.stdout.contains("HOLDS"), "{}{}", ran.stdout, ran.stderr);
 }
 

@@ -38,6 +38,11 @@ impl Chain {
             ..Chain::default()
         }
     }
+
+    /// Drops the states of earlier chains.
+    pub(super) fn forget(&mut self) {
+        self.recent = self.recent.as_ref().map(|_| Recent::new(RECENT_BITS));
+    }
 }
 
 /// A move whose offer goes first in some states.

@@ -58,7 +58,12 @@ impl<'s, 'w> Thread<'s, 'w> {
     /// Works on a phase until nothing is left of it.
     pub(super) fn work(&mut self, phase: Phase) {
         self.refresh();
+        let mut last = 0;
         for at in self.shared.phases.claims(phase, self.number) {
+            // A chain may only join one that comes before it in the order of the search.
+            if phase == Phase::Expand && at < std::mem::replace(&mut last, at) {
+                self.chain.forget();
+            }
             match phase {
                 Phase::Expand if self.shared.has_chains => self.expand::<true>(at),
                 Phase::Expand => self.expand::<false>(at),
