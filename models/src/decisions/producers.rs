@@ -102,8 +102,10 @@ pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool 
 
 /// Returns true if a leader asks the coordinator before it appends a transactional batch with this epoch (KIP-890).
 ///
+/// Differs from Kafka: the leader itself refuses a batch before the marker. Kafka leaves that to the coordinator (KAFKA-18654).
+///
 /// # Errors
-/// If the marker of the previous transaction is still missing (KAFKA-18575).
+/// If the marker of the previous transaction is still missing.
 pub fn needs_verification(known: &ProducerEntry, epoch: i16, version: Version) -> Result<bool, Code> {
     match known.begins {
         Some(_) if version == Version::Two && known.epoch < epoch => Err(Code::ConcurrentTransactions),

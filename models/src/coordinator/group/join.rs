@@ -270,7 +270,7 @@ impl ClassicGroup {
 }
 
 impl ClassicMember {
-    /// Takes the settings of a `JoinGroup`, which then waits. The successor of a static member keeps its `client.id` (KAFKA-15704).
+    /// Takes the settings of a `JoinGroup`, which then waits. The successor of a static member keeps its `client.id`.
     fn update(&mut self, request: RequestId, join: Join, out: &mut Outbox<'_>) {
         // Differs from Kafka: a replaced request gets an error. Kafka never responds to it.
         out.refuse(self.joining.replace(request), CoordinatorError::RebalanceInProgress);
