@@ -8,7 +8,7 @@
   peers          two specifications against Stateright and SPIN. It builds them with cargo, spin and gcc
   explore, run   events a second of `sim explore`; the time of a step in clusters of several sizes
 
-Without a section it runs all of them, which takes about 25 minutes. Times are processor seconds unless a column says otherwise.
+Without a section it runs all of them, which takes about 15 minutes. Times are processor seconds unless a column says otherwise.
 MAX_STATES limits each search of the catalogue (3,000,000), LIMIT the seconds of each other search (60).
 BEFORE names an older build of sim, which `explore` and `run` measure in turn. ROUNDS is the number of runs behind a median (3).
 """
