@@ -1,0 +1,143 @@
+"""Reads the JSON that rustdoc writes for several crates, and finds each public path across their re-exports."""
+
+import json
+import os
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+# The format is unstable, and has no types for Python. This version is that of Rust 1.95.
+FORMAT_VERSION = 57
+Json = Any
+
+
+@dataclass(frozen=True)
+class Item:
+    """An item in the crate that defines it."""
+
+    crate: str
+    id: int
+    json: Json = field(compare=False, repr=False)
+
+    @property
+    def name(self) -> str:
+        return str(self.json["name"])
+
+    @property
+    def kind(self) -> str:
+        return str(next(iter(self.json["inner"])))
+
+    @property
+    def inner(self) -> Json:
+        return self.json["inner"][self.kind]
+
+    @property
+    def is_public(self) -> bool:
+        return bool(self.json["visibility"] == "public")
+
+
+@dataclass(frozen=True)
+class Export:
+    """A name in a module. `item` is None if a dependency defines it."""
+
+    module: str
+    name: str
+    item: Item | None
+
+
+def document(checkout: Path, packages: list[str]) -> list[Path]:
+    """Runs rustdoc in a checkout, and returns the JSON file of each package."""
+    # Private items are needed to follow a re-export out of a private module.
+    flags = "-Z unstable-options --output-format json --document-hidden-items --document-private-items --cap-lints allow"
+    target = checkout / "target"
+    environment = {**os.environ, "RUSTC_BOOTSTRAP": "1", "RUSTDOCFLAGS": flags, "CARGO_TARGET_DIR": str(target)}
+    command = ["cargo", "doc", "--locked", "--no-deps", "--lib", "--all-features"]
+    command += [f"--package={package}" for package in packages]
+    subprocess.run(command, cwd=checkout, env=environment, check=True)
+    return [target / "doc" / f"{package.replace('-', '_')}.json" for package in packages]
+
+
+class Workspace:
+    """The library crates of one release."""
+
+    def __init__(self, files: list[Path]) -> None:
+        self.crates: dict[str, Json] = {file.stem: json.loads(file.read_text(encoding="utf-8")) for file in files}
+        self.definitions: dict[tuple[str, ...], Item] = {}
+        for name, crate in self.crates.items():
+            if crate["format_version"] != FORMAT_VERSION:
+                raise SystemExit(f"{name}.json has format {crate['format_version']}, not {FORMAT_VERSION}")
+            for number, summary in crate["paths"].items():
+                if summary["crate_id"] == 0 and number in crate["index"]:
+                    self.definitions[summary["kind"], *summary["path"]] = self.item(name, int(number))
+        self.exports = {name: list(self.walk(name, self.root(name), ())) for name in self.crates}
+        self.public_paths = self.shortest_paths()
+
+    def root(self, crate: str) -> Item:
+        return self.item(crate, self.crates[crate]["root"])
+
+    def item(self, crate: str, number: int) -> Item:
+        return Item(crate, number, self.crates[crate]["index"][str(number)])
+
+    def children(self, parent: Item, numbers: list[int]) -> list[Item]:
+        return [self.item(parent.crate, number) for number in numbers]
+
+    def definition_path(self, crate: str, number: int) -> list[str]:
+        return list(self.crates[crate]["paths"][str(number)]["path"])
+
+    def resolve(self, crate: str, number: int | None) -> Item | None:
+        """Returns the item that a crate refers to, or None if it is not from this workspace."""
+        local = self.crates[crate]["index"].get(str(number))
+        if local is not None and local["crate_id"] == 0:
+            return self.item(crate, local["id"])
+        summary = self.crates[crate]["paths"].get(str(number))
+        if summary is None or summary["path"][0] not in self.crates:
+            return None
+        return self.definitions[summary["kind"], *summary["path"]]
+
+    def names(self, parent: Item) -> list[tuple[str, Item | None]]:
+        """Returns the public names of a module, or the variants of an enum."""
+        if parent.kind == "enum":
+            return [(variant.name, variant) for variant in self.children(parent, parent.inner["variants"])]
+        explicit: list[tuple[str, Item | None]] = []
+        from_globs: list[tuple[str, Item | None]] = []
+        for child in self.children(parent, parent.inner["items"]):
+            if not child.is_public or child.kind == "impl":
+                continue
+            if child.kind == "extern_crate":
+                crate = child.inner["name"]
+                explicit.append((child.name, self.root(crate) if crate in self.crates else None))
+            elif child.kind != "use":
+                explicit.append((child.name, child))
+            elif not child.inner["is_glob"]:
+                explicit.append((child.inner["name"], self.resolve(child.crate, child.inner["id"])))
+            elif source := self.resolve(child.crate, child.inner["id"]):
+                from_globs += self.names(source)
+            else:
+                raise SystemExit(f"cannot list `pub use {child.inner['source']}::*`, which is not from this workspace")
+        # `pub use Trait as _` has no name to import.
+        taken = {name for name, _ in explicit}
+        found = explicit + [(name, item) for name, item in from_globs if name not in taken]
+        return sorted(((name, item) for name, item in found if name != "_"), key=lambda entry: entry[0])
+
+    def walk(self, path: str, parent: Item, ancestors: tuple[Item, ...]) -> Iterator[Export]:
+        """Yields each public name below a module or an enum."""
+        # A module can re-export one of its ancestors, which gives paths without end.
+        if parent in ancestors:
+            return
+        names = self.names(parent)
+        for name, item in names:
+            yield Export(path, name, item)
+        for name, item in names:
+            if item is not None and item.kind in ("module", "enum"):
+                yield from self.walk(f"{path}::{name}", item, (*ancestors, parent))
+
+    def shortest_paths(self) -> dict[Item, str]:
+        """Returns one path for each public item: the shortest in the crate that defines it."""
+        paths: dict[Item, str] = {}
+        for crate, exports in self.exports.items():
+            for export in sorted(exports, key=lambda export: export.module.count("::")):
+                if export.item is not None and export.item.crate == crate:
+                    paths.setdefault(export.item, f"{export.module}::{export.name}")
+        return paths
