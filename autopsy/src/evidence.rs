@@ -2,7 +2,7 @@
 
 use models::metadata::PartitionChange;
 use models::terms::ids::BrokerId;
-use scenarios::tools::TopicId;
+use sim_tools::tools::TopicId;
 
 use crate::thin;
 use crate::time::Time;

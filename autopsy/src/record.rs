@@ -2,8 +2,8 @@
 
 use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::{BrokerId, Brokers};
-use scenarios::tools::TopicId;
 use serde_json::Value;
+use sim_tools::tools::TopicId;
 
 use crate::time::Time;
 

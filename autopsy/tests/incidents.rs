@@ -107,7 +107,7 @@ fn the_saved_scripts_reach_the_real_states() {
         let lost: Vec<u32> = played
             .losses
             .iter()
-            .filter(|loss| loss.state == scenarios::losses::State::Gone)
+            .filter(|loss| loss.state == sim_cluster::losses::State::Gone)
             .flat_map(|loss| &loss.records)
             .map(|record| record.offset)
             .collect();

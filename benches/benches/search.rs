@@ -1,7 +1,6 @@
 //! Measures distinct states per second of a search of whole states, on the smallest cluster and on a published specification.
 //! Also measures content digests per second.
 
-use checker::Search;
 use checker::cluster::Cluster;
 use checker::properties::{REGISTERED, STEP};
 use checker::spec::Symmetry;
@@ -9,6 +8,8 @@ use checker::spec::two_phase_commit::TwoPhaseCommit;
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use models::rules::Features;
 use models::settle::settled;
+use sim_search::Search;
+
 use sim_benches::{smallest, tour};
 
 fn search(criterion: &mut Criterion) {

@@ -16,12 +16,12 @@ use rustc_hash::{FxBuildHasher, FxHashSet};
 use sim_core::chooser::Odometer;
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
+use sim_search::engine::{self, Compact, CompactReport, Trouble};
+use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
+use sim_search::search::{Progress, Report, Search};
+use sim_search::system::{Findings, Steps, System};
 
-use crate::engine::{self, Compact, CompactReport, Trouble};
-use crate::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
 use crate::properties::Liveness;
-use crate::search::{Progress, Report, Search};
-use crate::system::{Findings, Steps, System};
 use crate::witness::{self, Reached};
 
 /// One decision of a search: an action and the answers to its choices.

@@ -1,12 +1,8 @@
-//! Properties, sampling, exhaustive search, shrinking and explanation.
+//! Properties, sampling, shrinking and explanation of Kafka's clusters.
 //!
 //! | module | job |
 //! |---|---|
-//! | [`system`] | interface of searchable systems: [`System`], [`Steps`], [`Findings`] |
 //! | [`sample`] | random runs of clusters, quorums and any system, with one file per sampling strategy |
-//! | [`search`] | options and verdicts of a search of any system; liveness |
-//! | [`engine`] | exhaustive search of systems and models: threads, fingerprints, checkpoints |
-//! | [`interned`] | any model as a world for [`engine`]: every value has an ID, and every local step runs once |
 //! | [`at_once`] | steps of a cluster that a search takes at once |
 //! | [`spec`] | published replication specifications and two-phase commit, with their exact state counts |
 //! | [`cluster`] | the cluster world as a searchable system |
@@ -21,34 +17,30 @@
 //! | [`history`] | anomalies in what clients saw |
 //! | [`causality`] | causes of each step, and of the loss of a record |
 //! | [`losses`] | all acknowledged records that are gone, with the reason |
+//!
+//! The exhaustive search is the crate `sim-search`. This crate re-exports it: [`system`], [`search`], [`engine`] and [`interned`].
 
 pub mod at_once;
 pub mod causality;
 pub mod clients;
 pub mod cluster;
-
-pub mod engine;
 pub mod history;
-pub mod interned;
 pub mod losses;
 pub mod narrate;
 pub mod properties;
 pub mod quiescence;
 pub mod quorum;
 pub mod sample;
-pub mod search;
 pub mod shrink;
 pub mod spec;
 pub mod stillness;
-pub mod system;
 pub mod watch;
 pub mod witness;
 
 pub use sample::cluster as explore;
 pub use sample::system as sampling;
 pub use sample::system::{Sampled, Sampling, Violating};
-pub use search::{Report, Search, Verdict};
-pub use system::{Findings, Steps, System};
+pub use sim_search::{Findings, Report, Search, Steps, System, Verdict, engine, interned, search, system};
 
 // Other names of the same modules, for existing users.
 #[doc(hidden)]

@@ -5,18 +5,18 @@ use std::ops::ControlFlow;
 use std::path::Path;
 use std::time::Duration;
 
-use checker::Search;
 use checker::at_once::Steps;
 use checker::cluster::{at_rest, interned, search, search_in_order};
-use checker::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
-use checker::interned::{Interned, InternedSystem};
 use checker::properties::{LIVENESS, REGISTERED, STEP};
-use checker::search::OnViolation;
 use models::Kafka;
 use models::config::Config;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
+use sim_search::Search;
+use sim_search::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
+use sim_search::interned::{Interned, InternedSystem};
+use sim_search::search::OnViolation;
 
 type Found = CompactReport<Decision<Kafka>>;
 

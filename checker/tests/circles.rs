@@ -1,7 +1,6 @@
 //! Endless runs in the graph of packed states are found if a broker never receives metadata, and only then.
 
 use checker::cluster::interned;
-use checker::interned::{AtRest, Graph};
 use models::config::Config;
 use models::message::Lane;
 use models::rules::Features;
@@ -12,6 +11,7 @@ use models::terms::ids::{BrokerId, Node};
 use models::{Kafka, World};
 use sim_core::trace::perform;
 use sim_core::{Action, Offer, Scratch};
+use sim_search::interned::{AtRest, Graph};
 
 fn small(fault: Fault) -> Config {
     let mut config = Config::small(Features::KRAFT_4_3, 2, 1);

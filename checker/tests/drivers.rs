@@ -1,7 +1,6 @@
 //! All drivers agree: the same trace gives the same digest in every slot.
 
 use checker::cluster::{Cluster, Decided};
-use checker::{Steps, System};
 use models::config::{Config, Control};
 use models::rules::{Features, PRESETS};
 use models::settle::settled;
@@ -10,6 +9,7 @@ use models::terms::faults::{Fault, Faults};
 use models::{Kafka, World, latency};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Digest, Purpose, Recorded, Scratch, Seeded, Stream, Timed, content};
+use sim_search::{Steps, System};
 
 /// Number of traces for each rule set.
 const TRACES: u64 = 200;

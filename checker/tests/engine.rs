@@ -2,13 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use checker::Search;
 use checker::at_once::Steps;
 use checker::cluster::{answers_a_fetch, check_in_order, interned, search};
-use checker::engine::{Compact, CompactReport, CompactVerdict, Stopped};
-use checker::interned::Interned;
 use checker::properties::{REGISTERED, STEP};
-use checker::search::OnViolation;
 use models::Kafka;
 use models::config::{Config, Control, UncleanElection};
 use models::consensus::net::{self, Layer};
@@ -20,6 +16,10 @@ use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ControllerId};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
+use sim_search::Search;
+use sim_search::engine::{Compact, CompactReport, CompactVerdict, Stopped};
+use sim_search::interned::Interned;
+use sim_search::search::OnViolation;
 
 type Found = CompactReport<Decision<Kafka>>;
 

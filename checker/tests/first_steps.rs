@@ -6,9 +6,6 @@ use std::ops::ControlFlow;
 
 use checker::at_once::{FirstSteps, Uncovered, Unsupported};
 use checker::cluster::{observe, search};
-use checker::engine::{Compact, CompactReport, CompactVerdict};
-use checker::interned::first::Unobserved;
-use checker::interned::{DeadParts, GoFirst, Interned, Missed};
 use checker::watch::Watch;
 use models::Kafka;
 use models::config::Control;
@@ -20,6 +17,10 @@ use models::terms::actions::Timer;
 use models::terms::faults::Fault::{self, Admin, Expiry, Kill, Late, Power, Reset, Stop, Wipe};
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Offer};
+use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_search::interned::first::Unobserved;
+use sim_search::interned::{DeadParts, GoFirst, Interned, Missed};
+
 use worlds::{Case, Reference};
 
 fn searched(space: &Interned<'_, Kafka>, threads: usize) -> CompactReport<Decision<Kafka>> {

@@ -4,12 +4,8 @@ use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use checker::cluster::{Cluster, answers_a_fetch, interned, search_in_order};
-use checker::engine::{Compact, CompactReport, CompactVerdict};
-use checker::interned::{AtRest, Interned, InternedSystem, Successors};
 use checker::properties::{REGISTERED, STEP};
-use checker::search::{OnViolation, Report};
 use checker::watch::Watch;
-use checker::{Search, Verdict};
 use models::config::{Config, UncleanElection};
 use models::rules::Features;
 use models::settle::{goes_on, settled};
@@ -17,6 +13,10 @@ use models::terms::faults::{Fault, Faults};
 use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Failure, Purpose, Scratch, Stream};
+use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_search::interned::{AtRest, Interned, InternedSystem, Successors};
+use sim_search::search::{OnViolation, Report};
+use sim_search::{Search, Verdict};
 
 type Found = CompactReport<Decision<Kafka>>;
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use checker::search::Trace;
-use checker::search::liveness::{Goal, Graph, TooLarge};
-use checker::{Steps, System};
 use proptest::prelude::*;
+use sim_search::search::Trace;
+use sim_search::search::liveness::{Goal, Graph, TooLarge};
+use sim_search::{Steps, System};
 
 /// Two processes share a lock. Each one asks, enters and leaves. A process may also never ask.
 struct Lock;

@@ -10,14 +10,14 @@ use std::time::Duration;
 
 use checker::at_once::Steps;
 use checker::cluster::{interned, search};
-use checker::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Processes, Stopped, Trouble};
 use checker::properties::{REGISTERED, STEP};
-use checker::search::OnViolation;
 use models::Kafka;
 use models::config::Config;
 use models::rules::{Features, Switch};
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
+use sim_search::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Processes, Stopped, Trouble};
+use sim_search::search::OnViolation;
 
 type Found = CompactReport<Decision<Kafka>>;
 

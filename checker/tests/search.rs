@@ -4,9 +4,9 @@ use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
-use checker::search::{Extent, NO_DEADLOCK, Progress, Traces, Unfinished, Why};
-use checker::{Findings, Report, Search, Steps, System, Verdict};
 use proptest::prelude::*;
+use sim_search::search::{Extent, NO_DEADLOCK, Progress, Traces, Unfinished, Why};
+use sim_search::{Findings, Report, Search, Steps, System, Verdict};
 
 /// A graph with numbers as states. Each step is named after its target.
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use std::str::FromStr;
 use checker::spec::replication::{self, Replication, Variant};
 use checker::spec::two_phase_commit::TwoPhaseCommit;
 use checker::spec::{Specification, Symmetry, isr_negotiation, run_spec, run_spec_watched};
-use checker::{Search, Steps, System, Verdict};
+use sim_search::{Search, Steps, System, Verdict};
 
 /// Returns the rows of a table, split at blanks, without comments.
 fn rows(table: &str) -> impl Iterator<Item = Vec<&str>> {

@@ -2,12 +2,10 @@
 
 mod whole;
 
-use crate::coordinators::{CLASSIC, CONSUMER};
-use checker::Search;
+use std::ops::ControlFlow;
+
 use checker::at_once::{Class, Obstacle, Steps, Unsupported, shortened};
 use checker::cluster::{answers_a_fetch, interned, search};
-use checker::engine::{Compact, CompactVerdict};
-use checker::interned::{AtOnce, Interned, InternedSystem};
 use checker::properties::{REGISTERED, STEP};
 use checker::watch::Watch;
 use models::Kafka;
@@ -21,7 +19,11 @@ use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::trace::perform;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch};
-use std::ops::ControlFlow;
+use sim_search::Search;
+use sim_search::engine::{Compact, CompactVerdict};
+use sim_search::interned::{AtOnce, Interned, InternedSystem};
+
+use crate::coordinators::{CLASSIC, CONSUMER};
 use whole::{Counts, Difference, compare};
 
 const STATES_MAX: usize = 200_000;

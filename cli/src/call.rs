@@ -1,7 +1,7 @@
 //! The output and the settings that each command gets.
 
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::text::Text;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::text::Text;
 
 use crate::exit::{CallError, Ended, Exit};
 use crate::output::{Format, Output};

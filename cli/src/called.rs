@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use clap::CommandFactory;
-use scenarios::input::quote::quoted;
+use sim_text::input::quote::quoted;
 
 use crate::args::Cli;
 

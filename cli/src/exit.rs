@@ -2,9 +2,9 @@
 
 use std::fmt::Display;
 
-pub use scenarios::input::diagnostic::reason;
-use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
-use scenarios::input::spelling::{Listing, unknown_name};
+pub use sim_text::input::diagnostic::reason;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::spelling::{Listing, unknown_name};
 
 /// The exit codes, as `sim help` documents them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

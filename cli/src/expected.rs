@@ -1,7 +1,7 @@
 //! Compares an outcome with the claim of the scenario or of `--expect`.
 
-use scenarios::expect::{Meeting, Verdict, meets};
-use scenarios::scenario::schema::{Expectation, Scenario};
+use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::scenario::schema::{Expectation, Scenario};
 
 use crate::args::Expect;
 use crate::exit::Exit;

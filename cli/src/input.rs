@@ -4,15 +4,15 @@ use std::io::Read;
 use std::path::Path;
 
 use autopsy::world::Moment;
-use scenarios::build::names;
 use scenarios::builtin::{self, Builtin};
-use scenarios::encoding;
-use scenarios::import::{Files, Imported};
-use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
-use scenarios::input::quote::quoted;
-use scenarios::input::spelling::did_you_mean;
-use scenarios::scenario::load;
-use scenarios::scenario::schema::Scenario;
+use sim_advisor::import::{Files, Imported};
+use sim_formats::build::names;
+use sim_formats::scenario::load;
+use sim_formats::scenario::schema::Scenario;
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::quote::quoted;
+use sim_text::input::spelling::did_you_mean;
 
 use crate::evidence;
 use crate::exit::CallError;
@@ -126,7 +126,7 @@ fn with_commands_for_any_size(mut errors: Vec<Diagnostic>, given: &str, scenario
         "these commands take a table of any size: `sim plan restart {table} --brokers ID` for the restart of a broker, and \
          `sim audit {table}` for its failure"
     );
-    if let Some(last) = errors.pop_if(|_| scenarios::audit::is_large(scenario)) {
+    if let Some(last) = errors.pop_if(|_| sim_advisor::audit::is_large(scenario)) {
         errors.push(last.help(help));
     }
     errors

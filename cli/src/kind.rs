@@ -1,10 +1,10 @@
 //! Recognises files that a command does not accept, and suggests the command that accepts them.
 
-use scenarios::import::Form;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::outer_fields;
-use scenarios::input::quote::quoted;
-use scenarios::tools::pasted;
+use sim_advisor::import::Form;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::outer_fields;
+use sim_text::input::quote::quoted;
+use sim_tools::tools::pasted;
 
 use crate::exit::CallError;
 use crate::settings::SETTINGS;

@@ -7,9 +7,9 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use anstyle::{AnsiColor, Style};
-use scenarios::input::diagnostic::Diagnostic;
-use scenarios::input::render::{Color, render_all};
 use serde::Serialize;
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::render::{Color, render_all};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
@@ -17,7 +17,7 @@ pub use crate::args::{Format, When};
 use crate::called::as_called;
 use crate::exit::reason;
 use crate::wrap::{stacked, wrap};
-pub use scenarios::input::numbers::{counted, grouped};
+pub use sim_text::input::numbers::{counted, grouped};
 
 /// Whether stdout was closed at the start of the program.
 static STDOUT_CLOSED: AtomicBool = AtomicBool::new(false);

@@ -2,11 +2,11 @@
 
 use models::config::Pace;
 use models::terms::faults::Fault;
-use scenarios::build::{CONSUMER_FAULTS, names};
-use scenarios::input::spelling::did_you_mean;
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
-use scenarios::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
+use sim_formats::build::{CONSUMER_FAULTS, names};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
+use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
+use sim_text::input::spelling::did_you_mean;
 
 use crate::exit::{CallError, known};
 use crate::settings::Settings;
@@ -177,7 +177,7 @@ fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<()
 
 /// Refuses a property of `--property` that does not apply to the scenario.
 pub fn applicable(scenario: &Scenario, names: &[String], pace: Pace) -> Result<(), CallError> {
-    let without = scenarios::build::not_applicable(scenario, pace);
+    let without = sim_formats::build::not_applicable(scenario, pace);
     match without.iter().find(|none| names.iter().any(|name| name == none.name)) {
         None => Ok(()),
         Some(none) => {
@@ -202,7 +202,7 @@ pub fn in_heading(settings: &Settings, faults: &[String], is_shown: impl Fn(&str
 /// Limits the checks to the named properties. Without names, the scenario keeps its own.
 pub fn properties(scenario: &mut Scenario, names: &[String]) -> Result<(), CallError> {
     for name in names {
-        known("property", "properties", name, scenarios::build::names().properties)?;
+        known("property", "properties", name, sim_formats::build::names().properties)?;
     }
     if !names.is_empty() {
         scenario.properties = names.to_vec();

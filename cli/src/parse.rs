@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::ValueEnum;
-use scenarios::input::time_span::TimeSpan;
+use sim_text::input::time_span::TimeSpan;
 
 /// A table to print at the end of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use clap::Parser;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::whole_file;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::whole_file;
 
 use crate::args::{Cli, Verb};
 use crate::call::Call;

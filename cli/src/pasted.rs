@@ -1,8 +1,8 @@
 //! Reads pasted tables of topics. No command leaves out a row that it cannot read, and only comparisons accept a part of a
 //! table.
 
-use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use scenarios::tools::pasted::{self, Fault, Pasted, UnreadLine};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use sim_tools::tools::pasted::{self, Fault, Pasted, UnreadLine};
 
 use crate::exit::CallError;
 use crate::kind::File;

@@ -1,6 +1,6 @@
 //! Resolves places in a trace: a step number, a label of the script, the end, or the violation.
 
-use scenarios::trace::TraceFile;
+use sim_formats::trace::TraceFile;
 
 use crate::exit::CallError;
 

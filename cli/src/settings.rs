@@ -5,11 +5,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use scenarios::encoding;
-use scenarios::input::diagnostic::{Diagnostic, Kind, Place};
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::ron_options;
 use serde::Deserialize;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::ron_options;
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
 
 use crate::args::{Global, Lang, Reduce};
 use crate::exit::{CallError, known, reason};
@@ -106,12 +106,12 @@ fn preset(text: &str) -> Result<(), String> {
     if text.is_empty() {
         Ok(())
     } else {
-        one_of(scenarios::build::names().presets, text)
+        one_of(sim_formats::build::names().presets, text)
     }
 }
 
 fn sampler(text: &str) -> Result<(), String> {
-    one_of(scenarios::build::names().samplers, text)
+    one_of(sim_formats::build::names().samplers, text)
 }
 
 /// The source of a value.
@@ -313,7 +313,7 @@ fn name_of<T: ValueEnum>(value: T) -> String {
 
 /// Refuses a preset that does not exist.
 pub fn known_preset(preset: &str) -> Result<(), CallError> {
-    let names = scenarios::build::names().presets;
+    let names = sim_formats::build::names().presets;
     known("preset", "presets", preset, names)
 }
 

@@ -7,12 +7,12 @@ use checker::explore::Found;
 use models::config::Pace;
 use scenarios::bugs::releases::plane;
 use scenarios::builtin;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::quote::quoted;
-use scenarios::scenario::load::to_ron;
-use scenarios::scenario::schema::{Control, Scenario};
-use scenarios::trace::{Run, TraceFile};
-use scenarios::whole_file;
+use sim_formats::scenario::load::to_ron;
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_formats::trace::{Run, TraceFile};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
+use sim_text::whole_file;
 use wire::Session;
 
 use crate::call::Call;

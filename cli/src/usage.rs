@@ -1,10 +1,10 @@
 //! Converts errors of clap to the form of all other errors.
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use scenarios::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::spelling::did_you_mean;
 
 use crate::map;
-use scenarios::input::spelling::did_you_mean;
 
 pub fn diagnostic(error: &clap::Error) -> Diagnostic {
     let flag = first_word(&get(error, ContextKind::InvalidArg));

@@ -1,6 +1,6 @@
 //! Checks that `docs/settings.md` lists the settings of `sim` and all modelled settings of Kafka, with their defaults.
 
-use scenarios::scenario::settings::{Release, SETTINGS, Support};
+use sim_formats::scenario::settings::{Release, SETTINGS, Support};
 
 use crate::folder::{Folder, root};
 

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::terms::Control;
 
-pub use presets::{NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, Preset, preset};
+pub use presets::{NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, Preset, plane, preset, releases};
 pub use values::{
     BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority, IsrCasFailure,
     IsrEligible, IsrOrder, LongerFollower, MaximalIsr, NotASwitch, ReadBounds, ReassignmentCompletion, ReassignmentIsr,

@@ -1,8 +1,8 @@
 //! The changes in a film as short sentences.
 
-use scenarios::cluster::ProcessChange;
-use scenarios::cluster::film::{Election, Film, Link, NodeState, PartitionFilm, PartitionState, Process};
 use serde::Serialize;
+use sim_cluster::ProcessChange;
+use sim_cluster::film::{Election, Film, Link, NodeState, PartitionFilm, PartitionState, Process};
 
 use crate::marks::change;
 use crate::words::{Words, brokers, plural, say, subject};

@@ -1,6 +1,6 @@
 //! Describes in at most four sentences how records were lost.
 
-use scenarios::cluster::film::{Election, Film, Gone, LogEnd, PartitionFilm, Process, Track};
+use sim_cluster::film::{Election, Film, Gone, LogEnd, PartitionFilm, Process, Track};
 
 use crate::history::{self, Cause};
 use crate::words::{Words, brokers, plural, say, subject};

@@ -1,9 +1,9 @@
 //! The labels of faults and commands on the time axis.
 
-use scenarios::cluster::film::{Film, Process};
-use scenarios::command::Command;
-use scenarios::command::process::{LinkChange, ProcessChange, ProcessCommand};
 use serde::Serialize;
+use sim_cluster::film::{Film, Process};
+use sim_tools::command::Command;
+use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
 use crate::words::{Words, say, verbatim};
 

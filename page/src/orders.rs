@@ -2,9 +2,9 @@
 
 use models::message::Acks;
 use models::terms::ids::ClientId;
-use scenarios::cluster::Cluster;
-use scenarios::tools::TopicPartition;
-use scenarios::view::Seen;
+use sim_cluster::Cluster;
+use sim_cluster::view::Seen;
+use sim_tools::tools::TopicPartition;
 
 /// The letter of each partition that gets orders.
 const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];

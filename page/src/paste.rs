@@ -1,10 +1,10 @@
 //! Makes a session from pasted text: a table of topics, a scenario, the JSON of an autopsy, or a file of a cluster.
 
-use scenarios::import::{Files, Form, Imported};
-use scenarios::scenario::schema::{PartitionIndex, Scenario};
-use scenarios::tools::pasted;
-use scenarios::tools::view::{PartitionView, TopicView};
 use serde::Serialize;
+use sim_advisor::import::{Files, Form, Imported};
+use sim_formats::scenario::schema::{PartitionIndex, Scenario};
+use sim_tools::tools::pasted;
+use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::session::{Session, orders_topic, parsed, refusal};
 use crate::words::{Words, say, verbatim};

@@ -1,10 +1,10 @@
 //! Tries changes of a session that may save its lost records. Each answer is the result of a run.
 
-use scenarios::command::Command;
-use scenarios::command::process::{ProcessChange, ProcessCommand};
-use scenarios::losses::{State, gone};
-use scenarios::scenario::schema::NEWEST_PRESET;
 use serde::Serialize;
+use sim_cluster::losses::{State, gone};
+use sim_formats::scenario::schema::NEWEST_PRESET;
+use sim_tools::command::Command;
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
 
 use crate::marks::Kind;
 use crate::player::Player;

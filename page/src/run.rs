@@ -1,17 +1,17 @@
 //! A session while it runs: lets the time pass, and executes steps.
 
 use models::message::Acks;
-use scenarios::build::build_session;
-use scenarios::cluster::Cluster;
-use scenarios::command::Command;
-use scenarios::command::process::ProcessCommand;
-use scenarios::losses;
-use scenarios::scenario::schema::NodeId;
-use scenarios::shell::terminal::{Pause, Terminal, is_quick};
-use scenarios::shell::{Machine, Shell, commands};
-use scenarios::tools::ToolOutput;
 use serde::Serialize;
+use sim_cluster::Cluster;
+use sim_cluster::losses;
 use sim_core::{Instant, Span};
+use sim_formats::build::build_session;
+use sim_formats::scenario::schema::NodeId;
+use sim_shell::terminal::{Pause, Terminal, is_quick};
+use sim_shell::{Machine, Shell, commands};
+use sim_tools::command::Command;
+use sim_tools::command::process::ProcessCommand;
+use sim_tools::tools::ToolOutput;
 
 use crate::marks::Mark;
 use crate::orders::Orders;

@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 
 use models::metadata::PartitionState;
-use scenarios::scenario::schema::{Control, NodeId};
-use scenarios::tools::TopicPartition;
-use scenarios::view::Seen;
 use serde::Serialize;
+use sim_cluster::view::Seen;
+use sim_formats::scenario::schema::{Control, NodeId};
+use sim_tools::tools::TopicPartition;
 
 use crate::orders::PERIOD;
 use crate::player::Player;

@@ -1,14 +1,14 @@
 //! A cluster, a seed, and commands with their times. The address of a page holds this value, and nothing else reaches a run.
 
-use scenarios::bugs::releases::plane;
-use scenarios::build::names;
-use scenarios::compare::{Plane, under_preset};
-use scenarios::input::diagnostic::{Diagnostic, Severity};
-use scenarios::input::render::{Color, render_all};
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::load;
-use scenarios::scenario::schema::{Control, Scenario, Topic};
+use models::rules::plane;
 use serde::{Deserialize, Serialize};
+use sim_cluster::compare::{Plane, under_preset};
+use sim_formats::build::names;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::load;
+use sim_formats::scenario::schema::{Control, Scenario, Topic};
+use sim_text::input::diagnostic::{Diagnostic, Severity};
+use sim_text::input::render::{Color, render_all};
 
 use crate::words::{Words, say, verbatim};
 

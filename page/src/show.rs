@@ -1,9 +1,9 @@
 //! Everything that a page draws of a run.
 
-use scenarios::cluster::film::{Film, Track};
-use scenarios::cluster::{About, Entry};
-use scenarios::scenario::schema::{Control, Scenario};
 use serde::Serialize;
+use sim_cluster::film::{Film, Track};
+use sim_cluster::{About, Entry};
+use sim_formats::scenario::schema::{Control, Scenario};
 
 use crate::marks::Mark;
 use crate::run::{Run, StepResult};

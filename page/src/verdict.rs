@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::cluster::film::{Film, Gone, NodeState, PartitionState, Process, Track};
 use serde::Serialize;
+use sim_cluster::film::{Film, Gone, NodeState, PartitionState, Process, Track};
 
 use crate::history::{self, Cause, link_name, node_name};
 use crate::loss;

@@ -28,9 +28,8 @@ use models::terms::faults::Fault;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy};
 use proptest::sample::{select, subsequence};
-
-use crate::scenario::config_value::ConfigValue;
-use crate::scenario::schema::{
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::{
     Acks, Bounds, Client, Control, Expectation, FORMAT_VERSION, Faults, NEWEST_PRESET, NodeId, PartitionIndex, Reset,
     Scenario, Start, Topic, Wants,
 };
@@ -234,12 +233,12 @@ mod tests {
     use proptest::prelude::*;
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
+    use sim_formats::build::{build, names};
+    use sim_formats::scenario::load::{check, load, to_ron};
+    use sim_formats::scenario::schema::{Faults, Scenario};
+    use sim_text::input::diagnostic::Severity;
 
     use super::{Size, presets, scenarios};
-    use crate::build::{build, names};
-    use crate::input::diagnostic::Severity;
-    use crate::scenario::load::{check, load, to_ron};
-    use crate::scenario::schema::{Faults, Scenario};
     use crate::testing::{Subject, Why, try_seeds};
 
     fn any_size() -> Size {

@@ -1,9 +1,9 @@
 //! The scenarios and recordings that are embedded in the program, and the rule sets of the tour.
 
-use crate::build::names;
-use crate::scenario::config_value::ConfigValue;
-use crate::scenario::load::load;
-use crate::scenario::schema::{Expectation, NEWEST_PRESET, Scenario};
+use sim_formats::build::names;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::{Expectation, NEWEST_PRESET, Scenario};
 
 /// An embedded scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -203,9 +203,10 @@ pub fn tour() -> Vec<RuleSet> {
 
 #[cfg(test)]
 mod tests {
+    use sim_formats::build::build;
+    use sim_formats::recording::Recording;
+
     use super::{ALL, RECORDINGS, find, recording, tour};
-    use crate::build::build;
-    use crate::recording::Recording;
 
     #[test]
     fn every_scenario_that_ships_can_be_simulated_and_is_named_after_its_folder() {

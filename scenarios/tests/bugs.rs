@@ -5,7 +5,6 @@ use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
-use checker::engine::CompactVerdict;
 use checker::explore::{Found, SamplerKind};
 use checker::rest::is_at_rest;
 use checker::shrink::{Minimal, Shrinker};
@@ -18,10 +17,11 @@ use scenarios::bugs::search::search;
 use scenarios::bugs::small::Small;
 use scenarios::bugs::trial::{Effort, Explored, Reduction, trial};
 use scenarios::bugs::{Bug, Catalogue, control};
-use scenarios::build::{Built, build};
 use scenarios::testing::replay_folder;
 use sim_core::trace::Decision;
 use sim_core::{Recorded, Scratch};
+use sim_formats::build::{Built, build};
+use sim_search::engine::CompactVerdict;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("bugs")

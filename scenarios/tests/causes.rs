@@ -6,10 +6,10 @@ use checker::narrate::Tale;
 use models::config::Pace;
 use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
-use scenarios::build::build;
-use scenarios::cause::causes;
-use scenarios::compare::under_preset;
-use scenarios::trace::TraceFile;
+use sim_cluster::cause::causes;
+use sim_cluster::compare::under_preset;
+use sim_formats::build::build;
+use sim_formats::trace::TraceFile;
 
 /// Calls `look` for each entry, with its trace, tale and explanation.
 fn explained(mut look: impl FnMut(&Bug, &TraceFile, &Tale<'_>, &Explanation)) {

@@ -4,10 +4,10 @@ use std::fmt::Write;
 use std::path::Path;
 
 use expect_test::{Expect, expect};
-use scenarios::build::{build, names};
-use scenarios::import::{Files, Form};
-use scenarios::input::diagnostic::Severity;
-use scenarios::scenario::load::{check, to_ron};
+use sim_advisor::import::{Files, Form};
+use sim_formats::build::{build, names};
+use sim_formats::scenario::load::{check, to_ron};
+use sim_text::input::diagnostic::Severity;
 
 fn read(name: &str) -> Option<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases/clusters");

@@ -8,8 +8,8 @@ use expect_test::{Expect, expect};
 use models::config::Pace;
 use scenarios::bugs::{Catalogue, control};
 use scenarios::builtin;
-use scenarios::compare::{Counted, Plane, Row, Side, acts_apart, follow, played, steps_apart};
-use scenarios::player::{About, Entry, Options, Table, Until, play, table};
+use sim_cluster::compare::{Counted, Plane, Row, Side, acts_apart, follow, played, steps_apart};
+use sim_cluster::play::{About, Entry, Options, Table, Until, play, table};
 use sim_core::Span;
 
 #[test]

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::tools::describe::{Filter, config_order, describe};
-use scenarios::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
-use scenarios::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
+use sim_tools::tools::describe::{Filter, config_order, describe};
+use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
+use sim_tools::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
 
 /// All settings of a topic, in the iteration order of the tool's hash map.
 const LISTED: &str = "compression.type leader.replication.throttled.replicas remote.storage.enable \

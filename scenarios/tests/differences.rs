@@ -1,6 +1,6 @@
 //! Tables are compared cell by cell, regardless of the surrounding text.
 
-use scenarios::tools::pasted::{Table, differences};
+use sim_tools::tools::pasted::{Table, differences};
 
 const TABLE: &str = "Topic: t\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: a=1,b=2\n\
                      \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\tElr: \tLastKnownElr: \n";

@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use ron::Error;
-use scenarios::scenario::event::{AdminCommand, Event};
-use scenarios::scenario::ron_options;
-use scenarios::scenario::schema::{Bounds, Client, Control, Faults, Scenario, Topic};
-use scenarios::scenario::start_state::{PartitionStart, StartState};
 use serde::de::DeserializeOwned;
+use sim_formats::scenario::event::{AdminCommand, Event};
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::{Bounds, Client, Control, Faults, Scenario, Topic};
+use sim_formats::scenario::start_state::{PartitionStart, StartState};
 
 /// An event field that the page describes once for all events.
 const COMMON_FIELD: &str = "at";

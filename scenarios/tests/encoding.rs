@@ -1,7 +1,7 @@
 //! Byte-order marks, UTF-16, line ends and odd spaces do not change the text of a file.
 
-use scenarios::encoding::{decode, plain, ron};
-use scenarios::input::diagnostic::Kind;
+use sim_text::encoding::{decode, plain, ron};
+use sim_text::input::diagnostic::Kind;
 
 fn utf16_bytes(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
     let marked = format!("\u{feff}{text}");

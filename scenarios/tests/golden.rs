@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use scenarios::builtin::{ALL, Builtin};
-use scenarios::expect::{Meeting, Verdict, meets};
-use scenarios::player::{Options, Played, Show, Table, Until, play};
+use sim_cluster::play::{Options, Played, Show, Table, Until, play};
+use sim_formats::expect::{Meeting, Verdict, meets};
 
 fn played(builtin: &Builtin) -> Played {
     let options = Options {
@@ -168,7 +168,7 @@ fn the_trace_of_every_play_is_read_again_and_fits() {
             .trace()
             .map_err(|why| why.to_string())
             .expect("it was just played");
-        let read = scenarios::trace::TraceFile::parse("t", &trace.to_text())
+        let read = sim_formats::trace::TraceFile::parse("t", &trace.to_text())
             .map_err(|why| why.to_string())
             .expect("it was just written");
         let replayed = read

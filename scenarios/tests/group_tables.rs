@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::groups::pasted::{parse, read};
-use scenarios::tools::TopicPartition;
+use sim_tools::groups::pasted::{parse, read};
+use sim_tools::tools::TopicPartition;
 
 /// A row of `kafka-consumer-groups --describe`, which pads each column.
 fn row(cells: [&str; 9]) -> String {

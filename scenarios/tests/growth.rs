@@ -1,14 +1,14 @@
 //! Tests of clusters that grow while they run: topics, partitions, replicas, clients and brokers.
 
-use scenarios::build::{build, names};
-use scenarios::cluster::{Cluster, ProcessChange};
-use scenarios::recording::ProduceResult;
-use scenarios::scenario::load::check;
-use scenarios::scenario::ron_options;
-use scenarios::scenario::room::Room;
-use scenarios::scenario::schema::{Control, NodeId, Protocol, Scenario};
+use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Scratch;
 use sim_core::trace::perform;
+use sim_formats::build::{build, names};
+use sim_formats::recording::ProduceResult;
+use sim_formats::scenario::load::check;
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::room::Room;
+use sim_formats::scenario::schema::{Control, NodeId, Protocol, Scenario};
 
 /// Returns three brokers without topics under each control plane.
 fn planes() -> Vec<Scenario> {

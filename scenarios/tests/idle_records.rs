@@ -2,9 +2,9 @@
 //! that end. With several controllers, all brokers are one record behind, so an operation that needs a heartbeat takes
 //! a minute, or forever.
 
-use scenarios::build::names;
-use scenarios::player::{Options, Played, Until, event_lines, play};
-use scenarios::scenario::load::load;
+use sim_cluster::play::{Options, Played, Until, event_lines, play};
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
 
 /// Runs two brokers with a controller rule and a script.
 fn played(controllers: &str, rule: &str, script: &str) -> Played {

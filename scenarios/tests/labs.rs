@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use scenarios::builtin;
 use scenarios::lab::{ALL, Cell, Lab, OnShelf, Plays, Question, See, Style, Words, cells, check, find};
-use scenarios::recording::Recording;
+use sim_formats::recording::Recording;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()

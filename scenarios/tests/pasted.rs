@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use proptest::collection::{btree_set, vec};
 use proptest::prelude::{Just, Strategy, any, prop_assert_eq, prop_oneof, proptest};
 use proptest::sample::{select, subsequence};
-use scenarios::tools::describe::{Filter, describe};
-use scenarios::tools::pasted::{Pasted, Table, differences, parse};
-use scenarios::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
-use scenarios::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
+use sim_tools::tools::describe::{Filter, describe};
+use sim_tools::tools::pasted::{Pasted, Table, differences, parse};
+use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
+use sim_tools::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
 
 const CONFIGS: [(&str, &[&str]); 7] = [
     ("min.insync.replicas", &["1", "2"]),

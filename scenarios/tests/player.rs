@@ -1,13 +1,13 @@
 //! Each event of a script gives the expected lines, and no others.
 
 use models::config::Pace;
-use scenarios::build::names;
-use scenarios::player::{Ended, Entry, Options, Played, Show, Table, Until, Watched, event_lines, play};
-use scenarios::scenario::load::load;
+use sim_cluster::play::{Ended, Entry, Options, Played, Show, Table, Until, Watched, event_lines, play};
 use sim_core::Span;
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
 
 /// Returns a scenario with three brokers, one partition, min.insync.replicas=2, and this script.
-fn scenario(preset: &str, script: &str, more: &str) -> scenarios::scenario::schema::Scenario {
+fn scenario(preset: &str, script: &str, more: &str) -> sim_formats::scenario::schema::Scenario {
     let control = match preset.starts_with("zk-") {
         true => "ZooKeeper(ensemble: 1)",
         false => "Kraft(controllers: [101])",

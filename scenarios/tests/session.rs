@@ -1,10 +1,10 @@
 //! A live session: commands of Kafka's tools on the cluster of a scenario.
 
-use scenarios::build::build_session;
 use scenarios::builtin;
-use scenarios::cluster::{Cluster, NotModelled, ProcessChange};
-use scenarios::scenario::schema::NodeId;
+use sim_cluster::{Cluster, NotModelled, ProcessChange};
 use sim_core::Span;
+use sim_formats::build::build_session;
+use sim_formats::scenario::schema::NodeId;
 
 const PLAN: &str = r#"plan.json: {"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[3,1,2]}]}"#;
 

@@ -5,16 +5,16 @@ use models::{World, settle};
 use proptest::collection::vec;
 use proptest::prelude::{ProptestConfig, Strategy, proptest};
 use proptest::sample::{select, subsequence};
-use scenarios::build::{Built, build, build_session, names};
-use scenarios::cluster::{Cluster, ProcessChange};
-use scenarios::import::{Files, Imported};
-use scenarios::input::diagnostic::{Diagnostic, Severity};
-use scenarios::scenario::load::{check, load, to_ron};
-use scenarios::scenario::schema::NodeId;
-use scenarios::tools::pasted::parse;
-use scenarios::tools::view::TopicView;
-use scenarios::view::{Seen, View, dialect};
+use sim_advisor::import::{Files, Imported};
+use sim_cluster::view::{Seen, View, dialect};
+use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Scratch;
+use sim_formats::build::{Built, build, build_session, names};
+use sim_formats::scenario::load::{check, load, to_ron};
+use sim_formats::scenario::schema::NodeId;
+use sim_text::input::diagnostic::{Diagnostic, Severity};
+use sim_tools::tools::pasted::parse;
+use sim_tools::tools::view::TopicView;
 
 /// Returns a table of one topic with `min.insync.replicas=2`. The rows begin with `Leader:`.
 fn table(rows: &[&str]) -> String {
@@ -53,7 +53,7 @@ fn topics(built: &Built, world: &World<'_>) -> Vec<TopicView> {
     let view = View::new(built, world, Seen::ByController);
     rows(
         &view
-            .describe(scenarios::tools::describe::Filter::None, dialect(built))
+            .describe(sim_tools::tools::describe::Filter::None, dialect(built))
             .stdout_text(),
     )
 }
@@ -83,7 +83,7 @@ fn topics_of(cluster: &Cluster<'_>, built: &Built) -> Vec<TopicView> {
     let view = cluster.view(Seen::ByController);
     rows(
         &view
-            .describe(scenarios::tools::describe::Filter::None, dialect(built))
+            .describe(sim_tools::tools::describe::Filter::None, dialect(built))
             .stdout_text(),
     )
 }

@@ -1,12 +1,12 @@
 //! Runs the lines in `texts/*.txt` in a shell, and compares the commands for the cluster and the printed text.
 //! `REWRITE=1` writes the results into these files.
 
-use scenarios::command::Command;
-use scenarios::command::tools::Tool;
-use scenarios::ids::NodeId;
-use scenarios::scenario::schema::{Control, Scenario};
-use scenarios::shell::{Machine, Shell, commands};
-use scenarios::tools::ToolOutput;
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_shell::{Machine, Shell, commands};
+use sim_tools::command::Command;
+use sim_tools::command::tools::Tool;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::ToolOutput;
 
 /// A cluster that only lists three topics. It shows each command on the terminal, behind `=>`.
 #[derive(Default)]

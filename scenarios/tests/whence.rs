@@ -1,9 +1,9 @@
 //! Events between two tables, each found by simulation.
 
-use scenarios::import::Files;
-use scenarios::tools::pasted::parse;
-use scenarios::tools::view::TopicView;
-use scenarios::whence::{Cause, Explained, explain};
+use sim_advisor::import::Files;
+use sim_advisor::infer::{Cause, Explained, explain};
+use sim_tools::tools::pasted::parse;
+use sim_tools::tools::view::TopicView;
 
 fn views(text: &str) -> Vec<TopicView> {
     parse(text).topics.into_iter().map(|topic| topic.view).collect()

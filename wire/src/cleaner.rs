@@ -1,4 +1,4 @@
-//! Retention and compaction with the real keys and sizes of records. The rules are those of [`scenarios::segments`].
+//! Retention and compaction with the real keys and sizes of records. The rules are those of [`models::replication::segments`].
 //!
 //! Differs from Kafka: all replicas of a partition have the same segments. The age of a record counts from its append in virtual
 //! time. The markers of transactions stay.
@@ -10,8 +10,8 @@ use models::replication::segments::{
 };
 use models::state::log::Log;
 use models::terms::ids::{LeaderEpoch, Offset, Partition, RecordId};
-use scenarios::cluster::admin::Admin;
-use scenarios::cluster::outside::is_internal;
+use sim_cluster::admin::Admin;
+use sim_cluster::outside::is_internal;
 use sim_core::Span;
 
 use crate::batch::Batch;

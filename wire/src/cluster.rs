@@ -4,8 +4,8 @@ use std::sync::mpsc::channel;
 use std::sync::{Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 
-use scenarios::cluster::film::Film;
-use scenarios::losses::Loss;
+use sim_cluster::film::Film;
+use sim_cluster::losses::Loss;
 
 use crate::Error;
 use crate::control::{Control, chaos};

@@ -1,6 +1,6 @@
 //! The last minutes of a cluster as a film, with the records and groups of real clients.
 
-use scenarios::cluster::film::{Film, Group, shortened};
+use sim_cluster::film::{Film, Group, shortened};
 
 use crate::server::Server;
 use crate::status::Status;

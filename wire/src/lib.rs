@@ -58,8 +58,8 @@ pub use cluster::Cluster;
 pub use control::Plan;
 pub use listeners::Listener;
 pub use options::Options;
-pub use scenarios::losses::{Loss, LostRecord};
 pub use session::{Excerpt, Extent, Purpose, Session, SessionResult, Window};
+pub use sim_cluster::losses::{Loss, LostRecord};
 pub use status::{BrokerStatus, GroupStatus, PartitionStatus, Status};
 
 /// The reason why a cluster does not start, or a command fails.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use models::message::Relayed;
 use models::state::log::Log;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
-use scenarios::cluster::admin::Admin;
-use scenarios::cluster::outside::is_internal;
+use sim_cluster::admin::Admin;
+use sim_cluster::outside::is_internal;
 
 use crate::edge::Edge;
 use crate::store::Stored;

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use scenarios::cluster::outside::with_relay;
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::schema::{Control, Scenario};
+use sim_cluster::outside::with_relay;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::{Control, Scenario};
 
 use crate::control::Plan;
 use crate::listeners::Listener;

@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use models::terms::ids::BrokerId;
-use scenarios::tools::ToolOutput;
 use sim_core::Span;
+use sim_tools::tools::ToolOutput;
 
 use crate::clock::Clock;
 use crate::connection::{Connection, Links};

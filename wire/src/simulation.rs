@@ -13,13 +13,13 @@ use models::replication::{Replica, Role};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicIndex};
-use scenarios::cluster::admin::{Admin, AdminError};
-use scenarios::cluster::film::Film;
-use scenarios::cluster::outside::{OFFSETS_TOPIC, RELAY};
-use scenarios::cluster::{Cluster, Entry};
-use scenarios::scenario::schema::Scenario;
-use scenarios::tools::ToolOutput;
+use sim_cluster::admin::{Admin, AdminError};
+use sim_cluster::film::Film;
+use sim_cluster::outside::{OFFSETS_TOPIC, RELAY};
+use sim_cluster::{Cluster, Entry};
 use sim_core::{Instant, Span};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::tools::ToolOutput;
 
 use crate::session::{self, Input, Recorder};
 

@@ -4,8 +4,8 @@ use std::fmt;
 
 use models::broker::Stage;
 use models::terms::ids::{BrokerId, Listed};
-use scenarios::losses::Loss;
 use serde::Serialize;
+use sim_cluster::losses::Loss;
 
 use crate::edge::Edge;
 use crate::listeners::HOST;

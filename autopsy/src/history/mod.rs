@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use models::metadata::PartitionState;
 use models::terms::UncleanElection;
 use models::terms::ids::BrokerId;
-use scenarios::tools::TopicId;
+use sim_tools::tools::TopicId;
 
 use crate::evidence::Process;
 use crate::judge::{Court, Input};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::metadata::{Assignment, PartitionState, Recovery};
 use models::terms::ids::{BrokerId, Brokers};
 use models::terms::{LeaderEpoch, PartitionEpoch};
-use scenarios::tools::TopicId;
+use sim_tools::tools::TopicId;
 
 use crate::evidence::{Replica, Sighting};
 use crate::judge::Input;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::metadata::{BrokerState, PartitionState, Recovery};
 use models::terms::ids::BrokerId;
 use models::terms::{Choice, UncleanElection};
-use scenarios::tools::TopicId;
+use sim_tools::tools::TopicId;
 
 use super::{Broker, Change, Doubt, Finding, History, Lack, Partition, Place, Reason, Source, Step, Stop, blank};
 use crate::judge::{self, Court, Input, Ruling};

@@ -6,9 +6,9 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
 use flate2::bufread::MultiGzDecoder;
-use scenarios::encoding;
-use scenarios::input::diagnostic::Kind as Problem;
-use scenarios::tools::pasted;
+use sim_text::encoding;
+use sim_text::input::diagnostic::Kind as Problem;
+use sim_tools::tools::pasted;
 
 use super::{dump, segment};
 use crate::time::Stamp;

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use aho_corasick::{AhoCorasick, MatchKind};
 use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
-use scenarios::tools::TopicId;
+use sim_tools::tools::TopicId;
 
 use super::words::{after, broker, first_word, list, value, word};
 use crate::evidence::{Life, Role, Seen};

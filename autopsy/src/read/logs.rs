@@ -5,7 +5,7 @@ use std::path::Path;
 
 use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
-use scenarios::tools::TopicId;
+use sim_tools::tools::TopicId;
 
 use super::Clusters;
 use super::files::{self, Lines};

@@ -2,8 +2,8 @@
 
 use std::sync::LazyLock;
 
-use scenarios::tools::TopicId;
 use serde_json::{Map, Value};
+use sim_tools::tools::TopicId;
 
 macro_rules! definitions {
     ($($name:literal),*) => { [$(include_str!(concat!("../../schemas/", $name, "Record.json"))),*] };

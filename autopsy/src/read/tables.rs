@@ -5,8 +5,8 @@ use std::path::Path;
 
 use models::metadata::PartitionState;
 use models::terms::ids::{BrokerId, Brokers};
-use scenarios::tools::pasted;
-use scenarios::tools::view::PartitionView;
+use sim_tools::tools::pasted;
+use sim_tools::tools::view::PartitionView;
 
 use super::files::{self, Input, Kind};
 use super::owners::{NO_OWNER, Owners};
@@ -138,7 +138,7 @@ pub(super) fn topics(path: &Path, history: &mut History) -> io::Result<()> {
 }
 
 fn state(row: &PartitionView) -> PartitionState {
-    let ids = |list: &[scenarios::tools::BrokerId]| list.iter().map(|id| BrokerId(id.0 as _)).collect();
+    let ids = |list: &[sim_tools::tools::BrokerId]| list.iter().map(|id| BrokerId(id.0 as _)).collect();
     let moving = row.reassignment.as_ref();
     PartitionState {
         leader: row.leader.map(|id| BrokerId(id.0 as _)),

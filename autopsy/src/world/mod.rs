@@ -6,14 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::BrokerId;
-use scenarios::input::diagnostic::Diagnostic;
-use scenarios::player::{Options, Played, play};
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::schema::{Control, Expectation, PartitionIndex, Scenario, Topic};
-use scenarios::scenario::start_state::PartitionStart;
-use scenarios::tools::Edition;
-use scenarios::tools::describe::{Filter, describe};
-use scenarios::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
+use sim_cluster::play::{Options, Played, play};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::{Control, Expectation, PartitionIndex, Scenario, Topic};
+use sim_formats::scenario::start_state::PartitionStart;
+use sim_text::input::diagnostic::Diagnostic;
+use sim_tools::tools::Edition;
+use sim_tools::tools::describe::{Filter, describe};
+use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 
 use crate::answer::{Answer, period};
 use crate::history::{Change, History, MIN_ISR, Place, Step, UNCLEAN};
@@ -198,7 +198,7 @@ impl Incident {
             .partitions()
             .next()
             .map(|(_, state)| state.clone());
-        let has_lost = scenarios::losses::gone(&played.losses) > 0;
+        let has_lost = sim_cluster::losses::gone(&played.losses) > 0;
         let difference = match reached {
             Some(state) if !judge::is_same(&state, &self.end) => Some(format!(
                 "the model ends with ({}), the real cluster with ({})",

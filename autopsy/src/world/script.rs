@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::{BrokerId, Brokers};
-use scenarios::input::time_span::TimeSpan;
-use scenarios::scenario::event::{Disk, ElectionKind, Event, StopKind};
-use scenarios::scenario::schema::{PartitionIndex, Scenario};
+use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
+use sim_formats::scenario::schema::{PartitionIndex, Scenario};
+use sim_text::input::time_span::TimeSpan;
 
 use crate::history::{Change, Doubt, MIN_ISR, Place, Reason, Step, Stop};
 use crate::judge::Input;

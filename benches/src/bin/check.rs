@@ -9,12 +9,12 @@ use std::time::Instant;
 
 use checker::at_once::{FirstSteps, Steps};
 use checker::cluster::{at_rest, interned, search};
-use checker::engine::Compact;
 use checker::properties::{REGISTERED, STEP};
-use checker::search::OnViolation;
 use models::config::Config;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
+use sim_search::engine::Compact;
+use sim_search::search::OnViolation;
 
 /// Returns the processor time of this process in hundredths of a second. Zero without `/proc`.
 fn processor() -> u64 {

@@ -16,8 +16,7 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::faults::{Fault, Faults};
-
-use crate::interned::DeadParts;
+use sim_search::interned::DeadParts;
 
 /// Faults that read the flushed end of a log.
 const POWER_LOSSES: &[Fault] = &[Fault::Power, Fault::PowerAll];

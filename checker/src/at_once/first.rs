@@ -3,7 +3,7 @@
 //! Only the controller, the replicas that lead, and the logs determine what properties see. All other slots carry news between them.
 //! A search needs only one order of the steps that pass on such news. It can still delay the next step that acts on it.
 //!
-//! Beside the [general conditions](crate::interned::first), a step goes first if:
+//! Beside the [general conditions](sim_search::interned::first), a step goes first if:
 //!
 //! 1. Its footprint has no slot of the controller and no replica that leads, and it changes no log.
 //! 2. It delivers a known message in order, or starts a broker after the last fault.
@@ -28,10 +28,10 @@ use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::{Kafka, World};
 use sim_core::{Action, Input, Offer};
+use sim_search::interned::Interned;
+use sim_search::interned::first::{GoFirst, Unobserved};
 
 use super::{Leftovers, Steps, Unsupported, is_over};
-use crate::interned::Interned;
-use crate::interned::first::{GoFirst, Unobserved};
 use crate::properties;
 
 /// The properties with which the rule is tested. Add a name after `checker/tests/first_steps.rs` has worlds in which it applies.

@@ -20,6 +20,10 @@ mod trace;
 
 use std::fmt;
 
+pub use class::{Class, Obstacle};
+pub use dead::Leftovers;
+pub(crate) use first::is_judged;
+pub use first::{FirstSteps, Uncovered};
 use models::Kafka;
 use models::config::{Config, Control, Pace};
 use models::message::{Lane, Msg, Standing};
@@ -28,12 +32,7 @@ use models::terms::actions::Timer;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::Node;
 use sim_core::{Action, Input, Offer, Registered};
-
-use crate::interned::at_once::{AtOnce, READS_MAX};
-pub use class::{Class, Obstacle};
-pub use dead::Leftovers;
-pub(crate) use first::is_judged;
-pub use first::{FirstSteps, Uncovered};
+use sim_search::interned::at_once::{AtOnce, READS_MAX};
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.

@@ -7,10 +7,10 @@ use models::consensus::raft::member::Role;
 use models::consensus::raft::settle::{goes_on, settled};
 use models::consensus::raft::{Config, Raft, Timer, Value, World};
 use sim_core::{Action, Model, Offer, Op, Scratch};
+use sim_search::search::liveness::{Goal, Graph};
+use sim_search::system::{Steps, System};
 
 use super::rule_tests::Answer;
-use crate::search::liveness::{Goal, Graph};
-use crate::system::{Steps, System};
 
 /// Name of the liveness property.
 pub const LEADER_RETURNS: &str = "leader-returns";

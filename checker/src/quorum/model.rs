@@ -5,12 +5,12 @@ use std::ops::{ControlFlow, Range};
 use models::consensus::net::Quorum;
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Arrival, Input, Op, Registered, Scratch, StepProperty, World};
+use sim_search::engine::{self, Compact, CompactReport, CompactVerdict, Trouble};
+use sim_search::interned::{Answers, AtRest, Interned, Mirror, Shareable, Witnessing};
+use sim_search::search::Progress;
 
 use super::{Draw, Grain, Reduced, Sampled, Voters, raft, zab};
-use crate::engine::{self, Compact, CompactReport, CompactVerdict, Trouble};
-use crate::interned::{Answers, AtRest, Interned, Mirror, Shareable, Witnessing};
 use crate::sample::quorum::sample_quorum;
-use crate::search::Progress;
 
 /// A quorum that can be searched.
 pub enum QuorumModel {

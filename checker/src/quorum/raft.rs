@@ -9,9 +9,9 @@ use models::consensus::raft::settle::goes_on;
 use models::consensus::raft::{Config, Controller, Fact, Ledger, Log, Member, Raft, Value, World};
 use models::terms::ids::Offset;
 use sim_core::{Action, Failure, Offer, Op, Property, Registered, StepProperty, register, view};
+use sim_search::interned::{AtRest, Mirror};
 
 use super::model::Judged;
-use crate::interned::{AtRest, Mirror};
 
 view! { Raft, Slot, Value;
     /// The logs of two members.

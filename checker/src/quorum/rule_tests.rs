@@ -6,9 +6,9 @@ use models::consensus::net::{Faults, Healing, Kind, Layer};
 use models::consensus::raft::{Config, Rules};
 use models::consensus::zab;
 use models::rules::Switch;
+use sim_search::engine::{Compact, CompactReport, CompactVerdict, Trouble};
 
 use super::{Draw, Grain, QuorumModel, Sampled, liveness};
-use crate::engine::{Compact, CompactReport, CompactVerdict, Trouble};
 
 /// A rule, the property that fails without it, and a world that shows the failure.
 #[derive(Clone, Copy)]

@@ -5,9 +5,9 @@ use models::consensus::zab::member::{Role, Stage, Txn, txns};
 use models::consensus::zab::settle::goes_on;
 use models::consensus::zab::{Config, Fact, Ledger, Log, Member, Value, Zab};
 use sim_core::{Action, Failure, Offer, Op, Property, StepProperty, register, view};
+use sim_search::interned::AtRest;
 
 use super::model::Judged;
-use crate::interned::AtRest;
 
 view! { Zab, Slot, Value;
     /// The logs of two servers.

@@ -5,7 +5,7 @@
 //! | [`strategy`] | selection of the next action, one file per strategy |
 //! | [`cluster`] | many runs of a cluster on several threads; results in the order of the seeds |
 //! | [`quorum`] | runs of a metadata quorum or a ZooKeeper ensemble |
-//! | [`system`] | runs of any [`System`](crate::System), and shrinking of their violations |
+//! | [`system`] | runs of any [`System`](sim_search::System), and shrinking of their violations |
 
 pub mod cluster;
 pub mod quorum;

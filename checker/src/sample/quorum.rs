@@ -4,10 +4,10 @@ use std::ops::{ControlFlow, Range};
 
 use models::consensus::net::Quorum;
 use sim_core::{Instance, Sampler, World};
+use sim_search::interned::Shareable;
 
 use super::strategy::{QuorumSwarm, Uniform};
 use super::{WorldRun, sample};
-use crate::interned::Shareable;
 use crate::quorum::model::Judged;
 
 /// Strategy that draws the next action.

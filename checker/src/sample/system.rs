@@ -5,10 +5,10 @@ use std::fmt::{self, Display, Formatter};
 use std::ops::{ControlFlow, Range};
 
 use sim_core::{Purpose, Stream};
+use sim_search::search::{Trace, counted};
+use sim_search::system::{Findings, Steps, System};
 
 use super::{Run, sample};
-use crate::search::{Trace, counted};
-use crate::system::{Findings, Steps, System};
 
 /// Seeds to try one after the other, each with a walk of its own.
 ///

@@ -5,9 +5,9 @@
 use std::fmt::{self, Display, Formatter};
 
 use models::replication::segments::{Bounds, LogFiles, LogSettings, Segment, StoredBatch, StoredRecord};
+use sim_search::system::{Findings, Steps, System};
 
 use super::Guard;
-use crate::system::{Findings, Steps, System};
 
 /// The leader has the newest committed record of each key, unless it is a tombstone.
 pub const KEEPS_NEWEST: &str = "compaction-keeps-newest";

@@ -2,8 +2,9 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_search::system::{Findings, Steps, System};
+
 use super::Guard;
-use crate::system::{Findings, Steps, System};
 
 /// The leader has all acknowledged records that are left on a working disk.
 pub const KEPT: &str = "left-records-stay";

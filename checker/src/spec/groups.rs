@@ -16,9 +16,10 @@ use models::{Kafka, World};
 use super::Guard;
 use super::hosted::{self, Disturbance, Hosted, ledger, switch};
 pub use super::hosted::{State, Step as Action};
+use sim_search::system::Findings;
+
 use super::members::{self, GROUP, name};
 use crate::properties::{group_owns_once, offsets_kept};
-use crate::system::Findings;
 
 /// At most one member processes a partition.
 pub const OWNS_ONCE: &str = "group-owns-once";

@@ -9,10 +9,11 @@ use super::Guard;
 pub use super::groups::OWNS_ONCE;
 use super::hosted::{self, Disturbance, Hosted, switch};
 pub use super::hosted::{State, Step as Action};
+use sim_search::system::Findings;
+
 use super::members;
 use crate::properties::rebalance_ends;
 use crate::quiescence::is_at_rest;
-use crate::system::Findings;
 
 /// The coordinator accepts commits for a partition from one member at most.
 pub const COMMITS_ONCE: &str = "group-commits-once";

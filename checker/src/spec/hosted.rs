@@ -22,10 +22,10 @@ use models::terms::{Lane, Timer};
 use models::{Kafka, World};
 use sim_core::chooser::Odometer;
 use sim_core::{Action, Enabled, Offer, Property, Scratch, Shared, register};
+use sim_search::system::{Findings, Steps, System};
 
 use super::Guard;
 use crate::properties::shared;
-use crate::system::{Findings, Steps, System};
 use crate::watch::Watch;
 
 /// The partition that the producer writes to.

@@ -11,7 +11,7 @@ use models::{Kafka, World};
 use super::Guard;
 use super::hosted::{self, DATA, Disturbance, Hosted, LEADER, PRODUCER, ledger};
 pub use super::hosted::{State, Step as Action};
-use crate::system::Findings;
+use sim_search::system::Findings;
 
 /// No record is appended twice.
 pub const ONCE: &str = "no-duplicate-idempotent";

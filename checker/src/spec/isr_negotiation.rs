@@ -3,9 +3,10 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_search::system::{Findings, Steps, System};
+
 use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
 use super::{BoundsError, Symmetry, in_range};
-use crate::system::{Findings, Steps, System};
 
 const LEADER: Replica = Replica(0);
 

@@ -25,7 +25,8 @@ use std::ops::ControlFlow;
 pub use replicas::{MAX_REPLICAS, Replica, ReplicaSet};
 pub use report::{Invariant, SpecReport};
 
-use crate::search::{Progress, Search};
+use sim_search::search::{Progress, Search};
+
 use isr_negotiation::IsrNegotiation;
 use replication::{Replication, Variant};
 
@@ -153,9 +154,9 @@ pub fn run_spec_on(
 
 /// Searches a small model. Returns the violated properties, and whether all witnesses were reached.
 #[cfg(test)]
-fn violations<S: crate::System>(system: &S) -> (Vec<&'static str>, bool) {
+fn violations<S: sim_search::System>(system: &S) -> (Vec<&'static str>, bool) {
     let search = Search {
-        on_violation: crate::search::OnViolation::CountAll,
+        on_violation: sim_search::search::OnViolation::CountAll,
         ..Search::breadth_first()
     };
     let report = search.run(system);

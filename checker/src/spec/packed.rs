@@ -3,9 +3,9 @@
 use std::io;
 use std::ops::ControlFlow;
 
-use crate::engine::{Compact, CompactReport, Space, Trouble, systems};
-use crate::search::{Progress, Search, Trace};
-use crate::system::System;
+use sim_search::engine::{Compact, CompactReport, Space, Trouble, systems};
+use sim_search::search::{Progress, Search, Trace};
+use sim_search::system::System;
 
 /// A system that [`Compact::run`] can search, with one thread and without a memory limit.
 ///

@@ -2,8 +2,9 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_search::system::{Findings, Steps, System};
+
 use super::Guard;
-use crate::system::{Findings, Steps, System};
 
 /// A running broker has checked all records that a power loss may have damaged.
 pub const CHECKED: &str = "damage-is-found";

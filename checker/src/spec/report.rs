@@ -4,10 +4,10 @@ use std::fmt::{self, Display, Formatter};
 
 use indexmap::IndexMap;
 use serde::Serialize;
+use sim_search::search::{Extent, Judged, Report, counted};
+use sim_search::system::System;
 
 use super::Specification;
-use crate::search::{Extent, Judged, Report, counted};
-use crate::system::System;
 
 /// Size of a specification's state space.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

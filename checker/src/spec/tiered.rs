@@ -2,8 +2,9 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_search::system::{Findings, Steps, System};
+
 use super::Guard;
-use crate::system::{Findings, Steps, System};
 
 /// Each record of the leader's log is on its disk or in the remote storage.
 pub const READABLE: &str = "records-stay-readable";

@@ -3,10 +3,10 @@
 use std::fmt::{self, Display, Formatter};
 
 use models::replication::segments::{Bounds, LogFiles};
+use sim_search::system::{Steps, System};
 
 use super::Guard;
 use super::cleaner::{batch, one_batch_segments};
-use crate::system::{Steps, System};
 
 /// Retention deletes no record before its time.
 pub const KEEPS_YOUNG: &str = "retention-keeps-young";

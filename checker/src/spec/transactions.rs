@@ -14,8 +14,9 @@ use models::{Kafka, World};
 use super::Guard;
 use super::hosted::{self, DATA, Disturbance, Hosted, LEADER, PRODUCER, ledger, switch};
 pub use super::hosted::{State, Step as Action};
+use sim_search::system::Findings;
+
 use crate::properties::{exactly_once, transaction_ends};
-use crate::system::Findings;
 
 /// Readers of committed records see all records of a committed transaction, and no other ones.
 pub const ATOMIC: &str = "transaction-is-atomic";

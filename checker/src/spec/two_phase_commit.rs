@@ -4,8 +4,9 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_search::system::{Findings, Steps, System};
+
 use super::{BoundsError, Symmetry, in_range};
-use crate::system::{Findings, Steps, System};
 
 /// Maximum number of resource managers.
 const MAX_MANAGERS: usize = 12;

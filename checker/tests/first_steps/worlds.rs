@@ -2,7 +2,6 @@
 
 use checker::at_once::{FirstSteps, Steps};
 use checker::cluster::{at_rest, interned, observe};
-use checker::interned::{Interned, Missed};
 use checker::properties::{Entry, PROPERTIES};
 use models::Kafka;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, PartitionConfig, Reset, Wants};
@@ -12,6 +11,7 @@ use models::terms::UncleanElection;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, Partition, TopicIndex};
 use sim_core::{Purpose, Stream};
+use sim_search::interned::{Interned, Missed};
 
 const PRESETS: [&str; 9] = [
     "kraft-4.4",

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 use std::ops::ControlFlow;
 
 use checker::cluster::search;
-use checker::engine::Compact;
-use checker::interned::{Interned, Successors};
-use checker::search::OnViolation;
 use models::Kafka;
+use sim_search::engine::Compact;
+use sim_search::interned::{Interned, Successors};
+use sim_search::search::OnViolation;
 
 /// Number of states of a world.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

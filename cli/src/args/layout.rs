@@ -1,8 +1,8 @@
 //! Arguments of the commands for pasted tables.
 
 use clap::{Args, ValueEnum};
-use scenarios::audit::FaultKind;
-use scenarios::input::time_span::TimeSpan;
+use sim_advisor::audit::FaultKind;
+use sim_text::input::time_span::TimeSpan;
 
 /// `sim audit`
 #[derive(Args, Debug)]

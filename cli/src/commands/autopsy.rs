@@ -7,12 +7,12 @@ use autopsy::metrics::Server;
 use autopsy::watch::{Danger, Watch};
 use autopsy::world::Incident;
 use autopsy::{Answer, History, Options, Verdict};
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::quote::quoted;
-use scenarios::scenario::load::to_ron;
-use scenarios::trace::write_whole;
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_formats::scenario::load::to_ron;
+use sim_formats::trace::write_whole;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Autopsy;

@@ -3,10 +3,10 @@
 use checker::narrate::Tale;
 use models::Kafka;
 use models::config::Pace;
-use scenarios::input::quote::quoted;
-use scenarios::trace::{Run, TraceFile};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
+use sim_formats::trace::{Run, TraceFile};
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::{self, Opened, QUIET_STEPS_MAX, harmless_step};
@@ -41,7 +41,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
     let actions: Vec<Action<Kafka>> = offers.iter().map(|offer| offer.action.clone()).collect();
     let texts: Vec<String> = actions
         .iter()
-        .map(|action| scenarios::trace::what(&world, action))
+        .map(|action| sim_formats::trace::what(&world, action))
         .collect();
     let wanted = args.action.join(" ");
     if wanted.is_empty() {

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use models::terms::ids::BrokerId;
-use scenarios::input::quote::quoted;
-use scenarios::player::{Options, Played, Until, play};
-use scenarios::scenario::event::{Disk, ElectionKind, Event, StopKind};
-use scenarios::scenario::schema::Scenario;
+use sim_cluster::play::{Options, Played, Until, play};
+use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::Opened;
@@ -164,7 +164,7 @@ fn outcome(played: &Played) -> String {
     let gone = played
         .losses
         .iter()
-        .filter(|loss| loss.state == scenarios::losses::State::Gone);
+        .filter(|loss| loss.state == sim_cluster::losses::State::Gone);
     let offsets: BTreeSet<u32> = gone
         .flat_map(|loss| &loss.records)
         .map(|record| record.offset)
@@ -173,7 +173,7 @@ fn outcome(played: &Played) -> String {
         None => "no acknowledged record is lost".to_owned(),
         Some((first, last)) => format!(
             "{} lost, at offsets {first} to {last}",
-            counted(scenarios::losses::gone(&played.losses) as u64, "acknowledged record")
+            counted(sim_cluster::losses::gone(&played.losses) as u64, "acknowledged record")
         ),
     });
     parts.join(", ")

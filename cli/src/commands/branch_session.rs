@@ -1,6 +1,6 @@
 //! `sim branch` for a session: adds or leaves out a command, and keeps the requests of the clients.
 
-use scenarios::input::quote::quoted;
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::window::{seconds, time};

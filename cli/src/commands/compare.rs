@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use models::config::Pace;
-use scenarios::compare::{
+use serde_json::{Value, json};
+use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow, played, steps_apart, under_preset,
 };
-use scenarios::input::numbers::seconds;
-use scenarios::losses::{Loss, LostRecord, State, gone, names};
-use scenarios::player::{Options, Until};
-use scenarios::scenario::schema::Scenario;
-use scenarios::trace::TraceFile;
-use serde_json::{Value, json};
+use sim_cluster::losses::{Loss, LostRecord, State, gone, names};
+use sim_cluster::play::{Options, Until};
 use sim_core::Span;
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::TraceFile;
+use sim_text::input::numbers::seconds;
 
 use super::{Call, describe, replay};
 use crate::args::{Compare, ControlPlane};
@@ -119,7 +119,7 @@ fn variants(
     let keeps = matches!(experiment, Experiment::Trace(_)) && !chosen;
     let mut variants = Vec::new();
     for preset in &args.presets {
-        input::known("preset", "presets", preset, scenarios::build::names().presets)?;
+        input::known("preset", "presets", preset, sim_formats::build::names().presets)?;
         let change = |scenario: &mut Scenario| {
             preset.clone_into(&mut scenario.preset);
             Ok(())

@@ -2,7 +2,7 @@
 
 use clap::Arg;
 use clap::builder::PossibleValuesParser;
-use scenarios::build::names;
+use sim_formats::build::names;
 
 use super::Call;
 use crate::args::Completions;

@@ -4,11 +4,11 @@ use std::path::Path;
 use std::sync::Mutex;
 
 use scenarios::builtin;
-use scenarios::conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
-use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use scenarios::input::spelling::did_you_mean;
-use scenarios::recording::{Recording, RecordingError};
 use serde_json::Value;
+use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
+use sim_formats::recording::{Recording, RecordingError};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use sim_text::input::spelling::did_you_mean;
 
 use super::Call;
 use crate::args::Conform;

@@ -5,8 +5,8 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::Duration;
 
-use scenarios::input::diagnostic::Kind;
-use scenarios::input::quote::quoted;
+use sim_text::input::diagnostic::Kind;
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Ctl;

@@ -1,21 +1,23 @@
 //! `sim describe`: prints the state of the cluster at a place, in the format of Kafka's own tools.
 
+use checker::narrate::LogsView;
 use models::World;
 use models::config::Pace;
 use models::state::slots;
 use models::terms::ids::BrokerId;
-use scenarios::build::{Built, build};
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::quote::quoted;
-use scenarios::input::time_span::TimeSpan;
-use scenarios::player::{Entry, Options, Until, play};
-use scenarios::scenario::schema::Scenario;
-use scenarios::tools::configs::Given;
-use scenarios::tools::describe::{Filter, describe};
-use scenarios::tools::edition::Dialect;
-use scenarios::tools::pasted::{Table, differences};
-use scenarios::view::{Seen, View, dialect, quorum_text};
+use serde_json::{Value, json};
+use sim_cluster::play::{Entry, Options, Until, play};
+use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::Span;
+use sim_formats::build::{Built, build};
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
+use sim_text::input::time_span::TimeSpan;
+use sim_tools::tools::configs::Given;
+use sim_tools::tools::describe::{Filter, describe};
+use sim_tools::tools::edition::Dialect;
+use sim_tools::tools::pasted::{Table, differences};
 
 use super::Call;
 use super::replay;
@@ -25,8 +27,6 @@ use crate::kind::File;
 use crate::output::Output;
 use crate::report::{Report, sparse};
 use crate::{input, pasted, place, traces};
-use checker::narrate::LogsView;
-use serde_json::{Value, json};
 
 /// A state of a cluster.
 struct State {

@@ -7,11 +7,11 @@ use checker::narrate::{Layout, Tale, entry, short};
 use models::config::{Config, Pace, UncleanElection};
 use models::rules::PRESETS;
 use models::terms::ids::RecordId;
-use scenarios::build::build;
-use scenarios::cause::{Causes, causes};
-use scenarios::compare::under_preset;
-use scenarios::input::quote::quoted;
 use serde_json::{Value, json};
+use sim_cluster::cause::{Causes, causes};
+use sim_cluster::compare::under_preset;
+use sim_formats::build::build;
+use sim_text::input::quote::quoted;
 use wire::Purpose;
 
 use super::Call;

@@ -1,10 +1,10 @@
 //! `sim graph`: prints a state space as a drawing or as data, the states nearest to the start first.
 
 use checker::cluster::Cluster;
-use checker::search::drawing::Drawing;
 use models::config::Pace;
-use scenarios::build::build;
 use serde_json::{Value, json};
+use sim_formats::build::build;
+use sim_search::search::drawing::Drawing;
 
 use super::{Call, check};
 use crate::args::{Graph, To};

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::groups::lag::{Commit, Status, evaluate};
-use scenarios::groups::pasted::{Row, Snapshot, read};
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::player::{Entry, Options, Until, play};
-use scenarios::tools::TopicPartition;
-use scenarios::tools::groups::GroupView;
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_cluster::play::{Entry, Options, Until, play};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_tools::groups::lag::{Commit, Status, evaluate};
+use sim_tools::groups::pasted::{Row, Snapshot, read};
+use sim_tools::tools::TopicPartition;
+use sim_tools::tools::groups::GroupView;
 
 use super::Call;
 use crate::args::Lag;

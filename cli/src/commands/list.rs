@@ -6,12 +6,12 @@ use models::consensus::{raft, zab};
 use models::rules::coordination;
 use models::rules::{Features, PRESETS};
 use models::terms::faults::Fault;
-use scenarios::build::CONSUMER_FAULTS;
 use scenarios::builtin::{self, Builtin};
-use scenarios::scenario::event_list::EVENTS;
-use scenarios::scenario::settings::{Release, SETTINGS, Setting, Support};
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_formats::build::CONSUMER_FAULTS;
+use sim_formats::scenario::event_list::EVENTS;
+use sim_formats::scenario::settings::{Release, SETTINGS, Setting, Support};
 
 use super::{Call, mutants, spec};
 use crate::args::{Lang, List, Lists};
@@ -213,7 +213,7 @@ fn bugs() -> Result<Vec<Item>, CallError> {
 }
 
 fn scenarios(lang: Lang) -> Vec<Item> {
-    let about = |scenario: &scenarios::scenario::schema::Scenario| match (&scenario.about, lang) {
+    let about = |scenario: &sim_formats::scenario::schema::Scenario| match (&scenario.about, lang) {
         (Some(about), Lang::Ko) => about.ko.clone().unwrap_or_else(|| about.en.clone()),
         (Some(about), Lang::En | Lang::Auto) => about.en.clone(),
         (None, _) => String::new(),

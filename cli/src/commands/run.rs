@@ -4,19 +4,19 @@ use std::path::Path;
 
 use checker::narrate::Tale;
 use models::config::Pace;
-use scenarios::expect::Verdict;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::numbers::seconds;
-use scenarios::input::quote::quoted;
-use scenarios::input::time_span::TimeSpan;
-use scenarios::player::{
+use serde_json::{Value, json};
+use sim_cluster::play::{
     AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as Shown, Until, play_and,
 };
-use scenarios::scenario::schema::{Expectation, Scenario};
-use scenarios::tools::pasted::{Table as Stored, differences, has_table};
-use scenarios::whole_file;
-use serde_json::{Value, json};
 use sim_core::Span;
+use sim_formats::expect::Verdict;
+use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::numbers::seconds;
+use sim_text::input::quote::quoted;
+use sim_text::input::time_span::TimeSpan;
+use sim_text::whole_file;
+use sim_tools::tools::pasted::{Table as Stored, differences, has_table};
 
 use super::Call;
 use super::history::History;
@@ -66,7 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
     let played = match (args.watch, call.out.format) {
         (true, Format::Human) => {
             let out = &mut *call.out;
-            let mut print = |step: &scenarios::player::Watched| {
+            let mut print = |step: &sim_cluster::play::Watched| {
                 writeln!(out, "{:>5}  {:>8}  {}", step.step, seconds(step.time), step.what);
             };
             play_and(after_violation, &scenario, &options, Some(&mut print))

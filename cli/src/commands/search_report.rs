@@ -1,9 +1,9 @@
 //! The parts of an answer that `sim check` and `sim spec` share.
 
-use checker::engine::CompactReport;
-use checker::engine::{CompactVerdict, Counted};
-use scenarios::input::wrap;
 use serde_json::{Value, json};
+use sim_search::engine::CompactReport;
+use sim_search::engine::{CompactVerdict, Counted};
+use sim_text::input::wrap;
 
 use crate::output::Output;
 use crate::output::counted;

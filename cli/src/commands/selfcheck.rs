@@ -2,15 +2,15 @@
 
 use checker::explore::{OnViolation, Plan, RunOutcome, Runner, SamplerKind};
 use models::config::Pace;
-use scenarios::build::build;
 use scenarios::builtin;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::player::{Options, Until, play};
-use scenarios::scenario::schema::Scenario;
-use scenarios::trace::RULES_REVISION;
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_cluster::play::{Options, Until, play};
 use sim_core::digest::{Digest, content};
+use sim_formats::build::build;
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::RULES_REVISION;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
 use crate::args::Selfcheck;

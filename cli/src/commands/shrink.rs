@@ -4,11 +4,11 @@ use checker::explore::Found;
 use checker::shrink::{Minimal, Shrinker, Shrunk};
 use checker::watch::Violation;
 use models::config::Pace;
-use scenarios::input::quote::quoted;
-use scenarios::play::{FailingPlay, Removable};
-use scenarios::scenario::load::event_to_ron;
-use scenarios::trace::{Replay, Run, TraceFile};
 use serde_json::{Value, json};
+use sim_cluster::play::{FailingPlay, Removable};
+use sim_formats::scenario::load::event_to_ron;
+use sim_formats::trace::{Replay, Run, TraceFile};
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::{self, Opened};

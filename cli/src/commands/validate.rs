@@ -4,15 +4,15 @@ use std::borrow::Cow;
 use std::path::Path;
 
 use scenarios::bugs::{budget_problems, card_problems};
-use scenarios::build::{build, names};
-use scenarios::encoding;
-use scenarios::groups;
-use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
-use scenarios::input::quote::quoted;
-use scenarios::recording::Recording;
-use scenarios::scenario::load::{self, FILE_BYTES_MAX};
-use scenarios::trace::TraceFile;
 use serde_json::{Value, json};
+use sim_formats::build::{build, names};
+use sim_formats::recording::Recording;
+use sim_formats::scenario::load::{self, FILE_BYTES_MAX};
+use sim_formats::trace::TraceFile;
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::quote::quoted;
+use sim_tools::groups;
 
 use super::{Call, conform, replay};
 use crate::args::Validate;

@@ -1,12 +1,12 @@
 //! `sim whence`: prints the shortest events that lead from one pasted table to another.
 
 use autopsy::world::Moment;
-use scenarios::import::Files;
-use scenarios::input::diagnostic::Kind;
-use scenarios::input::spelling::listed;
-use scenarios::tools::view::TopicView;
-use scenarios::whence::{Cause, Explained, explain};
 use serde_json::{Value, json};
+use sim_advisor::import::Files;
+use sim_advisor::infer::{Cause, Explained, explain};
+use sim_text::input::diagnostic::Kind;
+use sim_text::input::spelling::listed;
+use sim_tools::tools::view::TopicView;
 
 use super::Call;
 use crate::args::Whence;

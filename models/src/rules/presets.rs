@@ -398,3 +398,14 @@ pub const NEWEST_WITH_ZOOKEEPER: &str = "zk-3.9";
 pub fn preset(name: &str) -> Option<&'static Preset> {
     PRESETS.iter().find(|preset| preset.name == name)
 }
+
+/// Returns the presets that are releases: `ZooKeeper` first, older releases before newer ones.
+pub fn releases() -> impl Iterator<Item = &'static Preset> {
+    PRESETS.iter().filter(|preset| plane(preset.name).is_some())
+}
+
+/// Returns `zk` or `kraft` if a preset is a release.
+pub fn plane(preset: &str) -> Option<&str> {
+    let (plane, _) = preset.split_once('-')?;
+    ["zk", "kraft"].contains(&plane).then_some(plane)
+}

@@ -3,10 +3,10 @@
 use std::fmt;
 use std::time::Duration;
 
-use scenarios::command::client::{ClientCommand, Properties};
-use scenarios::scenario::event::{ConsumerChange, Transacting};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use sim_formats::scenario::event::{ConsumerChange, Transacting};
+use sim_tools::command::client::{ClientCommand, Properties};
 
 use super::Cluster;
 use crate::Error;

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use scenarios::command::client::{ClientCommand, Produce};
-use scenarios::recording::{Isolation, TopicPartition, shorten};
-use scenarios::tools::ToolOutput;
 use serde_json::{Value, json};
+use sim_formats::recording::{Isolation, TopicPartition, shorten};
+use sim_tools::command::client::{ClientCommand, Produce};
+use sim_tools::tools::ToolOutput;
 
 use super::{Cluster, Listener, list};
 use crate::Error;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use kafka_protocol::records::{Record, RecordBatchDecoder};
-use scenarios::recording::{TopicPartition, shorten};
+use sim_formats::recording::{TopicPartition, shorten};
 
 use crate::Error;
 

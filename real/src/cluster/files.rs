@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use scenarios::recording::{NodeId, TopicPartition};
+use sim_formats::recording::{NodeId, TopicPartition};
 
 use super::{Cluster, disk};
 use crate::Error;

@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use scenarios::recording::{Head, Mode, NodeId};
+use sim_formats::recording::{Head, Mode, NodeId};
 use tempfile::TempDir;
 
 use crate::Error;

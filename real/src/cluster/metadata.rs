@@ -6,9 +6,9 @@ use std::fs::File;
 use std::io::{Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
-use scenarios::ids::TopicId;
-use scenarios::recording::{NodeId, TopicPartition};
 use serde_json::Value;
+use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::ids::TopicId;
 
 use super::{disk, list};
 

@@ -30,10 +30,10 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use scenarios::command::Command;
-use scenarios::recording::{Head, Mode, NodeId, Process, Version};
-use scenarios::tools::ToolOutput;
 use serde_json::Value;
+use sim_formats::recording::{Head, Mode, NodeId, Process, Version};
+use sim_tools::command::Command;
+use sim_tools::tools::ToolOutput;
 
 use self::agent::Agent;
 pub use self::applications::Observable;

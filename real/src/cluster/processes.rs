@@ -3,9 +3,9 @@
 use std::fs;
 use std::time::Duration;
 
-use scenarios::command::process::{LinkChange, ProcessChange, ProcessCommand};
-use scenarios::recording::{NodeId, Process, TopicPartition};
-use scenarios::tools::ToolOutput;
+use sim_formats::recording::{NodeId, Process, TopicPartition};
+use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::tools::ToolOutput;
 
 use super::{Cluster, Listener, disk, list, requests};
 use crate::Error;

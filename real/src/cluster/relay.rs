@@ -9,8 +9,8 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use scenarios::recording::NodeId;
 use serde::{Deserialize, Serialize};
+use sim_formats::recording::NodeId;
 
 use super::Listener;
 use super::sniff::{self, Kind, Position};

@@ -19,7 +19,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
-use scenarios::recording::{NodeId, TopicPartition};
+use sim_formats::recording::{NodeId, TopicPartition};
 
 use super::relay::read_frame;
 

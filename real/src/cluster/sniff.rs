@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use kafka_protocol::messages::{ApiKey, BrokerHeartbeatRequest, FetchRequest, RequestHeader};
 use kafka_protocol::protocol::{Decodable, HeaderVersion, Message};
-use scenarios::ids::TopicId;
-use scenarios::recording::NodeId;
+use sim_formats::recording::NodeId;
+use sim_tools::ids::TopicId;
 
 use super::Listener;
 use super::relay::Lane;

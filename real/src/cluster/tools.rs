@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use scenarios::command::tools::ToolCall;
-use scenarios::command::{Input, Words};
-use scenarios::recording::{Mode, NodeId};
-use scenarios::tools::ToolOutput;
 use serde_json::json;
+use sim_formats::recording::{Mode, NodeId};
+use sim_tools::command::tools::ToolCall;
+use sim_tools::command::{Input, Words};
+use sim_tools::tools::ToolOutput;
 
 use super::{Cluster, Listener, list};
 use crate::Error;

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use scenarios::recording::Head;
+use sim_formats::recording::Head;
 
 use super::list;
 

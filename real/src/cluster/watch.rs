@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
 use kafka_protocol::messages::MetadataResponse;
-use scenarios::recording::NodeId;
+use sim_formats::recording::NodeId;
 
 use super::{Transcript, list, requests};
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use scenarios::command::Command;
-use scenarios::command::process::ProcessCommand;
-use scenarios::recording::{Isolation, Mode, NodeId, Process, TopicPartition};
+use sim_formats::recording::{Isolation, Mode, NodeId, Process, TopicPartition};
+use sim_tools::command::Command;
+use sim_tools::command::process::ProcessCommand;
 
 use super::Stage;
 use super::plan::{Act, Order, Place, Plan, Step, Subject, Symptom, state};
@@ -338,7 +338,7 @@ impl Live {
 }
 
 /// Returns the ids that the topic of a partition has had, in order.
-fn ids(metadata: &Metadata, partition: &TopicPartition) -> Vec<scenarios::ids::TopicId> {
+fn ids(metadata: &Metadata, partition: &TopicPartition) -> Vec<sim_tools::ids::TopicId> {
     let named = metadata.topics.iter().filter(|(_, name)| *name == partition.topic);
     named.map(|(id, _)| *id).collect()
 }

@@ -9,9 +9,9 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::terms::{Mark, PartitionResult};
-use scenarios::command::Command;
 use sim_core::Op;
 use sim_core::{Action, Span};
+use sim_tools::command::Command;
 
 use super::of_trace::{LAG_MS, Moment, Planner};
 use super::plan::{Act, Place, Subject, state};

@@ -12,11 +12,11 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Partition, TopicId, TopicIndex};
 use models::{authority_of, authority_slot};
-use scenarios::command::process::{ProcessChange, ProcessCommand};
-use scenarios::command::{Command, Words};
-use scenarios::recording::TopicPartition;
-use scenarios::trace::TraceFile;
 use sim_core::Action;
+use sim_formats::recording::TopicPartition;
+use sim_formats::trace::TraceFile;
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::command::{Command, Words};
 
 use super::Obstacle;
 use super::messages::Exchanges;

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use scenarios::command::Command;
-use scenarios::recording::{NodeId, TopicPartition};
 use serde::{Deserialize, Serialize};
+use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::command::Command;
 
 use crate::Error;
 use crate::cluster::Observable;
@@ -292,8 +292,8 @@ pub(super) mod state {
 
 /// Stores a partition as its name.
 mod text {
-    use scenarios::recording::TopicPartition;
     use serde::{Deserialize, Deserializer, Serializer, de};
+    use sim_formats::recording::TopicPartition;
 
     pub fn serialize<S: Serializer>(partition: &TopicPartition, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(partition)

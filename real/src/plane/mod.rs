@@ -158,7 +158,7 @@ fn listed(values: impl IntoIterator<Item = impl ToString>) -> String {
 /// Kafka follows the order of such maps where the model follows that of the ids. With one bucket for each member, both orders are equal.
 fn id_in_bucket(bucket: usize, make: impl Fn(u32) -> String) -> String {
     let fits = |id: &String| {
-        let hash = scenarios::tools::java_hash::string_hash(id).cast_unsigned();
+        let hash = sim_tools::tools::java_hash::string_hash(id).cast_unsigned();
         (hash ^ hash >> 16) as usize % 64 == bucket
     };
     (0..).map(make).find(fits).expect("each bucket gets some ids")

@@ -1,9 +1,9 @@
 //! Clusters in which the controller has much to decide: random ones with many faults and commands of operators, and small ones.
 
-use scenarios::build::names;
-use scenarios::scenario::load::load;
-use scenarios::scenario::schema::Scenario;
 use sim_core::{Purpose, Stream};
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::Scenario;
 
 const FAULTS: &str = "kill: 5, power: 2, wipe: 1, stop: 3, pause: 1, reset: 1, cut: 2, late: 1, expiry: 8";
 /// The brokers and the faults of each small cluster.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use regex_lite::Regex;
-use scenarios::recording::Recording;
 use serde::Serialize;
+use sim_formats::recording::Recording;
 
 /// The parts of a line that differ between two runs, each with its replacement.
 const FREE: [(&str, &str); 11] = [

@@ -5,13 +5,13 @@ pub mod repeat;
 
 use std::time::Duration;
 
-use scenarios::command::Command;
-use scenarios::command::process::{ProcessChange, ProcessCommand};
-use scenarios::recording::{Mode, NodeId, Process};
-use scenarios::scenario::schema::{Control, Scenario};
-use scenarios::shell::Machine;
-use scenarios::shell::terminal::{Pause, is_quick};
-use scenarios::tools::ToolOutput;
+use sim_formats::recording::{Mode, NodeId, Process};
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_shell::Machine;
+use sim_shell::terminal::{Pause, is_quick};
+use sim_tools::command::Command;
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::tools::ToolOutput;
 
 use crate::cluster::{Cluster, Runtime};
 use crate::{Error, Patience};
@@ -35,15 +35,15 @@ impl Recorder {
     pub fn start(runtime: &Runtime, scenario: &Scenario, pause: Pause, patience: Patience) -> Result<Self, Error> {
         let head = |mode| runtime.head(&scenario.name, mode, &scenario.brokers);
         let mut head = match &scenario.control {
-            Control::Kraft { controllers } => scenarios::recording::Head {
+            Control::Kraft { controllers } => sim_formats::recording::Head {
                 controllers: controllers.clone(),
                 ..head(Mode::Kraft)
             },
-            Control::KraftCombined { nodes } => scenarios::recording::Head {
+            Control::KraftCombined { nodes } => sim_formats::recording::Head {
                 controllers: nodes.clone(),
                 ..head(Mode::Combined)
             },
-            Control::ZooKeeper { ensemble, .. } => scenarios::recording::Head {
+            Control::ZooKeeper { ensemble, .. } => sim_formats::recording::Head {
                 zookeepers: *ensemble,
                 ..head(Mode::Zk)
             },

@@ -2,10 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use scenarios::command::Command;
-use scenarios::command::client::ClientCommand;
-use scenarios::command::process::{ProcessChange, ProcessCommand};
-use scenarios::recording::{Block, ClientRun, Content, Disk, Head, Mode, Part, Recording};
+use sim_formats::recording::{Block, ClientRun, Content, Disk, Head, Mode, Part, Recording};
+use sim_tools::command::Command;
+use sim_tools::command::client::ClientCommand;
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
 
 use super::complete;
 use crate::cluster::{self, Cluster, Runtime};

@@ -19,11 +19,11 @@ use real::plane::groups::{Histories, Step};
 use real::plane::small_groups::SmallGroups;
 use real::plane::{Part, Plane, Processes, assignors, controller, worlds};
 use real::{Error, Kafka};
-use scenarios::build::{Built, build, names};
-use scenarios::scenario::load::load;
-use scenarios::trace::TraceFile;
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
+use sim_formats::build::{Built, build, names};
+use sim_formats::scenario::load::load;
+use sim_formats::trace::TraceFile;
 
 /// Responses by the hashes of their questions.
 struct Recorded {

@@ -3,7 +3,7 @@
 use checker::narrate::Tale;
 use real::confirm::plan::{Act, Subject, Symptom};
 use real::confirm::{FINDINGS, Obstacle, Plan};
-use scenarios::trace::TraceFile;
+use sim_formats::trace::TraceFile;
 
 fn plan_of(text: &str) -> Result<Plan, Obstacle> {
     if Plan::is_one(text) {

@@ -2,7 +2,7 @@
 
 use real::record::changes::{Change, compare};
 use real::record::repeat::obstacle;
-use scenarios::recording::Recording;
+use sim_formats::recording::Recording;
 
 fn text(version: &str, blocks: &str) -> String {
     format!("# x-kraft-{version}\n# kafka {version}.0 · kraft · brokers 1,2 · controllers 10\n{blocks}[ 9.00] == end\n")

@@ -7,7 +7,7 @@ use std::time::Duration;
 use real::Patience;
 use real::cluster::Listener;
 use real::cluster::relay::{Admission, Lane, Relay, Reply};
-use scenarios::recording::NodeId;
+use sim_formats::recording::NodeId;
 
 const BROKER: NodeId = NodeId(2);
 const CONTROLLER: NodeId = NodeId(10);

@@ -1,8 +1,9 @@
 //! One bug of the catalogue, with the content of its files.
 
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::TraceFile;
+
 use super::card::Card;
-use crate::scenario::schema::Scenario;
-use crate::trace::TraceFile;
 
 /// One entry.
 #[derive(Clone, Debug)]

@@ -4,9 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-
-use crate::scenario::config_value::ConfigValue;
-use crate::scenario::schema::Faults;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Faults;
 
 /// Content of a `bug.ron` file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -194,8 +193,9 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use sim_formats::scenario::ron_options;
+
     use super::*;
-    use crate::scenario::ron_options;
 
     #[test]
     fn a_layer_is_written_as_it_is_named() {

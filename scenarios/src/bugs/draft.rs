@@ -13,21 +13,21 @@ use models::config::Pace;
 use models::settle::settled;
 use models::terms::faults::Fault;
 use models::{Kafka, World};
+use sim_cluster::cause::{Causes, causes};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
+use sim_formats::build::{Built, Refusal, build, is_hosted};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::event::AdminCommand;
+use sim_formats::scenario::load::to_ron;
+use sim_formats::scenario::nodes::has_quorum;
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::{Control, Expectation, Faults, Scenario};
+use sim_formats::trace::{Run, TraceFile, what_is_spent};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::card::{Budgets, Layer};
 use super::judge::{ineffective, with_beyond};
-use crate::build::{Built, Refusal, build, is_hosted};
-use crate::cause::{Causes, causes};
-use crate::input::diagnostic::{Diagnostic, Kind};
-use crate::scenario::config_value::ConfigValue;
-use crate::scenario::event::AdminCommand;
-use crate::scenario::load::to_ron;
-use crate::scenario::nodes::has_quorum;
-use crate::scenario::ron_options;
-use crate::scenario::schema::{Control, Expectation, Faults, Scenario};
-use crate::trace::{Run, TraceFile, what_is_spent};
 
 /// Facts that the author of an entry gives, so that they are not guessed.
 #[derive(Clone, Debug, Default)]

@@ -2,10 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use checker::compact::Trouble;
 use checker::explore::SamplerKind;
-
-use crate::build::Refusal;
+use sim_formats::build::Refusal;
+use sim_search::engine::Trouble;
 
 /// Limits of a trial.
 #[derive(Clone, Copy, Debug)]

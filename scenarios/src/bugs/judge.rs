@@ -5,24 +5,25 @@ use std::collections::BTreeMap;
 use checker::explore::SAMPLERS;
 use models::config::Pace;
 use models::consensus::raft;
+use models::rules;
 use models::rules::preset;
 use models::terms::faults::Fault;
+use sim_formats::build::{names, not_applicable, properties, step_properties};
+use sim_formats::scenario::changes::{changed, is_switch, switch_of, switches};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::load::check;
+use sim_formats::scenario::names::switch_value;
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::{Faults, Scenario, Start};
+use sim_formats::scenario::settings::topic_setting;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};
 
 use super::Bug;
 use super::card::{Budgets, Kind as BugKind};
-use super::presets::{has, presets};
+use super::presets::has;
 use super::read::FileText;
-use crate::build::{names, not_applicable, properties, step_properties};
 use crate::builtin;
-use crate::input::diagnostic::{Diagnostic, Kind, Severity};
-use crate::input::spelling::{Listing, did_you_mean, unknown_name};
-use crate::scenario::changes::{changed, is_switch, switch_of, switches};
-use crate::scenario::config_value::ConfigValue;
-use crate::scenario::load::check;
-use crate::scenario::names::switch_value;
-use crate::scenario::ron_options;
-use crate::scenario::schema::{Faults, Scenario, Start};
-use crate::scenario::settings::topic_setting;
 
 /// Returns all problems of an entry, each with its position in the card or the scenario.
 pub fn judge(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &FileText) -> Vec<Diagnostic> {
@@ -103,7 +104,7 @@ fn property(bug: &Bug) -> Option<Diagnostic> {
         || step_properties(&bug.scenario)
             .iter()
             .any(|known| known.name == property)
-        || crate::build::liveness(&bug.scenario)
+        || sim_formats::build::liveness(&bug.scenario)
             .iter()
             .any(|known| known.name == property);
     (!checked).then(|| {
@@ -140,13 +141,13 @@ fn releases(bug: &Bug) -> Option<Diagnostic> {
         let path = format!("releases[{index}]");
         let ends = [("from", Some(&named.from)), ("to", named.to.as_ref())];
         let unknown = ends.into_iter().find_map(|(end, name)| {
-            let name = name.filter(|name| !presets().any(|preset| preset.name == **name))?;
+            let name = name.filter(|name| !rules::releases().any(|preset| preset.name == **name))?;
             Some(wrong(format!("{path}.{end}"), format!("there is no release `{name}`")))
         });
         if let Some(problem) = unknown {
             return Some(problem.help("`sim list presets` has them: zk-2.5, kraft-4.0"));
         }
-        (!presets().any(|preset| has(named, preset.name))).then(|| {
+        (!rules::releases().any(|preset| has(named, preset.name))).then(|| {
             let problem = wrong(path, format!("no release lies in `{named}`"));
             problem.help("the older one comes first, and both have the same control plane")
         })
@@ -314,7 +315,7 @@ fn no_change(scenario: &Scenario, key: &str, value: &ConfigValue) -> Option<Diag
     let same = if is_switch(key) {
         switch_of(scenario, key).is_some_and(|now| now == switch_value(value))
     } else if topic_setting(key).is_some() {
-        let now = |topic: &crate::scenario::schema::Topic| topic.config.get(key) == Some(value);
+        let now = |topic: &sim_formats::scenario::schema::Topic| topic.config.get(key) == Some(value);
         scenario.topics.iter().all(now)
     } else {
         let known = switches();

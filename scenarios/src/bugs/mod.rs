@@ -29,8 +29,9 @@ pub mod trial;
 use std::fs;
 use std::path::Path;
 
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+
 use crate::builtin::{Builtin, FOLDERS};
-use crate::input::diagnostic::{Diagnostic, Kind};
 
 pub use bug::Bug;
 use card::Budgets;

@@ -5,19 +5,19 @@ use std::path::Path;
 
 use ron::error::SpannedError;
 use serde::de::DeserializeOwned;
+use sim_formats::build::{build, names};
+use sim_formats::scenario::explain::{Fault, explain};
+use sim_formats::scenario::load::{load, placed};
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::syntax::explain_flaw;
+use sim_formats::trace::TraceFile;
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::outline::Outline;
+use sim_text::input::source::Source;
 
 use super::card::{Budgets, Card};
-use crate::build::{build, names};
-use crate::encoding;
-use crate::input::diagnostic::{Diagnostic, Kind};
-use crate::input::outline::Outline;
-use crate::input::source::Source;
-use crate::scenario::explain::{Fault, explain};
-use crate::scenario::load::{load, placed};
-use crate::scenario::ron_options;
-use crate::scenario::schema::Scenario;
-use crate::scenario::syntax::explain_flaw;
-use crate::trace::TraceFile;
 
 /// A file with its text, or with the reason why it cannot be read.
 pub struct FileText {

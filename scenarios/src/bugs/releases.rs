@@ -4,13 +4,15 @@ use super::Bug;
 use super::card::{Layer, Releases};
 use super::judge::control;
 pub(super) use super::presets::has;
-pub use super::presets::{plane, presets};
+use sim_cluster::compare::{Plane, under_preset};
+use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_formats::scenario::validate::needed_plane;
+
 use super::small::Small;
 use super::trial::{Checked, Effort, Explored, Unfinished, Watching, checked, explored, only, sampler};
-use crate::compare::{Plane, under_preset};
-use crate::scenario::changes::changed;
-use crate::scenario::schema::{Control, Scenario};
-use crate::scenario::validate::needed_plane;
+
+pub use models::rules::{plane, releases as presets};
 
 /// Returns the range on the card that contains this release, if there is one.
 pub fn named<'b>(bug: &'b Bug, preset: &str) -> Option<&'b Releases> {

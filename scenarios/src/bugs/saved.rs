@@ -7,12 +7,12 @@ use checker::properties;
 use models::config::Pace;
 use models::terms::faults::Fault;
 use serde::{Deserialize, Serialize};
+use sim_formats::build::build;
 
 use super::Bug;
 use super::judge::{control, fault};
 use super::releases::Under;
 use super::trial::{Checked, Controlled, Explored, Tried};
-use crate::build::build;
 
 /// The saved form of [`Tried`].
 #[derive(Serialize, Deserialize)]

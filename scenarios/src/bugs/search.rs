@@ -4,14 +4,14 @@ use std::ops::ControlFlow;
 
 use checker::at_once::{FirstSteps, Steps, Uncovered, shortened};
 use checker::cluster::{self, at_rest, in_a_circle, interned};
-use checker::compact::{Compact, CompactReport, CompactVerdict};
-use checker::interned::Graph;
 use models::Kafka;
 use models::settle::settled;
 use sim_core::trace::Decision;
+use sim_formats::build::Built;
+use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_search::interned::Graph;
 
 use super::effort::{Effort, Reduction, Unfinished, Watching};
-use crate::build::Built;
 
 /// Maximum number of replays that shorten the trace of a search.
 const TRIES_MAX: u64 = 2_000;

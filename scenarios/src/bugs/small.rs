@@ -10,13 +10,13 @@ use models::terms::faults::Fault;
 use models::terms::ids::{ClientId, Node};
 use sim_core::trace::perform;
 use sim_core::{Action, Scratch};
+use sim_formats::build::{Built, Refusal, build, commands};
+use sim_formats::scenario::event::AdminCommand;
+use sim_formats::scenario::schema::{Client, Faults, NodeId, Scenario, Topic};
+use sim_formats::trace::{TraceFile, what_is_spent};
 
 use super::Bug;
 use super::judge::fault;
-use crate::build::{Built, Refusal, build, commands};
-use crate::scenario::event::AdminCommand;
-use crate::scenario::schema::{Client, Faults, NodeId, Scenario, Topic};
-use crate::trace::{TraceFile, what_is_spent};
 
 /// The parts of a scenario that stay in its small world.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -3,22 +3,23 @@
 
 use std::time::{Duration, Instant};
 
-use checker::compact::{CompactReport, CompactVerdict};
 use checker::explore::{Found, OnViolation, Plan, SAMPLERS, SamplerKind, Series, median, series};
 use checker::properties::applies::NotApplicable;
 use models::Kafka;
 use models::config::Pace;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
+use sim_search::engine::{CompactReport, CompactVerdict};
 
 use super::Bug;
 use super::card::Kind;
 pub use super::effort::{Effort, Reduction, Unfinished, Watching};
+use sim_formats::build::{Built, build};
+use sim_formats::scenario::schema::{Faults, Scenario};
+
 use super::judge::control;
 use super::search::{first_steps, search};
 use super::small::Small;
-use crate::build::{Built, build};
-use crate::scenario::schema::{Faults, Scenario};
 
 /// Number of series in the control runs, so that several threads can share the work.
 const CONTROL_SERIES: u64 = 16;

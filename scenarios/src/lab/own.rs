@@ -4,15 +4,16 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::whole_file;
+
 use super::schema::Lab;
 use super::shelf::OnShelf;
 use super::views::own_scenario;
 use super::views::{Plays, Unplayable};
 use crate::bugs::{FileText, parse};
 use crate::builtin;
-use crate::encoding;
-use crate::input::diagnostic::{Diagnostic, Kind};
-use crate::whole_file;
 
 /// The files of a new lab.
 const TEMPLATE: [(&str, &str); 2] = [

@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-
-use crate::compare::Plane;
-use crate::scenario::config_value::ConfigValue;
-use crate::scenario::schema::Expectation;
+use sim_cluster::compare::Plane;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Expectation;
 
 /// A text in both languages. Line breaks within a paragraph are ignored; an empty line separates paragraphs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

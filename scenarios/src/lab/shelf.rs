@@ -1,7 +1,8 @@
 //! The labs that are embedded in the program.
 
+use sim_formats::scenario::syntax::ron_options;
+
 use super::schema::Lab;
-use crate::scenario::syntax::ron_options;
 
 /// An embedded lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,6 +9,15 @@ use models::World;
 use models::state::ledger::Ledger;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Listed};
+use sim_cluster::play::{AfterViolation, Entry, Options, Played, Table, Until, play_and, table};
+use sim_cluster::view::{Seen, View, controlled, dialect, edition, log, name, quorum_status};
+use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::diagnostic::Diagnostic;
+use sim_tools::groups::lag::{Commit, evaluate};
+use sim_tools::tools::configs::Given;
+use sim_tools::tools::describe::Filter;
+use sim_tools::tools::groups::{GroupTable, GroupView};
 
 use super::cells::Style;
 use super::schema::{Lab, Playing, See};
@@ -16,15 +25,6 @@ use super::shelf::OnShelf;
 use crate::bugs;
 use crate::bugs::FileText;
 use crate::builtin;
-use crate::expect::{Meeting, Verdict, meets};
-use crate::groups::lag::{Commit, evaluate};
-use crate::input::diagnostic::Diagnostic;
-use crate::player::{AfterViolation, Entry, Options, Played, Table, Until, play_and, table};
-use crate::scenario::schema::Scenario;
-use crate::tools::configs::Given;
-use crate::tools::describe::Filter;
-use crate::tools::groups::{GroupTable, GroupView};
-use crate::view::{Seen, View, controlled, dialect, edition, log, name, quorum_status};
 
 /// Reason why a lab cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,7 +122,7 @@ impl Plays {
                 moment(at)?;
                 let view = groups(played, at).iter().find(|view| view.name == *group);
                 let edition = edition(&played.built);
-                crate::tools::groups::describe(edition, group, view, GroupTable::Offsets).stdout_text()
+                sim_tools::tools::groups::describe(edition, group, view, GroupTable::Offsets).stdout_text()
             }
             See::Missing { at, .. } => missing(played, moment(at)?),
             See::Commits { .. } => unreachable!("it needs no play"),
@@ -212,7 +212,7 @@ fn describe(played: &Played, (values, given): (&[Value], Option<&Given>), seen: 
         Some(_) => {
             let topics = view.topics(dialect).into_iter();
             let wanted: Vec<_> = topics.filter(|known| topic == Some(known.name.as_str())).collect();
-            crate::tools::describe::describe(&wanted, Filter::None, &view.live_brokers(), dialect).stdout_text()
+            sim_tools::tools::describe::describe(&wanted, Filter::None, &view.live_brokers(), dialect).stdout_text()
         }
     }
 }

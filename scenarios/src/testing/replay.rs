@@ -5,13 +5,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use checker::watch::Violation;
-
-use crate::build::Built;
-use crate::encoding;
-use crate::input::diagnostic::{Diagnostic, Kind};
-use crate::input::quote::quoted;
-use crate::play::ClientLog;
-use crate::trace::{Replay, TraceFile, Violated};
+use sim_cluster::play::ClientLog;
+use sim_formats::build::Built;
+use sim_formats::trace::{Replay, TraceFile, Violated};
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
 
 /// Ending of the file names of traces.
 const ENDING: &str = ".trace.ron";

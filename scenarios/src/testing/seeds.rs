@@ -12,15 +12,15 @@ use checker::watch::Watch;
 use checker::witness::Reached;
 use models::Kafka;
 use models::config::Pace;
+use sim_cluster::play::{AfterViolation, Options, Until, play_and};
 use sim_core::{Registered, StepProperty};
+use sim_formats::build::{Built, Refusal, build};
+use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::scenario::schema::{Expectation, Scenario, Start};
+use sim_formats::trace::{Run, TraceFile};
+use sim_text::input::quote::quoted;
 
 use super::{Subject, Unusable};
-use crate::build::{Built, Refusal, build};
-use crate::expect::{Meeting, Verdict, meets};
-use crate::input::quote::quoted;
-use crate::player::{AfterViolation, Options, Until, play_and};
-use crate::scenario::schema::{Expectation, Scenario, Start};
-use crate::trace::{Run, TraceFile};
 
 /// Default maximum number of steps in a run.
 const STEPS_MAX: u64 = 1_000;

@@ -4,11 +4,12 @@ use std::fmt;
 use std::path::Path;
 use std::path::PathBuf;
 
-use crate::build::names;
+use sim_formats::build::names;
+use sim_formats::scenario::load::{check, load_file};
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::diagnostic::Diagnostic;
+
 use crate::builtin;
-use crate::input::diagnostic::Diagnostic;
-use crate::scenario::load::{check, load_file};
-use crate::scenario::schema::Scenario;
 
 /// Subject of [`check_seeds`](super::check_seeds): a scenario, the path of its file, or the name of an embedded scenario.
 #[derive(Clone, Debug)]
@@ -31,7 +32,7 @@ impl fmt::Display for Unusable {
 impl From<&Scenario> for Subject {
     /// Validates the scenario like one from a file, because a scenario made in code can have the same problems.
     fn from(scenario: &Scenario) -> Self {
-        use crate::input::diagnostic::Severity;
+        use sim_text::input::diagnostic::Severity;
         let problems = check(scenario, &names());
         let wrong = problems.iter().any(|problem| problem.severity == Severity::Error);
         Self {

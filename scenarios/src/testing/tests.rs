@@ -3,10 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::trace::TraceFile;
+
 use super::{Subject, Why, check_seeds, replay_folder, try_seeds};
 use crate::builtin::{self, tour};
-use crate::scenario::schema::{Expectation, Scenario};
-use crate::trace::TraceFile;
 
 /// Returns an empty folder for this test only.
 fn folder(name: &str) -> PathBuf {

@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::build::build_session;
-use scenarios::cluster::Cluster;
-use scenarios::cluster::groups::{ConsumerChange, ConsumerSettings};
-use scenarios::groups::Assignor;
 use serde::Deserialize;
+use sim_cluster::Cluster;
+use sim_cluster::groups::{ConsumerChange, ConsumerSettings};
 use sim_core::Span;
+use sim_formats::build::build_session;
+use sim_tools::groups::Assignor;
 
 use super::coordinators::one_broker;
 

@@ -1,8 +1,8 @@
 //! Cases about consumer groups, their offsets, and transactions.
 
-use scenarios::build::names;
-use scenarios::scenario::load::load;
-use scenarios::scenario::schema::Scenario;
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::Scenario;
 
 use super::{events, line, play_to_end, violated};
 

@@ -1,7 +1,7 @@
 //! Cases in which clients of a play must find another coordinator, or their coordinator cannot write.
 
-use scenarios::build::names;
-use scenarios::scenario::load::load;
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
 
 use super::{events, line, play_to_end, violated};
 

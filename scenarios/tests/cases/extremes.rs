@@ -1,9 +1,9 @@
 //! Each setting at its smallest and its largest value: a play ends, or the scenario is refused.
 
-use scenarios::build::names;
-use scenarios::player::{Ended, Options, Until, play};
-use scenarios::scenario::load::load;
-use scenarios::scenario::settings::{Release, SETTINGS, Scope, Setting, Support, Unit};
+use sim_cluster::play::{Ended, Options, Until, play};
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, Support, Unit};
 
 /// Maximum steps of a play. A follower that never waits fetches once in each millisecond.
 const STEPS_MAX: usize = 200_000;

@@ -1,7 +1,7 @@
 //! Cases in which the leader of a partition changes or waits while consumers and transactional producers use it.
 
-use scenarios::build::names;
-use scenarios::scenario::load::load;
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
 
 use super::deposed::second;
 use super::{events, line, play_to_end, violated};

@@ -1,9 +1,9 @@
 //! Cases about the defaults of client libraries by release, and about the clients of a search in a play.
 
-use scenarios::cluster::{Cluster, ProcessChange};
-use scenarios::scenario::event::Event;
-use scenarios::scenario::schema::{Acks, Client, NodeId};
+use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Span;
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::schema::{Acks, Client, NodeId};
 
 use super::coordinators::one_broker;
 use super::{events, line, play_to_end, scenario, violated};

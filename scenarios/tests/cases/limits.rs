@@ -3,12 +3,12 @@
 use models::Kafka;
 use models::config::Pace;
 use models::terms::actions::{self, Timer};
-use scenarios::build::build;
-use scenarios::player::{Ended, Until};
-use scenarios::scenario::event::{Event, StopKind};
-use scenarios::scenario::schema::NodeId;
+use sim_cluster::play::{Ended, Until};
 use sim_core::Action;
 use sim_core::trace::Decision;
+use sim_formats::build::build;
+use sim_formats::scenario::event::{Event, StopKind};
+use sim_formats::scenario::schema::NodeId;
 
 use super::{events, line, play_to_end, played, played_until, scenario, violated};
 

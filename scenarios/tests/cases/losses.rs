@@ -1,10 +1,10 @@
 //! Cases about acknowledged records that are gone, and about outages after a fault.
 
 use expect_test::{Expect, expect};
-use scenarios::build::names;
-use scenarios::losses::Loss;
-use scenarios::player::Played;
-use scenarios::scenario::load::load;
+use sim_cluster::losses::Loss;
+use sim_cluster::play::Played;
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
 
 use super::play_to_end;
 

@@ -21,10 +21,10 @@ mod zookeeper;
 use std::fs;
 use std::path::Path;
 
-use scenarios::build::names;
-use scenarios::player::{Options, Played, Until, event_lines, play};
-use scenarios::scenario::load::load;
-use scenarios::scenario::schema::Scenario;
+use sim_cluster::play::{Options, Played, Until, event_lines, play};
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::Scenario;
 
 /// Loads the scenario of a case.
 fn scenario(name: &str) -> Scenario {

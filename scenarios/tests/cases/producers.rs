@@ -3,13 +3,13 @@
 use std::ops::ControlFlow;
 
 use checker::cluster::{interned, search};
-use checker::engine::{Compact, CompactVerdict};
-use scenarios::build::{build, names};
-use scenarios::cluster::Cluster;
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::load::load;
-use scenarios::scenario::schema::{Client, Scenario};
+use sim_cluster::Cluster;
 use sim_core::Span;
+use sim_formats::build::{build, names};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::{Client, Scenario};
+use sim_search::engine::{Compact, CompactVerdict};
 
 use super::coordinators::one_broker;
 use super::{events, line, play_to_end, scenario};

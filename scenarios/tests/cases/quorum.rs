@@ -1,7 +1,7 @@
 //! Cases about the quorum of controllers.
 
 use models::state::slots::Value;
-use scenarios::player::Until;
+use sim_cluster::play::Until;
 use sim_core::Span;
 
 use super::played_until;

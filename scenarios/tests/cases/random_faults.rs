@@ -5,11 +5,11 @@ use std::ops::ControlFlow;
 
 use checker::explore::{Plan, SamplerKind, Tried, explore_source};
 use models::config::Pace;
-use scenarios::build::build;
-use scenarios::play::{ClientLog, FailingPlay, Removable, Script};
-use scenarios::scenario::event::Event;
-use scenarios::scenario::load::{event_to_ron, load, to_ron};
-use scenarios::scenario::schema::{Faults, Scenario};
+use sim_cluster::play::{ClientLog, FailingPlay, Removable, Script};
+use sim_formats::build::build;
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::load::{event_to_ron, load, to_ron};
+use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::{events, line, names, play_to_end, played, scenario, violated};
 

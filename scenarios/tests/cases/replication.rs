@@ -4,11 +4,11 @@ use models::World;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Offset, Partition};
-use scenarios::player::Played;
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::schema::Expectation;
 use scenarios::testing::check_seeds;
+use sim_cluster::play::Played;
 use sim_core::Span;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Expectation;
 
 use super::zookeeper::when;
 use super::{events, line, play_to_end, played, scenario, violated};

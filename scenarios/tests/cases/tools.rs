@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::player::{AfterViolation, Ended, Entry, Options, Played, Table, Until, play, play_and, table};
-use scenarios::view::{Seen, View};
+use sim_cluster::play::{AfterViolation, Ended, Entry, Options, Played, Table, Until, play, play_and, table};
+use sim_cluster::view::{Seen, View};
 
 use super::{events, played};
 
@@ -153,7 +153,7 @@ fn the_record_of_an_idempotent_producer_is_stored_once() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases/idempotent-producer.ron");
     let text = std::fs::read_to_string(file).expect("the case exists");
     let copies = |text: &str| {
-        let loaded = scenarios::scenario::load::load(file, text.as_bytes(), &scenarios::build::names());
+        let loaded = sim_formats::scenario::load::load(file, text.as_bytes(), &sim_formats::build::names());
         let loaded = loaded.map_err(|problems| problems[0].to_string());
         let scenario = loaded.expect("the case is valid").scenario;
         let options = Options {

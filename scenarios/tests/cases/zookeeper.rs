@@ -5,12 +5,12 @@ use models::World;
 use models::replication::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Partition};
-use scenarios::build::build;
-use scenarios::player::{Entry, Played};
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::schema::Expectation;
 use scenarios::testing::check_seeds;
+use sim_cluster::play::{Entry, Played};
 use sim_core::Span;
+use sim_formats::build::build;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Expectation;
 
 use super::{events, played, scenario, violated};
 

@@ -1,12 +1,13 @@
 //! Reproduces every recorded output of the tools that print more than tables.
 
+use sim_tools::tools::configs::{self, DescribedConfig, Entity, Listing};
+use sim_tools::tools::election::{ElectionResult, ElectionType, Scope, leader_election};
+use sim_tools::tools::features;
+use sim_tools::tools::storage::{self, AlreadyFormatted, DirectoryKind, LogDirectory};
+use sim_tools::tools::topics::{self, AdminCall, Failure, Timeout, TopicRefusal, Waited};
+use sim_tools::tools::{BrokerId, PartitionIndex, ToolOutput, TopicPartition};
+
 use super::recording::{Command, commands};
-use scenarios::tools::configs::{self, DescribedConfig, Entity, Listing};
-use scenarios::tools::election::{ElectionResult, ElectionType, Scope, leader_election};
-use scenarios::tools::features;
-use scenarios::tools::storage::{self, AlreadyFormatted, DirectoryKind, LogDirectory};
-use scenarios::tools::topics::{self, AdminCall, Failure, Timeout, TopicRefusal, Waited};
-use scenarios::tools::{BrokerId, PartitionIndex, ToolOutput, TopicPartition};
 
 fn check(command: &Command, output: &ToolOutput) {
     assert_eq!(output.stdout, command.stdout, "{}", command.place);

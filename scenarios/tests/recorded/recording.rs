@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use scenarios::tools::{BrokerId, ControlPlane, Edition};
+use sim_tools::tools::{BrokerId, ControlPlane, Edition};
 
 /// Folder of the recordings.
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recordings");

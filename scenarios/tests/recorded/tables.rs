@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_tools::tools::describe::{Filter, describe};
+use sim_tools::tools::java_hash::{IsrChange, propose_isr_order};
+use sim_tools::tools::pasted::{Pasted, parse};
+use sim_tools::tools::view::TopicView;
+use sim_tools::tools::{Dialect, Edition};
+
 use super::recording::{Command, commands, recordings};
-use scenarios::tools::describe::{Filter, describe};
-use scenarios::tools::java_hash::{IsrChange, propose_isr_order};
-use scenarios::tools::pasted::{Pasted, parse};
-use scenarios::tools::view::TopicView;
-use scenarios::tools::{Dialect, Edition};
 
 fn is_table(command: &Command) -> bool {
     command.tool == "kafka-topics" && command.has("--describe") && command.exit_code == Some(0)

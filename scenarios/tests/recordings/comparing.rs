@@ -1,9 +1,10 @@
 //! A changed recording differs from the simulated cluster exactly in that change.
 
-use super::text;
-use scenarios::conform::{Blueprint, Difference, FileReport, Kinds, SimulatedCluster, conform, not_modelled};
-use scenarios::recording::Recording;
+use sim_conform::{Blueprint, Difference, FileReport, Kinds, SimulatedCluster, conform, not_modelled};
 use sim_core::Instant;
+use sim_formats::recording::Recording;
+
+use super::text;
 
 /// Compares `changed` with a cluster that repeats the original recording, which is equal in every cell. Returns the time at
 /// the end too.

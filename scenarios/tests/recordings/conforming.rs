@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
+use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, SimulatedCluster, conform, not_modelled};
+use sim_formats::recording::Recording;
+
 use super::{names, text};
-use scenarios::conform::{Blueprint, FileReport, Kinds, NotModelled, SimulatedCluster, conform, not_modelled};
-use scenarios::recording::Recording;
 
 /// Recordings in which every cell is equal.
 const EQUAL: [&str; 57] = [

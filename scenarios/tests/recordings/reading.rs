@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
+use sim_conform::{Hints, Kind, Preset, ToolOutcome, cells};
+use sim_formats::recording::{Content, LeaderEpoch, NodeId, PartitionState, Recording, TopicPartition};
+
 use super::{names, text};
-use scenarios::conform::{Hints, Kind, Preset, ToolOutcome, cells};
-use scenarios::recording::{Content, LeaderEpoch, NodeId, PartitionState, Recording, TopicPartition};
 
 /// Returns a line for each recording: its number of cells of each kind, and its preset.
 fn table() -> String {
@@ -79,7 +80,7 @@ fn the_choices_of_a_recording_are_found() {
     );
     assert_eq!(cut.leader_in_metadata(30), None);
     let state = |leader, epoch, isr: &[u32]| PartitionState {
-        leader: scenarios::recording::Leader::of(leader),
+        leader: sim_formats::recording::Leader::of(leader),
         epoch: LeaderEpoch(epoch),
         isr: isr.iter().map(|id| NodeId(*id)).collect(),
     };

@@ -1,10 +1,11 @@
 //! Layout of problems: colour, long and wide lines, hostile text, and problems of other inputs than scenarios.
 
-use super::sample::{problems, sample_with};
 use expect_test::{Expect, expect};
-use scenarios::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use scenarios::input::render::{Color, render_all};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
+use sim_text::input::render::{Color, render_all};
 use unicode_width::UnicodeWidthStr;
+
+use super::sample::{problems, sample_with};
 
 fn check(diagnostic: &Diagnostic, expected: Expect) {
     expected.assert_eq(&diagnostic.render(Color::Plain));

@@ -1,10 +1,11 @@
 //! Messages about files that cannot be parsed as a scenario: bytes, brackets, commas, names of fields and variants. The
 //! texts marked "section 9" are those of the user interface's specification.
 
-use super::sample::{NAMES, SAMPLE, problems, said, sample_with};
 use expect_test::{Expect, expect};
-use scenarios::input::render::{Color, render_all};
-use scenarios::scenario::load::{FILE_BYTES_MAX, load, load_file};
+use sim_formats::scenario::load::{FILE_BYTES_MAX, load, load_file};
+use sim_text::input::render::{Color, render_all};
+
+use super::sample::{NAMES, SAMPLE, problems, said, sample_with};
 
 fn check(text: &str, expected: Expect) {
     expected.assert_eq(&said(text));

@@ -1,9 +1,10 @@
 //! Size limits of scenarios: larger ones are refused, and those at the limit are accepted.
 
-use super::sample::{NAMES, said};
 use expect_test::{Expect, expect};
-use scenarios::scenario::load::{FILE_BYTES_MAX, load};
-use scenarios::scenario::validate::{BROKERS_MAX, CONTROLLERS_MAX, PARTITIONS_MAX, RECORDS_MAX};
+use sim_formats::scenario::load::{FILE_BYTES_MAX, load};
+use sim_formats::scenario::validate::{BROKERS_MAX, CONTROLLERS_MAX, PARTITIONS_MAX, RECORDS_MAX};
+
+use super::sample::{NAMES, said};
 
 fn scenario(brokers: u64, controllers: u64, partitions: u64, records: u64) -> String {
     let ids = |from: u64, count: u64| {

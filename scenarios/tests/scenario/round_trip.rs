@@ -2,19 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use super::sample::{NAMES, SAMPLE};
 use expect_test::expect;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
-use scenarios::input::time_span::TimeSpan;
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::event::{AdminCommand, Disk, ElectionKind, Event, StopKind};
-use scenarios::scenario::load::{load, to_ron};
-use scenarios::scenario::ron_options;
-use scenarios::scenario::schema::*;
-use scenarios::scenario::start_state::{PartitionStart, StartState};
 use serde::{Deserialize, Serialize};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::event::{AdminCommand, Disk, ElectionKind, Event, StopKind};
+use sim_formats::scenario::load::{load, to_ron};
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::*;
+use sim_formats::scenario::start_state::{PartitionStart, StartState};
+use sim_text::input::time_span::TimeSpan;
+
+use super::sample::{NAMES, SAMPLE};
 
 #[test]
 fn the_sample_as_written_by_the_program() {

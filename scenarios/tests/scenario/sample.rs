@@ -1,9 +1,9 @@
 //! Shared parts of these tests: names of presets and properties, and a function from a text to its messages.
 
-use scenarios::input::diagnostic::Diagnostic;
-use scenarios::input::render::{Color, render_all};
-use scenarios::scenario::load::{Loaded, load};
-use scenarios::scenario::names::{Names, SwitchName};
+use sim_formats::scenario::load::{Loaded, load};
+use sim_formats::scenario::names::{Names, SwitchName};
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::render::{Color, render_all};
 
 pub const NAMES: Names<'static> = Names {
     presets: &[

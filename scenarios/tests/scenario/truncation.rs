@@ -1,9 +1,10 @@
 //! The loader never crashes on a broken file. It reports a problem, whatever the bytes are.
 
-use super::sample::{NAMES, SAMPLE};
 use proptest::prelude::*;
-use scenarios::input::render::{Color, render_all};
-use scenarios::scenario::load::load;
+use sim_formats::scenario::load::load;
+use sim_text::input::render::{Color, render_all};
+
+use super::sample::{NAMES, SAMPLE};
 
 /// Loads the bytes, and returns the messages about them.
 fn check(bytes: &[u8]) -> String {

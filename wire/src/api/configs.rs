@@ -14,8 +14,8 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 use models::message::Code;
 use models::terms::ids::BrokerId;
-use scenarios::cluster::admin::{Admin, AdminError, NOT_MODELLED};
-use scenarios::tools::configs::{ConfigSource, DescribedConfig, Entity, Synonym, is_dynamic, type_number};
+use sim_cluster::admin::{Admin, AdminError, NOT_MODELLED};
+use sim_tools::tools::configs::{ConfigSource, DescribedConfig, Entity, Synonym, is_dynamic, type_number};
 
 use super::{Call, Header, Reply, outcome, text};
 use crate::listeners::{Endpoint, HOST};

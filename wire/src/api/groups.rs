@@ -18,7 +18,7 @@ use models::coordinator::group::{
     SyncGroup,
 };
 use models::coordinator::{Partitions, TopicPartition};
-use scenarios::cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
+use sim_cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use sim_core::Span;
 use uuid::Uuid;
 

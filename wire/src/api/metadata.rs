@@ -16,7 +16,7 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 use models::metadata::{Cluster as Metadata, PartitionState};
 use models::terms::ids::BrokerId;
-use scenarios::cluster::outside::is_internal;
+use sim_cluster::outside::is_internal;
 use uuid::Uuid;
 
 use super::topics::create_on_demand;

@@ -28,7 +28,7 @@ use models::coordinator::txn::Version;
 use models::message::Code;
 use models::terms::actions::Disk;
 use models::terms::ids::{BrokerId, LeaderEpoch};
-use scenarios::cluster::admin::AdminError;
+use sim_cluster::admin::AdminError;
 
 use crate::decode::decode;
 use crate::edge::Edge;

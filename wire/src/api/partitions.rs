@@ -22,7 +22,7 @@ use kafka_protocol::messages::{
 use models::message::{Code, Election};
 use models::replication::segments::LogSettings;
 use models::terms::ids::{BrokerId, Offset, Partition};
-use scenarios::cluster::admin::{Admin, AdminError};
+use sim_cluster::admin::{Admin, AdminError};
 
 use super::{Call, Header, Reply, nodes, number, number_of, outcome, text};
 

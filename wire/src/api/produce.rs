@@ -11,7 +11,7 @@ use models::coordinator::{Partitions, TopicPartition};
 use models::message::{Acks, Msg, Relayed, Sequence};
 use models::replication::segments::LogSettings;
 use models::terms::ids::{BrokerId, Partition, RecordId};
-use scenarios::cluster::outside::is_internal;
+use sim_cluster::outside::is_internal;
 use uuid::Uuid;
 
 use super::{Call, Header, Reply, node, number};

@@ -3,9 +3,9 @@
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_quorum_response::{PartitionData, ReplicaState, TopicData};
 use kafka_protocol::messages::{DescribeQuorumRequest, DescribeQuorumResponse};
-use scenarios::scenario::schema::Control;
-use scenarios::tools::quorum::{Member, Quorum};
-use scenarios::view;
+use sim_cluster::view;
+use sim_formats::scenario::schema::Control;
+use sim_tools::tools::quorum::{Member, Quorum};
 
 use super::{Call, Header, Reply, node, text};
 

@@ -14,11 +14,11 @@ use kafka_protocol::messages::{
 };
 use models::message::Code;
 use models::terms::ids::BrokerId;
-use scenarios::cluster::admin::{Admin, AdminError, NOT_MODELLED};
-use scenarios::cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};
-use scenarios::scenario::config_value::ConfigValue;
-use scenarios::scenario::schema::Topic;
-use scenarios::tools::configs::Entity;
+use sim_cluster::admin::{Admin, AdminError, NOT_MODELLED};
+use sim_cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Topic;
+use sim_tools::tools::configs::Entity;
 
 use super::configs::settings;
 use super::{Call, Header, Reply, number_of, outcome, text};

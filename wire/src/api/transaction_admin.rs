@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Metadata, Producer};
 use models::message::{Code, Msg};
-use scenarios::cluster::outside::is_internal;
+use sim_cluster::outside::is_internal;
 
 use super::groups::by_topic;
 use super::{Call, Header, Reply, number, text};

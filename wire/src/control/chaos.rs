@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use scenarios::scenario::schema::{Control, Scenario};
 use sim_core::{Purpose, Span, Stream};
+use sim_formats::scenario::schema::{Control, Scenario};
 
 /// The pause between two faults, and the duration of a fault, in milliseconds. A broker's session lasts 9 s.
 const PAUSE: RangeInclusive<u64> = 4_000..=10_000;

@@ -11,11 +11,11 @@ use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
 use models::terms::ids::BrokerId;
-use scenarios::input::time_span::TimeSpan;
-use scenarios::losses::Loss;
-use scenarios::scenario::schema::Scenario;
-use scenarios::shell::Shell;
+use sim_cluster::losses::Loss;
 use sim_core::Span;
+use sim_formats::scenario::schema::Scenario;
+use sim_shell::Shell;
+use sim_text::input::time_span::TimeSpan;
 
 use crate::Error;
 use crate::server::{Server, ServerMessage};

@@ -2,12 +2,12 @@
 
 use std::sync::PoisonError;
 
-use scenarios::command::Command;
-use scenarios::command::process::{Process, ProcessChange, ProcessCommand};
-use scenarios::command::tools::Tool;
-use scenarios::ids::NodeId;
-use scenarios::shell::{Entered, Lines, Machine};
-use scenarios::tools::ToolOutput;
+use sim_shell::{Entered, Lines, Machine};
+use sim_tools::command::Command;
+use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
+use sim_tools::command::tools::Tool;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::ToolOutput;
 
 use super::Control;
 use super::link::LinkFault;

@@ -9,9 +9,9 @@ use models::coordinator::RequestId;
 use models::coordinator::group::{Config, Group, Input, Request, Response};
 use models::coordinator::txn::{Marker, Metadata};
 use models::terms::ids::BrokerId;
-use scenarios::cluster::outside::OFFSETS_TOPIC;
-use scenarios::tools::edition::Release;
-use scenarios::view::edition;
+use sim_cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::view::edition;
+use sim_tools::tools::edition::Release;
 
 use super::shard::Shard;
 use super::{Pending, Place};

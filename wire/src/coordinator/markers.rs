@@ -8,7 +8,7 @@ use models::coordinator::group::Response;
 use models::coordinator::txn::Marker;
 use models::coordinator::{CoordinatorError, TopicPartition};
 use models::message::{Acks, Msg};
-use scenarios::cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::outside::OFFSETS_TOPIC;
 
 use super::{APPEND_TIMEOUT, Pending, Place};
 use crate::batch::Batch;

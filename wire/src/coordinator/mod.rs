@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 use models::message::{Acks, Relayed, Sequence};
 use models::state::log::{Batch, Log};
 use models::terms::ids::{BrokerId, Partition};
-use scenarios::tools::java_hash::string_hash;
+use sim_tools::tools::java_hash::string_hash;
 
 use crate::edge::Edge;
 use crate::simulation::{Simulation, Ticket};

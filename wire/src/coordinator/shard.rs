@@ -11,8 +11,8 @@ use models::replication::Leadership;
 use models::state::coordinator::{Alarm, Coordinator, HostedGroup, HostedTransaction};
 use models::state::log::Log;
 use models::terms::ids::{BrokerId, Offset, Partition};
-use scenarios::cluster::admin::Admin;
-use scenarios::cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::admin::Admin;
+use sim_cluster::outside::OFFSETS_TOPIC;
 
 use super::markers::MarkerWrite;
 use super::{COMPACT_FROM, Place, undeleted};

@@ -8,7 +8,7 @@ use kafka_protocol::ResponseError;
 use models::coordinator::RequestId;
 use models::coordinator::txn::{Config, Metadata, Request, Response};
 use models::terms::ids::BrokerId;
-use scenarios::cluster::outside::{TRANSACTIONS_TOPIC, TransactionRules};
+use sim_cluster::outside::{TRANSACTIONS_TOPIC, TransactionRules};
 
 use super::{Pending, Place};
 use crate::edge::Edge;

@@ -1,7 +1,7 @@
 //! Repeats the inputs of a session in a new cluster.
 
 use models::message::Relayed;
-use scenarios::cluster::Cluster;
+use sim_cluster::Cluster;
 use sim_core::{Instant, Span};
 
 use super::{Input, Session, execute, open};

@@ -6,11 +6,11 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use models::{World, authority};
-use scenarios::build::build;
-use scenarios::input::diagnostic::Diagnostic;
-use scenarios::losses::{Loss, LostRecord};
-use scenarios::trace::{Run, TraceFile};
+use sim_cluster::losses::{Loss, LostRecord};
 use sim_core::Span;
+use sim_formats::build::build;
+use sim_formats::trace::{Run, TraceFile};
+use sim_text::input::diagnostic::Diagnostic;
 
 use super::repeat::{NEVER, Repeat};
 use super::{Input, Session};

@@ -13,7 +13,7 @@ use kafka_protocol::messages::{
     OffsetFetchRequest, SyncGroupRequest,
 };
 use kafka_protocol::records::RecordBatchDecoder;
-use scenarios::scenario::config_value::ConfigValue;
+use sim_formats::scenario::config_value::ConfigValue;
 use wire::Cluster;
 
 use crate::admin::metadata;

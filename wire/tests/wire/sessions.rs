@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use scenarios::scenario::config_value::ConfigValue;
 use sim_core::Span;
+use sim_formats::scenario::config_value::ConfigValue;
 use wire::{Options, Session, Window};
 
 use crate::client::{Client, quick, with_orders};

@@ -9,9 +9,10 @@ mod state;
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_search::system::{Findings, Steps, System};
+
 use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
 use super::{BoundsError, Symmetry, in_range};
-use crate::system::{Findings, Steps, System};
 pub use state::{LeaderEpoch, MAX_LEADER_EPOCH, MAX_LOG_SIZE, MAX_RECORDS, State};
 
 /// Truncation and fencing rules.

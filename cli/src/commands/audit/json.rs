@@ -1,7 +1,7 @@
 //! Prints the results of `sim audit` as JSON.
 
-use scenarios::audit::{Answer, Question, Unit, Weakness};
 use serde_json::{Value, json};
+use sim_advisor::audit::{Answer, Question, Unit, Weakness};
 
 use super::{Answered, Audited};
 use crate::report::each;

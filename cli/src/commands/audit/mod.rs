@@ -8,14 +8,15 @@ mod results;
 use std::collections::BTreeMap;
 
 use models::config::Pace;
-use scenarios::audit::{
+use serde_json::Value;
+use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Large, Limits, Question, Release, answers, groups, large,
     single_failures, warnings,
 };
-use scenarios::build::build;
-use scenarios::input::diagnostic::Kind;
-use scenarios::scenario::schema::Scenario;
-use scenarios::view::{Seen, View, dialect};
+use sim_cluster::view::{Seen, View, dialect};
+use sim_formats::build::build;
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::diagnostic::Kind;
 
 use super::{Call, shell};
 use crate::args::Audit;
@@ -26,7 +27,6 @@ use crate::output::Output;
 use crate::report::Report;
 use crate::{input, interrupt, pasted, traces};
 use results::{Answered, Audited, Changed, Layout};
-use serde_json::Value;
 
 pub fn run(call: &mut Call<'_>, args: &Audit) -> Ended {
     call.settings.flag("out", args.out.clone());

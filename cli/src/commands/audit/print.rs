@@ -1,9 +1,9 @@
 //! Prints the results of `sim audit` as text.
 
-use scenarios::audit::{ALL_ORDERS_MAX, Answer, Condition, Harm, Question};
-use scenarios::input::quote::quoted;
-use scenarios::input::spelling::listed;
-use scenarios::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
+use sim_advisor::audit::{ALL_ORDERS_MAX, Answer, Condition, Harm, Question};
+use sim_text::input::quote::quoted;
+use sim_text::input::spelling::listed;
+use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{Answered, Audited, Changed, Layout};
 use crate::args::Audit;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::audit::{Answer, Change, Effects, Group, Release, SingleFailures};
-use scenarios::scenario::schema::Scenario;
-use scenarios::tools::view::TopicView;
+use sim_advisor::audit::{Answer, Change, Effects, Group, Release, SingleFailures};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::tools::view::TopicView;
 
 use crate::args::Audit;
 

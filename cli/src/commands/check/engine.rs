@@ -6,13 +6,13 @@ use std::time::Duration;
 use std::{fs, io};
 
 use checker::cluster::{self, answers_a_fetch, at_rest, interned};
-use checker::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
-use checker::search::{OnViolation, Progress as Come, Search, Traces};
 use models::Kafka;
 use models::state::slots::Slot;
-use scenarios::build::Built;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
 use sim_core::trace::Decision;
+use sim_formats::build::Built;
+use sim_search::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
+use sim_search::search::{OnViolation, Progress as Come, Search, Traces};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 pub use super::whole::Ends;
 use crate::args::{Check, Order};

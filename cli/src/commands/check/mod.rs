@@ -7,16 +7,16 @@ mod whole;
 mod workers;
 
 use checker::at_once;
-use checker::engine::{CompactReport, CompactVerdict};
 use checker::explore::Found;
 use models::config::Pace;
 use models::settle::settled;
 use scenarios::bugs::Catalogue;
 use scenarios::bugs::small::Small;
-use scenarios::build::{Built, build};
-use scenarios::expect;
-use scenarios::scenario::schema::{Client, Scenario};
 use sim_core::trace::Decision;
+use sim_formats::build::{Built, build};
+use sim_formats::expect;
+use sim_formats::scenario::schema::{Client, Scenario};
+use sim_search::engine::{CompactReport, CompactVerdict};
 
 use engine::Answer;
 
@@ -184,7 +184,7 @@ fn make_smallest(tour: &mut Scenario) {
             *records = 1;
         }
     }
-    tour.faults = scenarios::scenario::schema::Faults {
+    tour.faults = sim_formats::scenario::schema::Faults {
         kill: 1,
         ..Default::default()
     };

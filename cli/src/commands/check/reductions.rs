@@ -2,7 +2,7 @@
 
 use checker::at_once::{FirstSteps, Steps};
 use scenarios::bugs::search::first_steps;
-use scenarios::build::Built;
+use sim_formats::build::Built;
 
 use crate::args::{Check, Reduce};
 use crate::settings::Settings;

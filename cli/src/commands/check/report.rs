@@ -1,16 +1,22 @@
 //! Prints the answer of `sim check`: bounds, explored states, the verdict of each property, and the reached witnesses.
 
-use checker::engine::{CompactVerdict, Stopped};
 use checker::narrate::{Layout, Tale, page};
 use checker::properties::applies::summary;
-use checker::search::Traces;
+use checker::watch::Violation;
 use checker::witness;
 use models::config::ClientKind;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
-use scenarios::build::uncounted_losses;
 use serde::Serialize;
+use serde_json::{Value, json};
 use sim_core::Budget;
+use sim_core::trace::Decision;
+use sim_formats::build::Built;
+use sim_formats::build::uncounted_losses;
+use sim_formats::scenario::schema::Scenario;
+use sim_search::engine::{CompactVerdict, Stopped};
+use sim_search::search::Traces;
+use sim_text::input::quote::quoted;
 
 use super::engine::Answer;
 use super::reductions::FIRST;
@@ -25,12 +31,6 @@ use crate::expected::Expected;
 use crate::output::Output;
 use crate::output::{Tone, counted, grouped};
 use crate::report::{Report, sparse};
-use checker::watch::Violation;
-use scenarios::build::Built;
-use scenarios::input::quote::quoted;
-use scenarios::scenario::schema::Scenario;
-use serde_json::{Value, json};
-use sim_core::trace::Decision;
 
 /// Maximum steps of a counterexample that fit on the first screen.
 const STEPS_SHOWN: usize = 12;

@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use checker::cluster::{self, Decided, in_a_circle};
-use checker::engine::{CompactReport, CompactVerdict};
-use checker::interned::{Graph, Interned, TooLarge};
-use checker::search::drawing::{Drawing, Edge, Node};
 use models::Kafka;
-use scenarios::build::Built;
-use scenarios::trace::write_whole;
 use sim_core::trace::Decision;
+use sim_formats::build::Built;
+use sim_formats::trace::write_whole;
+use sim_search::engine::{CompactReport, CompactVerdict};
+use sim_search::interned::{Graph, Interned, TooLarge};
+use sim_search::search::drawing::{Drawing, Edge, Node};
 
 use crate::commands::Call;
 use crate::exit::CallError;

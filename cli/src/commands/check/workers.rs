@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use checker::engine::Processes;
-use scenarios::input::diagnostic::Kind;
+use sim_search::engine::Processes;
+use sim_text::input::diagnostic::Kind;
 
 use crate::args::Check;
 use crate::exit::CallError;

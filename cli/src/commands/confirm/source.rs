@@ -7,10 +7,10 @@ use checker::shrink::Shrinker;
 use models::config::Pace;
 use models::settle::settled;
 use real::confirm::{FINDINGS, Obstacle, Plan};
-use scenarios::build::build;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::quote::quoted;
-use scenarios::trace::TraceFile;
+use sim_formats::build::build;
+use sim_formats::trace::TraceFile;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
 
 use crate::commands::{Call, replay};
 use crate::exit::CallError;

@@ -6,12 +6,12 @@ use checker::narrate::Tale;
 use checker::properties::no_acked_loss;
 use checker::shrink::{Minimal, Shrinker};
 use models::settle::settled;
-use scenarios::build::Built;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::losses::Loss;
-use scenarios::play::{FailingPlay, Played, Removable, Script};
-use scenarios::scenario::event::Event;
-use scenarios::scenario::schema::{Faults, Scenario};
+use sim_cluster::losses::Loss;
+use sim_cluster::play::{FailingPlay, Played, Removable, Script};
+use sim_formats::build::Built;
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::schema::{Faults, Scenario};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Explore;
 use crate::commands::Call;

@@ -1,7 +1,7 @@
 //! The threads, the seeds, the steps and the sampler of a call.
 
 use checker::explore::{SAMPLERS, SamplerKind};
-use scenarios::build::names;
+use sim_formats::build::names;
 
 use super::rules::RuleSet;
 use crate::args::Explore;

@@ -17,10 +17,10 @@ use std::time::Duration;
 use checker::explore::{FromState, OnViolation, Part, Plan, Source, Tried, explore_source};
 use models::config::Pace;
 use models::settle::settled;
-use scenarios::build::{Built, build};
-use scenarios::expect::Verdict;
-use scenarios::input::diagnostic::Diagnostic;
-use scenarios::play::Script;
+use sim_cluster::play::Script;
+use sim_formats::build::{Built, build};
+use sim_formats::expect::Verdict;
+use sim_text::input::diagnostic::Diagnostic;
 
 use super::Call;
 use crate::args::Explore;

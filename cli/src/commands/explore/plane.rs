@@ -8,10 +8,10 @@ use real::plane::graph::Graph;
 use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
 use real::plane::{Compared, Difference, Part, Processes, assignors, controller, worlds};
-use scenarios::build::{Built, build};
-use scenarios::scenario::schema::Scenario;
-use scenarios::trace::{Run, TraceFile};
 use sim_core::trace::Decision;
+use sim_formats::build::{Built, build};
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::{Run, TraceFile};
 
 use super::limits::{STEPS_MAX, apply_flags, sampler};
 use super::plane_report::{Differences, Found, Searched};

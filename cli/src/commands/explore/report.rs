@@ -8,9 +8,11 @@ use checker::properties::no_acked_loss;
 use checker::witness;
 use models::terms::faults::Fault;
 use scenarios::bugs::Catalogue;
-use scenarios::build::{corrected, uncounted_losses};
-use scenarios::losses::Loss;
-use scenarios::scenario::load::event_to_ron;
+use serde_json::{Value, json};
+use sim_cluster::losses::Loss;
+use sim_formats::build::{corrected, uncounted_losses};
+use sim_formats::scenario::load::event_to_ron;
+use sim_text::input::quote::quoted;
 
 use super::keep::{Lost, Notable, SavedPlay, is_loss};
 use super::rules::CLAIMED;
@@ -24,8 +26,6 @@ use crate::overrides;
 use crate::report::{Report, each, sparse};
 use crate::settings::Settings;
 use crate::settings::Timing;
-use scenarios::input::quote::quoted;
-use serde_json::{Value, json};
 
 /// The result for one set of rules.
 pub struct Row {

@@ -3,9 +3,9 @@
 use models::config::Pace;
 use models::rules::Truncation;
 use scenarios::builtin;
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::quote::quoted;
-use scenarios::scenario::schema::{Expectation, Faults, Scenario, Start};
+use sim_formats::scenario::schema::{Expectation, Faults, Scenario, Start};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::{Expect, Explore};

@@ -4,16 +4,16 @@ use std::fmt::{self, Display, Formatter};
 use std::ops::ControlFlow;
 use std::time::Duration;
 
-use checker::engine::CompactVerdict;
 use checker::explore::Found;
 use models::config::Pace;
 use scenarios::bugs::search::search;
 use scenarios::bugs::small::Small;
 use scenarios::bugs::trial::{Effort, Unfinished};
 use scenarios::bugs::{Bug, Catalogue};
-use scenarios::build::{Built, build};
-use scenarios::expect::Verdict;
-use scenarios::scenario::schema::Scenario;
+use sim_formats::build::{Built, build};
+use sim_formats::expect::Verdict;
+use sim_formats::scenario::schema::Scenario;
+use sim_search::engine::CompactVerdict;
 
 use super::{Call, RuleSet};
 use crate::args::Explore;
@@ -72,7 +72,7 @@ pub fn searched(
     end: Option<Duration>,
     progress: &mut Progress,
 ) -> Result<Option<Searched>, CallError> {
-    let refused = |problem: scenarios::build::Refusal| CallError(vec![*problem]);
+    let refused = |problem: sim_formats::build::Refusal| CallError(vec![*problem]);
     let world = Small::of(bug).map_err(refused)?.world(&set.scenario);
     let built = build(&world, Some(Pace::Free)).map_err(refused)?;
     let effort = Effort {

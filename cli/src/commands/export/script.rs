@@ -9,8 +9,8 @@ use models::message::{Acks, Command as Order, Records};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
-use scenarios::command::{Command, Input, Words};
 use sim_core::Action;
+use sim_tools::command::{Command, Input, Words};
 
 use crate::commands::replay::Opened;
 use crate::exit::CallError;

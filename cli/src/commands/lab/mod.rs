@@ -10,9 +10,10 @@ mod words;
 use std::path::Path;
 
 use ::page::lesson::{self, Course};
-use scenarios::input::diagnostic::{Diagnostic, Kind};
-use scenarios::input::quote::quoted;
 use scenarios::lab::{ALL, Lab as Lesson, LabReport, OnShelf, Plays, begin, check, find};
+use serde_json::{Value, json};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
@@ -22,7 +23,6 @@ use crate::output::counted;
 use crate::report::{Report, each};
 use crate::{crash, input, interrupt};
 use play::Answers;
-use serde_json::{Value, json};
 
 /// Maximum size of a file with answers in bytes.
 const SHEET_BYTES_MAX: u64 = 1 << 16;

@@ -5,7 +5,7 @@ use std::env::var_os;
 use std::fs;
 use std::path::PathBuf;
 
-use scenarios::whole_file;
+use sim_text::whole_file;
 
 /// Returns the file with the progress.
 fn file() -> Option<PathBuf> {

@@ -1,11 +1,11 @@
 //! Chooses the texts of a lab in the language of the call.
 
-use scenarios::input::diagnostic::{Diagnostic, Kind};
+use ::page::lesson;
 use scenarios::lab::{Level, Unplayable, Words};
+use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Lang;
 use crate::exit::CallError;
-use ::page::lesson;
 
 /// Returns the text in the language of the call.
 pub(super) fn said(words: &Words, lang: Lang) -> &str {

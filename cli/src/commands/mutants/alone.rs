@@ -6,8 +6,8 @@ use std::ops::ControlFlow;
 use checker::quorum::needs::{self, Answer, Need};
 use scenarios::bugs::Catalogue;
 use scenarios::bugs::card::Layer;
-use scenarios::scenario::names::switch_value;
 use serde_json::{Value, json};
+use sim_formats::scenario::names::switch_value;
 
 use super::Call;
 use crate::args::Mutants;
@@ -82,7 +82,7 @@ pub fn run(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> Result<Vec
             _ => states,
         };
         let jobs = call.settings.jobs();
-        let trouble = |trouble: checker::engine::Trouble| CallError::io(trouble.to_string());
+        let trouble = |trouble: sim_search::engine::Trouble| CallError::io(trouble.to_string());
         rows.push(Alone {
             need,
             without: need.without(jobs, most(WITHOUT_MAX)).map_err(trouble)?,

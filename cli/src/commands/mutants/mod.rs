@@ -33,7 +33,7 @@ const SAMPLER: SamplerKind = SamplerKind::Pct;
 pub fn run(call: &mut Call<'_>, args: &Mutants) -> Ended {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     if let Some(sampler) = &args.sampler {
-        input::known("sampler", "samplers", sampler, scenarios::build::names().samplers)?;
+        input::known("sampler", "samplers", sampler, sim_formats::build::names().samplers)?;
     }
     let catalogue = catalogue(args.folder.as_deref())?;
     let bugs = share(wanted(&catalogue, &args.names, args.layer.as_deref())?, args.shard);
@@ -194,7 +194,7 @@ fn compared(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
         return Ok(SAMPLERS.to_vec());
     }
     for word in words {
-        input::known("sampler", "samplers", word, scenarios::build::names().samplers)?;
+        input::known("sampler", "samplers", word, sim_formats::build::names().samplers)?;
     }
     let named = |sampler: &&KnownSampler| words.iter().any(|word| word == sampler.0);
     Ok(SAMPLERS.iter().filter(named).copied().collect())

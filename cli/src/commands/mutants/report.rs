@@ -6,8 +6,8 @@ use models::terms::faults::Fault;
 use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::{Card, Kind};
 use scenarios::bugs::trial::{Checked, Controlled, Effort, Explored};
-use scenarios::input::quote::quoted;
 use serde_json::{Value, json};
+use sim_text::input::quote::quoted;
 
 use super::Row;
 use super::alone::{self, Alone};

@@ -1,6 +1,5 @@
 //! Tries safeguards of Kafka on the small models of `sim spec`, if the model of a cluster does not have them.
 
-use checker::search::OnViolation;
 use checker::spec::Guard;
 use checker::spec::cleaner::{Cleaner, KEEPS_NEWEST, Policy, READS_NEWEST, START_COMMITTED};
 use checker::spec::directories::{Directories, KEPT};
@@ -11,8 +10,9 @@ use checker::spec::recovery::{CHECKED, DURABLE, Recovery};
 use checker::spec::tiered::{READABLE, Tiered};
 use checker::spec::timestamps::{KEEPS_YOUNG, Timestamps};
 use checker::spec::transactions::{ATOMIC, ENDS, Transactions};
-use checker::{Search, System};
 use serde::Serialize;
+use sim_search::search::OnViolation;
+use sim_search::{Search, System};
 
 use super::alone::caught;
 use crate::args::Mutants;

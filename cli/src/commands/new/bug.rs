@@ -4,9 +4,9 @@ use std::path::Path;
 
 use scenarios::bugs::draft::{Draft, Given, draft_with};
 use scenarios::bugs::{BUDGETS, BUDGETS_FILE};
-use scenarios::input::quote::quoted;
-use scenarios::scenario::config_value::ConfigValue;
 use serde_json::{Value, json};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_text::input::quote::quoted;
 
 use super::files::{check_name, refused, write_file};
 use crate::args::New;

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use scenarios::whole_file;
+use sim_text::whole_file;
 
 use crate::args::New;
 use crate::exit::CallError;

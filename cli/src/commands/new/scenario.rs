@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use scenarios::build::names;
-use scenarios::encoding;
-use scenarios::import::{Files, Form, Imported};
-use scenarios::input::diagnostic::{Diagnostic, Kind, Severity};
-use scenarios::input::quote::quoted;
-use scenarios::scenario::load::{self, to_ron};
-use scenarios::scenario::schema::Scenario;
 use serde_json::{Value, json};
+use sim_advisor::import::{Files, Form, Imported};
+use sim_formats::build::names;
+use sim_formats::scenario::load::{self, to_ron};
+use sim_formats::scenario::schema::Scenario;
+use sim_text::encoding;
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::quote::quoted;
 
 use super::files::{check_name, write_file};
 use crate::args::New;

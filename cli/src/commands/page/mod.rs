@@ -12,8 +12,8 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use page::document::Page;
 use page::{Session, Simulator, orders_topic};
-use scenarios::scenario::schema::Scenario;
-use scenarios::whole_file;
+use sim_formats::scenario::schema::Scenario;
+use sim_text::whole_file;
 
 use super::report::{can_write, refused};
 use super::{Call, lab, shell};

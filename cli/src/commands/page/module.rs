@@ -4,7 +4,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use scenarios::input::diagnostic::Kind;
+use sim_text::input::diagnostic::Kind;
 
 use crate::exit::CallError;
 use crate::input;

@@ -7,7 +7,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::read::DeflateDecoder;
 use page::{Session, Simulator};
-use scenarios::input::diagnostic::Kind;
+use sim_text::input::diagnostic::Kind;
 
 use crate::commands::Call;
 use crate::exit::{CallError, Ended, Exit};

@@ -1,12 +1,12 @@
 //! Reads the cluster of a plan from a table or a scenario.
 
 use models::config::Pace;
-use scenarios::build::build;
-use scenarios::input::diagnostic::Kind;
-use scenarios::scenario::schema::Scenario;
-use scenarios::tools::pasted::PastedTopic;
-use scenarios::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
-use scenarios::view::{Seen, View, dialect, quorum};
+use sim_cluster::view::{Seen, View, dialect, quorum};
+use sim_formats::build::build;
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::diagnostic::Kind;
+use sim_tools::tools::pasted::PastedTopic;
+use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
 
 use crate::commands::{Call, shell};
 use crate::exit::CallError;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use models::decisions::partition_change::Choice;
-use scenarios::import::{Files, Imported};
-use scenarios::input::spelling::listed;
-use scenarios::plan::recover::{Case, Recovery, Start, recover};
-use scenarios::tools::view::TopicView;
 use serde_json::{Value, json};
+use sim_advisor::import::{Files, Imported};
+use sim_advisor::plan::recover::{Case, Recovery, Start, recover};
+use sim_text::input::spelling::listed;
+use sim_tools::tools::view::TopicView;
 
 use super::given::read;
 use crate::args::Recover;

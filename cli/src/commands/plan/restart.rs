@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::input::spelling::listed;
-use scenarios::plan::Layout;
-use scenarios::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
 use serde_json::{Value, json};
+use sim_advisor::plan::Layout;
+use sim_advisor::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
+use sim_text::input::spelling::listed;
 
 use super::given::{Given, read};
 use crate::args::Restart;

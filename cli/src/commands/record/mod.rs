@@ -5,9 +5,9 @@ mod recordings;
 use std::path::Path;
 
 use real::record::Recorder;
-use scenarios::input::diagnostic::Kind;
-use scenarios::shell::terminal::Pause;
-use scenarios::shell::{Shell, commands};
+use sim_shell::terminal::Pause;
+use sim_shell::{Shell, commands};
+use sim_text::input::diagnostic::Kind;
 
 use super::confirm::{keep, patience, runtime};
 use super::{Call, shell};
@@ -39,7 +39,7 @@ pub fn run(call: &mut Call<'_>, args: &Record) -> Ended {
 fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
     call.text_only("a file with commands")?;
     let text = input::text(file, Kind::Io, NOTES_BYTES_MAX)?;
-    if scenarios::recording::Recording::parse(&text).is_ok() {
+    if sim_formats::recording::Recording::parse(&text).is_ok() {
         return Err(CallError::usage(format!("{file} is a recording")).help("--again repeats its commands"));
     }
     let entered = commands(&text, file.to_lowercase().ends_with(".md"));

@@ -7,9 +7,9 @@ use real::Patience;
 use real::record::changes::{Comparison, compare};
 use real::record::repeat::{self, experiment};
 use scenarios::builtin::RECORDINGS;
-use scenarios::recording::Recording;
 use serde_json::Value;
 use serde_json::json;
+use sim_formats::recording::Recording;
 
 use crate::commands::confirm::{keep, runtime};
 use crate::commands::{Call, conform};

@@ -9,7 +9,7 @@ pub mod window;
 
 use checker::narrate::Tale;
 use checker::narrate::{Diff, Glyphs, Layout, Messages};
-use scenarios::trace::TraceFile;
+use sim_formats::trace::TraceFile;
 use wire::Purpose;
 
 use super::Call;

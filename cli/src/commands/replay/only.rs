@@ -8,9 +8,9 @@ use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
-use scenarios::play;
-use scenarios::trace::TraceStep;
+use sim_cluster::play;
 use sim_core::Action;
+use sim_formats::trace::TraceStep;
 
 use crate::exit::CallError;
 

@@ -8,9 +8,9 @@ use models::settle::next_harmless;
 use models::state::slots::Value;
 use models::{Kafka, World};
 use scenarios::builtin;
-use scenarios::input::quote::quoted;
 use sim_core::trace::Decision;
 use sim_core::{Offer, Scratch};
+use sim_text::input::quote::quoted;
 
 use super::Opened;
 use super::report::{self, Shown};

@@ -4,9 +4,9 @@ use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
 use models::config::Pace;
 use models::state::slots::Value;
-use scenarios::build::{Built, build, names};
-use scenarios::input::quote::quoted;
-use scenarios::scenario::schema::{Expectation, Scenario};
+use sim_formats::build::{Built, build, names};
+use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_text::input::quote::quoted;
 
 use super::Opened;
 use crate::commands::Call;

@@ -5,15 +5,13 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use checker::narrate::{Layout, Messages, Tale, entry};
-
-use scenarios::trace::{Parting, TraceStep};
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_formats::trace::{Parting, TraceStep};
 
 use super::Opened;
 use super::only::Only;
 use crate::commands::history::History;
-
 use crate::output::Output;
 use crate::output::{Tone, counted};
 use crate::report::{Report, sparse};

@@ -1,7 +1,7 @@
 //! Opens a trace, or a window of the session of `sim serve --kafka`.
 
-use scenarios::input::time_span::TimeSpan;
 use sim_core::Span;
+use sim_text::input::time_span::TimeSpan;
 use wire::{Extent, Purpose, Session, Window};
 
 use super::opened::{self, Opened};

@@ -8,10 +8,10 @@ use models::state::log::{Batch, Log};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Offset, Partition};
 use models::{World, authority};
-use scenarios::build::Built;
-use scenarios::tools::describe::Filter;
-use scenarios::view::{Seen, View, dialect, quorum_text};
 use serde_json::{Value as Json, json};
+use sim_cluster::view::{Seen, View, dialect, quorum_text};
+use sim_formats::build::Built;
+use sim_tools::tools::describe::Filter;
 
 use super::data::Cells;
 
@@ -192,9 +192,9 @@ fn batch(batch: &Batch) -> Json {
 
 #[cfg(test)]
 mod tests {
-    use scenarios::build::names;
-    use scenarios::play::{Options, Until, play};
-    use scenarios::scenario::load::load;
+    use sim_cluster::play::{Options, Until, play};
+    use sim_formats::build::names;
+    use sim_formats::scenario::load::load;
 
     use super::*;
 

@@ -7,8 +7,8 @@ use checker::narrate::{Step, Tale, entry};
 use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::ids::Node;
-use scenarios::build::Built;
 use sim_core::Action;
+use sim_formats::build::Built;
 
 use super::cells::Known;
 use super::data::{self, Arrow, Cells};

@@ -16,8 +16,8 @@ use std::fs::{self, File, OpenOptions};
 use std::io::Read;
 use std::path::Path;
 
-use scenarios::whole_file;
 use serde_json::{Value, json};
+use sim_text::whole_file;
 
 use super::{Call, lab, replay};
 use crate::args;

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use page::Show;
 use page::document::escaped;
-use scenarios::build::names;
+use sim_formats::build::names;
 
 /// Returns a page with one sentence.
 pub fn message(text: &str) -> String {

@@ -1,7 +1,7 @@
 //! The cluster on which commands run: a scenario, or some brokers without topics.
 
 use scenarios::bugs::releases::plane;
-use scenarios::scenario::schema::{Control, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 
 use crate::commands::Call;
 use crate::exit::CallError;

@@ -5,9 +5,8 @@ use rustyline::highlight::Highlighter;
 use rustyline::hint::Hinter;
 use rustyline::validate::Validator;
 use rustyline::{Context, Helper};
-use scenarios::command::tools;
-
-use scenarios::shell::terminal::examples;
+use sim_shell::terminal::examples;
+use sim_tools::command::tools;
 
 /// The commands of Docker.
 const DOCKER: [&str; 7] = ["exec", "kill", "pause", "restart", "start", "stop", "unpause"];

@@ -2,9 +2,9 @@
 
 use std::collections::VecDeque;
 
-use scenarios::scenario::schema::Scenario;
-use scenarios::shell::terminal::{Pause, Saved, Terminal};
-use scenarios::shell::{Entered, Shell, Shown};
+use sim_formats::scenario::schema::Scenario;
+use sim_shell::terminal::{Pause, Saved, Terminal};
+use sim_shell::{Entered, Shell, Shown};
 
 use crate::exit::CallError;
 

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use rustyline::Editor;
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
-use scenarios::shell::{Entered, Lines};
+use sim_shell::{Entered, Lines};
 
 use super::completion::Words;
 use crate::exit::CallError;

@@ -17,9 +17,9 @@ mod session;
 use std::io::IsTerminal;
 use std::path::Path;
 
-use scenarios::input::diagnostic::Kind;
-use scenarios::shell::commands;
-use scenarios::shell::terminal::Pause;
+use sim_shell::commands;
+use sim_shell::terminal::Pause;
+use sim_text::input::diagnostic::Kind;
 
 pub use self::cluster::scenario;
 use self::lines::{Prompt, Source};

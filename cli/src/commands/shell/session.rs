@@ -3,11 +3,11 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
-use scenarios::input::diagnostic::Kind;
-use scenarios::scenario::schema::Scenario;
-use scenarios::shell::Entered;
-use scenarios::shell::terminal::Pause;
-use scenarios::whole_file;
+use sim_formats::scenario::schema::Scenario;
+use sim_shell::Entered;
+use sim_shell::terminal::Pause;
+use sim_text::input::diagnostic::Kind;
+use sim_text::whole_file;
 
 use super::history::{History, Undo};
 use super::lines::Source;

@@ -1,12 +1,12 @@
 //! `sim spec raft` and `sim spec zab`: search a quorum within bounds, with all rules or without some.
 
-use checker::engine::{Compact, CompactReport, CompactVerdict};
 use checker::quorum::{Grain, Reduced, Subject, Voters};
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use scenarios::input::spelling::did_you_mean;
+use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_text::input::spelling::did_you_mean;
 
 use super::quorum_report::QuorumReport;
 use super::quorum_report::{Bounds, Off, properties};

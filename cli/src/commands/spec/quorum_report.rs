@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use checker::engine::{CompactReport, CompactVerdict, Stopped};
 use checker::quorum::{Grain, Reduced, Searched, Step, Voters};
 use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
 use sim_core::Budget;
+use sim_search::engine::{CompactReport, CompactVerdict, Stopped};
 
 use crate::commands::search_report::{
     print_explored, print_properties, properties_json, verdict_word, witnesses_json, wrapped,

@@ -2,9 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use checker::search::OnViolation;
 use checker::spec::Guard;
-use checker::{Search, System, Verdict};
+use sim_search::search::OnViolation;
+use sim_search::{Search, System, Verdict};
 
 use crate::args::Spec;
 use crate::commands::Call;

@@ -4,8 +4,8 @@ use std::sync::{Mutex, PoisonError};
 
 use page::Show;
 use page::document::Page;
-use scenarios::cluster::film::{Group, Track};
-use scenarios::scenario::schema::Scenario;
+use sim_cluster::film::{Group, Track};
+use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Error};
 
 /// The state that the requests of pages share.

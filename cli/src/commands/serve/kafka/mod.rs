@@ -8,9 +8,9 @@ use std::sync::mpsc::{RecvTimeoutError, Sender, SyncSender, channel, sync_channe
 use std::thread;
 
 use page::Simulator;
-use scenarios::input::diagnostic::Kind;
-use scenarios::scenario::schema::Scenario;
 use serde::Serialize;
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::diagnostic::Kind;
 use wire::{Cluster, Listener, Options};
 
 use super::http::{self, Answer, JSON, Request, Waiting};

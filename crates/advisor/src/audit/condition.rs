@@ -1,0 +1,161 @@
+//! Groups the partitions of a table by the condition that they are in.
+
+use std::collections::BTreeMap;
+
+use sim_tools::tools::BrokerId;
+use sim_tools::tools::view::{PartitionView, TopicView};
+
+/// The topic setting that allows unclean elections.
+const UNCLEAN: &str = "unclean.leader.election.enable";
+
+/// The part of a partition's state that decides which faults it survives.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Condition {
+    /// Ids of the replicas: the leader, the other in-sync replicas, those that can be elected, then the rest.
+    pub replicas: Vec<u32>,
+    /// The number of in-sync replicas. Zero if the partition has no leader.
+    pub in_sync: usize,
+    /// `min.insync.replicas`.
+    pub min_isr: usize,
+    /// Whether an unclean election is allowed.
+    pub is_unclean: bool,
+    /// The replicas that the controller waits for.
+    pub awaited: Awaited,
+}
+
+/// Replicas that are down, and that the controller may elect after their return.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Awaited {
+    /// The ISR of a partition without a leader.
+    pub isr: Vec<u32>,
+    /// The eligible leader replicas (KIP-966).
+    pub elr: Vec<u32>,
+    /// The last leader.
+    pub last_known_elr: Vec<u32>,
+}
+
+impl Awaited {
+    /// Returns the replicas with all committed records, according to the controller's metadata.
+    pub fn complete(&self) -> Vec<u32> {
+        let electable = [&self.isr[..], &self.elr].concat();
+        match electable.is_empty() {
+            true => self.last_known_elr.clone(),
+            false => electable,
+        }
+    }
+}
+
+/// A condition without the ids of its brokers. The weakest one comes first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Shape {
+    has_leader: bool,
+    spare: usize,
+    replicas: usize,
+    min_isr: usize,
+    is_unclean: bool,
+    in_sync: usize,
+    /// The places of these replicas.
+    awaited: Awaited,
+}
+
+impl Condition {
+    /// Returns the condition of a partition. `min_isr` replaces the setting of its topic.
+    pub(super) fn of(topic: &TopicView, partition: &PartitionView, min_isr: Option<usize>) -> Self {
+        let id = |id: &BrokerId| id.0;
+        let isr: Vec<u32> = partition.isr.iter().map(id).collect();
+        let leader = partition.leader.as_ref().map(id);
+        let mut replicas: Vec<u32> = partition.replicas.iter().map(id).collect();
+        let listed = |ids: &[BrokerId]| -> Vec<u32> {
+            let listed = replicas.iter().filter(|one| ids.iter().any(|other| id(other) == **one));
+            listed.copied().collect()
+        };
+        let awaited = Awaited {
+            isr: leader.map_or_else(|| listed(&partition.isr), |_| Vec::new()),
+            elr: listed(&partition.elr),
+            last_known_elr: listed(&partition.last_known_elr),
+        };
+        replicas.sort_by_key(|id| {
+            let lists = [&awaited.elr, &awaited.last_known_elr];
+            (
+                !isr.contains(id),
+                Some(*id) != leader,
+                lists.map(|list| !list.contains(id)),
+            )
+        });
+        let is_unclean = topic
+            .configs
+            .iter()
+            .any(|config| config.name == UNCLEAN && config.value == "true");
+        Self {
+            in_sync: leader.map_or(0, |_| replicas.iter().filter(|id| isr.contains(id)).count()),
+            replicas,
+            min_isr: min_isr.unwrap_or_else(|| topic.min_insync_replicas()),
+            is_unclean,
+            awaited,
+        }
+    }
+
+    /// Returns true if a write with `acks=all` is accepted. The leader requires at most as many replicas as there are.
+    pub fn accepts_writes(&self) -> bool {
+        self.in_sync >= self.min_isr.min(self.replicas.len()).max(1)
+    }
+
+    /// Returns the in-sync replicas, the leader first.
+    pub fn live(&self) -> &[u32] {
+        &self.replicas[..self.in_sync]
+    }
+
+    /// Returns the replicas that faults hit: those in sync, or without a leader those that have all records.
+    pub(super) fn targets(&self) -> Vec<u32> {
+        match self.in_sync {
+            0 => self.awaited.complete(),
+            _ => self.live().to_vec(),
+        }
+    }
+
+    /// Returns the values that conditions of the same group share.
+    pub(super) fn shape(&self) -> Shape {
+        let places = |ids: &[u32]| -> Vec<u32> {
+            let listed = (0..).zip(&self.replicas).filter(|(_, id)| ids.contains(id));
+            listed.map(|(place, _)| place).collect()
+        };
+        Shape {
+            has_leader: self.in_sync > 0,
+            spare: self.in_sync.saturating_sub(self.min_isr),
+            replicas: self.replicas.len(),
+            min_isr: self.min_isr,
+            is_unclean: self.is_unclean,
+            in_sync: self.in_sync,
+            awaited: Awaited {
+                isr: places(&self.awaited.isr),
+                elr: places(&self.awaited.elr),
+                last_known_elr: places(&self.awaited.last_known_elr),
+            },
+        }
+    }
+}
+
+/// Partitions in the same condition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Group {
+    /// The condition, with the replicas of the first partition.
+    pub condition: Condition,
+    /// The names of the partitions, such as `t-0`.
+    pub partitions: Vec<String>,
+}
+
+/// Returns the partitions in groups of the same condition, the weakest first. `min_isr` replaces the setting of all topics.
+pub fn groups(topics: &[TopicView], min_isr: Option<usize>) -> Vec<Group> {
+    let mut groups: BTreeMap<_, Group> = BTreeMap::new();
+    for topic in topics {
+        for partition in &topic.partitions {
+            let condition = Condition::of(topic, partition, min_isr);
+            let group = groups.entry(condition.shape()).or_insert_with(|| Group {
+                condition,
+                partitions: Vec::new(),
+            });
+            group.partitions.push(format!("{}-{}", topic.name, partition.partition));
+        }
+    }
+    groups.into_values().collect()
+}

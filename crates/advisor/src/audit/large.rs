@@ -1,0 +1,43 @@
+//! Reads the layout of a scenario that exceeds the limits of a simulation.
+
+use sim_formats::build::{Refusal, layout};
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::syntax::ron_options;
+use sim_formats::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
+use sim_tools::tools::view::TopicView;
+
+/// A scenario that exceeds the limits of a simulation.
+pub struct Large {
+    /// The scenario without its topics, clients and events, and with one broker.
+    pub base: Scenario,
+    /// Its topics. All replicas are in sync.
+    pub topics: Vec<TopicView>,
+}
+
+/// Returns true if a scenario has more brokers or partitions than a simulation.
+pub fn is_large(scenario: &Scenario) -> bool {
+    let partitions: u64 = scenario.topics.iter().map(|topic| scenario.partitions_of(topic)).sum();
+    scenario.brokers.len() as u64 > BROKERS_MAX || partitions > PARTITIONS_MAX
+}
+
+/// Returns the parts of a scenario with too many brokers or partitions. Returns `None` for other texts.
+///
+/// # Errors
+/// If the replicas cannot be placed.
+pub fn large(text: &str) -> Option<Result<Large, Refusal>> {
+    let scenario: Scenario = ron_options().from_str(text).ok()?;
+    if !is_large(&scenario) {
+        return None;
+    }
+    let topics = layout(&scenario);
+    let mut base = Scenario::new(
+        &scenario.name,
+        scenario.control,
+        scenario.brokers.first().map(|id| id.0),
+    );
+    base.preset = scenario.preset;
+    base.settings = scenario.settings;
+    base.switches = scenario.switches;
+    base.racks = scenario.racks;
+    Some(topics.map(|topics| Large { base, topics }))
+}

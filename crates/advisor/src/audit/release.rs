@@ -1,0 +1,64 @@
+//! The rules of a release that decide what a condition means.
+
+use models::config::Pace;
+use models::rules::ReassignmentCompletion;
+use sim_formats::build::{Refusal, build};
+use sim_formats::scenario::schema::{Control, Scenario};
+
+/// The rules of a release that decide what a condition means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Release {
+    /// Whether `min.insync.replicas` is capped at the number of replicas (KIP-966, `Partition.effectiveMinIsr`).
+    pub is_min_isr_capped: bool,
+    /// Whether the controller keeps eligible leader replicas (KIP-966).
+    pub has_elr: bool,
+    /// Whether setting `min.insync.replicas` permanently leaves partitions without a leader (`docs/findings/min-isr.md`).
+    pub loses_elr_with_min_isr: bool,
+    /// Whether a replica that a reassignment removes stays in the ELR (`docs/findings/moved-elr.md`).
+    pub keeps_removed_in_elr: bool,
+    /// Whether a reassignment that is rolled back early never completes (`docs/findings/replaced-target.md`).
+    pub sticks_after_rollback: bool,
+}
+
+impl Release {
+    /// Returns the rules of this preset, with the switches of the scenario.
+    ///
+    /// # Errors
+    /// If the preset or a switch is unknown.
+    pub fn of(base: &Scenario) -> Result<Self, Refusal> {
+        let mut smallest = Scenario::new("audit", control(base, 2), [1]);
+        smallest.preset.clone_from(&base.preset);
+        smallest.switches.clone_from(&base.switches);
+        let built = build(&smallest, Some(Pace::Clock))?;
+        let rules = built.config.controller_rules();
+        let is_kraft = !built.config.has_zookeeper();
+        let has_elr = is_kraft && rules.elr().is_on();
+        Ok(Self {
+            is_min_isr_capped: rules.effective_min_isr().is_on(),
+            has_elr,
+            loses_elr_with_min_isr: has_elr && !rules.elr_leaderless().is_on(),
+            keeps_removed_in_elr: has_elr && !rules.elr_assigned().is_on(),
+            sticks_after_rollback: is_kraft && rules.reassignment_completion() != ReassignmentCompletion::AllTargets,
+        })
+    }
+
+    /// Returns the number of in-sync replicas that a write with `acks=all` needs.
+    pub fn required(self, min_isr: usize, replicas: usize) -> usize {
+        match self.is_min_isr_capped {
+            true => min_isr.min(replicas).max(1),
+            false => min_isr.max(1),
+        }
+    }
+}
+
+/// Returns the smallest control plane of the same kind. A KRaft controller gets this id.
+pub(super) fn control(base: &Scenario, id: u32) -> Control {
+    match &base.control {
+        Control::ZooKeeper { session, .. } => Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: *session,
+        },
+        Control::Kraft { .. } | Control::KraftCombined { .. } => Control::kraft([id]),
+    }
+}

@@ -1,0 +1,229 @@
+//! Decides which single broker or rack may fail.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_formats::build::Refusal;
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::tools::view::TopicView;
+
+use super::condition::{Condition, Shape};
+use super::faults::{Fault, FaultKind, returns};
+use super::release::Release;
+use super::trial::{Pace, Plan, Trial};
+
+/// A broker or a rack.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Unit {
+    /// The broker with this id.
+    Broker(u32),
+    /// The rack with this name.
+    Rack(String),
+}
+
+/// A problem of a partition.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Harm {
+    /// It refuses writes with `acks=all`.
+    Writes,
+    /// It has no leader.
+    Leader,
+    /// It loses an acknowledged record, even if all brokers return.
+    Loss,
+}
+
+impl Harm {
+    /// Returns the name for JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Writes => "writes",
+            Self::Leader => "leader",
+            Self::Loss => "loss",
+        }
+    }
+}
+
+/// The partitions that have a problem after the failure of one broker or rack.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Failure {
+    /// The broker or rack.
+    pub unit: Unit,
+    /// How it fails.
+    pub kind: FaultKind,
+    /// The new problem.
+    pub harm: Harm,
+    /// Indexes into [`SingleFailures::names`], in the order of the table.
+    pub partitions: Vec<usize>,
+}
+
+/// The consequences of each single failure: a planned stop, a crash, and a loss of power.
+#[derive(Clone, Debug)]
+pub struct SingleFailures {
+    /// The names of all partitions.
+    pub names: Vec<String>,
+    /// All brokers that have replicas.
+    pub brokers: BTreeSet<u32>,
+    /// The brokers with an in-sync replica. The others count as down.
+    pub serving: BTreeSet<u32>,
+    /// All known racks of the serving brokers.
+    pub racks: BTreeSet<String>,
+    /// The partitions that have a problem already, as indexes into `names`. They have a leader, or else the problem
+    /// [`Harm::Leader`].
+    pub already: BTreeMap<Harm, Vec<usize>>,
+    /// All failures that cause a problem.
+    pub failures: Vec<Failure>,
+}
+
+/// How a single broker or rack can fail. The loss of a disk is a question of its own.
+const KINDS: [FaultKind; 3] = [FaultKind::Stop, FaultKind::Kill, FaultKind::Power];
+
+/// Returns the consequences of each single failure.
+///
+/// Partitions in the same condition are tried once. `racks` has the racks of brokers, as far as they are known. `min_isr` replaces
+/// the setting of all topics.
+///
+/// # Errors
+/// If the cluster cannot be simulated.
+pub fn single_failures(
+    base: &Scenario,
+    topics: &[TopicView],
+    min_isr: Option<usize>,
+    racks: &BTreeMap<u32, String>,
+) -> Result<SingleFailures, Refusal> {
+    let mut tries = Tries {
+        base,
+        release: Release::of(base)?,
+        known: BTreeMap::new(),
+    };
+    let mut found = SingleFailures {
+        names: Vec::new(),
+        brokers: BTreeSet::new(),
+        serving: BTreeSet::new(),
+        racks: BTreeSet::new(),
+        already: BTreeMap::new(),
+        failures: Vec::new(),
+    };
+    let mut failures: BTreeMap<(Unit, FaultKind, Harm), Vec<usize>> = BTreeMap::new();
+    for topic in topics {
+        for partition in &topic.partitions {
+            let condition = Condition::of(topic, partition, min_isr);
+            let at = found.names.len();
+            found.names.push(format!("{}-{}", topic.name, partition.partition));
+            found.brokers.extend(&condition.replicas);
+            found.serving.extend(condition.live());
+            if let Some(harm) = already(&condition, tries.release) {
+                found.already.entry(harm).or_default().push(at);
+            }
+            for (unit, failed) in units(&condition, racks) {
+                for kind in KINDS {
+                    for harm in tries.harms(&condition, &failed, kind)? {
+                        failures.entry((unit.clone(), kind, harm)).or_default().push(at);
+                    }
+                }
+            }
+        }
+    }
+    let known = found.serving.iter().filter_map(|id| racks.get(id));
+    found.racks = known.cloned().collect();
+    let failures = failures.into_iter();
+    found.failures = failures
+        .map(|((unit, kind, harm), partitions)| Failure {
+            unit,
+            kind,
+            harm,
+            partitions,
+        })
+        .collect();
+    Ok(found)
+}
+
+fn already(condition: &Condition, release: Release) -> Option<Harm> {
+    let required = release.required(condition.min_isr, condition.replicas.len());
+    match condition.in_sync {
+        0 => Some(Harm::Leader),
+        in_sync if in_sync < required => Some(Harm::Writes),
+        _ => None,
+    }
+}
+
+/// Returns each broker and rack with in-sync replicas of the partition, and the places of these replicas.
+fn units(condition: &Condition, racks: &BTreeMap<u32, String>) -> BTreeMap<Unit, Vec<usize>> {
+    let mut units: BTreeMap<Unit, Vec<usize>> = BTreeMap::new();
+    for (place, id) in condition.live().iter().enumerate() {
+        units.entry(Unit::Broker(*id)).or_default().push(place);
+        if let Some(rack) = racks.get(id) {
+            units.entry(Unit::Rack(rack.clone())).or_default().push(place);
+        }
+    }
+    units
+}
+
+/// The values that decide the consequences of a failure. After the shape come the failure of the leader, the number of
+/// followers that fail, and the kind of the fault.
+type Case = (Shape, bool, usize, FaultKind);
+
+/// Simulates each failure once.
+struct Tries<'t> {
+    base: &'t Scenario,
+    release: Release,
+    known: BTreeMap<Case, Vec<Harm>>,
+}
+
+impl Tries<'_> {
+    /// Returns the new problems after the failure of the in-sync replicas at these places. The first place is that of the leader.
+    fn harms(&mut self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Harm>, Refusal> {
+        let leads = failed.first() == Some(&0);
+        let followers = failed.len() - usize::from(leads);
+        let case = (condition.shape(), leads, followers, kind);
+        if let Some(harms) = self.known.get(&case) {
+            return Ok(harms.clone());
+        }
+        let harms = self.tried(condition, failed, kind)?;
+        self.known.insert(case, harms.clone());
+        Ok(harms)
+    }
+
+    fn tried(&self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Harm>, Refusal> {
+        let trial = Trial {
+            base: self.base,
+            release: self.release,
+            condition,
+            partition: "t-0",
+        };
+        let before = already(condition, self.release);
+        let brokers = failed.iter().map(|place| condition.replicas[*place]);
+        let faults: Vec<Fault> = brokers.map(|broker| Fault { kind, broker }).collect();
+        let returning: Vec<u32> = trial
+            .down()
+            .iter()
+            .copied()
+            .chain(faults.iter().map(|fault| fault.broker))
+            .collect();
+        let pace = match kind.is_planned() {
+            true => Pace::Settled,
+            false => Pace::Together,
+        };
+        let mut harms = BTreeSet::new();
+        for returning in returns(&returning) {
+            let plan = Plan {
+                faults: faults.clone(),
+                pace,
+                returning,
+            };
+            let tried = trial.run(&plan)?;
+            let last = tried.stages.last();
+            if last.is_some_and(|stage| !stage.has_leader) {
+                harms.insert(Harm::Leader);
+            } else if last.is_some_and(|stage| !stage.accepts_writes) && before != Some(Harm::Writes) {
+                harms.insert(Harm::Writes);
+            }
+            if tried.is_record_lost {
+                harms.insert(Harm::Loss);
+            }
+            // The order matters only if no in-sync replica is left.
+            if failed.len() < condition.in_sync {
+                break;
+            }
+        }
+        Ok(harms.into_iter().collect())
+    }
+}

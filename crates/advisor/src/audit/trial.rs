@@ -1,0 +1,300 @@
+//! Simulates faults on a cluster with one partition, which begins in the state of its table.
+
+use std::collections::BTreeMap;
+
+use models::World;
+use models::state::slots::Value;
+use models::terms::ids::Partition;
+use models::world::start_state::earlier_record;
+use sim_cluster::play::{Entry, Played, play_at_worst};
+use sim_cluster::view::{Seen, View};
+use sim_formats::build::Refusal;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::event::{Disk, Event, StopKind};
+use sim_formats::scenario::schema::{Acks, NodeId, PartitionIndex, Scenario, Topic};
+use sim_formats::scenario::settings::without_short_periods;
+use sim_formats::scenario::start_state::{PartitionStart, StartState};
+use sim_formats::trace::{Run, TraceFile};
+
+use super::condition::Condition;
+use super::faults::{Fault, FaultKind};
+use super::release::{Release, control};
+use super::shrink::{Effect, Shrinker};
+
+/// A partition in a condition, on a cluster of its own.
+pub(super) struct Trial<'t> {
+    /// The preset, the control plane and the settings.
+    pub(super) base: &'t Scenario,
+    pub(super) release: Release,
+    pub(super) condition: &'t Condition,
+    /// The name of the partition, such as `orders-0`.
+    pub(super) partition: &'t str,
+}
+
+/// Whether the cluster settles between two faults.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Pace {
+    /// It settles after each fault.
+    Settled,
+    /// The faults happen at the same time.
+    Together,
+}
+
+/// Faults, and the return of the brokers.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) struct Plan {
+    /// The faults, in this order.
+    pub(super) faults: Vec<Fault>,
+    pub(super) pace: Pace,
+    /// The brokers that return in the end, in this order.
+    pub(super) returning: Vec<u32>,
+}
+
+/// The state of the partition after the cluster has settled.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Stage {
+    pub(super) has_leader: bool,
+    pub(super) accepts_writes: bool,
+}
+
+/// A plan that was simulated.
+#[derive(Clone)]
+pub(super) struct Tried {
+    /// The state after each fault. With [`Pace::Together`], only the state after all of them.
+    pub(super) stages: Vec<Stage>,
+    /// Whether an acknowledged record is in no log at the end.
+    pub(super) is_record_lost: bool,
+}
+
+impl Trial<'_> {
+    /// Simulates a plan.
+    pub(super) fn run(&self, plan: &Plan) -> Result<Tried, Refusal> {
+        let played = play_at_worst(&self.scenario(plan))?;
+        let stages = played.entries.iter().filter_map(|entry| match entry {
+            Entry::Label { values, .. } => Some(self.stage(&played, values)),
+            Entry::Line { .. } => None,
+        });
+        Ok(Tried {
+            stages: stages.collect(),
+            is_record_lost: played.violation.is_some() || !has_all_records(&played),
+        })
+    }
+
+    /// Returns the trace of a plan after which the partition has a problem, without the steps that this does not need.
+    pub(super) fn trace_of_stop(&self, plan: &Plan, has_problem: impl Fn(Stage) -> bool) -> Result<TraceFile, Refusal> {
+        let played = play_at_worst(&self.scenario(plan))?;
+        trace(
+            &played,
+            Effect::State(&|values| has_problem(self.stage(&played, values))),
+        )
+    }
+
+    /// Returns the trace of a plan that loses a record, without the steps that this does not need.
+    pub(super) fn trace_of_loss(&self, plan: &Plan) -> Result<TraceFile, Refusal> {
+        let played = play_at_worst(&self.scenario(plan))?;
+        match &played.violation {
+            Some(violation) => trace(&played, Effect::Violation(violation)),
+            None if lacks_earlier_record(&played, played.world().values()) => {
+                trace(&played, Effect::State(&|values| lacks_earlier_record(&played, values)))
+            }
+            None => played.trace(),
+        }
+    }
+
+    /// Returns the ids of the replicas outside the ISR. They are down until the brokers return.
+    pub(super) fn down(&self) -> &[u32] {
+        &self.condition.replicas[self.condition.in_sync..]
+    }
+
+    /// Returns true if writes with `acks=all` are accepted with so many in-sync replicas.
+    pub(super) fn accepts_writes(&self, in_sync: usize) -> bool {
+        let condition = self.condition;
+        in_sync >= self.release.required(condition.min_isr, condition.replicas.len())
+    }
+
+    /// Returns the scenario of a plan. Each state that accepts writes gets one.
+    fn scenario(&self, plan: &Plan) -> Scenario {
+        let condition = self.condition;
+        let controller = condition.replicas.iter().max().map_or(0, |id| id.saturating_add(1));
+        let control = control(self.base, controller);
+        let mut scenario = Scenario::new("audit", control, condition.replicas.iter().copied());
+        scenario.preset.clone_from(&self.base.preset);
+        scenario.settings = without_short_periods(&self.base.settings);
+        scenario.switches.clone_from(&self.base.switches);
+        let (topic, number) = self.name();
+        scenario.first_partition = BTreeMap::from([(topic.to_owned(), number)]);
+        scenario.first_partition.retain(|_, first| *first > 0);
+        scenario.topics = vec![
+            Topic::new(topic, [condition.replicas.iter().copied()])
+                .with("min.insync.replicas", ConfigValue::Int(condition.min_isr as i64))
+                .with("unclean.leader.election.enable", condition.is_unclean),
+        ];
+        scenario.properties = vec!["no-acked-loss".to_owned()];
+        scenario.state = self.state();
+        scenario.script = self.script(plan);
+        scenario
+    }
+
+    /// Returns the outage of the table, as a controller of this release has it.
+    fn state(&self) -> StartState {
+        if self.down().is_empty() {
+            return StartState::default();
+        }
+        let (condition, awaited) = (self.condition, &self.condition.awaited);
+        let nodes = |ids: &[u32]| -> Vec<NodeId> { ids.iter().copied().map(NodeId).collect() };
+        let mut start = PartitionStart {
+            leader: nodes(condition.live()).first().copied(),
+            isr: nodes(&[condition.live(), &awaited.isr].concat()),
+            ..PartitionStart::default()
+        };
+        if self.release.has_elr && !self.accepts_writes(condition.in_sync) {
+            start.elr = nodes(&awaited.elr);
+            start.last_known_elr = nodes(&awaited.last_known_elr);
+        } else if start.isr.is_empty() {
+            // Without an ELR, the last leader stays in the ISR.
+            let complete = awaited.complete();
+            let last = awaited.last_known_elr.iter().filter(|id| complete.contains(id));
+            start.isr.extend(last.chain(&complete).next().copied().map(NodeId));
+        }
+        let partitions = BTreeMap::from([(PartitionIndex(self.name().1), start)]);
+        StartState {
+            down: nodes(self.down()),
+            stopped: Vec::new(),
+            partitions: BTreeMap::from([(self.name().0.to_owned(), partitions)]),
+        }
+    }
+
+    /// Returns the name of the topic, and the number of the partition.
+    fn name(&self) -> (&str, u32) {
+        let parts = self.partition.rsplit_once('-');
+        let named = parts.and_then(|(topic, number)| Some((topic, number.parse().ok()?)));
+        named.unwrap_or((self.partition, 0))
+    }
+
+    fn script(&self, plan: &Plan) -> Vec<Event> {
+        let mut script = vec![settle(None)];
+        let in_sync = self.condition.in_sync;
+        script.extend(self.write(in_sync, "after-0-faults".to_owned()));
+        for (at, fault) in plan.faults.iter().enumerate() {
+            let failed = at + 1;
+            if in_sync == 0 {
+                // The broker is down. A wipe happens at its return, and a power loss needs a process.
+                let power = [start(fault.broker, Disk::Kept), stop(fault.broker, StopKind::PowerLoss)];
+                script.extend(power.into_iter().filter(|_| fault.kind == FaultKind::Power));
+                continue;
+            }
+            script.push(stop(fault.broker, how(fault.kind)));
+            if plan.pace == Pace::Settled || failed == plan.faults.len() {
+                script.push(settle(Some(format!("after-{failed}"))));
+                script.extend(self.write(in_sync - failed, format!("after-{failed}-faults")));
+            }
+        }
+        for broker in &plan.returning {
+            let is_wiped = |fault: &Fault| fault.broker == *broker && fault.kind == FaultKind::Wipe;
+            let disk = match plan.faults.iter().any(is_wiped) {
+                true => Disk::Wiped,
+                false => Disk::Kept,
+            };
+            script.extend([start(*broker, disk), settle(None)]);
+        }
+        script
+    }
+
+    /// Returns a write with so many in-sync replicas, if it is accepted.
+    fn write(&self, in_sync: usize, value: String) -> impl IntoIterator<Item = Event> + use<> {
+        let (topic, number) = self.name();
+        let write = Event::Produce {
+            client: None,
+            topic: topic.to_owned(),
+            partition: PartitionIndex(number),
+            value,
+            acks: Acks::All,
+            at: None,
+        };
+        let events = self.accepts_writes(in_sync).then(|| [write, settle(None)]);
+        events.into_iter().flatten()
+    }
+
+    fn stage(&self, played: &Played, values: &[Value]) -> Stage {
+        let mut world = World::new(&played.built.config);
+        world.set_values(values.to_vec());
+        let view = View::new(&played.built, &world, Seen::ByController);
+        let live = view.live_brokers();
+        let is_live = |id: &models::terms::ids::BrokerId| live.contains(id);
+        let state = view.partitions().next().map(|(_, state)| state);
+        let has_leader = state.is_some_and(|state| state.leader.as_ref().is_some_and(is_live));
+        let in_sync = state.map_or(0, |state| state.isr.iter().filter(|id| is_live(id)).count());
+        Stage {
+            has_leader,
+            accepts_writes: has_leader && self.accepts_writes(in_sync),
+        }
+    }
+}
+
+/// Returns true if each acknowledged record is on the disk of some replica.
+fn has_all_records(played: &Played) -> bool {
+    let world = played.world();
+    let logs = View::new(&played.built, &world, Seen::ByController).logs();
+    let is_kept = |value: &String| {
+        let replicas = logs.iter().flat_map(|partition| &partition.replicas);
+        replicas
+            .flat_map(|replica| &replica.records)
+            .any(|record| record.value == *value)
+    };
+    let has_written = played.scenario.script.iter().all(|event| match event {
+        Event::Produce { value, .. } => is_kept(value),
+        _ => true,
+    });
+    has_written && !lacks_earlier_record(played, world.values())
+}
+
+/// Returns true if the partition began with a record that no log has now.
+fn lacks_earlier_record(played: &Played, values: &[Value]) -> bool {
+    let earlier = earlier_record(Partition(0));
+    let has_it = |value: &Value| match value {
+        Value::Log(log) => log.at(log.start()).is_some_and(|(record, _)| record == earlier),
+        _ => false,
+    };
+    !played.scenario.state.is_settled() && !values.iter().any(has_it)
+}
+
+fn trace(played: &Played, effect: Effect<'_>) -> Result<TraceFile, Refusal> {
+    let Some(shorter) = Shrinker::new(&played.built, effect).shrink(&played.decisions) else {
+        return played.trace();
+    };
+    TraceFile::record(&Run {
+        scenario: &played.scenario,
+        pace: models::config::Pace::Clock,
+        seed: played.seed,
+        decisions: &shorter.decisions,
+        violation: shorter.violation.as_ref(),
+    })
+}
+
+fn how(kind: FaultKind) -> StopKind {
+    match kind {
+        FaultKind::Stop => StopKind::Clean,
+        FaultKind::Kill | FaultKind::Wipe => StopKind::Kill,
+        FaultKind::Power => StopKind::PowerLoss,
+    }
+}
+
+fn start(broker: u32, disk: Disk) -> Event {
+    Event::Start {
+        broker: NodeId(broker),
+        disk,
+        at: None,
+    }
+}
+
+fn stop(broker: u32, how: StopKind) -> Event {
+    Event::Stop {
+        broker: NodeId(broker),
+        how,
+        at: None,
+    }
+}
+
+fn settle(label: Option<String>) -> Event {
+    Event::Settle { label, at: None }
+}

@@ -1,0 +1,89 @@
+//! Problems that a table shows without a simulation.
+
+use std::collections::BTreeSet;
+
+use sim_text::input::spelling::listed;
+use sim_tools::tools::view::{PartitionView, TopicView};
+
+use super::condition::groups;
+use crate::import::replicas;
+
+/// Number of names that a warning lists.
+const NAMES_MAX: usize = 3;
+
+/// Returns one sentence for each problem. `min_isr` replaces the setting of all topics.
+pub fn warnings(topics: &[TopicView], min_isr: Option<usize>) -> Vec<String> {
+    let mut warnings = Vec::new();
+    let partitions = |fits: &dyn Fn(&TopicView, &PartitionView) -> bool| -> Vec<String> {
+        let all = topics
+            .iter()
+            .flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
+        let all = all.filter(|(topic, partition)| fits(topic, partition));
+        all.map(|(topic, partition)| format!("{}-{}", topic.name, partition.partition))
+            .collect()
+    };
+    let mut warn = |names: Vec<String>, problem: &str| {
+        if !names.is_empty() {
+            warnings.push(format!("{}: {problem}", listed(&names, NAMES_MAX)));
+        }
+    };
+    let required = |topic: &TopicView| min_isr.unwrap_or_else(|| topic.min_insync_replicas());
+    warn(partitions(&|_, partition| partition.leader.is_none()), "no leader");
+    warn(
+        partitions(&|topic, partition| {
+            partition.leader.is_some() && partition.isr.len() < required(topic).min(partition.replicas.len())
+        }),
+        "fewer in-sync replicas than min.insync.replicas, so writes with acks=all are refused",
+    );
+    warn(
+        partitions(&|_, partition| partition.isr.len() < partition.replicas.len()),
+        "replicas are missing from the ISR",
+    );
+    warn(
+        partitions(&|_, partition| contradicts_itself(partition)),
+        "the leader is not in the ISR, or a broker in the ISR has no replica. Describe the topic again",
+    );
+    let whole = |fits: &dyn Fn(&TopicView) -> bool| -> Vec<String> {
+        let fitting = topics.iter().filter(|topic| fits(topic));
+        fitting.map(|topic| topic.name.clone()).collect()
+    };
+    let replicas = |topic: &TopicView| topic.partitions.iter().map(|one| one.replicas.len()).min().unwrap_or(0);
+    warn(
+        whole(&|topic| topic.name.starts_with("__") && replicas(topic) == 1),
+        "an internal topic with one replica stops all of its clients with one broker",
+    );
+    warn(
+        whole(&|topic| replicas(topic) > 1 && required(topic) == replicas(topic)),
+        "min.insync.replicas equals the number of replicas, so one fault stops writes",
+    );
+    warn(
+        whole(&|topic| replicas(topic) > 0 && required(topic) > replicas(topic)),
+        "min.insync.replicas exceeds the number of replicas: Kafka 3.7 and later need all of them, earlier releases refuse all \
+         writes with acks=all",
+    );
+    warn(
+        whole(&|topic| {
+            groups(std::slice::from_ref(topic), None)
+                .iter()
+                .any(|group| group.condition.is_unclean)
+        }),
+        "unclean elections are allowed, and they lose records",
+    );
+    warnings.extend(single_preferred_leader(topics));
+    warnings
+}
+
+fn contradicts_itself(partition: &PartitionView) -> bool {
+    let leads_from_outside = partition.leader.is_some_and(|id| !partition.isr.contains(&id));
+    leads_from_outside || partition.isr.iter().any(|id| !replicas(partition).contains(id))
+}
+
+fn single_preferred_leader(topics: &[TopicView]) -> Option<String> {
+    let partitions = || topics.iter().flat_map(|topic| &topic.partitions);
+    let preferred: BTreeSet<_> = partitions().filter_map(|one| one.replicas.first()).collect();
+    let count = partitions().count();
+    let only = preferred.first().filter(|_| preferred.len() == 1 && count > 1)?;
+    Some(format!(
+        "broker {only} is the preferred leader of all {count} partitions"
+    ))
+}

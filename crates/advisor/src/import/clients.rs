@@ -1,0 +1,174 @@
+//! Settings of consumers and producers, which become clients of the scenario.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::event::{Event, Isolation};
+use sim_formats::scenario::schema::{Acks, Client, Reset, Scenario};
+use sim_formats::scenario::settings::client_setting;
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::given::Document;
+use sim_text::input::properties;
+use sim_text::input::spelling::listed;
+use sim_text::input::time_span::TimeSpan;
+use sim_tools::groups::coordinator::Protocol;
+
+use super::NAMES_MAX;
+use super::commands::declared;
+
+/// Records that an imported producer writes.
+const RECORDS: u32 = 10;
+
+/// Settings by which a producer is recognised.
+const OF_PRODUCERS: [&str; 6] = [
+    "acks",
+    "enable.idempotence",
+    "delivery.timeout.ms",
+    "linger.ms",
+    "batch.size",
+    "key.serializer",
+];
+
+/// Returns true for settings of a client, and of no node.
+pub(super) fn has_client(names: &[&str]) -> bool {
+    let of_client = |name: &&str| matches!(*name, "bootstrap.servers" | "group.id") || client_setting(name).is_some();
+    names.iter().any(of_client)
+}
+
+/// The settings of a client.
+#[derive(Clone)]
+pub(super) struct Settings {
+    name: String,
+    values: BTreeMap<String, String>,
+}
+
+impl Settings {
+    /// Parses a file such as `consumer.properties`.
+    pub(super) fn parse(document: &Rc<Document>) -> Result<Settings, Box<Diagnostic>> {
+        let mut values = BTreeMap::new();
+        for property in properties::parse(document)? {
+            let value = property.value.text.trim().to_owned();
+            let setting = client_setting(&property.name);
+            if let Some(expected) = setting.and_then(|setting| setting.refusal(&ConfigValue::of_text(&value))) {
+                let message = format!("`{}` is `{value}`: expected {expected}", property.name);
+                return Err(property.value.refuse(message));
+            }
+            values.insert(property.name, value);
+        }
+        Ok(Settings {
+            name: document.name.clone(),
+            values,
+        })
+    }
+
+    /// Adds the client to a scenario with topics. Returns the names of settings without an effect.
+    pub(super) fn add(&self, scenario: &mut Scenario, assumed: &mut Vec<String>) -> Vec<String> {
+        let mut rest = self.clone();
+        if scenario.topics.is_empty() {
+            assumed.push("a topic `my-topic` with 3 partitions".to_owned());
+            let replication = u32::try_from(scenario.brokers.len().min(3)).ok();
+            scenario.topics.push(declared("my-topic", Some(3), replication));
+        }
+        let topics: Vec<String> = scenario.topics.iter().map(|topic| topic.name.clone()).collect();
+        let first = topics.first().cloned().unwrap_or_default();
+        let group = rest.values.remove("group.id");
+        let is_producer = group.is_none() && OF_PRODUCERS.iter().any(|name| rest.values.contains_key(*name));
+        let id = rest.values.remove("client.id");
+        if is_producer {
+            assumed.push(format!(
+                "the producer of {} writes {RECORDS} records to {first}",
+                self.name
+            ));
+            let client = rest.producer(id.unwrap_or_else(|| "producer".to_owned()), first);
+            scenario.clients.push(client);
+        } else if let Some(group) = group {
+            let names = listed(&topics, NAMES_MAX);
+            assumed.push(format!("the consumer of {} reads {names}", self.name));
+            let event = rest.member(id.unwrap_or_else(|| format!("{group}-1")), group, topics);
+            scenario.script.extend([event, Event::Settle { label: None, at: None }]);
+        } else {
+            assumed.push(format!("the consumer of {} reads {first}, without a group", self.name));
+            scenario.clients.push(Client::Consumer {
+                id: id.unwrap_or_else(|| "consumer".to_owned()),
+                topic: first,
+                reset: rest.reset(),
+                wants: Default::default(),
+                rack: rest.values.remove("client.rack"),
+            });
+        }
+        rest.values.remove("bootstrap.servers");
+        rest.values.into_keys().collect()
+    }
+
+    fn span(&mut self, name: &str) -> Option<TimeSpan> {
+        let millis: u64 = self.values.remove(name)?.parse().ok()?;
+        Some(TimeSpan::from_micros(millis.saturating_mul(1_000)))
+    }
+
+    fn reset(&mut self) -> Reset {
+        match self.values.remove("auto.offset.reset").as_deref() {
+            Some("earliest") => Reset::Earliest,
+            Some("none") => Reset::None,
+            _ => Reset::Latest,
+        }
+    }
+
+    fn producer(&mut self, id: String, topic: String) -> Client {
+        let acks = match self.values.remove("acks").as_deref() {
+            Some("0") => Acks::None,
+            Some("1") => Acks::One,
+            _ => Acks::All,
+        };
+        let idempotent = self.values.remove("enable.idempotence");
+        let retries = self.values.remove("retries");
+        Client::Producer {
+            id,
+            topic,
+            partition: None,
+            acks,
+            records: RECORDS,
+            idempotent: idempotent.map(|value| value == "true"),
+            retries: retries.and_then(|value| value.parse().ok()),
+            timeout: self.span("delivery.timeout.ms"),
+            batch: None,
+        }
+    }
+
+    fn member(&mut self, consumer: String, group: String, topics: Vec<String>) -> Event {
+        let protocol = match self.values.remove("group.protocol") {
+            Some(protocol) if protocol.eq_ignore_ascii_case("consumer") => Protocol::Consumer,
+            _ => Protocol::Classic,
+        };
+        let isolation = match self.values.remove("isolation.level").as_deref() {
+            Some("read_committed") => Isolation::ReadCommitted,
+            _ => Isolation::ReadUncommitted,
+        };
+        Event::Consume {
+            consumer,
+            group,
+            topics,
+            assignor: self.assignor(),
+            protocol,
+            reset: self.reset(),
+            isolation,
+            session: self.span("session.timeout.ms"),
+            at: None,
+        }
+    }
+
+    /// Returns the name of the preferred assignor, which a file gives as a class.
+    fn assignor(&mut self) -> Option<String> {
+        let strategy = self.values.remove("partition.assignment.strategy");
+        let strategy = strategy.or_else(|| self.values.remove("group.remote.assignor"))?;
+        let class = strategy.split(',').next().unwrap_or_default().trim();
+        let name = class.rsplit('.').next().unwrap_or_default();
+        Some(match name {
+            "RangeAssignor" => "range".to_owned(),
+            "RoundRobinAssignor" => "roundrobin".to_owned(),
+            "StickyAssignor" => "sticky".to_owned(),
+            "CooperativeStickyAssignor" => "cooperative-sticky".to_owned(),
+            other => other.to_owned(),
+        })
+    }
+}

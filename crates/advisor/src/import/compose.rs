@@ -1,0 +1,272 @@
+//! Services of a compose file.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::given::{Document, Given};
+
+use super::container::Container;
+use super::nodes::Numbering;
+use super::yaml::{self, Yaml};
+use super::{Found, Neighbours, environment, variables};
+
+/// Maximum services that extend each other.
+const EXTENDS_MAX: usize = 16;
+
+/// Folders that images read settings from, with the file in them.
+const MOUNTED: [(&str, &str); 3] = [
+    ("/mnt/shared/config", "server.properties"),
+    ("/bitnami/kafka/config", "server.properties"),
+    ("/opt/kafka/config", "server.properties"),
+];
+
+/// A compose file.
+struct Compose<'c> {
+    neighbours: Neighbours<'c>,
+    /// Variables of the file `.env`.
+    values: BTreeMap<String, String>,
+    /// Variables without a value.
+    missing: Vec<String>,
+}
+
+/// Adds the nodes and topics of all services.
+///
+/// A list or map of variables alone is one container, called `name`.
+pub(super) fn read(
+    file: &Rc<Yaml>,
+    name: &str,
+    neighbours: Neighbours<'_>,
+    found: &mut Found,
+) -> Result<(), Box<Diagnostic>> {
+    let values = match neighbours(".env") {
+        None => BTreeMap::new(),
+        Some(text) => {
+            let read = environment::lines(&Document::new(".env", &text));
+            read.into_iter().map(|(name, given)| (name, given.text)).collect()
+        }
+    };
+    let mut compose = Compose {
+        neighbours,
+        values,
+        missing: Vec::new(),
+    };
+    let has_variables = file
+        .entries()
+        .any(|(name, _)| variables::property(&name.text).is_some());
+    if has_variables || !file.list().is_empty() || file.get("environment").is_some_and(|one| one.get("image").is_none())
+    {
+        let environment = file.get("environment").unwrap_or(file);
+        return found.add_container(&Container {
+            name: name.to_owned(),
+            image: file.text(&["image"]).map(|image| compose.filled(&image).text),
+            variables: compose.environment(environment)?,
+            ..Container::default()
+        });
+    }
+    let services = file.get("services").unwrap_or(file);
+    for (name, service) in services.entries().filter(|(_, service)| service.is_map()) {
+        compose.missing.clear();
+        let container = compose.container(&name.text, services, service, found)?;
+        let replicas = [&["deploy", "replicas"][..], &["scale"]]
+            .iter()
+            .find_map(|path| service.text(path));
+        let count = replicas.and_then(|count| variables::filled(&count.text, &compose.values).text.parse().ok());
+        let nodes = match count {
+            None | Some(1) => container.node(&mut found.assumed)?.into_iter().collect(),
+            Some(count) => container.replicas(
+                super::node_count(service, count)?,
+                |_| Numbering::Kafka,
+                &mut found.assumed,
+            )?,
+        };
+        let is_node = !nodes.is_empty();
+        for node in nodes {
+            found.add_node(node)?;
+        }
+        let topics = container.topics(&mut found.assumed);
+        let has_topics = !topics.is_empty();
+        found.topics.extend(topics);
+        if !compose.missing.is_empty() && (is_node || has_topics) {
+            compose.missing.sort_unstable();
+            compose.missing.dedup();
+            let names = compose.missing.join(", ");
+            let sentence = format!("{}: no value of {names}, which `.env` or the shell gives", name.text);
+            found.assumed.push(sentence);
+        }
+    }
+    Ok(())
+}
+
+impl Compose<'_> {
+    fn container(
+        &mut self,
+        name: &str,
+        services: &Rc<Yaml>,
+        service: &Rc<Yaml>,
+        found: &mut Found,
+    ) -> Result<Container, Box<Diagnostic>> {
+        let mut container = Container {
+            name: name.to_owned(),
+            hosts: vec![name.to_owned()],
+            ..Container::default()
+        };
+        for part in self.extended(services, service, found)?.iter().rev() {
+            for key in ["hostname", "container_name"] {
+                container
+                    .hosts
+                    .extend(part.text(&[key]).map(|host| self.filled(&host).text));
+            }
+            if let Some(image) = part.text(&["image"]) {
+                container.image = Some(self.filled(&image).text);
+            }
+            let words = |key| part.get(key).map(|yaml| yaml.words().join(" "));
+            let command: Vec<String> = ["entrypoint", "command"].into_iter().filter_map(words).collect();
+            if !command.is_empty() {
+                // Compose files write `$$` for a `$` of the command.
+                container.command = command.join(" ").replace("$$", "$");
+            }
+            for volume in part.get("volumes").map_or(&[][..], |volumes| volumes.list()) {
+                self.mounted(volume, &mut container)?;
+            }
+            self.env_files(part, &mut container)?;
+            if let Some(environment) = part.get("environment") {
+                for (name, given) in self.environment(environment)? {
+                    container.variables.push((name, given));
+                }
+            }
+        }
+        Ok(container)
+    }
+
+    /// Returns a service and those that it extends, the nearest first.
+    fn extended(
+        &self,
+        services: &Rc<Yaml>,
+        service: &Rc<Yaml>,
+        found: &mut Found,
+    ) -> Result<Vec<Rc<Yaml>>, Box<Diagnostic>> {
+        let mut chain = vec![Rc::clone(service)];
+        let mut services = Rc::clone(services);
+        while let Some(extends) = chain.last().and_then(|last| last.get("extends").cloned()) {
+            let Some(name) = extends.given().or(extends.text(&["service"])) else {
+                break;
+            };
+            if let Some(file) = extends.text(&["file"]) {
+                let Some(text) = (self.neighbours)(&file.text) else {
+                    found.assumed.push(format!("without {}, which is not there", file.text));
+                    break;
+                };
+                let documents = yaml::parse(&Document::new(&file.text, &text))?;
+                let Some(other) = documents.first().and_then(|document| document.get("services").cloned()) else {
+                    return Err(file.refuse("this file has no services"));
+                };
+                services = other;
+            }
+            let Some(base) = services.get(&name.text) else {
+                return Err(name.refuse(format!("there is no service `{}`", name.text)));
+            };
+            if chain.len() > EXTENDS_MAX {
+                return Err(name.refuse("these services extend each other"));
+            }
+            chain.push(Rc::clone(base));
+        }
+        Ok(chain)
+    }
+
+    /// Adds the variables of `env_file`: a name, a list of names, or a list of maps with `path`.
+    fn env_files(&mut self, service: &Yaml, container: &mut Container) -> Result<(), Box<Diagnostic>> {
+        let Some(files) = service.get("env_file") else {
+            return Ok(());
+        };
+        let one = [Rc::clone(files)];
+        let files = if files.list().is_empty() {
+            &one[..]
+        } else {
+            files.list()
+        };
+        for file in files {
+            let Some(path) = file.given().or(file.text(&["path"])) else {
+                continue;
+            };
+            let is_optional = file
+                .text(&["required"])
+                .is_some_and(|required| required.text == "false");
+            let name = self.filled(&path).text;
+            match (self.neighbours)(&name) {
+                Some(text) => {
+                    for (name, given) in environment::lines(&Document::new(&name, &text)) {
+                        let given = self.filled(&given);
+                        container.variables.push((name, given));
+                    }
+                }
+                None if is_optional => {}
+                None => return Err(path.refuse(format!("{name} is not there, and this service needs it"))),
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads a mounted file with settings, such as `./server.properties:/opt/kafka/config/server.properties`.
+    fn mounted(&mut self, volume: &Yaml, container: &mut Container) -> Result<(), Box<Diagnostic>> {
+        let short = volume.given().map(|short| self.filled(&short).text);
+        let pair = match &short {
+            Some(short) => short.split_once(':').map(|(from, to)| (from.to_owned(), to.to_owned())),
+            None => volume
+                .text(&["source"])
+                .zip(volume.text(&["target"]))
+                .map(|(from, to)| (from.text, to.text)),
+        };
+        let Some((source, target)) = pair else { return Ok(()) };
+        let target = target.split(':').next().unwrap_or_default().trim_end_matches('/');
+        let file = match MOUNTED.iter().find(|(folder, _)| *folder == target) {
+            Some((_, file)) => format!("{}/{file}", source.trim_end_matches('/')),
+            None if target.ends_with("server.properties") || target.ends_with("kafka.properties") => source,
+            None => return Ok(()),
+        };
+        match (self.neighbours)(&file) {
+            Some(text) => container.add_properties(&Document::new(&file, &text)),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the variables of a map, or of a list of `NAME=value`.
+    fn environment(&mut self, environment: &Yaml) -> Result<Vec<(String, Given)>, Box<Diagnostic>> {
+        let mut found = Vec::new();
+        for (name, value) in environment.entries() {
+            match value.given() {
+                Some(value) => found.push((name.text, self.filled(&value))),
+                None if value.is_null() => self.of_shell(&name, &mut found),
+                None => return Err(value.refuse(format!("`{}` needs a text or a number", name.text))),
+            }
+        }
+        for item in environment.list() {
+            let Some(item) = item.given() else {
+                return Err(item.refuse("expected NAME=value"));
+            };
+            match item.text.split_once('=') {
+                Some((name, value)) => {
+                    let value = self.filled(&item.with(value.to_owned()));
+                    found.push((name.trim().to_owned(), value));
+                }
+                None => self.of_shell(&item, &mut found),
+            }
+        }
+        Ok(found)
+    }
+
+    /// Adds a variable without a value, which has that of the shell.
+    fn of_shell(&mut self, name: &Given, found: &mut Vec<(String, Given)>) {
+        match self.values.get(&name.text) {
+            Some(value) => found.push((name.text.clone(), name.with(value.clone()))),
+            None if variables::property(&name.text).is_some() => self.missing.push(name.text.clone()),
+            None => {}
+        }
+    }
+
+    fn filled(&mut self, given: &Given) -> Given {
+        let filled = variables::filled(&given.text, &self.values);
+        self.missing.extend(filled.missing);
+        given.with(filled.text)
+    }
+}

@@ -1,0 +1,261 @@
+//! Manifests of Kubernetes: containers with their variables, and the resources of Strimzi and Confluent.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::given::{Document, Given};
+use sim_text::input::properties;
+
+use super::commands::{add_configs, declared};
+use super::container::Container;
+use super::nodes::Numbering;
+use super::resource::kind;
+use super::resource::{name, number, texts};
+use super::strimzi::Pool;
+use super::yaml::Yaml;
+use super::{Found, variables};
+
+/// Maximum depth of lists of resources.
+const LISTS_MAX: usize = 4;
+
+/// The data of config maps, by name.
+type ConfigMaps = BTreeMap<String, Vec<(String, Given)>>;
+
+/// Adds the nodes and topics of all resources.
+pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Found) -> Result<(), Box<Diagnostic>> {
+    let mut resources = Vec::new();
+    documents
+        .iter()
+        .for_each(|document| items(document, LISTS_MAX, &mut resources));
+    let mut maps = ConfigMaps::new();
+    for map in resources.iter().filter(|one| kind(one) == "ConfigMap") {
+        let data = map.get("data").map(|data| texts(data)).unwrap_or_default();
+        maps.insert(name(map), data);
+    }
+    let mut has_node = false;
+    for resource in &resources {
+        let is_of = |group: &str| {
+            resource
+                .text(&["apiVersion"])
+                .is_some_and(|version| version.text.starts_with(group))
+        };
+        has_node |= matches!(kind(resource).as_str(), "Kafka" | "KafkaNodePool" | "KRaftController");
+        match kind(resource).as_str() {
+            "Kafka" if is_of("platform.confluent.io") => confluent(resource, "broker", found)?,
+            "KRaftController" => confluent(resource, "controller", found)?,
+            "Kafka" => found.strimzi.add_cluster(resource, &mut found.assumed)?,
+            "KafkaNodePool" => found.strimzi.pools.push(Pool::of(resource)?),
+            "KafkaTopic" => topic(resource, found)?,
+            "Pod" => has_node |= containers(&name(resource), resource.get("spec"), None, &maps, found)?,
+            "StatefulSet" | "Deployment" | "ReplicaSet" | "DaemonSet" | "Job" => {
+                let replicas = resource.text(&["spec", "replicas"]);
+                let replicas = replicas.map(|given| number(&given)).transpose()?.unwrap_or(1);
+                let replicas = super::node_count(resource, replicas)?;
+                let spec = resource
+                    .at(&["spec", "template"])
+                    .and_then(|template| template.get("spec"));
+                has_node |= containers(&name(resource), spec, Some(replicas), &maps, found)?;
+            }
+            _ => {}
+        }
+    }
+    if !has_node {
+        // A config map alone: the settings of all nodes.
+        for (map, data) in &maps {
+            let mut container = Container {
+                name: map.clone(),
+                ..Container::default()
+            };
+            container.settings = settings(data)?;
+            container.variables.clone_from(data);
+            found.add_container(&container)?;
+        }
+    }
+    Ok(())
+}
+
+/// Adds the resources in a `List`, or the resource itself.
+fn items(document: &Rc<Yaml>, depth: usize, resources: &mut Vec<Rc<Yaml>>) {
+    match document
+        .get("items")
+        .filter(|_| depth > 0 && kind(document).ends_with("List"))
+    {
+        Some(list) => list.list().iter().for_each(|item| items(item, depth - 1, resources)),
+        None => resources.push(Rc::clone(document)),
+    }
+}
+
+/// Adds the containers of a pod. Returns true if one of them is a node.
+fn containers(
+    name: &str,
+    spec: Option<&Rc<Yaml>>,
+    replicas: Option<u32>,
+    maps: &ConfigMaps,
+    found: &mut Found,
+) -> Result<bool, Box<Diagnostic>> {
+    let Some(spec) = spec else { return Ok(false) };
+    let mut mounted = Vec::new();
+    for volume in spec.get("volumes").map_or(&[][..], |volumes| volumes.list()) {
+        let map = volume
+            .text(&["configMap", "name"])
+            .and_then(|name| maps.get(&name.text));
+        mounted.extend(map.map(|data| settings(data)).transpose()?.unwrap_or_default());
+    }
+    let mut has_node = false;
+    for yaml in spec.get("containers").map_or(&[][..], |containers| containers.list()) {
+        let words = |key| yaml.get(key).map(|yaml| yaml.words().join(" "));
+        let mut container = Container {
+            name: name.to_owned(),
+            hosts: vec![name.to_owned()],
+            image: yaml.text(&["image"]).map(|image| image.text),
+            command: ["command", "args"]
+                .into_iter()
+                .filter_map(words)
+                .collect::<Vec<_>>()
+                .join(" "),
+            ..Container::default()
+        };
+        environment(yaml, maps, &mut container, found);
+        if container.node(&mut Vec::new())?.is_none() {
+            found.topics.extend(container.topics(&mut found.assumed));
+            continue;
+        }
+        has_node = true;
+        container.settings.clone_from(&mounted);
+        let nodes = match replicas {
+            Some(replicas) => container.replicas(replicas, Numbering::Host, &mut found.assumed)?,
+            None => container.node(&mut found.assumed)?.into_iter().collect(),
+        };
+        for node in nodes {
+            found.add_node(node)?;
+        }
+    }
+    Ok(has_node)
+}
+
+/// Adds `env` and `envFrom` of a container.
+fn environment(yaml: &Yaml, maps: &ConfigMaps, container: &mut Container, found: &mut Found) {
+    let list = |key: &str| yaml.get(key).map_or(&[][..], |list| list.list()).iter();
+    let mut missing = Vec::new();
+    for source in list("envFrom") {
+        let Some(map) = source.text(&["configMapRef", "name"]) else {
+            continue;
+        };
+        let prefix = source.text(&["prefix"]).map(|prefix| prefix.text).unwrap_or_default();
+        match maps.get(&map.text) {
+            Some(data) => {
+                let data = data
+                    .iter()
+                    .map(|(name, given)| (format!("{prefix}{name}"), given.clone()));
+                container.variables.extend(data);
+            }
+            None => missing.push(format!("config map {}", map.text)),
+        }
+    }
+    for variable in list("env") {
+        let Some(name) = variable.text(&["name"]).map(|name| name.text) else {
+            continue;
+        };
+        let source = |key: &str| {
+            variable
+                .text(&["valueFrom", "configMapKeyRef", key])
+                .map(|given| given.text)
+        };
+        if let Some(value) = variable.text(&["value"]) {
+            container.variables.push((name, value));
+        } else if let Some((map, key)) = source("name").zip(source("key")) {
+            let data = maps
+                .get(&map)
+                .and_then(|data| data.iter().find(|(name, _)| *name == key));
+            match data {
+                Some((_, given)) => container.variables.push((name, given.clone())),
+                None => missing.push(format!("{name} (config map {map})")),
+            }
+        } else if let Some(property) = variables::property(&name)
+            && variable.get("valueFrom").is_some()
+            && !matches!(property.as_str(), "node.id" | "broker.id")
+        {
+            missing.push(name);
+        }
+    }
+    if !missing.is_empty() {
+        let sentence = format!("{}: without the values of {}", container.name, missing.join(", "));
+        found.assumed.push(sentence);
+    }
+}
+
+/// Returns the settings in the files of a config map.
+fn settings(data: &[(String, Given)]) -> Result<Vec<(String, Given)>, Box<Diagnostic>> {
+    let mut settings = Vec::new();
+    for (_, file) in data
+        .iter()
+        .filter(|(name, _)| name.ends_with(".properties") && !name.contains("log4j"))
+    {
+        let read = properties::parse(&Document::new(&file.document.name, &file.text))?;
+        let is_client = read.iter().any(|one| one.name == "bootstrap.servers");
+        let own = read.into_iter().filter(|_| !is_client);
+        settings.extend(own.map(|one| (one.name, file.with(one.value.text))));
+    }
+    Ok(settings)
+}
+
+/// Adds a `KafkaTopic` of Strimzi, or of Confluent for Kubernetes.
+fn topic(resource: &Yaml, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+    let own = resource
+        .text(&["spec", "topicName"])
+        .or(resource.text(&["spec", "name"]));
+    let topic_name = own.map_or_else(|| name(resource), |name| name.text);
+    let count = |keys: [&str; 2]| {
+        let given = keys.iter().find_map(|key| resource.text(&["spec", key]));
+        given
+            .filter(|given| given.text != "-1")
+            .map(|given| number(&given))
+            .transpose()
+    };
+    let mut topic = declared(
+        &topic_name,
+        count(["partitions", "partitionCount"])?,
+        count(["replicas", "replicas"])?,
+    );
+    let configs = ["config", "configs"].iter().find_map(|key| resource.at(&["spec", key]));
+    let configs = configs.map(texts).unwrap_or_default();
+    let pairs = configs.iter().map(|(name, given)| (name.as_str(), given.text.as_str()));
+    found.without_effect.extend(add_configs(&mut topic, pairs));
+    found.topics.push(topic);
+    Ok(())
+}
+
+/// Adds the nodes of a `Kafka` or `KRaftController` of Confluent for Kubernetes.
+fn confluent(resource: &Yaml, role: &str, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+    let replicas = resource
+        .text(&["spec", "replicas"])
+        .map(|given| number(&given))
+        .transpose()?
+        .unwrap_or(3);
+    let replicas = super::node_count(resource, replicas)?;
+    let mut container = Container {
+        name: name(resource),
+        image: resource.text(&["spec", "image", "application"]).map(|image| image.text),
+        ..Container::default()
+    };
+    let overrides = resource
+        .at(&["spec", "configOverrides", "server"])
+        .map_or(&[][..], Yaml::list);
+    for given in overrides.iter().filter_map(|item| item.given()) {
+        if let Some((name, value)) = given.text.split_once('=') {
+            container
+                .settings
+                .push((name.trim().to_owned(), given.with(value.to_owned())));
+        }
+    }
+    let has_zookeeper = resource.at(&["spec", "dependencies", "zookeeper"]).is_some();
+    for mut node in container.replicas(replicas, Numbering::Host, &mut found.assumed)? {
+        match has_zookeeper {
+            true => node.add_default("zookeeper.connect", "zookeeper:2181"),
+            false => node.add_default("process.roles", role),
+        }
+        found.add_node(node)?;
+    }
+    Ok(())
+}

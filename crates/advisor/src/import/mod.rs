@@ -1,0 +1,372 @@
+//! Makes a scenario from the files of a real cluster: settings of its nodes, tables of its topics and of its quorum, and planned
+//! reassignments.
+//!
+//! `read` recognises a file. `compose`, `kubernetes`, `inspect` and `environment` turn it into containers, which become nodes
+//! like those of `server.properties`.
+
+mod clients;
+mod commands;
+mod compose;
+mod configs;
+mod container;
+mod environment;
+mod inspect;
+mod kubernetes;
+mod nodes;
+mod plan;
+mod read;
+mod release;
+mod resource;
+mod state;
+mod strimzi;
+mod topics;
+mod variables;
+mod words;
+mod yaml;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use models::rules::NEWEST;
+use models::rules::plane;
+use sim_formats::recording::TopicPartition;
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario};
+use sim_text::encoding::plain;
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::given::Document;
+use sim_text::input::spelling::listed;
+use sim_tools::tools::edition::Dialect;
+use sim_tools::tools::view::TopicView;
+use sim_tools::tools::{ControlPlane, pasted};
+
+use nodes::Node;
+use nodes::node_count;
+use read::{Found, sections};
+
+pub use read::{Form, Neighbours};
+pub(crate) use state::{down, replicas};
+
+/// Number of names that a sentence lists.
+const NAMES_MAX: usize = 8;
+
+/// The files of a cluster.
+#[derive(Default)]
+pub struct Files {
+    found: Found,
+    /// Given by the user.
+    preset: Option<String>,
+    topics: Vec<TopicView>,
+    dialect: Option<Dialect>,
+    moves: Vec<(TopicPartition, Vec<NodeId>)>,
+    voters: BTreeSet<u32>,
+}
+
+/// A scenario, and the parts of it that the files do not determine.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Imported {
+    pub scenario: Scenario,
+    /// The release with its source, if a file names it.
+    pub release: Option<String>,
+    /// Assumptions, one sentence each.
+    pub assumed: Vec<String>,
+    /// Settings that change nothing in the simulator.
+    pub without_effect: Vec<String>,
+}
+
+impl Files {
+    /// Sets the release. Without it, the files determine the release, as far as they can.
+    pub fn set_preset(&mut self, preset: &str) {
+        self.preset = Some(preset.to_owned());
+    }
+
+    /// Adds a file of a recognised form. `neighbours` returns the text of a file that this one names, such as an `env_file`.
+    ///
+    /// # Errors
+    /// Names the line and the column of the first error.
+    pub fn add(
+        &mut self,
+        form: Form,
+        name: &str,
+        text: &str,
+        neighbours: Neighbours<'_>,
+    ) -> Result<(), Box<Diagnostic>> {
+        let document = Document::new(name, &read::unfenced(&plain(text)));
+        if form == Form::Plan {
+            self.moves.extend(plan::parse(&document)?);
+        }
+        self.found.add(form, &document, neighbours)
+    }
+
+    /// Adds the output of `kafka-topics --describe`. Returns the lines that are not part of it.
+    pub fn add_topics(&mut self, text: &str) -> Vec<pasted::UnreadLine> {
+        let read = pasted::parse(text);
+        self.dialect = self.dialect.or(read.dialect);
+        self.topics.extend(read.topics.into_iter().map(|topic| topic.view));
+        read.unread
+    }
+
+    /// Adds topics in their current state.
+    pub fn add_views(&mut self, topics: &[TopicView]) {
+        self.topics.extend_from_slice(topics);
+    }
+
+    /// Adds the output of `kafka-metadata-quorum describe`.
+    pub fn add_quorum(&mut self, text: &str) {
+        self.voters.extend(nodes::voters(text));
+    }
+
+    /// Returns the scenario.
+    ///
+    /// # Errors
+    /// If no file names a broker.
+    pub fn scenario(&self, name: &str) -> Result<Imported, String> {
+        let mut assumed = self.found.assumed.clone();
+        let named = self.named_brokers();
+        let nodes = self.nodes(&named, &mut assumed);
+        let own = nodes
+            .iter()
+            .filter(|(_, node)| node.is_broker())
+            .filter_map(|(id, _)| *id);
+        let mut brokers: BTreeSet<u32> = own.chain(named).collect();
+        if brokers.is_empty() {
+            brokers = self.assumed_brokers(&mut assumed);
+        }
+        if brokers.is_empty() {
+            return Err("the files name no broker".to_owned());
+        }
+        brokers.extend(other_combined_nodes(&nodes, &mut assumed));
+        let control = self.control(&nodes, &brokers, &mut assumed);
+        let mut scenario = Scenario::new(name, control, brokers.iter().copied());
+        let release = self.add_preset(&nodes, &mut scenario, &mut assumed);
+        let racks = nodes
+            .iter()
+            .filter_map(|(id, node)| Some((NodeId((*id)?), node.get("broker.rack")?.to_owned())));
+        scenario.racks = racks.filter(|(id, _)| brokers.contains(&id.0)).collect();
+        let own: Vec<&Node> = nodes.iter().map(|(_, node)| node).collect();
+        let mut without_effect = self.found.without_effect.clone();
+        without_effect.extend(nodes::settings(&own, &mut scenario, &mut assumed));
+        without_effect.extend(topics::add(
+            &self.topics,
+            &self.found,
+            &self.moves,
+            &mut scenario,
+            &mut assumed,
+        ));
+        state::add(&self.topics, &mut scenario, &mut assumed);
+        self.add_script(&mut scenario);
+        for client in &self.found.clients {
+            without_effect.extend(client.add(&mut scenario, &mut assumed));
+        }
+        without_effect.sort_unstable();
+        without_effect.dedup();
+        Ok(Imported {
+            scenario,
+            release,
+            assumed,
+            without_effect,
+        })
+    }
+
+    /// Returns the brokers in tables and plans.
+    fn named_brokers(&self) -> BTreeSet<u32> {
+        let partitions = self.topics.iter().flat_map(|topic| &topic.partitions);
+        let hosts = partitions.flat_map(|partition| partition.replicas.iter().map(|id| id.0));
+        let targets = self.moves.iter().flat_map(|(_, to)| to.iter().map(|id| id.0));
+        hosts.chain(targets).collect()
+    }
+
+    /// Returns all nodes with their ids. Dynamic settings replace those of the files.
+    fn nodes(&self, named: &BTreeSet<u32>, assumed: &mut Vec<String>) -> Vec<(Option<u32>, Node)> {
+        let mut nodes = self.found.nodes.clone();
+        nodes.extend(self.found.strimzi.nodes());
+        let ids = nodes::ids(&nodes, named, assumed);
+        let mut nodes: Vec<(Option<u32>, Node)> = ids.into_iter().zip(nodes).collect();
+        for described in &self.found.described {
+            let id = described.own_id();
+            let mut is_known = false;
+            for (_, node) in nodes.iter_mut().filter(|(own, _)| id.is_none() || *own == id) {
+                node.replace(described);
+                is_known = true;
+            }
+            if !is_known {
+                nodes.push((id, described.clone()));
+            }
+        }
+        nodes
+    }
+
+    /// Returns as many brokers as the topics have replicas, for files without a node.
+    fn assumed_brokers(&self, assumed: &mut Vec<String>) -> BTreeSet<u32> {
+        let replicas = self
+            .found
+            .topics
+            .iter()
+            .map(|topic| topic.replication.unwrap_or(1))
+            .max();
+        let count = match (replicas, self.found.clients.is_empty()) {
+            (Some(replicas), _) => replicas.max(3),
+            (None, false) => 3,
+            (None, true) => return BTreeSet::new(),
+        };
+        assumed.push(format!("{count} brokers, because no file names one"));
+        (1..=count.min(nodes::REPLICAS_MAX)).collect()
+    }
+
+    fn control(&self, nodes: &[(Option<u32>, Node)], brokers: &BTreeSet<u32>, assumed: &mut Vec<String>) -> Control {
+        let without_roles = nodes.iter().filter(|(_, node)| node.get("process.roles").is_none());
+        if let Some(servers) = without_roles
+            .filter_map(|(_, node)| node.get("zookeeper.connect"))
+            .next()
+        {
+            return Control::ZooKeeper {
+                ensemble: servers.split(',').count() as u32,
+                protocol: None,
+                session: None,
+            };
+        }
+        let is_zookeeper = match self.preset.as_deref().and_then(plane) {
+            Some(plane) => plane == "zk",
+            None => matches!(self.dialect, Some(Dialect::Zk2_5 | Dialect::Zk3_9)),
+        };
+        if is_zookeeper && nodes.is_empty() {
+            assumed.push("3 ZooKeeper servers".to_owned());
+            return Control::ZooKeeper {
+                ensemble: 3,
+                protocol: None,
+                session: None,
+            };
+        }
+        let own = nodes
+            .iter()
+            .filter(|(_, node)| node.is_controller())
+            .filter_map(|(id, _)| *id);
+        let named = nodes.iter().flat_map(|(_, node)| node.voters().map(|(id, _)| id));
+        let controllers: BTreeSet<u32> = own.chain(named).chain(self.voters.iter().copied()).collect();
+        if controllers.is_empty() {
+            let behind = brokers.last().map_or(0, |id| id.saturating_add(100));
+            let first = match behind < i32::MAX as u32 - 100 {
+                true => behind,
+                false => (0..).find(|id| !brokers.contains(id)).unwrap_or(0),
+            };
+            let servers = nodes
+                .iter()
+                .find_map(|(_, node)| node.get("controller.quorum.bootstrap.servers"));
+            let Some(servers) = servers else {
+                assumed.push(format!("one controller, {first}, which never fails"));
+                return Control::kraft([first]);
+            };
+            let ids: Vec<u32> = (first..).take(servers.split(',').count()).collect();
+            assumed.push(format!("ids of the controllers {servers}: {}", listed(&ids, NAMES_MAX)));
+            return Control::kraft(ids);
+        }
+        let ids = |ids: &BTreeSet<u32>| ids.iter().map(|id| NodeId(*id)).collect();
+        match controllers.is_disjoint(brokers) {
+            true => Control::Kraft {
+                controllers: ids(&controllers),
+            },
+            false => Control::KraftCombined {
+                nodes: ids(&controllers),
+            },
+        }
+    }
+
+    /// Sets the preset, and those of brokers with another release. Returns the preset with its source, if a file names the
+    /// release.
+    fn add_preset(
+        &self,
+        nodes: &[(Option<u32>, Node)],
+        scenario: &mut Scenario,
+        assumed: &mut Vec<String>,
+    ) -> Option<String> {
+        if let Some(preset) = &self.preset {
+            preset.clone_into(&mut scenario.preset);
+            return None;
+        }
+        let plane = match scenario.control {
+            Control::ZooKeeper { .. } => ControlPlane::ZooKeeper,
+            Control::Kraft { .. } | Control::KraftCombined { .. } => ControlPlane::Kraft,
+        };
+        let brokers = nodes.iter().filter(|(_, node)| node.is_broker());
+        let releases: Vec<_> = brokers
+            .filter_map(|(id, node)| {
+                node.release()
+                    .map(|release| (*id, release::preset(plane, release.line), release))
+            })
+            .collect();
+        // The release of most brokers, and the older one of two.
+        let count = |preset: &str| releases.iter().filter(|(_, other, _)| *other == preset).count();
+        let main = releases
+            .iter()
+            .max_by_key(|(_, preset, release)| (count(preset), std::cmp::Reverse(release.line)));
+        if let Some((_, preset, release)) = main {
+            let others = releases.iter().filter(|(_, other, _)| other != preset);
+            let others = others.filter_map(|(id, other, _)| Some((NodeId((*id)?), (*other).to_owned())));
+            scenario.broker_presets = others.collect();
+            (*preset).clone_into(&mut scenario.preset);
+            let (major, minor) = release.line;
+            let named = format!("Kafka {major}.{minor}, from {}", release.source);
+            let is_own = preset.ends_with(&format!("-{major}.{minor}"));
+            return Some(if is_own {
+                named
+            } else {
+                format!("{named}; its preset is {preset}")
+            });
+        }
+        let preset = match (plane, self.dialect) {
+            (ControlPlane::ZooKeeper, Some(Dialect::Zk2_5)) => "zk-2.5",
+            (ControlPlane::ZooKeeper, _) => "zk-3.9",
+            (ControlPlane::Kraft, Some(Dialect::Kraft3_7)) => "kraft-3.7",
+            (ControlPlane::Kraft, Some(Dialect::Kraft3_9)) => "kraft-3.9",
+            (ControlPlane::Kraft, _) => NEWEST,
+        };
+        assumed.push(format!("release {preset}"));
+        preset.clone_into(&mut scenario.preset);
+        None
+    }
+
+    /// Adds the planned reassignments.
+    fn add_script(&self, scenario: &mut Scenario) {
+        let mut moves: BTreeMap<&str, BTreeMap<PartitionIndex, Vec<NodeId>>> = BTreeMap::new();
+        for (partition, to) in &self.moves {
+            let number = partition.partition;
+            moves.entry(&partition.topic).or_default().insert(number, to.clone());
+        }
+        for (topic, to) in moves {
+            let is_known = self.topics.iter().any(|known| known.name == topic);
+            if is_known {
+                scenario.script.push(Event::Reassign {
+                    topic: topic.to_owned(),
+                    to,
+                    additional: false,
+                    throttle: None,
+                    at: None,
+                });
+            }
+        }
+        if !scenario.script.is_empty() {
+            scenario.script.push(Event::Settle { label: None, at: None });
+        }
+    }
+}
+
+/// Returns the voters that no file describes, if a file describes a node that is broker and controller: they are like it.
+fn other_combined_nodes(nodes: &[(Option<u32>, Node)], assumed: &mut Vec<String>) -> Vec<u32> {
+    let is_combined = |node: &Node| node.is_broker() && node.is_controller();
+    let Some((_, combined)) = nodes.iter().find(|(_, node)| is_combined(node)) else {
+        return Vec::new();
+    };
+    let is_described = |id: &u32| nodes.iter().any(|(own, _)| *own == Some(*id));
+    let others: Vec<u32> = combined
+        .voters()
+        .map(|(id, _)| id)
+        .filter(|id| !is_described(id))
+        .collect();
+    if !others.is_empty() {
+        let ids = listed(&others, NAMES_MAX);
+        assumed.push(format!("brokers and controllers like {}: {ids}", combined.name));
+    }
+    others
+}

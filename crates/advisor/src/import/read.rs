@@ -1,0 +1,298 @@
+//! Recognises and reads the files that describe nodes, topics, plans and clients.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use sim_formats::scenario::schema::Topic;
+use sim_formats::scenario::settings::node_setting;
+use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::given::{Document, Given};
+use sim_text::input::properties;
+
+use super::clients::{self, Settings};
+use super::container::Container;
+use super::nodes::Node;
+use super::nodes::REPLICAS_MAX;
+use super::strimzi::Strimzi;
+use super::yaml::{self};
+use super::{compose, configs, environment, inspect, kubernetes, plan};
+
+/// Returns the text of a file that another one names, relative to it.
+pub type Neighbours<'n> = &'n dyn Fn(&str) -> Option<String>;
+
+/// The form of a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// `server.properties` of one or several nodes.
+    Properties,
+    /// `consumer.properties` or `producer.properties`.
+    Client,
+    /// Variables of a container.
+    Environment,
+    /// A Dockerfile with `ENV`.
+    Dockerfile,
+    /// A script with `docker run`.
+    Script,
+    /// A compose file, a manifest of Kubernetes, or the output of `docker inspect`.
+    Yaml,
+    /// Output of `kafka-configs --describe`.
+    Configs,
+    /// A plan for `kafka-reassign-partitions`, or the output of `--generate`.
+    Plan,
+}
+
+impl Form {
+    /// Recognises a file by its name and its text. The name may be empty.
+    pub fn of(name: &str, text: &str) -> Option<Form> {
+        let name = name.rsplit(['/', '\\']).next().unwrap_or_default().to_lowercase();
+        let first = text.trim_start();
+        let has_line = |is: &dyn Fn(&str) -> bool| text.lines().any(is);
+        let instruction = |word: &'static str| move |line: &str| line.split_whitespace().next() == Some(word);
+        let is_variable = |line: &str| {
+            let word = line
+                .trim_start()
+                .trim_start_matches("export ")
+                .trim_start_matches("set ");
+            word.starts_with("KAFKA_") && word.contains('=')
+        };
+        let in_yaml = |line: &str| {
+            let item = line
+                .trim_start()
+                .trim_start_matches("- ")
+                .trim_start_matches(['"', '\'']);
+            item.starts_with("KAFKA_") && (item.contains(':') || item.len() < line.len())
+        };
+        let is_key = |line: &str| ["services:", "apiVersion:"].iter().any(|key| line.starts_with(key));
+        if plan::is_plan(text) {
+            Some(Form::Plan)
+        } else if configs::is_described(text) {
+            Some(Form::Configs)
+        } else if name.ends_with(".yaml") || name.ends_with(".yml") || is_json(first) {
+            Some(Form::Yaml)
+        } else if name.ends_with(".properties") {
+            properties_form(name.as_str(), text).or(Some(Form::Properties))
+        } else if name.starts_with("dockerfile") || has_line(&instruction("FROM")) && has_line(&instruction("ENV")) {
+            Some(Form::Dockerfile)
+        } else if has_line(&is_key) {
+            Some(Form::Yaml)
+        } else if has_line(&|line| is_docker_run(line)) {
+            Some(Form::Script)
+        } else if has_line(&is_variable) {
+            Some(Form::Environment)
+        } else if has_line(&in_yaml) {
+            Some(Form::Yaml)
+        } else {
+            properties_form(&name, text)
+        }
+    }
+}
+
+/// Empties the fences of a text that was copied from Markdown. All lines keep their numbers.
+pub(super) fn unfenced(text: &str) -> Cow<'_, str> {
+    let is_fence = |line: &str| line.trim_start().starts_with("```");
+    match text.lines().find(|line| !line.trim().is_empty()).is_some_and(is_fence) {
+        false => Cow::Borrowed(text),
+        true => {
+            let lines = text.lines().map(|line| if is_fence(line) { "" } else { line });
+            Cow::Owned(lines.collect::<Vec<_>>().join("\n"))
+        }
+    }
+}
+
+/// Returns true for JSON of `docker` or `kubectl`.
+fn is_json(text: &str) -> bool {
+    text.starts_with(['{', '['])
+        && ["\"Env\"", "\"apiVersion\"", "\"services\""]
+            .iter()
+            .any(|key| text.contains(key))
+}
+
+fn is_docker_run(line: &str) -> bool {
+    ["docker", "podman", "nerdctl"]
+        .iter()
+        .any(|tool| line.split_whitespace().any(|word| word.ends_with(tool)) && line.contains(" run "))
+}
+
+/// Recognises settings of a node or of a client. Other texts have lines that are no settings.
+fn properties_form(name: &str, text: &str) -> Option<Form> {
+    let read = properties::parse(&Document::new(name, text)).ok()?;
+    let is_name = |name: &str| {
+        let is_legal = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
+        !name.is_empty() && name.chars().all(is_legal)
+    };
+    let is_setting = |one: &properties::Property| match one.separator {
+        Some('=') => is_name(&one.name),
+        _ => is_name(&one.name) && (one.name.contains('.') || node_setting(&one.name).is_some()),
+    };
+    if read.is_empty() || !read.iter().all(is_setting) {
+        return None;
+    }
+    let names: Vec<&str> = read.iter().map(|one| one.name.as_str()).collect();
+    let of_node = |name: &&str| {
+        matches!(
+            *name,
+            "node.id" | "broker.id" | "process.roles" | "zookeeper.connect" | "listeners" | "log.dirs"
+        )
+    };
+    match clients::has_client(&names) && !names.iter().any(of_node) {
+        true => Some(Form::Client),
+        false => Some(Form::Properties),
+    }
+}
+
+/// The content of all files.
+#[derive(Default)]
+pub(super) struct Found {
+    pub nodes: Vec<Node>,
+    /// Settings of nodes that `kafka-configs` prints. Those of all brokers come first.
+    pub described: Vec<Node>,
+    /// Topics whose partitions the cluster places.
+    pub topics: Vec<Topic>,
+    /// Settings of topics in tables.
+    pub topic_configs: BTreeMap<String, Vec<(String, String)>>,
+    pub strimzi: Strimzi,
+    pub clients: Vec<Settings>,
+    pub assumed: Vec<String>,
+    pub without_effect: Vec<String>,
+}
+
+impl Found {
+    pub(super) fn add_node(&mut self, node: Node) -> Result<(), Box<Diagnostic>> {
+        if self.nodes.len() >= REPLICAS_MAX as usize {
+            let message = format!("the files have more than the {REPLICAS_MAX} nodes that can be read");
+            return Err(Box::new(Diagnostic::error(Kind::Layout, message)));
+        }
+        node.check_id(&self.nodes)?;
+        self.nodes.push(node);
+        Ok(())
+    }
+
+    /// Adds the node and the topics of a container.
+    pub(super) fn add_container(&mut self, container: &Container) -> Result<(), Box<Diagnostic>> {
+        if let Some(node) = container.node(&mut self.assumed)? {
+            self.add_node(node)?;
+        }
+        let topics = container.topics(&mut self.assumed);
+        self.topics.extend(topics);
+        Ok(())
+    }
+
+    /// Returns the number of parts that nodes and topics can come from.
+    fn count(&self) -> usize {
+        self.nodes.len() + self.topics.len() + self.strimzi.count()
+    }
+
+    /// Adds a file. Plans are separate: see [`plan::parse`].
+    pub(super) fn add(
+        &mut self,
+        form: Form,
+        document: &Rc<Document>,
+        neighbours: Neighbours<'_>,
+    ) -> Result<(), Box<Diagnostic>> {
+        let before = self.count();
+        match form {
+            Form::Properties => return self.add_properties(document),
+            Form::Client => {
+                self.clients.push(Settings::parse(document)?);
+                return Ok(());
+            }
+            Form::Configs => return configs::read(document, self),
+            Form::Plan => return Ok(()),
+            Form::Environment => environment::read(document, self)?,
+            Form::Dockerfile => environment::dockerfile(document, self)?,
+            Form::Script => environment::script(document, neighbours, self)?,
+            Form::Yaml => self.add_yaml(document, neighbours)?,
+        }
+        if self.count() > before {
+            return Ok(());
+        }
+        let problem = Diagnostic::error(Kind::Layout, "no part of this file is a node or a topic of Kafka");
+        let help = "a node has variables such as KAFKA_NODE_ID or KAFKA_ZOOKEEPER_CONNECT, or is a resource `Kafka`";
+        Err(Box::new(problem.in_file(&document.name).help(help)))
+    }
+
+    fn add_properties(&mut self, document: &Rc<Document>) -> Result<(), Box<Diagnostic>> {
+        let read = properties::parse(document)?;
+        if read.is_empty() {
+            let problem = Diagnostic::error(Kind::Layout, "this file has no setting").in_file(&document.name);
+            return Err(Box::new(problem));
+        }
+        let settings = read.into_iter().map(|one| (one.name, one.value)).collect();
+        let sections = sections(settings, str::to_owned);
+        let is_single = sections.len() == 1;
+        for (section, number) in sections.into_iter().zip(1..) {
+            let name = match is_single {
+                true => document.name.clone(),
+                false => format!("{} ({number})", document.name),
+            };
+            self.note_repeated(&name, &section);
+            let node = Node::new(&name, section, &mut self.assumed)?;
+            self.add_node(node)?;
+        }
+        Ok(())
+    }
+
+    /// Names settings that a file has twice with different values.
+    fn note_repeated(&mut self, name: &str, settings: &[(String, Given)]) {
+        let mut values: BTreeMap<&str, &str> = BTreeMap::new();
+        for (setting, given) in settings {
+            let before = values.insert(setting, &given.text);
+            if before.is_some_and(|before| before != given.text) {
+                let sentence = format!("{name}: {setting}={}, the last of its values, as in Java", given.text);
+                self.assumed.push(sentence);
+            }
+        }
+    }
+
+    fn add_yaml(&mut self, document: &Rc<Document>, neighbours: Neighbours<'_>) -> Result<(), Box<Diagnostic>> {
+        let documents = yaml::parse(document)?;
+        if documents.iter().any(|one| one.get("apiVersion").is_some()) {
+            return kubernetes::read(&documents, self);
+        }
+        for one in &documents {
+            match inspect::is_inspected(one) {
+                true => inspect::read(one, self)?,
+                false => compose::read(one, &document.name, neighbours, self)?,
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Splits the settings of several nodes in one file. A setting that comes again belongs to the next node, together with the
+/// lines directly above it.
+pub(super) fn sections(settings: Vec<(String, Given)>, property: impl Fn(&str) -> String) -> Vec<Vec<(String, Given)>> {
+    let ids = settings
+        .iter()
+        .filter(|(name, _)| matches!(property(name).as_str(), "node.id" | "broker.id"));
+    let ids: BTreeSet<&str> = ids.map(|(_, given)| given.text.trim()).collect();
+    if ids.len() < 2 {
+        return vec![settings];
+    }
+    let mut sections: Vec<Vec<(String, Given)>> = vec![Vec::new()];
+    let mut names = BTreeSet::new();
+    for (name, given) in settings {
+        let section = sections.last_mut().expect("there is always one");
+        if !names.insert(name.clone()) {
+            let mut line = given.place.line;
+            let is_near = |(_, above): &&(String, Given)| {
+                let is_near = above.place.line + 1 == line;
+                line = above.place.line;
+                is_near
+            };
+            let near = section.iter().rev().take_while(is_near).count();
+            // A paragraph that is the whole section has no gap in it.
+            let near = if near == section.len() { 0 } else { near };
+            let next = section.split_off(section.len() - near);
+            names = next
+                .iter()
+                .map(|(name, _)| name.clone())
+                .chain([name.clone()])
+                .collect();
+            sections.push(next);
+        }
+        sections.last_mut().expect("there is always one").push((name, given));
+    }
+    sections
+}

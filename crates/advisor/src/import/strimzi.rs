@@ -1,0 +1,184 @@
+//! Clusters of Strimzi: `Kafka` and `KafkaNodePool`, which can be in several files.
+
+use std::collections::BTreeSet;
+
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::given::Given;
+
+use super::nodes::{Node, Numbering, REPLICAS_MAX};
+use super::release::{Release, of_version};
+use super::resource::{name, number, texts};
+use super::yaml::Yaml;
+
+/// Marks a node pool with the name of its cluster.
+const CLUSTER: &str = "strimzi.io/cluster";
+
+/// Selects the ids of new nodes in a pool, such as `[0-2, 10]`.
+const NEXT_IDS: &str = "strimzi.io/next-node-ids";
+
+/// The resources of all files.
+#[derive(Default)]
+pub(super) struct Strimzi {
+    cluster: Option<Cluster>,
+    pub pools: Vec<Pool>,
+}
+
+/// A `Kafka` resource.
+struct Cluster {
+    name: String,
+    /// The settings of all nodes.
+    node: Node,
+    /// Number of brokers, if there are no node pools.
+    replicas: u32,
+    zookeeper: Option<u32>,
+}
+
+/// A `KafkaNodePool` resource.
+pub(super) struct Pool {
+    name: String,
+    cluster: String,
+    replicas: u32,
+    roles: Vec<String>,
+    ids: Vec<u32>,
+}
+
+impl Pool {
+    pub(super) fn of(resource: &Yaml) -> Result<Pool, Box<Diagnostic>> {
+        let replicas = resource
+            .text(&["spec", "replicas"])
+            .map(|given| number(&given))
+            .transpose()?;
+        let roles = resource.at(&["spec", "roles"]).map_or(&[][..], Yaml::list);
+        let roles: Vec<Given> = roles.iter().filter_map(|role| role.given()).collect();
+        if let Some(role) = roles
+            .iter()
+            .find(|role| !matches!(role.text.as_str(), "broker" | "controller"))
+        {
+            return Err(role.refuse(format!("`{}` is no role: expected `broker` or `controller`", role.text)));
+        }
+        // `kubectl get -o yaml` shows the ids of running nodes.
+        let status = resource.at(&["status", "nodeIds"]).map_or(&[][..], Yaml::list);
+        let running = status
+            .iter()
+            .filter_map(|id| id.given()?.text.parse().ok())
+            .collect::<Vec<u32>>();
+        let wanted = resource.text(&["metadata", "annotations", NEXT_IDS]);
+        let cluster = resource.text(&["metadata", "labels", CLUSTER]);
+        Ok(Pool {
+            name: name(resource),
+            cluster: cluster.map(|cluster| cluster.text).unwrap_or_default(),
+            replicas: super::node_count(resource, replicas.unwrap_or(0))?,
+            roles: roles.into_iter().map(|role| role.text).collect(),
+            ids: if running.is_empty() {
+                wanted.map(|ids| ranges(&ids.text)).unwrap_or_default()
+            } else {
+                running
+            },
+        })
+    }
+}
+
+/// Returns the numbers of a list such as `[0-2, 10]`. Strimzi counts down in `[2-0]`.
+fn ranges(text: &str) -> Vec<u32> {
+    let mut ids = Vec::new();
+    for item in text.trim_matches(['[', ']', ' ']).split(',') {
+        let (from, to) = item.split_once('-').unwrap_or((item, item));
+        let (Ok(from), Ok(to)) = (from.trim().parse::<u32>(), to.trim().parse::<u32>()) else {
+            continue;
+        };
+        match from <= to {
+            true => ids.extend((from..=to).take(REPLICAS_MAX as usize)),
+            false => ids.extend((to..=from).rev().take(REPLICAS_MAX as usize)),
+        }
+    }
+    ids
+}
+
+impl Strimzi {
+    /// Returns the number of resources.
+    pub(super) fn count(&self) -> usize {
+        self.pools.len() + usize::from(self.cluster.is_some())
+    }
+
+    /// Adds a `Kafka` resource.
+    pub(super) fn add_cluster(&mut self, resource: &Yaml, assumed: &mut Vec<String>) -> Result<(), Box<Diagnostic>> {
+        let cluster = name(resource);
+        if let Some(other) = &self.cluster {
+            let problem = resource.refuse(format!("a second cluster, {cluster}: {} is the first one", other.name));
+            return Err(Box::new(problem.help("leave one cluster in the files")));
+        }
+        let kafka = ["spec", "kafka"];
+        let below = |key: &'static str| [kafka[0], kafka[1], key];
+        let config = resource.at(&below("config")).map(texts).unwrap_or_default();
+        let mut node = Node::new(&cluster, config, assumed)?;
+        let version = resource
+            .text(&below("version"))
+            .or(resource.text(&below("metadataVersion")));
+        node.release = version.and_then(|version| {
+            Some(Release {
+                line: of_version(&version.text)?,
+                source: format!("version {} of {cluster}", version.text),
+            })
+        });
+        if let Some(rack) = resource.text(&["spec", "kafka", "rack", "topologyKey"]) {
+            assumed.push(format!("no racks: the label {} of each machine has them", rack.text));
+        }
+        let count = |path: &[&str]| {
+            let given = resource.text(path).map(|given| number(&given)).transpose()?;
+            given.map(|count| super::node_count(resource, count)).transpose()
+        };
+        self.cluster = Some(Cluster {
+            name: cluster,
+            node,
+            replicas: count(&below("replicas"))?.unwrap_or(0),
+            zookeeper: count(&["spec", "zookeeper", "replicas"])?,
+        });
+        Ok(())
+    }
+
+    /// Returns the nodes of the cluster.
+    pub(super) fn nodes(&self) -> Vec<Node> {
+        let template = self
+            .cluster
+            .as_ref()
+            .map(|cluster| cluster.node.clone())
+            .unwrap_or_default();
+        let named = |name: String, id: u32| template.replica(name, Numbering::Operator(id));
+        let is_own = |pool: &&Pool| {
+            let cluster = self.cluster.as_ref().map(|cluster| cluster.name.as_str());
+            pool.cluster.is_empty() || cluster.is_none_or(|cluster| cluster == pool.cluster)
+        };
+        let mut pools: Vec<&Pool> = self.pools.iter().filter(is_own).collect();
+        // Strimzi: NodeIdAssignor numbers the pools in the order of the Kubernetes API, which is that of their names.
+        pools.sort_by(|a, b| a.name.cmp(&b.name));
+        let mut used: BTreeSet<u32> = BTreeSet::new();
+        let mut nodes = Vec::new();
+        for pool in pools {
+            let mut wanted = pool.ids.iter().copied();
+            for _ in 0..pool.replicas {
+                let free = wanted
+                    .find(|id| !used.contains(id))
+                    .or_else(|| (0..).find(|id| !used.contains(id)));
+                let id = free.expect("there are more ids than nodes");
+                used.insert(id);
+                let mut node = named(format!("{}-{id}", pool.name), id);
+                node.add_default("process.roles", &pool.roles.join(","));
+                nodes.push(node);
+            }
+        }
+        let Some(cluster) = self.cluster.as_ref().filter(|_| nodes.is_empty()) else {
+            return nodes;
+        };
+        for id in 0..cluster.replicas {
+            let mut node = named(format!("{}-kafka-{id}", cluster.name), id);
+            if let Some(count) = cluster.zookeeper {
+                let servers: Vec<String> = (0..count)
+                    .map(|at| format!("{}-zookeeper-{at}:2181", cluster.name))
+                    .collect();
+                node.add_default("zookeeper.connect", &servers.join(","));
+            }
+            nodes.push(node);
+        }
+        nodes
+    }
+}

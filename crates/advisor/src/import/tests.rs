@@ -1,0 +1,110 @@
+//! Tests scenarios that are made from files of real clusters.
+
+use sim_formats::build::{build, names};
+use sim_formats::scenario::load::{check, to_ron};
+
+use super::*;
+
+fn valid(files: &Files) -> Imported {
+    let imported = files.scenario("mine").expect("a file names brokers");
+    assert_eq!(
+        check(&imported.scenario, &names()),
+        [],
+        "{}",
+        to_ron(&imported.scenario)
+    );
+    build(&imported.scenario, None).expect("the scenario can be simulated");
+    imported
+}
+
+/// Adds a file without others beside it.
+fn add(files: &mut Files, name: &str, text: &str) -> Result<(), String> {
+    let form = Form::of(name, text).expect("the form is known");
+    files
+        .add(form, name, text, &|_| None)
+        .map_err(|problem| problem.message.to_string())
+}
+
+const TABLE: &str = "\
+Topic: orders  TopicId: hW8zHcFvQ1a3cQbHk1Yp0A  PartitionCount: 2  ReplicationFactor: 3  Configs: min.insync.replicas=2,compression.type=zstd
+  Topic: orders  Partition: 0  Leader: 2  Replicas: 1,2,3  Isr: 2,3  Elr:  LastKnownElr:
+  Topic: orders  Partition: 1  Leader: 2  Replicas: 2,3,1  Isr: 2,3  Elr:  LastKnownElr:
+";
+
+#[test]
+fn a_table_gives_topics_and_the_brokers_that_are_down() {
+    let mut files = Files::default();
+    assert_eq!(files.add_topics(TABLE), []);
+    let imported = valid(&files);
+    let scenario = &imported.scenario;
+    assert_eq!(scenario.brokers, [NodeId(1), NodeId(2), NodeId(3)]);
+    assert_eq!(scenario.topics[0].config.len(), 1);
+    assert_eq!(imported.without_effect, ["compression.type"]);
+    assert_eq!(scenario.state.down, [NodeId(1)]);
+    assert_eq!(scenario.script, []);
+}
+
+#[test]
+fn properties_of_several_nodes_give_controllers_racks_and_settings() {
+    let mut files = Files::default();
+    for id in 1..=3 {
+        let text = format!(
+            "process.roles=broker,controller\nnode.id={id}\nbroker.rack=r{id}\nlog.dirs=/data\nreplica.lag.time.max.ms=10000\n"
+        );
+        add(&mut files, "server.properties", &text).expect("it is valid");
+    }
+    let imported = valid(&files);
+    let scenario = &imported.scenario;
+    assert!(matches!(&scenario.control, Control::KraftCombined { nodes } if nodes.len() == 3));
+    assert_eq!(scenario.racks.len(), 3);
+    assert_eq!(scenario.settings.len(), 1);
+    assert_eq!(imported.without_effect, ["log.dirs"]);
+}
+
+#[test]
+fn variables_of_containers_are_settings() {
+    let compose = "\
+services:
+  kafka1:
+    environment:
+      KAFKA_BROKER_ID: 1
+      KAFKA_ZOOKEEPER_CONNECT: 'zoo1:2181,zoo2:2181,zoo3:2181'
+      KAFKA_MIN_INSYNC_REPLICAS: \"2\"
+  kafka2:
+    environment:
+      - KAFKA_BROKER_ID=2
+      - KAFKA_ZOOKEEPER_CONNECT=zoo1:2181,zoo2:2181,zoo3:2181
+";
+    let mut files = Files::default();
+    add(&mut files, "compose.yaml", compose).expect("it is valid");
+    let scenario = valid(&files).scenario;
+    assert_eq!(scenario.brokers.len(), 2);
+    assert!(matches!(scenario.control, Control::ZooKeeper { ensemble: 3, .. }));
+    assert_eq!(scenario.settings.len(), 1);
+}
+
+#[test]
+fn a_reassignment_becomes_an_event() {
+    let mut files = Files::default();
+    files.add_topics(TABLE);
+    let plan = r#"{"partitions": [{"topic": "orders", "partition": 1, "replicas": [3, 2, 1]}]}"#;
+    add(&mut files, "", plan).expect("it is a plan");
+    files.add_quorum("CurrentVoters:          [3000,3001,3002]\n");
+    let scenario = valid(&files).scenario;
+    assert!(
+        scenario
+            .script
+            .iter()
+            .any(|event| matches!(event, Event::Reassign { .. }))
+    );
+    assert!(matches!(&scenario.control, Control::Kraft { controllers } if controllers.len() == 3));
+}
+
+#[test]
+fn files_without_a_broker_are_refused() {
+    assert!(Files::default().scenario("mine").is_err());
+    assert_eq!(
+        nodes::voters("CurrentVoters: [{\"id\": 1, \"directoryId\": \"a9\"}, {\"id\": 12, \"d\": 3}]"),
+        [1, 12]
+    );
+}

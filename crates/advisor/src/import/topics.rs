@@ -1,0 +1,97 @@
+//! The topics of pasted tables and of planned reassignments.
+
+use std::collections::BTreeMap;
+
+use sim_formats::recording::TopicPartition;
+use sim_formats::scenario::schema::{NodeId, Scenario, Topic};
+use sim_text::input::spelling::listed;
+use sim_tools::tools::view::TopicView;
+
+use super::commands::add_configs;
+use super::read::Found;
+use super::{NAMES_MAX, state};
+
+/// Adds all topics to a scenario. Returns the names of settings without effect in the simulator.
+pub(super) fn add(
+    topics: &[TopicView],
+    found: &Found,
+    moves: &[(TopicPartition, Vec<NodeId>)],
+    scenario: &mut Scenario,
+    assumed: &mut Vec<String>,
+) -> Vec<String> {
+    let mut without_effect = Vec::new();
+    for view in topics {
+        let view = view.clone().in_table_order();
+        let is_whole = view
+            .partitions
+            .iter()
+            .enumerate()
+            .all(|(at, one)| one.partition.0 as usize == at);
+        if !is_whole {
+            assumed.push(format!(
+                "{} has only the partitions of the table, numbered from 0",
+                view.name
+            ));
+        }
+        let row = |ids: &[sim_tools::tools::BrokerId]| ids.iter().map(|id| id.0).collect::<Vec<_>>();
+        let mut topic = Topic::new(&view.name, view.partitions.iter().map(|one| row(state::replicas(one))));
+        let shown = view
+            .configs
+            .iter()
+            .map(|config| (config.name.as_str(), config.value.as_str()));
+        without_effect.extend(add_configs(&mut topic, shown));
+        scenario.topics.push(topic);
+    }
+    let mut planned: BTreeMap<&str, BTreeMap<u32, &[NodeId]>> = BTreeMap::new();
+    let is_known = |name: &str| topics.iter().any(|topic| topic.name == name);
+    for (partition, to) in moves.iter().filter(|(partition, _)| !is_known(&partition.topic)) {
+        planned
+            .entry(&partition.topic)
+            .or_default()
+            .insert(partition.partition.0, to);
+    }
+    if !planned.is_empty() {
+        let names: Vec<&str> = planned.keys().copied().collect();
+        assumed.push(format!(
+            "placed as the reassignment says: {}",
+            listed(&names, NAMES_MAX)
+        ));
+    }
+    for (name, rows) in planned {
+        let rows = rows
+            .into_values()
+            .map(|row| row.iter().map(|id| id.0).collect::<Vec<_>>());
+        scenario.topics.push(Topic::new(name, rows));
+    }
+    add_declared(found, scenario, assumed);
+    for (name, configs) in &found.topic_configs {
+        let configs = configs.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+        match scenario.topics.iter_mut().find(|topic| topic.name == *name) {
+            Some(topic) => without_effect.extend(add_configs(topic, configs)),
+            None => assumed.push(format!(
+                "without {name}: its settings are there, and its partitions are not"
+            )),
+        }
+    }
+    without_effect
+}
+
+/// Adds topics whose partitions the cluster places.
+fn add_declared(found: &Found, scenario: &mut Scenario, assumed: &mut Vec<String>) {
+    let brokers = scenario.brokers.len();
+    for topic in &found.topics {
+        let replicas = topic.replication.unwrap_or(1);
+        if scenario.topics.iter().any(|known| known.name == topic.name) {
+            continue;
+        }
+        if replicas as usize > brokers {
+            let sentence = format!(
+                "without {}: Kafka refuses {replicas} replicas on {brokers} brokers",
+                topic.name
+            );
+            assumed.push(sentence);
+            continue;
+        }
+        scenario.topics.push(topic.clone());
+    }
+}

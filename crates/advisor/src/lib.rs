@@ -1,0 +1,13 @@
+//! Answers questions about a user's cluster.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`import`] | makes a scenario from the files of a real cluster |
+//! | [`audit`] | finds the fewest faults that stop a partition or lose its records |
+//! | [`plan`] | plans for the operator of a cluster, such as the order of restarts |
+//! | [`infer`] | finds the events that lead from one table to another |
+
+pub mod audit;
+pub mod import;
+pub mod infer;
+pub mod plan;

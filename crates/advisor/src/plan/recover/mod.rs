@@ -1,0 +1,264 @@
+//! Why partitions have no leader, which brokers to start first, and what an unclean election would lose.
+//!
+//! The answer for each partition comes from the rules of the controller (`decide`). Partitions of one shape have one answer, and
+//! one of them is played on a simulated cluster that begins in its state (`trial`).
+
+mod decide;
+#[cfg(test)]
+mod tests;
+mod trial;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use models::decisions::partition_change::Choice;
+use models::rules::{Features, preset};
+use models::terms::UncleanElection;
+use sim_formats::build::Refusal;
+use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_tools::tools::BrokerId;
+use sim_tools::tools::view::{PartitionView, TopicView};
+
+use crate::import::replicas;
+use decide::Controller;
+
+/// How the last process of a broker ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Ended {
+    /// By a controlled shutdown, which writes `.kafka_cleanshutdown`.
+    Clean,
+    /// By a crash, a kill or a power failure.
+    Crash,
+}
+
+/// A partition without a leader.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Leaderless {
+    /// All replicas, the preferred leader first.
+    pub replicas: Vec<u32>,
+    /// The in-sync replicas.
+    pub isr: Vec<u32>,
+    /// The eligible leader replicas.
+    pub elr: Vec<u32>,
+    /// The last leader, if no replica is eligible.
+    pub last_known_elr: Vec<u32>,
+    /// Replicas that a reassignment adds.
+    pub adding: Vec<u32>,
+    /// Replicas that a reassignment removes.
+    pub removing: Vec<u32>,
+    /// Replicas on brokers that are down.
+    pub down: Vec<u32>,
+    /// `min.insync.replicas`.
+    pub min_isr: usize,
+    /// `unclean.leader.election.enable`.
+    pub unclean: UncleanElection,
+}
+
+/// A broker that brings a leader back.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Start {
+    pub broker: u32,
+    /// The election after a clean shutdown of this broker. `None`: the partition stays without a leader.
+    pub after_clean: Option<Choice>,
+    /// The election after a crash of this broker.
+    pub after_crash: Option<Choice>,
+}
+
+/// Partitions whose leader is missing for the same reason.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Case {
+    /// The names of the partitions, such as `orders-0`.
+    pub partitions: Vec<String>,
+    /// The state of the first of them.
+    pub state: Leaderless,
+    /// The brokers that bring a leader back. The first one is the best.
+    pub starts: Vec<Start>,
+    /// The leader after an unclean election now, if a replica runs. It can lack acknowledged records.
+    pub unclean: Option<u32>,
+    /// Whether the simulated cluster got a leader after each of these starts, and the same one after the election.
+    pub is_confirmed: bool,
+}
+
+/// The way out of an outage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recovery {
+    /// The number of all partitions.
+    pub partitions: usize,
+    /// The partitions without a leader, by reason.
+    pub cases: Vec<Case>,
+    /// The brokers to start one after the other, each with the number of partitions that get a leader then.
+    pub order: Vec<(u32, usize)>,
+    /// Brokers that are down and are not needed for a leader. They only have to copy.
+    pub later: Vec<u32>,
+    /// The partitions that have a leader, but fewer in-sync replicas than `min.insync.replicas`.
+    pub below_min_isr: Vec<String>,
+    /// Whether a change of `min.insync.replicas` clears the ELR of partitions without a leader.
+    pub forgets_elr: bool,
+}
+
+/// Returns the way out of the outage that a table shows. `scenario` is the [import](crate::import) of this table.
+///
+/// # Errors
+/// If a partition cannot be simulated.
+pub fn recover(topics: &[TopicView], scenario: &Scenario) -> Result<Recovery, Refusal> {
+    let controller = Controller {
+        features: features(scenario),
+        has_zookeeper: matches!(scenario.control, Control::ZooKeeper { .. }),
+    };
+    let down: BTreeSet<u32> = scenario.state.offline().map(|id| id.0).collect();
+    let mut groups: BTreeMap<Leaderless, Vec<String>> = BTreeMap::new();
+    for topic in topics {
+        for row in topic.partitions.iter().filter(|row| row.leader.is_none()) {
+            let name = format!("{}-{}", topic.name, row.partition);
+            groups.entry(leaderless(topic, row, &down)).or_default().push(name);
+        }
+    }
+    let mut known: BTreeMap<Leaderless, bool> = BTreeMap::new();
+    let mut cases = Vec::new();
+    for (state, partitions) in groups {
+        let mut case = case(&controller, state, partitions);
+        let shape = shape(&case.state);
+        case.is_confirmed = match known.get(&shape) {
+            Some(is_confirmed) => *is_confirmed,
+            None => {
+                let is_confirmed = trial::confirms(scenario, &controller, &shape)?;
+                known.insert(shape, is_confirmed);
+                is_confirmed
+            }
+        };
+        cases.push(case);
+    }
+    let order = order(&cases);
+    let needed: BTreeSet<u32> = order.iter().map(|(id, _)| *id).collect();
+    let rules = &controller.features;
+    Ok(Recovery {
+        partitions: topics.iter().map(|topic| topic.partitions.len()).sum(),
+        order,
+        later: down.difference(&needed).copied().collect(),
+        below_min_isr: topics.iter().flat_map(below_min_isr).collect(),
+        forgets_elr: !controller.has_zookeeper && rules.elr.is_on() && !rules.elr_leaderless.is_on(),
+        cases,
+    })
+}
+
+fn below_min_isr(topic: &TopicView) -> impl Iterator<Item = String> + '_ {
+    let min_isr = topic.min_insync_replicas();
+    let is_below = move |row: &&PartitionView| row.leader.is_some() && row.isr.len() < min_isr.min(row.replicas.len());
+    let below = topic.partitions.iter().filter(is_below);
+    below.map(|row| format!("{}-{}", topic.name, row.partition))
+}
+
+/// Returns the switches of the scenario's release.
+fn features(scenario: &Scenario) -> Features {
+    let known = preset(&scenario.preset).expect("the preset of a valid scenario exists");
+    known.features
+}
+
+fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> Leaderless {
+    let ids = |ids: &[BrokerId]| -> Vec<u32> { ids.iter().map(|id| id.0).collect() };
+    let replicas = ids(replicas(row));
+    let moved = row.reassignment.as_ref();
+    let is_unclean = |name: &str, value: &str| name == "unclean.leader.election.enable" && value == "true";
+    Leaderless {
+        down: replicas.iter().copied().filter(|id| down.contains(id)).collect(),
+        isr: ids(&row.isr),
+        elr: ids(&row.elr),
+        last_known_elr: ids(&row.last_known_elr),
+        adding: moved.map(|change| ids(&change.adding)).unwrap_or_default(),
+        removing: moved.map(|change| ids(&change.removing)).unwrap_or_default(),
+        min_isr: topic.min_insync_replicas(),
+        unclean: match topic.configs.iter().any(|one| is_unclean(&one.name, &one.value)) {
+            true => UncleanElection::Allowed,
+            false => UncleanElection::Refused,
+        },
+        replicas,
+    }
+}
+
+fn case(controller: &Controller, state: Leaderless, partitions: Vec<String>) -> Case {
+    let start = |broker: &u32| {
+        let election = |ended| {
+            let elected = controller.after_start(&state, *broker, ended);
+            elected.map(|(_, choice)| choice)
+        };
+        let start = Start {
+            broker: *broker,
+            after_clean: election(Ended::Clean),
+            after_crash: election(Ended::Crash),
+        };
+        (start.after_clean.is_some() || start.after_crash.is_some()).then_some(start)
+    };
+    let mut starts: Vec<Start> = state.down.iter().filter_map(start).collect();
+    // Replicas that lead cleanly even after a crash come first.
+    starts.sort_by_key(|start| (rank(start.after_crash), rank(start.after_clean)));
+    Case {
+        partitions,
+        starts,
+        unclean: controller.after_unclean(&state).map(|(id, _)| id),
+        is_confirmed: false,
+        state,
+    }
+}
+
+/// Returns the rank of an election: the less it can lose, the lower.
+fn rank(choice: Option<Choice>) -> u8 {
+    match choice {
+        Some(Choice::Clean) => 0,
+        Some(Choice::LastKnown) => 1,
+        Some(Choice::Unclean) => 2,
+        None => 3,
+    }
+}
+
+/// Returns the partition on brokers 1, 2, 3, ... in the order of its replicas.
+fn shape(state: &Leaderless) -> Leaderless {
+    let number = |id: &u32| {
+        state
+            .replicas
+            .iter()
+            .position(|other| other == id)
+            .map(|at| at as u32 + 1)
+    };
+    let renumbered = |ids: &[u32]| -> Vec<u32> { ids.iter().filter_map(number).collect() };
+    let mut shape = Leaderless {
+        replicas: renumbered(&state.replicas),
+        isr: renumbered(&state.isr),
+        elr: renumbered(&state.elr),
+        last_known_elr: renumbered(&state.last_known_elr),
+        adding: renumbered(&state.adding),
+        removing: renumbered(&state.removing),
+        down: renumbered(&state.down),
+        ..state.clone()
+    };
+    shape.elr.sort_unstable();
+    shape
+}
+
+/// Returns brokers that bring all leaders back, one after the other. Each is the one that helps most partitions.
+fn order(cases: &[Case]) -> Vec<(u32, usize)> {
+    let mut left: Vec<&Case> = cases.iter().filter(|case| !case.starts.is_empty()).collect();
+    let mut order = Vec::new();
+    while !left.is_empty() {
+        let mut helped: BTreeMap<u32, usize> = BTreeMap::new();
+        for case in &left {
+            best(case).for_each(|id| *helped.entry(id).or_default() += case.partitions.len());
+        }
+        let most = helped.iter().max_by_key(|(id, count)| (**count, Reverse(**id)));
+        let (broker, count) = most.map(|(id, count)| (*id, *count)).expect("each case has a start");
+        order.push((broker, count));
+        left.retain(|case| best(case).all(|id| id != broker));
+    }
+    order
+}
+
+/// Returns the brokers whose start loses the least.
+fn best(case: &Case) -> impl Iterator<Item = u32> + '_ {
+    let rank_of = |start: &Start| (rank(start.after_crash), rank(start.after_clean));
+    let least = case.starts.first().map(rank_of);
+    let starts = case.starts.iter().filter(move |start| Some(rank_of(start)) == least);
+    starts.map(|start| start.broker)
+}
+
+fn nodes(ids: &[u32]) -> Vec<NodeId> {
+    ids.iter().copied().map(NodeId).collect()
+}

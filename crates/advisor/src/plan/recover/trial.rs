@@ -1,0 +1,98 @@
+//! Plays the start of brokers, and the unclean election, on a simulated cluster that begins in the state of a partition.
+
+use std::collections::BTreeMap;
+
+use sim_cluster::view::Seen;
+use sim_cluster::{Cluster, ProcessChange};
+use sim_formats::build::{Refusal, build_session};
+use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
+use sim_formats::scenario::start_state::{PartitionStart, StartState};
+
+use super::decide::{Controller, Elected};
+use super::{Ended, Leaderless, nodes};
+
+/// The topic of the simulated partition.
+const TOPIC: &str = "t";
+
+/// Returns true if the cluster elects the leaders that the rules name.
+pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &Leaderless) -> Result<bool, Refusal> {
+    for broker in &shape.down {
+        for ended in [Ended::Clean, Ended::Crash] {
+            let expected = controller.after_start(shape, *broker, ended);
+            let leader = played(base, shape, ended, |cluster| {
+                cluster.change(NodeId(*broker), ProcessChange::Start);
+            })?;
+            if !is_same(expected, leader) {
+                return Ok(false);
+            }
+        }
+    }
+    let leader = played(base, shape, Ended::Crash, |cluster| {
+        let elect = format!("kafka-leader-election --election-type unclean --topic {TOPIC} --partition 0");
+        // The answer of the tool says the same as the table behind it.
+        let _ = cluster.submit(&elect);
+    })?;
+    Ok(is_same(controller.after_unclean(shape), leader))
+}
+
+fn is_same(expected: Elected, leader: Option<u32>) -> bool {
+    expected.map(|(id, _)| id) == leader
+}
+
+/// Returns the leader after a change.
+fn played(
+    base: &Scenario,
+    shape: &Leaderless,
+    ended: Ended,
+    change: impl FnOnce(&mut Cluster<'_>),
+) -> Result<Option<u32>, Refusal> {
+    let scenario = scenario(base, shape, ended);
+    let built = build_session(&scenario)?;
+    let mut cluster = Cluster::open(&built, &scenario, 0);
+    change(&mut cluster);
+    cluster.settle();
+    let view = cluster.view(Seen::ByController);
+    let leader = view.partitions().find_map(|(_, state)| state.leader);
+    Ok(leader.map(|id| id.0))
+}
+
+/// Returns a cluster with this partition, and with one more broker, which runs.
+fn scenario(base: &Scenario, shape: &Leaderless, ended: Ended) -> Scenario {
+    let more = shape.replicas.len() as u32 + 1;
+    let control = match &base.control {
+        Control::ZooKeeper { .. } => Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: None,
+        },
+        Control::Kraft { .. } | Control::KraftCombined { .. } => Control::kraft([more + 1]),
+    };
+    let mut scenario = Scenario::new("recover", control, shape.replicas.iter().copied().chain([more]));
+    scenario.preset.clone_from(&base.preset);
+    let unclean = shape.unclean == models::terms::UncleanElection::Allowed;
+    let topic = Topic::new(TOPIC, [shape.replicas.clone()]);
+    scenario.topics = vec![
+        topic
+            .with("min.insync.replicas", shape.min_isr as i64)
+            .with("unclean.leader.election.enable", unclean),
+    ];
+    let start = PartitionStart {
+        leader: None,
+        isr: nodes(&shape.isr),
+        elr: nodes(&shape.elr),
+        last_known_elr: nodes(&shape.last_known_elr),
+        adding: nodes(&shape.adding),
+        removing: nodes(&shape.removing),
+    };
+    let offline = nodes(&shape.down);
+    let (down, stopped) = match ended {
+        Ended::Clean => (Vec::new(), offline),
+        Ended::Crash => (offline, Vec::new()),
+    };
+    scenario.state = StartState {
+        down,
+        stopped,
+        partitions: BTreeMap::from([(TOPIC.to_owned(), BTreeMap::from([(PartitionIndex(0), start)]))]),
+    };
+    scenario
+}

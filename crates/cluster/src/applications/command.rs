@@ -1,0 +1,84 @@
+//! `.transaction`: the actions of a transactional producer, and the sentences for their errors.
+
+use sim_core::Span;
+use sim_formats::scenario::event::Transacting;
+use sim_tools::command::client::Properties;
+use sim_tools::groups::Library;
+use sim_tools::tools::transactions::{Answer, TxnResult};
+use sim_tools::tools::{ToolOutput, TopicPartition};
+
+use crate::driver::Guide;
+use crate::{Cluster, NotModelled};
+
+/// `transaction.timeout.ms`
+const TRANSACTION_TIMEOUT: Span = Span::from_s(60);
+
+impl<'c, G: Guide<'c>> Cluster<'c, G> {
+    /// Lets a transactional producer do something.
+    pub fn transact(&mut self, client: &str, does: &Transacting, set: &Properties) -> Result<Answer, NotModelled> {
+        let (mut library, mut limit) = (Library::Java, TRANSACTION_TIMEOUT);
+        for (name, value) in set {
+            match (name.as_str(), value.as_str(), value.parse::<u32>()) {
+                ("library", "java", _) => library = Library::Java,
+                ("library", "librdkafka", _) => library = Library::Librdkafka,
+                ("max.block.ms", _, Ok(ms)) => limit = Span::from_ms(ms.into()),
+                _ => {
+                    let valid = "library=java, library=librdkafka and max.block.ms=MILLISECONDS are";
+                    return Err(NotModelled(format!("{name}={value} is not modelled: {valid}")));
+                }
+            }
+        }
+        match does {
+            Transacting::Init { id, timeout } => {
+                let timeout = timeout.map_or(TRANSACTION_TIMEOUT, |time| Span::from_us(time.micros()));
+                self.init_transactions_of(library, client, id, timeout)
+            }
+            Transacting::Write {
+                topic,
+                partition,
+                value,
+            } => {
+                let place = TopicPartition::new(topic, *partition);
+                self.produce_in_transaction(client, &place, value)
+            }
+            Transacting::Offset {
+                group,
+                topic,
+                partition,
+                offset,
+            } => {
+                let place = TopicPartition::new(topic, *partition);
+                self.add_offset(client, group, place, i64::from(*offset))
+            }
+            Transacting::Commit => self.end_transaction(client, TxnResult::Commit, limit),
+            Transacting::Abort => self.end_transaction(client, TxnResult::Abort, limit),
+        }
+    }
+}
+
+/// Returns the output of `.transaction`, which prints only an error.
+pub(crate) fn problem(client: &str, answer: Answer) -> ToolOutput {
+    let problem = match answer {
+        Answer::Done => return ToolOutput::default(),
+        Answer::Fenced => {
+            format!("{client} is fenced: its transaction has expired, or a newer client has its transactional.id")
+        }
+        Answer::TimedOut => format!("{client} got no response in time: its coordinator does not work"),
+        Answer::NoTransaction => format!("{client} has no open transaction"),
+        Answer::InTransaction => format!("{client} has an open transaction already"),
+        Answer::OtherResult => format!(
+            "{client} is refused with INVALID_TXN_STATE, and cannot go on: its transaction has expired, or has ended otherwise"
+        ),
+        Answer::Unfinished => format!("{client} must first repeat the end of its last transaction"),
+        Answer::Unknown => format!(
+            "{client} is refused with INVALID_PRODUCER_ID_MAPPING: the coordinator does not know its transactional.id"
+        ),
+        Answer::MustAbort => format!(
+            "{client} is refused with INVALID_PRODUCER_EPOCH, and must abort: its transaction has expired, or a newer client has its transactional.id"
+        ),
+        Answer::InvalidTimeout => {
+            format!("{client} is refused with INVALID_TRANSACTION_TIMEOUT: transaction.max.timeout.ms is shorter")
+        }
+    };
+    ToolOutput::failure(Vec::new(), vec![problem])
+}

@@ -1,0 +1,80 @@
+//! The senders, the contents and the results of the requests that travel beside the queues of the world.
+
+use models::coordinator::{RequestId, TopicPartition, group, txn};
+use models::library::consumer::{Found, Question};
+use models::message::Code;
+use models::terms::ids::{Offset, RecordId};
+use sim_formats::scenario::event::Isolation;
+
+use super::Place;
+
+/// The process that sends a request.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Sender {
+    /// A consumer or a transactional producer, by its number.
+    Client(u32),
+    Tool,
+    /// A transaction coordinator or the leader of a partition, for this `transactional.id`.
+    Broker(Place, String),
+}
+
+/// The content of a request.
+#[derive(Clone, Debug)]
+pub(crate) enum Call {
+    Group(String, group::Request),
+    Transaction(String, txn::Request),
+    Read(TopicPartition, Question, Isolation),
+    Produce(Produce),
+    Verify(Verification),
+    /// A marker with the epoch of its coordinator.
+    Mark(txn::Marker, i32),
+}
+
+/// A record of a transaction.
+#[derive(Clone, Debug)]
+pub(crate) struct Produce {
+    /// `transactional.id`
+    pub(crate) id: String,
+    pub(crate) producer: txn::Producer,
+    pub(crate) version: txn::Version,
+    pub(crate) record: RecordId,
+}
+
+/// The request of a leader to the coordinator about a record that waits.
+#[derive(Clone, Debug)]
+pub(crate) struct Verification {
+    pub(super) batch: Produce,
+    /// The attempt of the producer.
+    pub(super) attempt: RequestId,
+    /// The log end offset when the leader asked.
+    pub(super) since: Offset,
+    pub(super) request: txn::Request,
+}
+
+/// The result of a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reply {
+    Group(group::Response),
+    Transaction(txn::Response),
+    Appended(Result<Offset, Code>),
+    Read(Found),
+    /// The connection has failed, or the request has timed out.
+    Missing,
+}
+
+impl Reply {
+    /// Returns true if the sender must look for another broker.
+    pub(super) fn misses_leader(&self) -> bool {
+        match self {
+            Self::Group(group::Response::Refused(error)) | Self::Transaction(Err(error)) => error.misses_coordinator(),
+            Self::Appended(Err(code)) => matches!(code, Code::NotLeaderOrFollower | Code::NotEnoughReplicas),
+            Self::Group(_) | Self::Transaction(Ok(_)) | Self::Appended(Ok(_)) | Self::Read(_) => false,
+            Self::Missing => true,
+        }
+    }
+
+    pub(super) fn is_retriable(&self) -> bool {
+        let is_passing = matches!(self, Self::Appended(Err(code)) if !code.fails_transaction());
+        self.misses_leader() || is_passing || matches!(self, Self::Transaction(Err(error)) if error.is_retriable())
+    }
+}

@@ -1,0 +1,185 @@
+//! The files of a broker, for `ls` and `kafka-dump-log`.
+
+use models::replication::segments::{Segment, StoredBatch};
+use models::terms::ids::{BrokerId, Partition};
+use sim_formats::names::{name, partition};
+use sim_formats::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};
+use sim_tools::command::files::{Directory, Ls, SegmentPath};
+use sim_tools::command::inspect::DataFile;
+use sim_tools::command::tools::nodes::DumpLog;
+use sim_tools::tools::dump_log::{dump, dump_index, without_horizons};
+use sim_tools::tools::edition::Release;
+use sim_tools::tools::files::{File, Listed, list};
+use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
+
+use crate::Cluster;
+use crate::driver::Guide;
+use crate::execute::NotModelled;
+use crate::view::CLUSTER_ID;
+
+/// The files of a log directory that belong to no partition.
+const CHECKPOINTS: [&str; 5] = [
+    "cleaner-offset-checkpoint",
+    "log-start-offset-checkpoint",
+    "meta.properties",
+    "recovery-point-offset-checkpoint",
+    "replication-offset-checkpoint",
+];
+/// The size of `partition.metadata`: a version and a topic id.
+const METADATA: u64 = 43;
+
+impl<'c, G: Guide<'c>> Cluster<'c, G> {
+    /// `ls`
+    pub(crate) fn ls(&mut self, ls: &Ls) -> Result<ToolOutput, NotModelled> {
+        let Directory { broker, partition } = &ls.directory;
+        let listed = self.list_files((*broker, &ls.path), partition.as_ref(), ls.form);
+        listed.ok_or_else(|| NotModelled(format!("broker {broker} has no such directory")))
+    }
+
+    /// `cat` of a text file in a log directory.
+    ///
+    /// Differs from Kafka: partitions are in the order of their creation, and `meta.properties` has no comments.
+    pub(crate) fn data_file(&mut self, at: &Directory, file: DataFile) -> Result<ToolOutput, NotModelled> {
+        let (id, places) = (at.broker, self.places(at.broker));
+        let config = self.timed.world.config();
+        let place = at.partition.as_ref().and_then(|name| partition(config, name));
+        let place = place.filter(|place| places.contains_key(place));
+        let checkpoint = |rows: Vec<String>| [vec!["0".to_owned(), rows.len().to_string()], rows].concat();
+        let lines = match (
+            file,
+            &at.partition,
+            place.and_then(|place| Some((place, self.log(id, place)?))),
+        ) {
+            (DataFile::LeaderEpochs, _, Some((_, log))) => checkpoint(
+                log.epochs()
+                    .iter()
+                    .map(|(epoch, start)| format!("{} {}", epoch.0, start.0))
+                    .collect(),
+            ),
+            (DataFile::PartitionMetadata, _, Some((place, _))) => {
+                let topic = TopicId::from_index(u32::from(config.placed(place).topic.0));
+                vec!["version: 0".to_owned(), format!("topic_id: {topic}")]
+            }
+            (DataFile::HighWatermarks, None, _) => {
+                let row = |place: &Partition| {
+                    let (name, offset) = (name(config, *place), self.log(id, *place)?.checkpoint());
+                    Some(format!("{} {} {}", name.topic, name.partition, offset.0))
+                };
+                checkpoint(places.keys().filter_map(row).collect())
+            }
+            (DataFile::MetaProperties, None, _) if !self.blank_disks.contains(&id) => {
+                let (version, key) = match self.edition.control_plane() {
+                    ControlPlane::Kraft => (1, "node.id"),
+                    ControlPlane::ZooKeeper => (0, "broker.id"),
+                };
+                vec![
+                    format!("{key}={id}"),
+                    format!("version={version}"),
+                    format!("cluster.id={CLUSTER_ID}"),
+                ]
+            }
+            _ => return Err(NotModelled(format!("broker {id} has no such file"))),
+        };
+        Ok(ToolOutput::success(lines))
+    }
+
+    /// `kafka-dump-log`
+    pub(crate) fn dump_log(&mut self, flags: &DumpLog) -> Result<ToolOutput, NotModelled> {
+        let mut output = ToolOutput::default();
+        for segment in &flags.segments {
+            let missing = || NotModelled(format!("broker {} has no file {}", segment.broker, segment.path));
+            let dumped = self.dump_file(segment, flags.print_data_log).ok_or_else(missing)?;
+            output.stdout.extend(dumped.stdout);
+        }
+        Ok(output)
+    }
+
+    /// Returns the names and sizes of the segment files of a replica. `None` if the broker has no such replica.
+    pub fn segment_files(&mut self, id: BrokerId, place: Partition) -> Option<Vec<(String, u64)>> {
+        self.segments(id, place)?;
+        let settings = self.log_settings_of(place);
+        let replica = self.files.replicas.get(&(id, place))?;
+        Some(
+            replica
+                .files
+                .files(self.files.milliseconds(self.timed.now()), &settings),
+        )
+    }
+
+    /// `ls` of the log directory of a broker, or of the directory of a partition in it. Returns `None` if it does not exist.
+    fn list_files(
+        &mut self,
+        (id, path): (BrokerId, &str),
+        of: Option<&TopicPartition>,
+        form: Listed,
+    ) -> Option<ToolOutput> {
+        let now = self.files.milliseconds(self.timed.now());
+        let places = self.places(id);
+        let config = self.timed.world.config();
+        // One of several log directories is known by its name.
+        let known = self.directories(id);
+        let is_below = |at: usize| known.len() == 1 || path.contains(known[at].as_str());
+        let Some(of) = of else {
+            let hosted = places.iter().filter(|(_, at)| is_below(**at));
+            let folders = hosted.map(|(place, _)| File::folder(name(config, *place).to_string()));
+            let files = CHECKPOINTS.iter().map(|name| File::new((*name).to_owned(), 0));
+            return Some(list(folders.chain(files).collect(), form, now));
+        };
+        let place = partition(config, of).filter(|place| places.get(place).is_some_and(|at| is_below(*at)))?;
+        let epochs = self.log(id, place)?.epochs().len() as u64;
+        let mut files = self.segment_files(id, place)?;
+        // The version and the number of entries, then an entry for each epoch.
+        files.push(("leader-epoch-checkpoint".to_owned(), 4 + 4 * epochs));
+        files.push(("partition.metadata".to_owned(), METADATA));
+        let files = files.into_iter().map(|(name, size)| File::new(name, size));
+        Some(list(files.collect(), form, now))
+    }
+
+    /// Returns the dump of a file of a replica, if it exists.
+    fn dump_file(&mut self, segment: &SegmentPath, with_data: bool) -> Option<ToolOutput> {
+        let (node, of, path, file) = (segment.broker, &segment.partition, segment.path.as_str(), segment.file);
+        let place = partition(self.timed.world.config(), of)?;
+        let names_file = self.edition.release() >= Release::V4_3;
+        let has_horizons = self.version() >= (3, 2);
+        let segments = self.segments(node, place)?;
+        let at = segments.iter().position(|segment| segment.base() == file.base)?;
+        Some(match file.index {
+            None if !has_horizons => without_horizons(dump(path, &segments[at], with_data)),
+            None => dump(path, &segments[at], with_data),
+            Some(index) => dump_index((path, names_file), &segments[at], index, at + 1 == segments.len()),
+        })
+    }
+
+    /// Returns the segments of a replica in the form of a recording: base offsets with batches.
+    pub fn recorded_segments(&mut self, id: BrokerId, place: Partition) -> Option<Vec<(Offset, Vec<Batch>)>> {
+        let segments = self.segments(id, place)?.iter();
+        let recorded = |segment: &Segment| {
+            let batches = segment.batches().iter().map(recorded).collect();
+            (Offset(segment.base()), batches)
+        };
+        Some(segments.map(recorded).collect())
+    }
+}
+
+/// Converts a batch to the form of a recording.
+fn recorded(batch: &StoredBatch) -> Batch {
+    let records = batch.records.iter().map(|record| LogRecord::Data {
+        offset: Offset(record.offset),
+        key: record.key.clone(),
+        value: record.value.as_deref().map(shorten),
+    });
+    Batch {
+        base_offset: Offset(batch.base),
+        last_offset: Offset(batch.last),
+        epoch: LeaderEpoch(batch.epoch),
+        kind: match (batch.producer, batch.ends) {
+            (_, Some(_)) => BatchKind::Control,
+            (Some(_), None) => BatchKind::Transactional,
+            (None, None) => BatchKind::Plain,
+        },
+        records: match batch.ends {
+            Some(outcome) => vec![LogRecord::Marker(outcome.marker().to_owned())],
+            None => records.collect(),
+        },
+    }
+}

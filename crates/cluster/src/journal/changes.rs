@@ -1,0 +1,370 @@
+//! Describes the changes of an action in sentences: metadata, processes, logs, and responses to clients.
+
+use models::decisions::partition_change::Choice;
+use models::fact::Fact;
+use models::message::{Acks, Code};
+use models::metadata::{BrokerState, Cluster, LogRecord, PartitionState};
+use models::terms::ids::{BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
+use models::{Kafka, World, authority_slot};
+use sim_core::{Action, Op, Scratch};
+use sim_formats::build::Built;
+
+use super::{About, Values};
+use crate::state::tree;
+use crate::view::controlled;
+
+/// Number of records that a sentence lists.
+const NAMES_MAX: usize = 24;
+
+/// The last described state.
+#[derive(Clone)]
+pub(super) struct Changes {
+    metadata: Cluster,
+    /// The epoch of the last controller with ZooKeeper.
+    controller_epoch: ControllerEpoch,
+    /// A topic whose partitions have no lines.
+    hidden: Vec<TopicIndex>,
+}
+
+fn controller_epoch(world: &World<'_>) -> ControllerEpoch {
+    tree(world).map_or_else(ControllerEpoch::default, |tree| tree.controller_epoch)
+}
+
+impl Changes {
+    /// Describes registrations, ended sessions and new controllers with ZooKeeper.
+    fn sessions(&mut self, world: &World<'_>) -> Vec<String> {
+        let mut lines = Vec::new();
+        let Some(tree) = tree(world) else {
+            return lines;
+        };
+        for id in world.config().broker_ids() {
+            match (self.metadata.broker(id), tree.cluster.broker(id)) {
+                (Some(old), Some(new)) if old.epoch == new.epoch => {}
+                (_, Some(new)) => lines.push(format!("zookeeper: broker {id} registers ({})", new.epoch)),
+                (Some(_), None) => lines.push(format!("zookeeper: the session of broker {id} is over")),
+                (None, None) => {}
+            }
+        }
+        if tree.controller_epoch > self.controller_epoch
+            && let Some(id) = tree.controller
+        {
+            lines.push(format!(
+                "zookeeper: broker {id} is the controller (controller epoch {})",
+                tree.controller_epoch.0
+            ));
+        }
+        self.controller_epoch = tree.controller_epoch;
+        lines
+    }
+
+    /// Returns the current state. The partitions of `hidden` get no lines.
+    pub(super) fn of(world: &World<'_>, hidden: Vec<TopicIndex>) -> Self {
+        Self {
+            hidden,
+            metadata: controlled(world).clone(),
+            controller_epoch: controller_epoch(world),
+        }
+    }
+
+    /// Returns true if a fact is about the disk of a topic without lines.
+    fn is_hidden(&self, built: &Built, fact: &Fact) -> bool {
+        match fact {
+            Fact::Lost { partition, .. } => self.hidden.contains(&built.config.placed(*partition).topic),
+            _ => false,
+        }
+    }
+
+    /// Returns the sentences about the last action, in order.
+    pub(super) fn after(
+        &mut self,
+        (built, values): (&Built, &Values),
+        world: &World<'_>,
+        scratch: &Scratch<Kafka>,
+        action: &Action<Kafka>,
+    ) -> Vec<(About, String)> {
+        let facts = || {
+            scratch.ops.iter().filter_map(|(_, op)| match op {
+                Op::Record(node, fact) => Some((*node, fact)),
+                _ => None,
+            })
+        };
+        let mut lines: Vec<(About, String)> = facts()
+            .filter(|(_, fact)| !self.is_repeated(fact) && !self.is_hidden(built, fact))
+            .filter_map(|(node, fact)| Some((about(node, fact), sentence((built, values), node, fact, action)?)))
+            .collect();
+        let keeper = authority_slot(&built.config);
+        if scratch.touched.contains(&world.index(keeper)) {
+            let sessions = self.sessions(world).into_iter();
+            lines.extend(sessions.map(|line| (About::ControlPlane, line)));
+            let now = controlled(world);
+            if *now == self.metadata {
+                return lines;
+            }
+            let unclean = |partition| facts().any(|(_, fact)| is_unclean(fact, partition));
+            for partition in now.partitions_since(&self.metadata) {
+                let Some(state) = now.partition(partition) else {
+                    continue;
+                };
+                if self.hidden.contains(&built.config.placed(partition).topic) {
+                    continue;
+                }
+                let change = difference(self.metadata.partition(partition), state, unclean(partition));
+                let line = |change| format!("{}  {change}", built.config.partition_name(partition));
+                lines.extend(change.map(|change| (About::Cluster, line(change))));
+            }
+            self.metadata = now.clone();
+        }
+        lines
+    }
+}
+
+impl Changes {
+    /// Returns true if a broker is fenced again after a clean shutdown. Since 4.0 the controller does that when its session expires.
+    fn is_repeated(&self, fact: &Fact) -> bool {
+        let Fact::Wrote(record) = fact else {
+            return false;
+        };
+        let LogRecord::BrokerChange(id, epoch, state) = &**record else {
+            return false;
+        };
+        let known = self.metadata.broker(*id);
+        known.is_some_and(|known| known.state == *state && known.epoch == *epoch)
+    }
+}
+
+fn is_unclean(fact: &Fact, partition: Partition) -> bool {
+    matches!(fact, Fact::Decided { partition: other, choice: Choice::Unclean | Choice::LastKnown, .. } if *other == partition)
+}
+
+/// Returns the subject of the line about a fact.
+fn about(node: Node, fact: &Fact) -> About {
+    match node {
+        Node::Controller | Node::ZooKeeper | Node::Voter(_) | Node::Server(_) => About::ControlPlane,
+        Node::Broker(_) | Node::Client(_) if matches!(fact, Fact::Wrote(_)) => About::ControlPlane,
+        Node::Broker(_) | Node::Client(_) => About::Cluster,
+    }
+}
+
+/// Returns the values of records.
+fn names(values: &Values, list: &[RecordId]) -> String {
+    let name = |record: &RecordId| values.get(record).cloned().unwrap_or_else(|| record.to_string());
+    let names: Vec<String> = list.iter().take(NAMES_MAX).map(name).collect();
+    match list.len() > NAMES_MAX {
+        true => format!("{}, ... ({} records)", names.join(", "), list.len()),
+        false => names.join(", "),
+    }
+}
+
+/// Returns a sentence about a fact. Changes of partitions have their own sentences.
+fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action: &Action<Kafka>) -> Option<String> {
+    let partition = |partition: &Partition| built.config.partition_name(*partition);
+    let records = |list: &[RecordId]| names(values, list);
+    let who = match node {
+        Node::Client(id) => built.config.clients[usize::from(id.0)].name.clone(),
+        Node::Controller | Node::Broker(_) | Node::ZooKeeper | Node::Voter(_) | Node::Server(_) => node.to_string(),
+    };
+    match fact {
+        Fact::Wrote(record) => metadata(built, record),
+        Fact::Acked {
+            partition: p,
+            acks,
+            base,
+            records: list,
+            ..
+        } => Some(format!(
+            "{who}: {} acknowledged at {} offset {base} (acks={})",
+            records(list),
+            partition(p),
+            acks.text()
+        )),
+        Fact::GaveUp {
+            first,
+            rest,
+            code,
+            last,
+        } => Some(format!(
+            "{who}: {} {}",
+            records(&[&[*first], &rest[..]].concat()),
+            given_up(*code, *last, sent_without_answer(built, node, action))
+        )),
+        Fact::Delivered {
+            partition: p,
+            records: list,
+            ..
+        } if !list.is_empty() => {
+            let names: Vec<models::terms::ids::RecordId> = list.iter().map(|(_, record)| *record).collect();
+            Some(format!("{who}: read {} from {}", records(&names), partition(p)))
+        }
+        Fact::Truncated {
+            partition: p,
+            to,
+            records: list,
+            ..
+        } if !list.is_empty() => {
+            let names: Vec<models::terms::ids::RecordId> = list.iter().map(|stored| stored.record).collect();
+            Some(format!(
+                "{}  {who} cuts its log to offset {to}: {} goes",
+                partition(p),
+                records(&names)
+            ))
+        }
+        Fact::Skipped { .. } | Fact::StartedOver { .. } | Fact::EndTold { .. } => of_position(built, &who, fact),
+        Fact::Lost { partition: p, from, .. } => {
+            Some(format!("{}  {who} keeps what is below offset {from}", partition(p)))
+        }
+        Fact::Ended if !matches!(action, Action::Environment(_)) => Some(format!("{who} has stopped")),
+        Fact::Delivered { .. } | Fact::Truncated { .. } | Fact::Ended | Fact::Decided { .. } => None,
+        Fact::Registered(..) | Fact::Led { .. } | Fact::Committed { .. } | Fact::Promised { .. } => None,
+        Fact::TookLate { .. } | Fact::Assigned { .. } => None,
+        Fact::Dropped(p) => Some(format!("{}  {who} deletes its replica", partition(p))),
+        Fact::Purged {
+            partition: p, below, ..
+        } => Some(format!("{}  {who} deletes what is below offset {below}", partition(p))),
+        Fact::Forgotten(..) | Fact::Progress(_) => None,
+        Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => {
+            None
+        }
+    }
+}
+
+/// Describes the position of a consumer, and the end of the log.
+fn of_position(built: &Built, who: &str, fact: &Fact) -> Option<String> {
+    let name = |partition: &Partition| built.config.partition_name(*partition);
+    match fact {
+        Fact::Skipped {
+            partition,
+            known,
+            found,
+            ..
+        } => {
+            let partition = name(partition);
+            Some(format!(
+                "{who}: reads on in {partition} behind {found}, where it had read {known}"
+            ))
+        }
+        Fact::StartedOver {
+            partition, position, ..
+        } => {
+            let partition = name(partition);
+            Some(format!(
+                "{who}: offset {position} of {partition} is out of range, it begins anew"
+            ))
+        }
+        Fact::EndTold { partition, end, .. } => Some(format!("{who}: {} ends at {end}", name(partition))),
+        other => panic!("this tells of no position: {other:?}"),
+    }
+}
+
+/// Describes the result of a batch that a producer drops.
+fn given_up(code: Option<Code>, last: Option<Code>, unasked: bool) -> String {
+    match (code, last) {
+        (Some(code), _) => format!("given up ({code})"),
+        (None, _) if unasked => "sent, no answer wanted".to_owned(),
+        (None, Some(last)) => format!("given up (delivery timeout, last error {last})"),
+        (None, None) => "given up (delivery timeout)".to_owned(),
+    }
+}
+
+/// Returns the errors of the writes that failed in the last action.
+pub(super) fn failed_writes<'s>(
+    built: &'s Built,
+    scratch: &'s Scratch<Kafka>,
+    action: &'s Action<Kafka>,
+) -> impl Iterator<Item = String> + 's {
+    scratch.ops.iter().filter_map(move |(_, op)| match op {
+        Op::Record(node, Fact::GaveUp { code, last, .. }) if !sent_without_answer(built, *node, action) => {
+            let code = code.or(*last);
+            Some(code.map_or_else(|| "delivery timeout".to_owned(), |code| code.to_string()))
+        }
+        _ => None,
+    })
+}
+
+/// Returns true if a producer drops a batch because `acks` is 0.
+fn sent_without_answer(built: &Built, node: Node, action: &Action<Kafka>) -> bool {
+    use models::message::Command;
+    use models::terms::{BatchTimer, Timer};
+    match (node, action) {
+        (_, Action::Fire(_, Timer::Batch(BatchTimer::Delivery | BatchTimer::Blocked, _))) => false,
+        (Node::Client(id), _) if built.config.senders.contains_key(&id) => {
+            built.config.senders[&id].settings.acks == Acks::None
+        }
+        (_, Action::Command(_, Command::Send { acks, .. })) => *acks == Acks::None,
+        (Node::Client(id), Action::Command(..) | Action::Deliver(_)) => built
+            .roster
+            .producer(id)
+            .is_some_and(|producer| producer.acks == Acks::None),
+        _ => false,
+    }
+}
+
+fn metadata(built: &Built, record: &LogRecord) -> Option<String> {
+    match record {
+        LogRecord::RegisterBroker(id, epoch) => Some(format!("controller: broker {id} registers ({epoch})")),
+        LogRecord::BrokerChange(id, _, state) => Some(match state {
+            BrokerState::Fenced => format!("controller: broker {id} is fenced"),
+            BrokerState::Unfenced => format!("controller: broker {id} serves"),
+            BrokerState::ShuttingDown => format!("controller: broker {id} enters controlled shutdown"),
+            BrokerState::Controlling => format!("controller: is broker {id}"),
+        }),
+        LogRecord::Topic(topic) => {
+            let name = &built.config.topics[usize::from(topic.0)].name;
+            Some(format!("controller: topic {name} exists"))
+        }
+        LogRecord::RemoveTopic(topic) => {
+            let name = &built.config.topics[usize::from(topic.0)].name;
+            Some(format!("controller: topic {name} is gone"))
+        }
+        LogRecord::Config(..) | LogRecord::ClearElr(_) => None,
+        LogRecord::Partition(..) | LogRecord::PartitionChange(..) | LogRecord::Directories(..) => None,
+    }
+}
+
+/// Describes the change of a partition: `leader 2 -> 3   epoch 0 -> 1   isr 2,3,1 -> 3,1`.
+fn difference(before: Option<&PartitionState>, now: &PartitionState, unclean: bool) -> Option<String> {
+    let Some(before) = before else {
+        let leader = led_by(now.leader);
+        return Some(format!(
+            "leader {leader}   epoch {}   isr {}",
+            now.leader_epoch.0,
+            list(&now.isr)
+        ));
+    };
+    let mut parts = Vec::new();
+    if before.leader != now.leader {
+        let mark = if unclean { " (unclean)" } else { "" };
+        parts.push(format!(
+            "leader {} -> {}{mark}",
+            led_by(before.leader),
+            led_by(now.leader)
+        ));
+    }
+    if before.leader_epoch != now.leader_epoch {
+        parts.push(format!("epoch {} -> {}", before.leader_epoch.0, now.leader_epoch.0));
+    }
+    for (what, before, now) in [
+        ("replicas", &before.replicas, &now.replicas),
+        ("adding", &before.adding, &now.adding),
+        ("removing", &before.removing, &now.removing),
+        ("isr", &before.isr, &now.isr),
+        ("elr", &before.elr, &now.elr),
+        ("last known elr", &before.last_known_elr, &now.last_known_elr),
+    ] {
+        if before != now {
+            parts.push(format!("{what} {} -> {}", list(before), list(now)));
+        }
+    }
+    (!parts.is_empty()).then(|| parts.join("   "))
+}
+
+fn led_by(leader: Option<BrokerId>) -> String {
+    leader.map_or("none".to_owned(), |leader| leader.to_string())
+}
+
+fn list(ids: &[BrokerId]) -> String {
+    if ids.is_empty() {
+        "none".to_owned()
+    } else {
+        Listed(ids).to_string()
+    }
+}

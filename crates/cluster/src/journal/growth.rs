@@ -1,0 +1,42 @@
+//! Keeps the scenario, the configuration and the properties of a journal up to date while its cluster grows.
+
+use checker::watch::Checked;
+use models::Kafka;
+use sim_core::{Shared, Timed};
+use sim_formats::build::properties;
+use sim_formats::scenario::room::Room;
+
+use super::Journal;
+use crate::driver::FIXED;
+use crate::execute::NotModelled;
+
+impl<'c> Journal<'c, '_> {
+    /// Appends room to the scenario, and moves the world to the larger configuration.
+    pub(super) fn append(&mut self, timed: &mut Timed<'c, Kafka>, room: Room) -> Result<(), NotModelled> {
+        if !self.grows {
+            return Err(NotModelled(FIXED.to_owned()));
+        }
+        let (built, scenario) = (self.built.make_mut(), self.scenario.make_mut());
+        let grown = built.grow(scenario, &room);
+        grown.map_err(|problem| NotModelled(problem.message.to_string()))?;
+        timed.grow(Shared::new(built.config.clone()));
+
+        let applied = scenario.grown.is_empty().then(|| properties(scenario));
+        let has_other_instances = matches!(
+            room,
+            Room::Broker(_) | Room::Producer { idempotent: true, .. } | Room::KafkaProducer { .. }
+        );
+        scenario.grown.push(room);
+        // Some properties apply only to a cluster that grows. Those that a caller has removed stay off.
+        if let Some(applied) = &applied {
+            let mut now = properties(scenario);
+            now.retain(|property| applied.iter().all(|known| known.name != property.name));
+            built.properties.extend(now);
+        }
+        match applied.is_some() || has_other_instances {
+            true => (self.watch, self.checked) = (built.watch(&timed.world), Checked::default()),
+            false => self.watch.grow(&timed.world),
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,249 @@
+//! `kafka-consumer-groups --reset-offsets` and `--delete-offsets`.
+//!
+//! Kafka: `ConsumerGroupCommand.resetOffsets` and `deleteOffsets`, `OffsetsUtils`.
+
+use std::collections::BTreeMap;
+
+use jiff::{SpanRelativeTo, Timestamp};
+use models::coordinator::group::Request;
+use sim_formats::names;
+use sim_formats::names::requested;
+use sim_tools::command::tools::admin::Position;
+use sim_tools::command::tools::groups::{ConsumerGroups, ResetTarget};
+use sim_tools::command::tools::values::Scope;
+use sim_tools::tools::group_offsets::{self as text, GroupOffsets, Undeletable, Unreset};
+use sim_tools::tools::groups::GroupState;
+use sim_tools::tools::{ToolOutput, TopicPartition};
+
+use crate::Cluster;
+use crate::driver::Guide;
+use crate::execute::{Executed, NoOutput};
+use crate::view::controlled;
+
+/// The new offsets of all partitions.
+enum Target {
+    At(Position),
+    Offset(i64),
+    Shift(i64),
+    Current,
+    /// The lines of a file, each with its group if it names one.
+    Listed(Vec<(Option<String>, TopicPartition, i64)>),
+}
+
+/// The reason why a reset ends early.
+enum Stopped {
+    Wrong(Unreset),
+    /// A partition has no leader.
+    Unanswered,
+}
+
+impl From<Unreset> for Stopped {
+    fn from(why: Unreset) -> Self {
+        Self::Wrong(why)
+    }
+}
+
+impl Target {
+    /// `now` is in milliseconds since 1970.
+    fn of(flags: &ResetTarget, now: i64) -> Result<Self, Unreset> {
+        if flags.given().is_empty() {
+            return Err(Unreset::NoTarget);
+        }
+        Ok(if let Some(text) = &flags.to_datetime {
+            Self::At(Position::Time(datetime(text)?))
+        } else if let Some(text) = &flags.by_duration {
+            Self::At(Position::Time(
+                now.saturating_sub(duration(text).ok_or(Unreset::Duration)?),
+            ))
+        } else if let Some(text) = &flags.from_file {
+            let lines = text.lines().filter(|line| !line.trim().is_empty());
+            Self::Listed(lines.map(listed).collect::<Option<_>>().ok_or(Unreset::File)?)
+        } else if flags.to_earliest || flags.to_latest {
+            Self::At(if flags.to_earliest {
+                Position::Start
+            } else {
+                Position::End
+            })
+        } else {
+            let moved = flags.shift_by.map(Self::Shift);
+            flags.to_offset.map(Self::Offset).or(moved).unwrap_or(Self::Current)
+        })
+    }
+}
+
+/// Returns the milliseconds since 1970. A time without a zone is in UTC. Kafka: `Utils.getDateTime`.
+fn datetime(text: &str) -> Result<i64, Unreset> {
+    let (_, time) = text.split_once('T').ok_or(Unreset::DateWithoutTime)?;
+    let zone = if time.contains(['+', '-', 'Z']) { "" } else { "Z" };
+    let parsed = format!("{text}{zone}").parse::<Timestamp>().ok();
+    let with_milliseconds = parsed.filter(|_| time.contains('.')).map(Timestamp::as_millisecond);
+    with_milliseconds.ok_or_else(|| Unreset::Date(format!("{text}{zone}")))
+}
+
+/// Returns the milliseconds of a duration such as `PT1H`.
+fn duration(text: &str) -> Option<i64> {
+    let span: jiff::Span = text.parse().ok().filter(|_| text.starts_with(['P', 'p']))?;
+    let length = span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?;
+    length.as_millis().try_into().ok()
+}
+
+/// Parses `topic,partition,offset`, or the same behind a group.
+fn listed(line: &str) -> Option<(Option<String>, TopicPartition, i64)> {
+    let cells: Vec<&str> = line.split(',').map(|cell| cell.trim().trim_matches('"')).collect();
+    let (group, [topic, number, offset]) = cells.split_last_chunk()?;
+    let partition = TopicPartition::new(*topic, number.parse::<u32>().ok()?);
+    Some((
+        group.first().map(|group| (*group).to_owned()),
+        partition,
+        offset.parse().ok()?,
+    ))
+}
+
+impl<'c, G: Guide<'c>> Cluster<'c, G> {
+    /// `--reset-offsets`
+    pub(super) fn reset_offsets(&mut self, flags: &ConsumerGroups, groups: &[String]) -> Executed {
+        let mut output = ToolOutput::default();
+        if !flags.execute && !flags.dry_run {
+            output.stderr.push(text::reset_unsaid(self.edition));
+        }
+        let mut new = GroupOffsets::new();
+        for group in text::in_admin_order(groups) {
+            match self.new_offsets(flags, group, &mut output) {
+                Ok(offsets) => new.insert(group.clone(), offsets),
+                Err(Stopped::Wrong(why)) => return Ok(text::not_reset(self.edition, &why).after(output.stderr)),
+                Err(Stopped::Unanswered) => return Err(NoOutput::Unanswered),
+            };
+        }
+        for (group, offsets) in new.iter().filter(|(_, offsets)| flags.execute && !offsets.is_empty()) {
+            self.applications.ledger.forget_readings(group);
+            self.store_offsets(group, offsets.iter().map(|(name, offset)| (name.clone(), *offset)));
+            self.wait_for_writes().then_some(()).ok_or(NoOutput::Unanswered)?;
+        }
+        output.stdout.extend(match flags.export {
+            true => text::export(self.edition, &new, flags.group.len() == 1),
+            false => text::reset(self.edition, &new),
+        });
+        Ok(output)
+    }
+
+    /// Returns the new offsets of a group, and adds the warnings about them. A group with members gets none.
+    fn new_offsets(
+        &self,
+        flags: &ConsumerGroups,
+        group: &str,
+        output: &mut ToolOutput,
+    ) -> Result<BTreeMap<TopicPartition, i64>, Stopped> {
+        let target = Target::of(&flags.target, self.time_of_day())?;
+        if let Some(known) = self.group(group).filter(|known| known.state != GroupState::Empty) {
+            output.stdout.extend(text::not_inactive(group, known.state));
+            return Ok(BTreeMap::new());
+        }
+        let committed = self.committed(group);
+        let mut planned = BTreeMap::new();
+        let partitions: Vec<TopicPartition> = match &target {
+            Target::Listed(lines) => {
+                let own = lines.iter().filter(|(of, ..)| of.as_ref().is_none_or(|of| of == group));
+                planned.extend(own.map(|(_, name, offset)| (name.clone(), *offset)));
+                if planned.is_empty() {
+                    output.stdout.extend(text::not_planned(group));
+                }
+                planned.keys().cloned().collect()
+            }
+            _ if flags.all_topics => committed.keys().cloned().collect(),
+            _ if flags.topic.is_empty() => return Err(Unreset::NoScope.into()),
+            _ => {
+                let named: Option<Vec<_>> = flags.topic.iter().map(|scope| self.partitions_in(scope)).collect();
+                named.ok_or(Unreset::UnknownTopic)?.concat()
+            }
+        };
+        self.check_partitions(&partitions)?;
+        if let (Target::Shift(_), Some(name)) = (&target, partitions.iter().find(|name| !committed.contains_key(name)))
+        {
+            return Err(Unreset::NotCommitted(name.clone()).into());
+        }
+        let mut offsets = BTreeMap::new();
+        for name in text::in_tool_order(self.edition, partitions) {
+            let edge = |edge| self.offset_at(&name, edge).ok_or(Stopped::Unanswered);
+            let (start, end, current) = (edge(Position::Start)?, edge(Position::End)?, committed.get(&name));
+            let asked = match &target {
+                Target::At(position) => self.offset_at(&name, *position).unwrap_or_else(|| {
+                    output.stdout.extend(text::falls_back(&name));
+                    end
+                }),
+                Target::Offset(offset) => *offset,
+                Target::Shift(by) => committed[&name].saturating_add(*by),
+                Target::Current => current.copied().unwrap_or(end),
+                Target::Listed(_) => planned[&name],
+            };
+            let offset = asked.clamp(start, end);
+            if offset != asked {
+                output.stderr.push(text::adjusted(self.edition, &name, asked, offset));
+            }
+            offsets.insert(name, offset);
+        }
+        Ok(offsets)
+    }
+
+    /// Kafka: `checkAllTopicPartitionsValid`. Before 4.2 the tool waits for a leader.
+    fn check_partitions(&self, partitions: &[TopicPartition]) -> Result<(), Unreset> {
+        let (known, missing): (Vec<_>, Vec<_>) = partitions.iter().cloned().partition(|name| self.has_partition(name));
+        if !missing.is_empty() {
+            return Err(Unreset::UnknownPartitions(missing));
+        }
+        let is_leaderless = |name: &TopicPartition| {
+            let place = names::partition(self.timed.world.config(), name);
+            let state = place.and_then(|place| controlled(&self.timed.world).partition(place));
+            state.is_some_and(|state| state.leader.is_none())
+        };
+        let leaderless: Vec<_> = known.into_iter().filter(is_leaderless).collect();
+        match leaderless.is_empty() || self.version() < (4, 2) {
+            true => Ok(()),
+            false => Err(Unreset::Leaderless(leaderless)),
+        }
+    }
+
+    /// Returns the partitions that a `--topic` names. Returns `None` if it names all partitions of an unknown topic.
+    fn partitions_in(&self, scope: &Scope) -> Option<Vec<TopicPartition>> {
+        let named = scope
+            .partitions
+            .iter()
+            .map(|number| TopicPartition::new(&scope.topic, *number));
+        match scope.partitions.is_empty() {
+            true => self
+                .has_topic(&scope.topic)
+                .then(|| self.partitions_of_topic(&scope.topic)),
+            false => Some(named.collect()),
+        }
+    }
+
+    fn has_partition(&self, name: &TopicPartition) -> bool {
+        name.partition.0 < self.partition_count(&name.topic)
+    }
+
+    /// `--delete-offsets`
+    pub(super) fn delete_offsets(&mut self, group: &str, scopes: &[Scope]) -> Executed {
+        let known = self.group(group);
+        let mut results = Vec::new();
+        for scope in scopes {
+            let Some(partitions) = self.partitions_in(scope) else {
+                results.push((scope.topic.clone(), None, Some(Undeletable::UnknownPartition)));
+                continue;
+            };
+            for name in partitions {
+                let error = match &known {
+                    None => Some(Undeletable::UnknownGroup),
+                    Some(_) if !self.has_partition(&name) => Some(Undeletable::UnknownPartition),
+                    Some(_) if self.is_subscribed(group, &name.topic) => Some(Undeletable::Subscribed),
+                    Some(_) => None,
+                };
+                if error.is_none() {
+                    self.ask_group(group, Request::DeleteOffsets([requested(&name)].into()));
+                }
+                results.push((name.topic, Some(name.partition), error));
+            }
+        }
+        self.wait_for_writes().then_some(()).ok_or(NoOutput::Unanswered)?;
+        let topics: Vec<&str> = scopes.iter().map(|scope| scope.text.as_str()).collect();
+        Ok(text::offsets_deleted(self.edition, group, &topics, results))
+    }
+}

@@ -1,0 +1,105 @@
+//! Turns the clients that a search has in its slots into the clients and events of a play.
+
+use std::borrow::Cow;
+
+use models::rules::coordination::Rules;
+use sim_formats::scenario::event::{Event, Transacting};
+use sim_formats::scenario::schema::{Client, Clock, Scenario, TransactionEnd};
+
+/// Returns the scenario with a script that does the work of its `Member` and `Transactional` clients.
+///
+/// A scenario that sets a switch of the coordinators stays as it is, because a play follows the rules of its release.
+pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
+    let has_switch = scenario.switches.keys().any(|switch| Rules::has(switch));
+    if has_switch
+        || scenario.clients.iter().any(Client::needs_search)
+        || scenario.has_time()
+        || !scenario.clients.iter().any(Client::needs_slots)
+    {
+        return Cow::Borrowed(scenario);
+    }
+    let members = scenario.clients.iter().filter_map(joining);
+    let transactions = scenario
+        .clients
+        .iter()
+        .flat_map(|client| transactions(scenario, client));
+    Cow::Owned(Scenario {
+        clients: scenario
+            .clients
+            .iter()
+            .filter(|client| !client.needs_slots())
+            .cloned()
+            .collect(),
+        script: members.chain(transactions).collect(),
+        clock: Some(Clock::On),
+        ..scenario.clone()
+    })
+}
+
+fn joining(client: &Client) -> Option<Event> {
+    let Client::Member {
+        id,
+        group,
+        topic,
+        protocol,
+        assignor,
+        reset,
+        isolation,
+        ..
+    } = client
+    else {
+        return None;
+    };
+    Some(Event::Consume {
+        consumer: id.clone(),
+        group: group.clone(),
+        topics: vec![topic.clone()],
+        assignor: assignor.clone(),
+        protocol: *protocol,
+        reset: *reset,
+        isolation: *isolation,
+        session: None,
+        at: None,
+    })
+}
+
+/// Returns the calls of a transactional producer. Its records are called `p-1`, `p-2`, ... and go to its partitions in turn.
+fn transactions(scenario: &Scenario, client: &Client) -> Vec<Event> {
+    let Client::Transactional {
+        id,
+        topic,
+        partition,
+        records,
+        ends,
+        transactional_id,
+        ..
+    } = client
+    else {
+        return Vec::new();
+    };
+    let known = scenario.topics.iter().find(|known| known.name == *topic);
+    let count = known.map_or(1, |known| scenario.partitions_of(known).max(1));
+    let write = |number: u64| Transacting::Write {
+        topic: topic.clone(),
+        partition: partition.unwrap_or(((number % count) as u32).into()),
+        value: format!("{id}-{}", number + 1),
+    };
+    let mut calls = vec![Transacting::Init {
+        id: transactional_id.as_ref().unwrap_or(id).clone(),
+        timeout: None,
+    }];
+    for (before, end) in (0..).zip(ends) {
+        let records = u64::from(*records);
+        calls.extend((before * records..(before + 1) * records).map(write));
+        calls.push(match end {
+            TransactionEnd::Commit => Transacting::Commit,
+            TransactionEnd::Abort => Transacting::Abort,
+        });
+    }
+    let event = |does| Event::Transaction {
+        client: id.clone(),
+        does,
+        at: None,
+    };
+    calls.into_iter().map(event).collect()
+}

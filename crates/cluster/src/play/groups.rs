@@ -1,0 +1,52 @@
+//! Consumers and transactional producers of a script.
+
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::schema::Client;
+use sim_tools::command::Command;
+use sim_tools::command::client::ClientCommand;
+
+use super::Player;
+use crate::execute::NotModelled;
+use crate::execute::Origin;
+
+impl Player<'_, '_> {
+    /// Starts the members of all groups of the scenario.
+    pub(super) fn start_groups(&mut self) {
+        for member in self.scenario.clone().clients.iter().flat_map(Client::members) {
+            if let Some((joining, _)) = member.client_action() {
+                self.act(joining);
+            }
+        }
+        let consumes = |event: &Event| matches!(event, Event::Consume { .. });
+        if self.scenario.meanwhile.iter().any(consumes)
+            && let Err(NotModelled(why)) = self.cluster.create_offsets_topic()
+        {
+            self.cluster.add_line(why);
+        }
+    }
+
+    /// Executes an event of a consumer or of a transactional producer.
+    pub(super) fn client_event(&mut self, event: &Event) {
+        let Some((action, sentence)) = event.client_action() else {
+            return;
+        };
+        self.cluster.add_event_line(sentence);
+        match action {
+            ClientCommand::Change(_, name)
+                if self
+                    .cluster
+                    .group_of(&name)
+                    .or(self.cluster.failure_of(&name))
+                    .is_none() =>
+            {
+                self.cluster.add_line(format!("no consumer is called {name}"));
+            }
+            action => self.act(action),
+        }
+    }
+
+    fn act(&mut self, action: ClientCommand) {
+        let result = self.cluster.apply(&Command::Client(action), Origin::default());
+        self.show(result);
+    }
+}

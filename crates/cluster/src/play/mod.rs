@@ -1,0 +1,389 @@
+//! Plays the script of a scenario on a cluster under virtual time.
+
+mod applications;
+mod client_log;
+mod groups;
+mod offers;
+mod operator;
+mod other_cluster;
+mod sampled;
+mod script;
+mod text;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use checker::watch::Violation;
+use checker::witness::Reached;
+use models::config::Pace;
+use models::decisions::partition_change::Choice;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{ClientId, Partition, RecordId};
+use models::{Kafka, World};
+use sim_core::trace::Decision;
+use sim_core::{Shared, Span};
+use sim_formats::build::span;
+use sim_formats::build::{Built, NEVER, Refusal, build};
+use sim_formats::names::name;
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::schema::{NodeId, Scenario};
+use sim_formats::trace::{Run, TraceFile};
+use sim_tools::tools::configs::Given;
+use sim_tools::tools::groups::GroupView;
+
+use crate::Cluster;
+use crate::driver::Goal;
+use crate::journal::{Bounds, Journal, PowerLoss};
+use crate::losses::Loss;
+
+pub use crate::{About, AfterFault, AfterViolation, Ended, Entry, Outage, Watched};
+pub use client_log::{ClientLog, has_word};
+pub use sampled::{FailingPlay, Removable, Script};
+pub use text::{Show, Table, event_lines, table};
+
+/// The default step limit.
+const STEPS_MAX: usize = 1_000_000;
+/// The step limit per replica of a large cluster. An idle replica takes two or three steps per second.
+const STEPS_OF_REPLICA: usize = 1_000;
+/// The step limit per record of a large workload.
+const STEPS_OF_RECORD: usize = 100;
+
+/// Longer than the interval of each timer that can restore something (`leader.imbalance.check.interval.seconds`).
+const RARE_TIMERS: Span = Span::from_s(400);
+
+/// Options of a play.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Options {
+    /// The seed of choices.
+    pub seed: u64,
+    /// The end of the play.
+    pub until: Until,
+}
+
+/// The end of a play.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Until {
+    /// After the script, as soon as only periodic work happens.
+    #[default]
+    Quiet,
+    /// At this virtual time.
+    Time(Span),
+    /// After this step.
+    Step(usize),
+}
+
+/// A scenario that was played.
+pub struct Played {
+    /// The cluster.
+    pub built: Built,
+    pub scenario: Scenario,
+    pub seed: u64,
+    /// The journal.
+    pub entries: Vec<Entry>,
+    /// All decisions.
+    pub decisions: Vec<Decision<Kafka>>,
+    /// The last step before each label.
+    pub labels: BTreeMap<String, usize>,
+    /// The first violation.
+    pub violation: Option<Violation>,
+    /// The first violation of each property, in order, and the step that broke it.
+    pub violations: Vec<(usize, Violation)>,
+    /// The reason of each violation, with the names of partitions and records.
+    pub reasons: Vec<String>,
+    /// The groups that have read records again, with the number of these reads.
+    pub repeated: Vec<(String, u64)>,
+    /// The groups without a coordinator at the end, whose offsets were not checked.
+    pub unchecked: Vec<String>,
+    /// Witnesses reached.
+    pub reached: Reached,
+    /// The times without a working leader.
+    pub outages: Vec<Outage>,
+    /// The faults and starts, with their effects on clients.
+    pub faults: Vec<AfterFault>,
+    /// The acknowledged records that consumers cannot read at the end.
+    pub losses: Vec<Loss>,
+    /// The state at the end.
+    pub values: Vec<Value>,
+    /// All settings at the end, if operators have changed settings of brokers.
+    pub given: Option<Given>,
+    /// The consumer groups at the end.
+    pub groups: Vec<GroupView>,
+    /// The virtual time at the end.
+    pub time: Span,
+    /// The reason for the end.
+    pub ended: Ended,
+    /// The number of script events after the bound of the scenario or the step limit.
+    pub not_played: usize,
+}
+
+impl Played {
+    /// Returns the state at the end.
+    pub fn world(&self) -> World<'_> {
+        let mut world = World::new(&self.built.config);
+        world.set_values(self.values.clone());
+        world
+    }
+
+    /// Returns the partitions that had an unclean election. Kafka allows that they lose records.
+    pub fn unclean_elections(&self) -> Vec<String> {
+        let world = self.world();
+        let Value::Ledger(ledger) = world.get(Slot::Ledger) else {
+            return Vec::new();
+        };
+        let config = &self.built.config;
+        let is_unclean = |partition: &Partition| ledger.promises(*partition).unclean != Choice::Clean;
+        let partitions = config.all_partitions().filter(is_unclean);
+        partitions
+            .map(|partition| name(config, partition).to_string())
+            .collect()
+    }
+
+    /// Returns the play as a trace.
+    ///
+    /// # Errors
+    /// Never, because the scenario was built before.
+    pub fn trace(&self) -> Result<TraceFile, Refusal> {
+        let mut trace = TraceFile::record(&Run {
+            scenario: &self.scenario,
+            pace: Pace::Clock,
+            seed: self.seed,
+            decisions: &self.decisions,
+            violation: self.violation.as_ref(),
+        })?;
+        if let (Some(violated), Some((step, _))) = (&mut trace.header.violated, self.violations.first()) {
+            violated.step = *step;
+        }
+        trace.header.labels.clone_from(&self.labels);
+        Ok(trace)
+    }
+}
+
+/// Plays a scenario once, also after a violation. `watching` is called after each step.
+///
+/// # Errors
+/// If the scenario cannot be simulated.
+pub fn play(
+    scenario: &Scenario,
+    options: &Options,
+    watching: Option<&mut dyn FnMut(&Watched)>,
+) -> Result<Played, Refusal> {
+    play_and(AfterViolation::GoOn, scenario, options, watching)
+}
+
+/// Plays a scenario as [`play`] does, and may stop at the first violation.
+///
+/// # Errors
+/// If the scenario cannot be simulated.
+pub fn play_and(
+    after_violation: AfterViolation,
+    scenario: &Scenario,
+    options: &Options,
+    watching: Option<&mut dyn FnMut(&Watched)>,
+) -> Result<Played, Refusal> {
+    played((after_violation, PowerLoss::Random), scenario, options, watching)
+}
+
+/// Plays a scenario so that each power loss destroys all unflushed records.
+pub fn play_at_worst(scenario: &Scenario) -> Result<Played, Refusal> {
+    let options = Options {
+        seed: 0,
+        until: Until::Quiet,
+    };
+    played((AfterViolation::GoOn, PowerLoss::Worst), scenario, &options, None)
+}
+
+fn played(
+    (after_violation, power_loss): (AfterViolation, PowerLoss),
+    scenario: &Scenario,
+    options: &Options,
+    watching: Option<&mut dyn FnMut(&Watched)>,
+) -> Result<Played, Refusal> {
+    let scenario = &*applications::scripted(scenario);
+    let built = build(scenario, Some(Pace::Clock))?;
+    let bounds = Bounds {
+        after_violation,
+        power_loss,
+        ..bounds(&built, scenario, options)
+    };
+    let cluster = Cluster::of_scenario((&built, scenario), options.seed, &bounds, watching);
+    let mut player = Player::new(cluster, options.until);
+    player.play();
+    Ok(player.played(options.seed))
+}
+
+/// A script that is played on a cluster.
+struct Player<'p, 'w> {
+    cluster: Cluster<'p, Journal<'p, 'w>>,
+    built: Shared<'p, Built>,
+    scenario: Shared<'p, Scenario>,
+    until: Until,
+    /// Nodes whose process runs on a disk of another cluster.
+    foreign: BTreeSet<NodeId>,
+    /// Writes of the script so far.
+    writes: usize,
+    /// The partition that each client wrote to last.
+    wrote_to: BTreeMap<ClientId, Partition>,
+    /// The records of the script so far, with their writers.
+    written: Vec<(ClientId, Partition, RecordId)>,
+    /// Number of script events played so far.
+    begun: usize,
+}
+
+impl<'p, 'w> Player<'p, 'w> {
+    fn new(cluster: Cluster<'p, Journal<'p, 'w>>, until: Until) -> Self {
+        Self {
+            built: cluster.guide.built.clone(),
+            scenario: cluster.guide.scenario.clone(),
+            cluster,
+            until,
+            foreign: BTreeSet::new(),
+            writes: 0,
+            wrote_to: BTreeMap::new(),
+            written: Vec::new(),
+            begun: 0,
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.cluster.guide.ended.is_some()
+    }
+
+    /// Plays the first events of the script.
+    fn begin(&mut self, count: usize) {
+        let scenario = self.scenario.clone();
+        self.begin_cold();
+        let meanwhile = &scenario.meanwhile;
+        self.cluster.plan_events(self.cluster.guide.begin, meanwhile);
+        self.start_groups();
+        let (script, begin) = (&scenario.script[..count], self.cluster.guide.begin);
+        for (at, event) in script.iter().enumerate() {
+            if !self.is_over() {
+                self.cluster.guide.event = at;
+                let next = script.get(at + 1).and_then(Event::at);
+                self.cluster.next_event = next.map(|next| begin + Span::from_us(next.micros()).min(NEVER));
+                self.event(event);
+            }
+        }
+    }
+
+    fn play(&mut self) {
+        self.begin(self.scenario.script.len());
+        let (meanwhile, begin) = (&self.scenario.meanwhile, self.cluster.guide.begin);
+        let end = self.cluster.guide.time_end;
+        if let Some(last) = meanwhile.iter().filter_map(Event::at).max()
+            && !self.is_over()
+        {
+            // The last event is due at this time, and happens just after it.
+            self.cluster.run(begin + span(last) + Span::from_us(1), &Goal::Time);
+        }
+        if !self.is_over() {
+            let goal = if end.is_some() { Goal::Time } else { Goal::Settled };
+            self.cluster.run(end.unwrap_or(self.cluster.settled_by()), &goal);
+        }
+        if !self.is_over() && end.is_none() {
+            self.await_recovery();
+        }
+        if !self.is_over() && end.is_none() {
+            self.cluster.guide.check_liveness(&self.cluster.timed);
+            self.cluster.check_clients();
+        }
+    }
+
+    /// After faults at random times, waits once for rare timers, such as the one that balances leaders, if something is missing.
+    fn await_recovery(&mut self) {
+        let cluster = &mut self.cluster;
+        let is_missing = || cluster.guide.is_something_missing(&cluster.timed) || cluster.lacks_a_leader();
+        if !self.scenario.meanwhile.is_empty() && is_missing() {
+            cluster.wait(RARE_TIMERS);
+            cluster.run(cluster.settled_by(), &Goal::Settled);
+        }
+    }
+
+    fn played(self, seed: u64) -> Played {
+        let groups = self.cluster.all_groups();
+        let repeated = self.cluster.applications.ledger.repeated_reads();
+        let unchecked = self.cluster.without_coordinator();
+        let losses = self.cluster.losses();
+        let guide = &self.cluster.guide;
+        let faults = guide.after_faults(self.cluster.now().saturating_since(guide.begin));
+        let Cluster {
+            guide, timed, given, ..
+        } = self.cluster;
+        let ended = match guide.ended {
+            Some(ended) => ended,
+            None if guide.time_end.is_some() => Ended::Bound,
+            None => Ended::Quiet,
+        };
+        let is_asked_for = ended == Ended::Violated || ended == Ended::Bound && self.until != Until::Quiet;
+        let left = self.scenario.script.len().saturating_sub(self.begun);
+        Played {
+            built: Built::clone(&self.built),
+            scenario: Scenario::clone(&self.scenario),
+            seed,
+            violation: guide.violations.first().map(|(_, violation)| violation.clone()),
+            not_played: if is_asked_for { 0 } else { left },
+            given: given.of_brokers(),
+            groups,
+            time: timed.now().saturating_since(guide.begin),
+            values: timed.world.into_values(),
+            ended,
+            entries: guide.entries,
+            decisions: guide.decisions,
+            labels: guide.labels,
+            violations: guide.violations,
+            reasons: guide.reasons,
+            repeated,
+            unchecked,
+            reached: guide.reached,
+            outages: guide.outages.lasting(),
+            faults,
+            losses,
+        }
+    }
+}
+
+impl<'c> Cluster<'c> {
+    /// Plays the first events of the scenario's script on a new cluster, and waits until it has settled.
+    #[must_use]
+    pub fn after_script(self, events: usize) -> Self {
+        if events == 0 {
+            return self;
+        }
+        let mut player = Player::new(self, Until::Quiet);
+        player.begin(events);
+        player.cluster.settle();
+        player.cluster
+    }
+}
+
+/// Returns the bounds of a play: those of the caller, or else those of the scenario.
+fn bounds(built: &Built, scenario: &Scenario, options: &Options) -> Bounds {
+    let time = scenario.bounds.time.map(|time| Span::from_us(time.micros()));
+    let (steps, time) = match options.until {
+        Until::Quiet => (None, time),
+        Until::Time(time) => (None, Some(time)),
+        Until::Step(step) => (Some(step), None),
+    };
+    let of_scenario = scenario.bounds.steps.and_then(|steps| usize::try_from(steps).ok());
+    let steps = steps.or(of_scenario);
+    Bounds {
+        steps: steps.unwrap_or_else(|| match scenario.meanwhile.is_empty() {
+            true => steps_max(built),
+            false => 3 * steps_max(built),
+        }),
+        ends_as: match steps {
+            Some(_) => Ended::Bound,
+            None => Ended::TooLong,
+        },
+        time,
+        after_violation: AfterViolation::GoOn,
+        power_loss: PowerLoss::Random,
+    }
+}
+
+/// Returns the step limit of a play without a bound.
+fn steps_max(built: &Built) -> usize {
+    let replicas: usize = built.config.partitions.iter().map(|placed| placed.hosts.len()).sum();
+    // Records of the workload have the first numbers.
+    let records = built.roster.scripted(0).0 as usize;
+    STEPS_MAX.max(STEPS_OF_REPLICA * replicas + STEPS_OF_RECORD * records)
+}

@@ -1,0 +1,264 @@
+//! The events of a script: the actions that execute them, and their lines.
+
+use models::broker::Stage;
+use models::control::kraft::quorum::Roster;
+use models::message::{Command, Knowledge};
+use models::rules::coordination::{Rules, UnknownProducer};
+use models::terms::actions::Event as Happening;
+use models::terms::ids::{ClientId, Node, Partition, RecordId};
+use sim_core::{Action, Span};
+use sim_formats::build::span;
+use sim_formats::build::{model_acks, partitions};
+use sim_formats::names;
+use sim_formats::scenario::event::{Disk, Event, StopKind};
+use sim_formats::scenario::schema::{NodeId, Start};
+use sim_text::input::time_span::TimeSpan;
+use sim_tools::command::Command as AnyCommand;
+use sim_tools::command::process::{LinkChange, ProcessCommand};
+
+use super::Player;
+use crate::driver::Goal;
+use crate::execute::Origin;
+use crate::processes::Process;
+use crate::view::name;
+use crate::{Cluster, Journal, ProcessChange};
+
+/// The maximum time to wait until a broker or a client is ready for an event.
+const PATIENCE: Span = Span::from_s(600);
+
+impl<'c, 'w> Player<'c, 'w> {
+    /// Executes an event of the script.
+    pub(super) fn event(&mut self, event: &Event) {
+        if let Some(at) = event.at() {
+            self.cluster.run(self.cluster.guide.begin + span(at), &Goal::Time);
+        }
+        if self.is_over() {
+            return;
+        }
+        self.begun += 1;
+        match event {
+            Event::Stop { broker, how, .. } => self.stop(*broker, *how),
+            Event::Start { broker, disk, .. } => self.start(*broker, *disk),
+            Event::Settle { label, .. } => {
+                if self.cluster.run(self.cluster.settled_by(), &Goal::Settled) {
+                    self.cluster.check_clients();
+                }
+                if let Some(label) = label {
+                    self.label(label);
+                }
+            }
+            Event::Wait(time) => {
+                self.cluster.wait(span(*time));
+            }
+            Event::Label(label) => self.label(label),
+            Event::AlterConfig { topic, key, value, .. } => self.alter_topic(topic, key, value),
+            Event::Produce { .. } => self.produce(event),
+            Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::Transaction { .. } => {
+                self.client_event(event)
+            }
+            Event::Run { command, .. } => self.run(command),
+            _ => {
+                event.faults().iter().for_each(|fault| self.fault(fault));
+                self.cluster.schedule_end(event);
+                self.command(event);
+            }
+        }
+    }
+
+    fn label(&mut self, label: &str) {
+        if !self.is_over() {
+            self.cluster.label(label);
+        }
+    }
+
+    /// Performs an event of the model, and adds its line.
+    fn happens(&mut self, event: Happening) {
+        self.cluster
+            .announce(event.to_string(), |cluster| cluster.happen(event));
+    }
+
+    /// Changes a process, a disk or a link. Each event of the model gets a line, except for the connections of one reset.
+    fn fault(&mut self, fault: &ProcessCommand) {
+        let ends = |from: &NodeId, to: &NodeId| format!("{} -- {}", self.cluster.node(from.0), self.cluster.node(to.0));
+        let apply = |cluster: &mut Cluster<'c, Journal<'c, 'w>>| {
+            cluster
+                .apply(&AnyCommand::Process(fault.clone()), Origin::default())
+                .is_ok()
+        };
+        match fault {
+            ProcessCommand::Link(LinkChange::Slow(by), from, to) => {
+                let sentence = match by.as_us() {
+                    0 => format!("the link {} is as fast as before", ends(from, to)),
+                    us => format!(
+                        "the link {} takes {} longer each way",
+                        ends(from, to),
+                        TimeSpan::from_micros(us)
+                    ),
+                };
+                apply(&mut self.cluster);
+                self.cluster.add_event_line(sentence);
+            }
+            ProcessCommand::Link(LinkChange::Reset, from, to) => {
+                let sentence = format!("reset the connections {}", ends(from, to));
+                self.cluster.announce(sentence, apply);
+            }
+            _ => {
+                if *fault == ProcessCommand::PowerAll {
+                    self.foreign.clear();
+                }
+                self.cluster
+                    .happenings(fault)
+                    .into_iter()
+                    .for_each(|event| self.happens(event));
+            }
+        }
+    }
+
+    fn stop(&mut self, node: NodeId, how: StopKind) {
+        let Some(process) = self.cluster.process(node.0) else {
+            return;
+        };
+        let event = process.event(how.change());
+        if self.stop_foreign(node, event) {
+            return;
+        }
+        if let (Process::Broker(id), StopKind::Clean) = (process, how)
+            && matches!(self.cluster.life(id).stage, Stage::Registering(_))
+        {
+            self.await_event(event);
+        }
+        self.happens(event);
+    }
+
+    /// Waits until an event is possible.
+    fn await_event(&mut self, event: Happening) {
+        let possible = Goal::Possible(Action::Environment(event));
+        self.cluster.run(self.cluster.now() + PATIENCE, &possible);
+    }
+
+    fn start(&mut self, node: NodeId, disk: Disk) {
+        let Some(process) = self.cluster.process(node.0) else {
+            return;
+        };
+        let start = process.event(ProcessChange::Start);
+        if self.cluster.is_ending(process) {
+            self.await_event(start);
+        }
+        match disk {
+            Disk::OtherCluster => return self.start_on_foreign_disk(node, start),
+            Disk::Wiped => self.happens(process.event(ProcessChange::Wipe)),
+            Disk::Kept => {}
+        }
+        self.happens(start);
+    }
+
+    /// After a cold start, starts the processes that the script does not start.
+    pub(super) fn begin_cold(&mut self) {
+        if self.built.start != Start::Cold {
+            return;
+        }
+        let config = &self.built.config;
+        let controllers = config.quorum.iter().flat_map(Roster::separate);
+        let controllers = controllers.map(|(_, id)| Process::Controller(id));
+        let brokers = config.broker_ids().map(Process::Broker);
+        for process in controllers.chain(brokers) {
+            let id = match process {
+                Process::Controller(id) => id.0,
+                Process::Broker(id) => id.0,
+            };
+            let starts = |event: &Event| matches!(event, Event::Start { broker, .. } if broker.0 == id);
+            if !self.scenario.script.iter().any(starts) {
+                self.cluster.happen(process.event(ProcessChange::Start));
+            }
+        }
+    }
+
+    /// Returns true if the leader has deleted all records of an idempotent producer, and its release then drops the producer's state
+    /// (KAFKA-7190). The Java client sees the start of the log in the error, and repeats its batch with new numbers.
+    ///
+    /// Differs from Kafka: the refused attempt is no step.
+    fn is_unknown(&self, writer: ClientId, partition: Partition) -> bool {
+        let (config, cluster) = (&self.built.config, &self.cluster);
+        let drops = Rules::of_preset(&self.built.preset).unknown_producer == UnknownProducer::Refused;
+        let leader = cluster.leader_of(&names::name(config, partition));
+        let log = leader.and_then(|(id, _)| cluster.log(id, partition));
+        let Some(log) = log.filter(|_| drops && config.idempotent.contains(&writer)) else {
+            return false;
+        };
+        let is_own = |record: RecordId| {
+            config.records_of(writer).contains(&record.0) || self.written.contains(&(writer, partition, record))
+        };
+        let mut batches = log.batches().iter();
+        let last = batches.rfind(|batch| batch.records.iter().copied().any(is_own));
+        last.is_some_and(|batch| batch.end() <= log.start())
+    }
+
+    /// Writes one record. Waits for the response, at most until the next event.
+    fn produce(&mut self, event: &Event) {
+        let Event::Produce {
+            client,
+            topic,
+            partition,
+            acks,
+            ..
+        } = event
+        else {
+            return;
+        };
+        let record = self.built.roster.scripted(self.writes);
+        self.writes += 1;
+        let Some(&partition) = partitions(&self.built.config, topic, Some(*partition)).first() else {
+            return;
+        };
+        let Some(writer) = self.built.roster.writer(client.as_deref(), partition) else {
+            return;
+        };
+        let Some(producer) = self.built.roster.producer(writer) else {
+            return;
+        };
+        let retries = producer.retries;
+        let acks = match client {
+            Some(_) => producer.acks,
+            None => model_acks(*acks),
+        };
+        self.cluster.run(self.cluster.now() + PATIENCE, &Goal::Idle(writer));
+        let known = self
+            .wrote_to
+            .insert(writer, partition)
+            .unwrap_or(self.built.config.target(writer));
+        let knowledge = match client {
+            Some(_) if known == partition => Knowledge::Kept,
+            Some(_) | None => Knowledge::Fresh,
+        };
+        let records = [record].into_iter().collect();
+        let action = Action::Command(
+            Node::Client(writer),
+            Command::Send {
+                partition,
+                records,
+                acks,
+                retries,
+                knowledge,
+            },
+        );
+        let who = &self.built.config.clients[usize::from(writer.0)].name;
+        let what = format!(
+            "{who} writes {} to {}",
+            self.built.record(record),
+            name(&self.built, partition)
+        );
+        let sentence = format!("{what} (acks={})", acks.text());
+        let is_unknown = self.is_unknown(writer, partition);
+        self.cluster.announce(sentence, |cluster| cluster.perform(&action));
+        if is_unknown {
+            let place = name(&self.built, partition);
+            let who = &self.built.config.clients[usize::from(writer.0)].name;
+            self.cluster.add_line(format!(
+                "{who}: UNKNOWN_PRODUCER_ID, because {place} has deleted all its records; it starts again at sequence 0"
+            ));
+        }
+        self.written.push((writer, partition, record));
+        let limit = self.cluster.next_event.unwrap_or(self.cluster.now() + PATIENCE);
+        self.cluster.run(limit, &Goal::Idle(writer));
+    }
+}

@@ -1,0 +1,237 @@
+//! The text of a play: its head, its events, the tables at each label and at the end, and the verdict.
+
+use std::fmt::Write;
+
+use checker::properties::applies::summary;
+use checker::properties::{no_acked_loss, no_committed_loss};
+use checker::watch::Watch;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::RecordId;
+use models::{Kafka, World};
+use sim_core::{Span, register};
+use sim_formats::build::{MIN_ISR, sentence};
+use sim_tools::tools::configs::Given;
+use sim_tools::tools::describe::Filter;
+use sim_tools::tools::groups::{GroupTable, GroupView, describe};
+use sim_tools::tools::logs::logs;
+
+use super::{Ended, Entry, Played};
+use crate::view::{Seen, View, dialect, edition, quorum_text};
+
+/// Tables that can be shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Table {
+    /// `kafka-topics --describe`.
+    Describe,
+    /// The logs of all replicas.
+    Logs,
+    /// `kafka-metadata-quorum describe`.
+    Quorum,
+    /// `kafka-consumer-groups --describe`, for each group.
+    Groups,
+}
+
+/// The tables to show, in order.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Show(pub Vec<Table>);
+
+impl Played {
+    /// Returns the whole text.
+    pub fn text(&self, show: &Show) -> String {
+        let mut out = self.head();
+        out.push_str(&self.event_text(show));
+        let at_end = matches!(self.entries.last(), Some(Entry::Label { step, .. }) if *step == self.decisions.len());
+        if !at_end {
+            out.push_str(&self.tables(show));
+        }
+        out.push_str(&self.verdict());
+        out
+    }
+
+    /// Returns a line for each outage after a fault. Returns nothing for a play without faults.
+    pub fn outages(&self) -> String {
+        let mut out = String::new();
+        for fault in &self.faults {
+            let time = seconds(Span::from_us(fault.time_us));
+            for (at, sentence) in fault.sentences().iter().enumerate() {
+                let heading = if out.is_empty() { "outages" } else { "" };
+                let _ = match at {
+                    0 => writeln!(out, "{heading:<12}{time:>7}  {}: {sentence}", fault.event),
+                    _ => writeln!(out, "{:21}{sentence}", ""),
+                };
+            }
+        }
+        if out.is_empty() && !self.faults.is_empty() {
+            out.push_str("outages     none\n");
+        }
+        out
+    }
+
+    /// `scenario  NAME      preset NAME      seed N`
+    pub fn head(&self) -> String {
+        let scenario = &self.scenario;
+        format!(
+            "scenario  {}      preset {}      seed {}\n",
+            scenario.name, scenario.preset, self.seed
+        )
+    }
+
+    fn event_text(&self, show: &Show) -> String {
+        let mut out = String::from(HEADINGS);
+        for entry in &self.entries {
+            out.push_str(&line(entry));
+            if let Entry::Label {
+                values, given, groups, ..
+            } = entry
+            {
+                out.push_str(&self.tables_of((values, given.as_ref(), groups), show));
+            }
+        }
+        out
+    }
+
+    /// Returns the tables of the state at the end.
+    pub fn tables(&self, show: &Show) -> String {
+        self.tables_of((&self.values, self.given.as_ref(), &self.groups), show)
+    }
+
+    fn tables_of(&self, (values, given, groups): (&[Value], Option<&Given>, &[GroupView]), show: &Show) -> String {
+        show.0
+            .iter()
+            .map(|wanted| match wanted {
+                Table::Groups => group_tables(self, groups),
+                _ => table(self, values, given, *wanted),
+            })
+            .collect()
+    }
+
+    /// Returns a sentence about an acknowledged record that is lost, if no property checks it because a setting allows the loss.
+    pub fn uncounted_loss(&self) -> Option<String> {
+        let built = &self.built;
+        let checks = |name: &str| built.properties.iter().any(|known| known.name == name);
+        let excuses = checks(no_committed_loss::ABOUT.name) && !checks(no_acked_loss::ABOUT.name);
+        if self.violation.is_some() || !excuses {
+            return None;
+        }
+        let mut world = World::new(&built.config);
+        world.set_values(self.values.clone());
+        let all_losses = [register::<Kafka, no_acked_loss::NoAckedLoss>()];
+        let lost = Watch::new(&world, &all_losses, &[]).of(&world)?.failure.about;
+        let Value::Ledger(ledger) = world.get(Slot::Ledger) else {
+            return None;
+        };
+        let all = || {
+            built
+                .config
+                .all_partitions()
+                .map(|partition| ledger.promises(partition))
+        };
+        let is_lost = |record: &RecordId| record.to_string() == lost;
+        let acked = all().flat_map(|promises| promises.acked.values());
+        let setting = match acked.into_iter().find(|promise| is_lost(&promise.record)) {
+            Some(promise) => format!("{MIN_ISR}={}", promise.copies.promised),
+            None => "acks=1".to_owned(),
+        };
+        Some(sentence(&[setting]))
+    }
+
+    /// Returns the number of checked properties, and the violated ones.
+    pub fn verdict(&self) -> String {
+        let built = &self.built;
+        let mut names: Vec<&str> = built.properties.iter().map(|property| property.name).collect();
+        names.extend(built.step_properties.iter().map(|property| property.name));
+        if self.ended == Ended::Quiet || !self.violations.is_empty() {
+            names.extend(built.liveness.iter().map(|property| property.name));
+            names.extend(built.client_properties.iter().map(|property| property.name));
+        }
+        names.sort_unstable();
+        names.dedup();
+        let checked = names.len();
+        let violated: Vec<&str> = self
+            .violations
+            .iter()
+            .map(|(_, violation)| violation.property)
+            .collect();
+        let mut out = match violated.is_empty() {
+            true if built.checks_nothing() => "properties  none checked\n".to_owned(),
+            true => format!("properties  {checked} checked, {checked} ok\n"),
+            false => format!("properties  {checked} checked, violated: {}\n", violated.join(", ")),
+        };
+        if !built.not_applicable.is_empty() {
+            let _ = writeln!(out, "            {}", summary(&built.not_applicable));
+        }
+        for loss in &self.losses {
+            let [what, why] = loss.sentences();
+            let _ = writeln!(out, "records     {what}\n            {why}");
+        }
+        for group in &self.unchecked {
+            let _ = writeln!(
+                out,
+                "groups      {group} has no coordinator, so its offsets were not checked"
+            );
+        }
+        for (group, count) in &self.repeated {
+            let records = if *count == 1 { "record" } else { "records" };
+            let _ = writeln!(out, "groups      {group} has read {count} {records} again");
+        }
+        let wanted = &built.witnesses;
+        if !wanted.is_empty() {
+            let missing: Vec<&str> = wanted
+                .iter()
+                .map(String::as_str)
+                .filter(|name| !self.reached.has(name))
+                .collect();
+            let reached = wanted.len() - missing.len();
+            let _ = write!(out, "witnesses   {reached} of {} reached", wanted.len());
+            if !missing.is_empty() {
+                let _ = write!(out, ", not {}", missing.join(", "));
+            }
+            out.push('\n');
+        }
+        if self.ended == Ended::Restless {
+            out.push_str("the cluster did not settle\n");
+        }
+        out
+    }
+}
+
+const HEADINGS: &str = " step      time  event\n";
+
+/// Returns the events of a play without its tables.
+pub fn event_lines(entries: &[Entry]) -> String {
+    let lines: String = entries.iter().map(line).collect();
+    format!("{HEADINGS}{lines}")
+}
+
+fn line(entry: &Entry) -> String {
+    match entry {
+        Entry::Line { step, time, text, .. } => format!("{step:>5}  {:>8}  {text}\n", seconds(*time)),
+        Entry::Label { step, time, name, .. } => format!("{step:>5}  {:>8}  -- {name}\n", seconds(*time)),
+    }
+}
+
+/// Formats a time as `4.004s`, rounded down.
+fn seconds(time: Span) -> String {
+    let ms = time.as_us() / 1_000;
+    format!("{}.{:03}s", ms / 1_000, ms % 1_000)
+}
+
+/// Returns the table of each group.
+fn group_tables(played: &Played, groups: &[GroupView]) -> String {
+    let edition = edition(&played.built);
+    let table = |group: &GroupView| describe(edition, &group.name, Some(group), GroupTable::Offsets).stdout_text();
+    groups.iter().map(table).collect()
+}
+
+/// Returns one table of a state of a play. The groups are those at the end of the play.
+pub fn table(played: &Played, values: &[Value], given: Option<&Given>, wanted: Table) -> String {
+    let mut world = World::new(&played.built.config);
+    world.set_values(values.to_vec());
+    let view = View::new(&played.built, &world, Seen::ByController).with(given);
+    match wanted {
+        Table::Describe => view.describe(Filter::None, dialect(&played.built)).stdout_text(),
+        Table::Logs => logs(&view.logs()).stdout_text(),
+        Table::Quorum => quorum_text(&played.built, &world),
+        Table::Groups => group_tables(played, &played.groups),
+    }
+}

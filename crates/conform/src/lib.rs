@@ -1,0 +1,30 @@
+//! Repeats a recording on a simulated cluster, and compares the results cell by cell.
+//!
+//! 1. [`Recording::parse`](sim_formats::recording::Recording::parse) reads the file, [`Preset::of`] returns its preset.
+//! 2. [`Hints::of`] takes the random choices from it. [`SimulatedCluster`] makes the same ones. The cluster gets
+//!    only these choices, and the steps with their times.
+//! 3. [`conform`] performs the steps and returns the [`FileReport`]; a [`Report`] prints them all.
+
+mod align;
+mod cells;
+mod changes;
+mod hints;
+mod history;
+mod output_rows;
+mod plain;
+mod recorded;
+mod report;
+mod request;
+mod run;
+mod simulated;
+mod state_rows;
+mod tally;
+
+pub use cells::{Kind, Kinds, Thing};
+pub use hints::{Copying, Hints, ToolOutcome};
+pub use report::{Difference, FileReport, NotUnderstood, Report};
+pub use run::{cells, conform, not_modelled};
+pub use sim_formats::preset::{Preset, TurnedBack};
+pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster, StateChange};
+
+pub use sim_cluster::NotModelled;

@@ -1,0 +1,131 @@
+//! The cluster of a recording before its first step, and the facts about it that only later lines show.
+
+use std::collections::BTreeSet;
+
+use models::config::Config;
+use models::terms::ids::{Partition, TopicIndex};
+use sim_cluster::execute::NotModelled;
+use sim_formats::build::Built;
+use sim_formats::names;
+use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording, TopicPartition};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::command::client::ClientCommand;
+use sim_tools::command::tools::Tool;
+use sim_tools::command::tools::values::FolderMove;
+
+use super::configuration::{built, scenario};
+use crate::{Hints, request};
+
+/// The cluster of a recording. It has no topics and no clients, and grows like the cluster of a shell.
+#[derive(Clone)]
+pub struct Blueprint {
+    pub(super) scenario: Scenario,
+    pub(super) built: Built,
+    pub(super) head: Head,
+    /// The random choices of the recording.
+    pub(super) hints: Hints,
+    /// The fields that dumps of logs have in this recording.
+    pub(super) logs: ShownLogs,
+    /// Partitions with so many records that replication takes noticeable time.
+    long: BTreeSet<TopicPartition>,
+    /// Moves between the log directories of a broker. The head of a recording does not list `log.dirs`.
+    pub(super) folders: Vec<FolderMove>,
+}
+
+impl Blueprint {
+    /// Returns the cluster of a recording. Before the first step all processes are down.
+    ///
+    /// # Errors
+    /// If the cluster is not modelled.
+    pub fn of(recording: &Recording) -> Result<Self, NotModelled> {
+        let scenario = scenario(recording)?;
+        let (mut long, mut folders) = (BTreeSet::new(), Vec::new());
+        for block in &recording.blocks {
+            match &block.content {
+                Content::Client(run) => long.extend(long_partition(run)),
+                Content::Command(command) if command.words.has("--execute") => {
+                    if let Ok(Tool::ReassignPartitions(flags)) =
+                        request::call(command, &recording.head).map(|call| call.tool)
+                    {
+                        folders.extend(flags.reassignment_json_file.unwrap_or_default().folders);
+                    }
+                }
+                _ => {}
+            }
+        }
+        let mut built = built(&scenario, &recording.head)?;
+        // Recorded fetches are limited by bytes. Only a batch of a long log has the size of `replica.fetch.max.bytes`.
+        built.config.fetch_batches = if long.is_empty() { u8::MAX } else { 1 };
+        Ok(Self {
+            scenario,
+            built,
+            head: recording.head.clone(),
+            hints: Hints::of(recording),
+            logs: ShownLogs::of(recording),
+            long,
+            folders,
+        })
+    }
+
+    pub(super) fn config(&self) -> &Config {
+        &self.built.config
+    }
+
+    /// Returns the partition with this name, if a step has created its topic.
+    pub(super) fn partition(&self, name: &TopicPartition) -> Option<Partition> {
+        names::partition(self.config(), name)
+    }
+
+    /// Returns true if replicating this partition takes noticeable time.
+    pub(super) fn is_long(&self, partition: Partition) -> bool {
+        !self.long.is_empty() && self.long.contains(&self.name(partition))
+    }
+
+    pub(super) fn name(&self, partition: Partition) -> TopicPartition {
+        names::name(self.config(), partition)
+    }
+
+    pub(super) fn topic_name(&self, topic: TopicIndex) -> &str {
+        &self.config().topics[usize::from(topic.0)].name
+    }
+}
+
+/// Returns the partition to which a client writes many records.
+fn long_partition(run: &ClientRun) -> Option<TopicPartition> {
+    match run.action()? {
+        ClientCommand::Produce(produce) => produce.batches_of.and(produce.named_partition()),
+        _ => None,
+    }
+}
+
+/// The fields that dumps of logs have in a recording.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ShownLogs {
+    /// Values of records. Some recordings of 2.5 lack them.
+    pub(super) values: bool,
+    /// Leader epochs. Records before 0.11 lack them.
+    pub(super) epochs: bool,
+}
+
+impl ShownLogs {
+    fn of(recording: &Recording) -> Self {
+        let batches = recording.blocks.iter().filter_map(|block| match &block.content {
+            Content::Disk(Disk::Log { batches, .. }) => Some(batches),
+            _ => None,
+        });
+        let (mut any, mut shown) = (
+            false,
+            Self {
+                values: false,
+                epochs: true,
+            },
+        );
+        for batch in batches.flatten() {
+            any = true;
+            shown.values |= !batch.records.is_empty();
+            shown.epochs &= batch.epoch.0 >= 0;
+        }
+        shown.values |= !any;
+        shown
+    }
+}

@@ -1,0 +1,88 @@
+//! Chooses the broker that a client asks for metadata.
+
+use models::client::{Client, Work};
+use models::library::producer::DRAW;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{ClientId, Partition};
+use models::{World, authority};
+use sim_cluster::state::{image, is_working};
+use sim_core::Chooser;
+use sim_formats::recording::NodeId;
+
+use super::build::Blueprint;
+use super::delays::Moment;
+
+/// A client that may ask for the leader of a partition.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Asking {
+    pub(super) partition: Partition,
+    /// The leader in the response, by the recording.
+    pub(super) leader: Option<NodeId>,
+}
+
+/// Makes the random choices of one action.
+pub(super) struct Answers {
+    /// The position of the broker that a client asks for metadata.
+    pub(super) asked: u32,
+    /// The recorded partition of a record without a key, and the first alternative of its producer's draw.
+    pub(super) drawn: Option<(u32, u32)>,
+}
+
+impl Chooser for Answers {
+    fn choose(&mut self, what: &'static str, of: u32) -> u32 {
+        match what {
+            "broker that is asked for metadata" if self.asked < of => self.asked,
+            DRAW => self
+                .drawn
+                .map_or(0, |(recorded, first)| (recorded + of - first % of) % of),
+            // In the recordings a power loss removes everything that was not flushed.
+            "unflushed batches lost" => of - 1,
+            _ => 0,
+        }
+    }
+}
+
+/// Returns the number of the partition with which the next draw of a producer begins.
+pub(super) fn next_partition(world: &World<'_>, producer: ClientId) -> u32 {
+    match world.get(Slot::Client(producer)) {
+        Value::Client(Client {
+            work: Work::Sender(own),
+            ..
+        }) => own.sticky.next,
+        _ => 0,
+    }
+}
+
+/// Returns the position of the broker that gets a metadata request of this partition's client. Prefers a broker whose
+/// metadata has the recorded leader, then the newest metadata.
+pub(super) fn broker_to_ask(at: &Moment<'_, '_>, partition: Partition, recorded: Option<NodeId>) -> u32 {
+    let mut best: Option<((bool, u16, bool), usize)> = None;
+    for (position, config) in at.blueprint.config().brokers.iter().enumerate() {
+        if !is_working(at.world(), config.id) {
+            continue;
+        }
+        let state = image(at.world(), config.id).partition(partition);
+        let leader = state.and_then(|state| state.leader);
+        let fits = recorded.is_some() && leader == recorded;
+        let version = state.map_or(0, |state| state.partition_epoch.0 + 1);
+        let active = authority(at.world()).is_active(config.id);
+        let rank = (fits, version, active);
+        if best.is_none_or(|(other, _)| rank > other) {
+            best = Some((rank, position));
+        }
+    }
+    best.map_or(0, |(_, position)| {
+        u32::try_from(position).expect("there are at most 256 brokers")
+    })
+}
+
+/// Returns true if working brokers name different leaders of this partition.
+pub(super) fn leaders_differ(world: &World<'_>, blueprint: &Blueprint, partition: Partition) -> bool {
+    let working = blueprint.config().broker_ids().filter(|id| is_working(world, *id));
+    let mut leaders: Vec<_> = working
+        .map(|id| image(world, id).partition(partition).map(|state| state.leader))
+        .collect();
+    leaders.sort_unstable();
+    leaders.dedup();
+    leaders.len() > 1
+}

@@ -1,0 +1,319 @@
+//! A simulated cluster that does what a recording did.
+
+mod build;
+mod configuration;
+mod delays;
+mod metadata_records;
+mod metadata_requests;
+mod observations;
+mod placement;
+mod quorum;
+mod readings;
+mod requests;
+mod steps;
+mod tools;
+mod zookeeper;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::{Deref, DerefMut};
+
+use models::library::producer::DRAW;
+use models::terms::ids::{BrokerId, ClientId, Node};
+use models::world::clock;
+use models::{Kafka, World, latency};
+use sim_cluster::ClusterTemplate;
+use sim_cluster::driver::{Goal, Guide, Patience, Settings};
+use sim_cluster::execute::{NotModelled, Ticket};
+use sim_cluster::{Cluster, Parts};
+use sim_core::{Action, Instant, Offer, Op, Span, Timed};
+use sim_formats::build::Built;
+use sim_formats::preset::edition;
+use sim_formats::recording::{NodeId, PartitionState, Process, TopicPartition};
+use sim_formats::scenario::room::Room;
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::tools::configs::Given;
+
+use self::delays::{Delays, Moment};
+use self::metadata_requests::{Answers, Asking, broker_to_ask, next_partition};
+use self::observations::Observations;
+use self::quorum::Votes;
+
+pub use build::Blueprint;
+
+/// How long a tool waits for the commit of its order before the order counts as refused.
+const COMMIT_TIMEOUT: Span = Span::from_s(5);
+
+/// A cluster that does what a recording did.
+pub type SimulatedCluster<'b> = Cluster<'b, RecordingGuide>;
+
+/// A [`SimulatedCluster`] with the methods that perform the steps of a recording, and read what is compared with it.
+pub(crate) struct RecordedCluster<'b>(pub(crate) SimulatedCluster<'b>);
+
+impl<'b> Deref for RecordedCluster<'b> {
+    type Target = SimulatedCluster<'b>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+impl DerefMut for RecordedCluster<'_> {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.0
+    }
+}
+
+/// A new state of a partition, as brokers report it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StateChange {
+    pub partition: TopicPartition,
+    /// Leader, epoch and ISR.
+    pub state: PartitionState,
+}
+
+/// A condition of the script of a recording.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Until {
+    /// These processes serve, or have ended.
+    Up(Vec<Process>),
+    /// These processes have ended.
+    Ended(Vec<Process>),
+    /// The request has a response.
+    Answered(Ticket),
+}
+
+/// Makes the random choices as a recording shows them, and notes everything that is compared with it.
+pub struct RecordingGuide {
+    /// The cluster with all room that it has got.
+    blueprint: Blueprint,
+    delays: Delays,
+    observations: Observations,
+    /// The client that may ask for the leader of a partition.
+    asking: Option<Asking>,
+    /// The partition in the recorded result of the current record.
+    recorded_partition: Option<u32>,
+    /// The client that sends this record.
+    producer: Option<ClientId>,
+    /// The id of the cluster: the first one that a node was formatted with.
+    cluster_id: Option<String>,
+    /// Nodes that were formatted with another id. They run, but join nothing.
+    foreign_nodes: BTreeSet<NodeId>,
+    votes: Votes,
+    /// How often each server of the ensemble ended.
+    servers_ended: BTreeMap<u32, usize>,
+}
+
+impl RecordingGuide {
+    fn answers(&self, timed: &Timed<'_, Kafka>) -> Answers {
+        let at = Moment {
+            timed,
+            blueprint: &self.blueprint,
+        };
+        let asking = self.asking.as_ref();
+        Answers {
+            asked: asking.map_or(0, |asking| broker_to_ask(&at, asking.partition, asking.leader)),
+            drawn: self
+                .recorded_partition
+                .zip(self.producer.map(|id| next_partition(&timed.world, id))),
+        }
+    }
+}
+
+impl<'b> Guide<'b> for RecordingGuide {
+    fn perform(&mut self, timed: &mut Timed<'b, Kafka>, offer: &Offer<Kafka>) {
+        let mut answers = self.answers(timed);
+        clock::perform(timed, offer, &mut answers);
+    }
+
+    fn advance(&mut self, timed: &mut Timed<'b, Kafka>, limit: Instant) -> Option<Action<Kafka>> {
+        let mut answers = self.answers(timed);
+        let (delays, blueprint) = (&mut self.delays, &self.blueprint);
+        let mut delay =
+            |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| delays.delay(&Moment { timed, blueprint }, action);
+        clock::advance(timed, limit, &mut answers, &mut delay)
+    }
+
+    fn observe(&mut self, timed: &Timed<'b, Kafka>, _action: &Action<Kafka>) {
+        if timed.scratch.choices.iter().any(|choice| choice.what == DRAW) && self.recorded_partition.take().is_some() {
+            self.delays.hints.count();
+        }
+        let (blueprint, delays) = (&self.blueprint, &mut self.delays);
+        for (_, op) in &timed.scratch.ops {
+            if let Op::Record(node, fact) = op
+                && !matches!(node, Node::Client(_))
+            {
+                self.observations.note(blueprint, delays, *node, fact);
+            }
+        }
+        if blueprint.config().has_quorum() {
+            self.observations.committed(blueprint, delays, &timed.world);
+            self.votes.note(&timed.world);
+        }
+        if blueprint.config().has_zookeeper() {
+            self.observations.updated(blueprint, delays, timed);
+            delays.elected(&timed.world);
+        }
+    }
+
+    fn plan(&self) -> Option<(&Built, &Scenario)> {
+        Some((&self.blueprint.built, &self.blueprint.scenario))
+    }
+
+    fn grow(&mut self, timed: &mut Timed<'b, Kafka>, room: Room) -> Result<(), NotModelled> {
+        self.append(timed, room)
+    }
+
+    fn has_placements(&self) -> bool {
+        true
+    }
+
+    fn has_workload(&self) -> bool {
+        false
+    }
+
+    fn configured(&mut self, topic: Option<&str>, set: &[(String, String)]) {
+        self.observations.configured(topic, set);
+    }
+
+    fn formatted(&mut self, node: BrokerId, cluster_id: &str) {
+        self.label(node, cluster_id);
+    }
+
+    fn created(&mut self) {
+        self.observations.created();
+    }
+
+    fn metadata_source(&mut self, timed: &Timed<'b, Kafka>, line: usize, asked: BrokerId) -> BrokerId {
+        self.choose_metadata_source(&timed.world, line, asked)
+    }
+
+    fn settings_source(&mut self, timed: &Timed<'b, Kafka>, given: &Given, line: usize, asked: BrokerId) -> BrokerId {
+        self.choose_settings_source(&timed.world, given, line, asked)
+    }
+
+    fn connection_warnings(&mut self, timed: &Timed<'b, Kafka>, line: usize, asked: BrokerId) -> Vec<String> {
+        self.refused_connections(&timed.world, line, asked)
+    }
+
+    fn placement_choices(&mut self, line: usize, topic: &str, usable: &[BrokerId]) -> Vec<usize> {
+        self.recorded_placement(line, topic, usable)
+    }
+
+    fn address(&self, broker: BrokerId) -> String {
+        let address = self.blueprint.head.address_of(broker);
+        address.trim_start_matches('/').to_owned()
+    }
+
+    fn producing(&mut self, client: ClientId) {
+        self.producer = Some(client);
+    }
+
+    fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
+        self.delays.hints.member_rank(group, client)
+    }
+
+    fn tool_start(&self) -> Option<Span> {
+        self.delays.hints.quickest_tool
+    }
+
+    fn timeout_check(&self, broker: BrokerId, due: Instant, interval: Span) -> Option<Instant> {
+        let check = self
+            .delays
+            .hints
+            .timeout_check(broker, due.saturating_since(Instant::ZERO), interval);
+        check.map(|check| Instant::ZERO + check)
+    }
+
+    fn finds_no_controller(&mut self, line: usize) -> bool {
+        self.delays.hints.tool_outcome(line) == Some(super::ToolOutcome::NoController)
+    }
+}
+
+/// Returns the log directory of a broker, as recordings shorten it.
+fn folder(id: sim_tools::tools::BrokerId) -> String {
+    format!("n{id}/data")
+}
+
+impl<'b> ClusterTemplate<'b> for Blueprint {
+    type Guide = RecordingGuide;
+
+    /// Returns the cluster before the first step of its recording.
+    fn instantiate(&'b self) -> SimulatedCluster<'b> {
+        let blueprint = self;
+        let guide = RecordingGuide {
+            blueprint: blueprint.clone(),
+            delays: Delays::new(blueprint.hints.clone()),
+            observations: Observations::new(blueprint),
+            asking: None,
+            recorded_partition: None,
+            producer: None,
+            cluster_id: None,
+            foreign_nodes: BTreeSet::new(),
+            votes: Votes::default(),
+            servers_ended: BTreeMap::new(),
+        };
+        let edition = edition(&blueprint.head);
+        // The recorder starts each broker with this setting, unless the head has another value.
+        let no_delay = ("group.initial.rebalance.delay.ms".to_owned(), "0".to_owned());
+        let parts = Parts {
+            given: Given::new(
+                edition,
+                [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
+            ),
+            edition,
+            folder,
+            patience: Patience {
+                timeout: match blueprint.config().has_quorum() {
+                    true => COMMIT_TIMEOUT,
+                    false => Span::ZERO,
+                },
+                retry: None,
+                settings: Settings::Committed,
+            },
+        };
+        let timed = Timed::new(World::new(blueprint.config()), 0, latency);
+        let mut cluster = Cluster::assemble(timed, guide, parts);
+        cluster.add_folders(&blueprint.folders);
+        cluster
+            .blank_disks
+            .extend(blueprint.head.brokers.iter().chain(&blueprint.head.controllers));
+        cluster
+    }
+}
+
+impl RecordedCluster<'_> {
+    /// Returns the virtual time, 0 at the beginning of the experiment.
+    pub(super) fn time(&self) -> Span {
+        Span::from_us(self.now().as_us())
+    }
+
+    /// Runs until `at`.
+    pub(super) fn advance_to(&mut self, at: Span) {
+        self.run(Instant::ZERO + at, &Goal::Time);
+    }
+
+    /// Runs until the condition holds, but not beyond `limit`.
+    pub(super) fn run_until(&mut self, until: &Until, limit: Span) {
+        let brokers = |processes: &[Process]| {
+            let one = |process: &Process| match process {
+                Process::Node(id) if self.is_broker(*id) => Some(*id),
+                Process::Node(_) | Process::ZooKeeper(_) => None,
+            };
+            processes.iter().filter_map(one).collect()
+        };
+        let goal = match until {
+            Until::Answered(ticket) => Goal::Replied(*ticket),
+            Until::Up(processes) => Goal::Up(brokers(processes)),
+            Until::Ended(processes) => Goal::Down(brokers(processes)),
+        };
+        self.run(Instant::ZERO + limit, &goal);
+    }
+
+    fn is_broker(&self, id: NodeId) -> bool {
+        self.guide.blueprint.head.brokers.contains(&id)
+    }
+
+    fn is_controller(&self, id: NodeId) -> bool {
+        self.guide.blueprint.head.controllers.contains(&id)
+    }
+}

@@ -1,0 +1,164 @@
+//! Notes the events of the simulated cluster that a recording shows: changes of partitions, metadata records, truncations.
+
+use std::collections::BTreeMap;
+
+use models::consensus::raft::log::Content;
+use models::fact::Fact;
+use models::metadata::{LogRecord, PartitionState};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Node, Partition};
+use models::{Kafka, World};
+use sim_core::Timed;
+use sim_formats::build::MIN_ISR;
+use sim_formats::recording::{self, Leader, LeaderEpoch, MetadataRecord, NodeId, Offset, TopicPartition};
+use sim_tools::tools::{ControlPlane, Edition};
+
+use super::StateChange;
+use super::build::Blueprint;
+use super::delays::Delays;
+use super::metadata_records;
+use super::zookeeper::MetadataUpdates;
+use crate::recorded::CLEAR_ELR_RECORD;
+
+/// The events that are compared with a recording.
+#[derive(Debug)]
+pub(super) struct Observations {
+    /// Each new value of leader, epoch and ISR.
+    pub(super) changes: Vec<StateChange>,
+    /// The metadata log.
+    pub(super) metadata: Vec<MetadataRecord>,
+    /// Its length when settings were changed last.
+    configured: usize,
+    /// Truncations: the broker, the partition, and the new end.
+    pub(super) truncations: Vec<(BrokerId, TopicPartition, Offset)>,
+    /// The number of times that each broker has ended.
+    pub(super) ends: BTreeMap<BrokerId, usize>,
+    /// The number of times that each separate controller has ended.
+    pub(super) controller_ends: BTreeMap<NodeId, usize>,
+    /// The number of committed entries of a quorum that were noted.
+    read: usize,
+    states: BTreeMap<Partition, PartitionState>,
+    updates: MetadataUpdates,
+}
+
+impl Observations {
+    /// Returns the observations of a new cluster.
+    pub(super) fn new(blueprint: &Blueprint) -> Self {
+        let mut metadata = metadata_records::features(Edition::of(ControlPlane::Kraft, blueprint.head.version.line()));
+        if blueprint.config().controller_rules().elr().is_on() {
+            // Kafka: a new cluster with ELR has a cluster-wide value, which overrides the files of the brokers.
+            metadata.push(metadata_records::config(None, MIN_ISR, "1"));
+        }
+        Self {
+            changes: Vec::new(),
+            metadata,
+            configured: 0,
+            truncations: Vec::new(),
+            ends: BTreeMap::new(),
+            controller_ends: BTreeMap::new(),
+            read: 0,
+            states: BTreeMap::new(),
+            updates: MetadataUpdates::default(),
+        }
+    }
+
+    /// Notes a record for each setting of a topic, or of all brokers.
+    pub(super) fn configured(&mut self, topic: Option<&str>, set: &[(String, String)]) {
+        let written = set
+            .iter()
+            .map(|(name, value)| metadata_records::config(topic, name, value));
+        self.metadata.extend(written);
+        self.configured = self.metadata.len();
+    }
+
+    /// Removes the records since then that clear an ELR. Kafka writes none if a new topic follows the setting of all brokers.
+    pub(super) fn created(&mut self) {
+        let later = self.metadata.split_off(self.configured);
+        let others = later.into_iter().filter(|record| record.kind != CLEAR_ELR_RECORD);
+        self.metadata.extend(others);
+    }
+
+    /// Notes a fact about a broker or the controller.
+    pub(super) fn note(&mut self, blueprint: &Blueprint, delays: &mut Delays, at: Node, fact: &Fact) {
+        match (at, fact) {
+            (_, Fact::Wrote(_)) if blueprint.config().has_quorum() => {}
+            // The epoch of a controller that never fails is 1.
+            (_, Fact::Wrote(record)) => self.written(blueprint, delays, record, 1),
+            (Node::Broker(id), Fact::Truncated { partition, to, .. }) => {
+                self.truncations
+                    .push((id, blueprint.name(*partition), Offset(i64::from(to.0))));
+            }
+            (Node::Broker(id), Fact::Ended) => *self.ends.entry(id).or_default() += 1,
+            _ => {}
+        }
+    }
+
+    /// Notes the new committed entries of a quorum.
+    pub(super) fn committed(&mut self, blueprint: &Blueprint, delays: &mut Delays, world: &World<'_>) {
+        let Value::Committed(committed) = world.get(Slot::Committed) else {
+            return;
+        };
+        for committed in &committed.ledger.committed[self.read..] {
+            self.read += 1;
+            let epoch = i32::from(committed.entry.epoch.0);
+            match &committed.entry.content {
+                Content::LeaderChange(leader) => {
+                    if let Node::Voter(id) = blueprint.config().roster().node(*leader) {
+                        delays.leads(NodeId(id.0));
+                    }
+                }
+                Content::Decision(decision) => {
+                    for fact in &decision.facts {
+                        if let Fact::Wrote(record) = fact {
+                            self.written(blueprint, delays, record, epoch);
+                        }
+                    }
+                }
+                Content::Metadata(_) | Content::Voters(_) => {}
+            }
+        }
+    }
+
+    /// Notes the changes in the metadata of brokers with ZooKeeper.
+    pub(super) fn updated(&mut self, blueprint: &Blueprint, delays: &mut Delays, timed: &Timed<'_, Kafka>) {
+        for change in self.updates.note(blueprint, timed) {
+            delays.hints.reached(&change.partition, &change.state);
+            self.changes.push(change);
+        }
+    }
+
+    fn written(&mut self, blueprint: &Blueprint, delays: &mut Delays, record: &LogRecord, epoch: i32) {
+        delays.written(record);
+        let written = metadata_records::written(blueprint, record);
+        self.metadata
+            .extend(written.map(|record| MetadataRecord { epoch, ..record }));
+        let (partition, state) = match record {
+            LogRecord::Partition(partition, state) => (*partition, state.clone()),
+            LogRecord::PartitionChange(partition, change) => match self.states.get(partition) {
+                Some(state) => (*partition, change.merged(state)),
+                None => return,
+            },
+            LogRecord::RegisterBroker(..) | LogRecord::BrokerChange(..) => return,
+            LogRecord::Topic(_) | LogRecord::RemoveTopic(_) | LogRecord::Config(..) => return,
+            LogRecord::ClearElr(_) | LogRecord::Directories(..) => return,
+        };
+        let (name, shown) = (blueprint.name(partition), shown(&state));
+        let before = self.states.insert(partition, state);
+        if before.as_ref().map(self::shown).as_ref() != Some(&shown) {
+            delays.hints.reached(&name, &shown);
+            self.changes.push(StateChange {
+                partition: name,
+                state: shown,
+            });
+        }
+    }
+}
+
+/// Converts the state of a partition to a recorded one.
+pub(super) fn shown(state: &PartitionState) -> recording::PartitionState {
+    recording::PartitionState {
+        leader: Leader(state.leader),
+        epoch: LeaderEpoch(i32::from(state.leader_epoch.0)),
+        isr: state.isr.iter().copied().collect(),
+    }
+}

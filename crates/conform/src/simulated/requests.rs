@@ -1,0 +1,117 @@
+//! Sends the requests of a recording: commands of Kafka's tools, and records of clients.
+
+use models::terms::ids::BrokerId;
+use sim_cluster::Origin;
+use sim_cluster::driver::Work;
+use sim_cluster::execute::{NotModelled, Reply, Ticket};
+use sim_cluster::operator::{CALL_TIMEOUT, Order, timed_out};
+use sim_cluster::sending::Producing;
+use sim_cluster::state::{is_working, life};
+use sim_core::Span;
+use sim_tools::command::ProduceResult;
+use sim_tools::command::client::Produce;
+use sim_tools::command::tools::{Tool, ToolCall};
+use sim_tools::tools::ToolOutput;
+use sim_tools::tools::election::ElectionResult;
+use sim_tools::tools::topics::{AdminCall, Waited};
+
+use super::RecordedCluster;
+use super::metadata_requests::{Asking, leaders_differ};
+use crate::ToolOutcome;
+
+impl RecordedCluster<'_> {
+    /// Starts a producer. `line` is its line in the recording, and `answer` its recorded result.
+    pub(crate) fn send(
+        &mut self,
+        line: usize,
+        produce: &Produce,
+        answer: Option<ProduceResult>,
+    ) -> Result<Producing, NotModelled> {
+        self.guide.recorded_partition = match answer {
+            Some(ProduceResult::At(partition, _)) => Some(partition.0),
+            _ => None,
+        };
+        let blueprint = &self.guide.blueprint;
+        if let Some(partition) = produce.named_partition().and_then(|name| blueprint.partition(&name)) {
+            let leader = match leaders_differ(&self.timed.world, blueprint, partition) {
+                true => self.guide.delays.hints.leader_in_metadata(line),
+                false => None,
+            };
+            self.guide.asking = Some(Asking { partition, leader });
+        }
+        self.start_producing(produce)
+    }
+
+    /// Starts a tool. While a broker is suspended, the tool may choose that one.
+    pub(crate) fn run_tool(&mut self, line: usize, call: ToolCall) -> Result<Ticket, NotModelled> {
+        self.prepare_tool(&call.tool)?;
+        let ticket = self.ticket();
+        let world = &self.timed.world;
+        let is_frozen = |id: BrokerId| life(world, id).timers.is_frozen();
+        let has_suspended_broker = self.guide.blueprint.config().broker_ids().any(is_frozen);
+        let outcome = match has_suspended_broker {
+            true => self.guide.delays.hints.tool_outcome(line),
+            false => None,
+        };
+        match outcome {
+            None | Some(ToolOutcome::Completed) => self.start_tool(Order {
+                line,
+                ticket,
+                bootstrap: call.servers[0],
+                call: Box::new(call),
+            }),
+            Some(ToolOutcome::ReassignmentsTimedOut) => {
+                let output = timed_out(self.edition, AdminCall::ListPartitionReassignments, Waited::ToSend);
+                self.schedule(CALL_TIMEOUT, Work::Reply(ticket, Reply::Tool(output)));
+            }
+            Some(ToolOutcome::Killed | ToolOutcome::NoController) => {}
+        }
+        Ok(ticket)
+    }
+
+    /// Sends the request of a tool without the tool, to the first broker that works.
+    pub(crate) fn order_at_once(&mut self, line: usize, call: &ToolCall) -> Result<Ticket, NotModelled> {
+        self.prepare_tool(&call.tool)?;
+        let ticket = self.ticket();
+        let world = &self.timed.world;
+        let first = self
+            .guide
+            .blueprint
+            .config()
+            .broker_ids()
+            .find(|id| is_working(world, *id));
+        let first = first.ok_or_else(|| NotModelled("no broker takes the order".to_owned()))?;
+        let answer = match &call.tool {
+            Tool::LeaderElection(flags) => {
+                let answers = self.elections(flags.election_type, flags.partitions().as_deref());
+                answers.map(|answers| match answers.first() {
+                    Some((_, ElectionResult::Elected)) => "ok",
+                    // PREFERRED_LEADER_NOT_AVAILABLE
+                    Some((_, ElectionResult::NotAvailable)) => "80",
+                    Some((_, ElectionResult::UnknownTopic | ElectionResult::UnknownPartition)) => "refused",
+                    // ELECTION_NOT_NEEDED
+                    Some((_, ElectionResult::NotNeeded)) | None => "84",
+                })
+            }
+            _ => {
+                let output = self
+                    .apply_tool(
+                        call,
+                        Origin {
+                            line,
+                            asked: Some(first),
+                        },
+                    )
+                    .ok();
+                output.map(|output| if output.exit_code == 0 { "ok" } else { "refused" })
+            }
+        };
+        if let Some(answer) = answer {
+            self.schedule(
+                Span::ZERO,
+                Work::Reply(ticket, Reply::Tool(ToolOutput::success(vec![answer.to_owned()]))),
+            );
+        }
+        Ok(ticket)
+    }
+}

@@ -1,0 +1,391 @@
+//! Builds the cluster of a scenario: switches, topics, clients, times, budgets.
+
+mod clients;
+mod coordination;
+mod ensemble;
+mod in_force;
+mod names;
+mod prelude;
+mod quorum;
+mod refusal;
+mod room;
+mod script;
+mod start_state;
+mod switches;
+mod times;
+mod topics;
+
+use std::collections::BTreeMap;
+
+use checker::clients::ClientProperty;
+use checker::explore::{Found, Plan};
+use checker::properties::Liveness;
+use checker::properties::applies::NotApplicable;
+use checker::watch::{Violation, Watch};
+use models::config::{BrokerConfig, Config, Pace};
+use models::rules::Reads;
+use models::settle::settled;
+use models::state::slots::{Slot, Value};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Brokers, ControllerId, Offset, Partition, RecordId, TopicIndex};
+use models::{Kafka, World};
+use sim_core::trace::{Decision, perform};
+use sim_core::{Budget, Registered, Scratch, StepProperty};
+
+use crate::names::{topic as topic_index, with_names};
+use crate::scenario::event::{AdminCommand, Moves};
+use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
+
+pub use crate::scenario::CONSUMER_FAULTS;
+pub use checker::stillness::NEVER;
+pub use checker::stillness::Stillness;
+pub use clients::model_acks;
+pub use clients::{FRESH, Roster};
+pub use coordination::is_hosted;
+pub use in_force::sentence;
+pub use in_force::{corrected, uncounted_losses};
+pub use names::{client_properties, liveness, names, not_applicable, properties, step_properties};
+pub use refusal::Refusal;
+use refusal::{byte, refuse};
+pub use times::SETTLE_MAX;
+pub use times::span;
+pub use topics::altered;
+pub use topics::{
+    MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
+};
+
+/// A scenario as a cluster.
+#[derive(Clone)]
+pub struct Built {
+    /// The configuration of the model.
+    pub config: Config,
+    /// The preset that the cluster runs.
+    pub preset: String,
+    /// Properties of states that are checked.
+    pub properties: Vec<Registered<Kafka>>,
+    /// Properties of steps that are checked.
+    pub step_properties: Vec<StepProperty<Kafka>>,
+    /// Properties of the last world that are checked.
+    pub liveness: Vec<Liveness>,
+    /// Properties of groups and transactions that a play checks.
+    pub client_properties: Vec<ClientProperty>,
+    /// Properties that were asked for and have no instance in this cluster.
+    pub not_applicable: Vec<NotApplicable>,
+    /// Witnesses that must be reached, or a green result is hollow.
+    pub witnesses: Vec<String>,
+    /// Maps clients of the scenario to clients of the model.
+    pub roster: Roster,
+    /// Texts of the records that the script writes; the others are called `m1`, `m2`, ...
+    pub values: BTreeMap<RecordId, String>,
+    /// Where a run begins.
+    pub start: Start,
+    /// Settings that each topic got by name, for tables.
+    pub topic_settings: Vec<BTreeMap<String, String>>,
+    /// The numbers of brokers and of clients that take part from the start. The others are room for later.
+    first: (usize, usize),
+}
+
+/// Builds the cluster of a scenario. Without a pace, the scenario chooses it. A scenario with a script has a clock.
+///
+/// # Errors
+/// When the scenario asks for more than the model can hold: broker ids above 254, for example. A scenario that was
+/// judged by `load` names only what exists.
+pub fn build(scenario: &Scenario, pace: Option<Pace>) -> Result<Built, Refusal> {
+    let pace = pace.unwrap_or_else(|| own_pace(scenario));
+    let mut built = without_room(scenario, pace)?;
+    for room in &scenario.grown {
+        built.grow(scenario, room)?;
+    }
+    Ok(built)
+}
+
+/// Builds the cluster of a scenario with a clock, for [`Cluster::open`](super::Cluster::open).
+///
+/// # Errors
+/// As [`build`].
+pub fn build_session(scenario: &Scenario) -> Result<Built, Refusal> {
+    build(scenario, Some(Pace::Clock))
+}
+
+fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
+    let scenario = &*coordination::with_internal_topics(scenario, pace)?;
+    script::check(scenario)?;
+    let times = times::of(scenario, pace);
+    times::check(scenario, pace, &times)?;
+    let mut placed = topics::place(scenario)?;
+    let (roster, coordination) = clients::enlist(scenario, &placed, pace)?;
+    let (controller, brokers) = switches::of_nodes(scenario)?;
+    start_state::add(scenario, &controller, &mut placed)?;
+    let quorum = quorum::of(scenario, &brokers)?.map(|roster| quorum::idle(roster, pace, &controller));
+    let config = Config {
+        pace,
+        control: match quorum {
+            Some(_) => models::config::Control::Quorum,
+            None => control(scenario)?,
+        },
+        brokers: brokers
+            .into_iter()
+            .map(|(id, features)| BrokerConfig { id, features })
+            .collect(),
+        controller,
+        quorum,
+        ensemble: ensemble::of(scenario)?,
+        topics: placed.topics,
+        partitions: placed.partitions,
+        clients: roster.configs(),
+        faults: budget(scenario, pace),
+        admin: Vec::new(),
+        times,
+        balance: times::balance(scenario),
+        flush: placed.flush,
+        fetch_batches: FETCH_BATCHES,
+        reads: Reads::default(),
+        idempotent: roster.idempotent(scenario),
+        coordination,
+        senders: roster.senders(),
+    };
+    let admin = scenario
+        .faults
+        .admin
+        .iter()
+        .flat_map(|command| commands(&config, command))
+        .collect();
+    let not_applicable = not_applicable(scenario, pace);
+    let mut values = roster.values(scenario);
+    values.extend(start_state::earlier_records(&config));
+    Ok(Built {
+        first: (config.brokers.len(), config.clients.len()),
+        config: Config { admin, ..config },
+        preset: scenario.preset.clone(),
+        properties: properties(scenario),
+        step_properties: step_properties(scenario),
+        liveness: liveness(scenario)
+            .into_iter()
+            .filter(|property| not_applicable.iter().all(|none| none.name != property.name))
+            .collect(),
+        client_properties: client_properties(scenario, pace),
+        not_applicable,
+        witnesses: scenario.witnesses.clone(),
+        values,
+        roster,
+        start: scenario.start,
+        topic_settings: placed.settings,
+    })
+}
+
+/// Batches in one answer to a fetch: enough that a small log arrives at once (Kafka: `replica.fetch.max.bytes`).
+const FETCH_BATCHES: u8 = 8;
+
+impl Built {
+    /// Returns the world at step 1: settled, or with all processes down.
+    pub fn initial(&self) -> World<'_> {
+        match (self.start, self.config.pace) {
+            (Start::Settled, Pace::Free) => settled(&self.config),
+            (Start::Settled, Pace::Clock) => self.timed(0).world,
+            (Start::Cold, Pace::Free | Pace::Clock) => World::new(&self.config),
+        }
+    }
+
+    /// Returns true if no requested property has an instance.
+    pub fn checks_nothing(&self) -> bool {
+        let of_runs = self.properties.len() + self.step_properties.len() + self.liveness.len();
+        let checked = of_runs + self.client_properties.len();
+        checked == 0 && !self.not_applicable.is_empty()
+    }
+
+    /// Returns a plan that samples this cluster with the properties of the scenario.
+    pub fn plan(&self) -> Plan<'_> {
+        Plan {
+            properties: &self.properties,
+            step_properties: &self.step_properties,
+            liveness: &self.liveness,
+            ..Plan::new(&self.config)
+        }
+    }
+
+    /// Its properties, placed on the slots of a world of it.
+    pub fn watch(&self, world: &World<'_>) -> Watch {
+        Watch::new(world, &self.properties, &self.step_properties).ending(&self.liveness)
+    }
+
+    /// Replays the decisions from a settled cluster and returns the violation at their end. Also judges liveness, because the
+    /// last state may be quiescent or close a cycle.
+    pub fn violation_of(&self, decisions: &[Decision<Kafka>]) -> Option<Found> {
+        let mut world = settled(&self.config);
+        let watch = self.watch(&world);
+        let mut scratch = Scratch::watching(self.step_properties.clone());
+        let mut last = watch.of(&world);
+        for decision in decisions {
+            perform(&mut world, decision, &mut scratch).ok()?;
+            last = watch.after(&world, &scratch);
+        }
+        let violation = last.or_else(|| watch.in_the_end(&world))?;
+        let decisions = decisions.to_vec();
+        Some(Found { violation, decisions })
+    }
+
+    /// The broker of the model that stands for a node of the scenario, if the node is a broker.
+    pub fn broker(&self, node: NodeId) -> Option<BrokerId> {
+        let id = BrokerId(node.0);
+        self.config.broker_ids().find(|other| *other == id)
+    }
+
+    /// The controller of the model that stands for a node of the scenario, if the node is one and no broker. One controller
+    /// alone is the cluster's control plane, and no node that could fail.
+    pub fn controller(&self, node: NodeId) -> Option<ControllerId> {
+        let id = ControllerId(node.0);
+        let mut separate = self
+            .config
+            .quorum
+            .iter()
+            .flat_map(models::control::kraft::quorum::Roster::separate);
+        separate.find(|(_, other)| *other == id).map(|(_, id)| id)
+    }
+
+    /// The topic of this name.
+    pub fn topic(&self, name: &str) -> Option<TopicIndex> {
+        topic_index(&self.config, name)
+    }
+
+    /// Returns the reason of a violation, with the names of partitions and records. The reasons of client properties have them already.
+    /// If the cluster has several partitions, the reason of a lost record names the one of the record.
+    pub fn reason(&self, violation: &Violation, world: &World<'_>, values: &BTreeMap<RecordId, String>) -> String {
+        let reason = &violation.failure.reason;
+        match self.client_properties.iter().any(|own| own.name == violation.property) {
+            true => reason.clone(),
+            false => {
+                let place = self.place_of(&violation.failure.about, world);
+                let place = place.filter(|_| self.config.partitions.len() > 1);
+                let place = place.map(|place| format!(" ({})", self.config.partition_name(place)));
+                with_names(&self.config, values, reason) + &place.unwrap_or_default()
+            }
+        }
+    }
+
+    /// Returns the partition with an acknowledged or committed record, such as `m5`.
+    fn place_of(&self, record: &str, world: &World<'_>) -> Option<Partition> {
+        let id = RecordId(record.strip_prefix('m')?.parse().ok()?);
+        let Value::Ledger(ledger) = world.get(Slot::Ledger) else {
+            return None;
+        };
+        let mut all = self.config.all_partitions();
+        all.find(|partition| {
+            let promises = ledger.promises(*partition);
+            let is_acked = promises.acked.values().any(|known| known.record == id);
+            is_acked || promises.committed.values().any(|known| known.stored.record == id)
+        })
+    }
+
+    /// Returns the number of records that the script writes.
+    pub fn scripted_records(&self) -> usize {
+        self.values.keys().filter(|id| !start_state::is_earlier(**id)).count()
+    }
+
+    /// Returns the name of a record in tables: its value in the script, or `m1`.
+    pub fn record(&self, id: RecordId) -> String {
+        self.values.get(&id).cloned().unwrap_or_else(|| id.to_string())
+    }
+}
+
+fn own_pace(scenario: &Scenario) -> Pace {
+    match scenario.clock {
+        Some(Clock::On) => Pace::Clock,
+        Some(Clock::Off) => Pace::Free,
+        None if scenario.script.is_empty() => Pace::Free,
+        None => Pace::Clock,
+    }
+}
+
+/// With a clock the script decides what goes wrong; without one the budget of the scenario.
+fn budget(scenario: &Scenario, pace: Pace) -> Faults {
+    match pace {
+        Pace::Clock => Faults::unlimited(),
+        Pace::Free => {
+            let mut faults = Faults::default();
+            for fault in Fault::ALL {
+                faults.set(*fault, Budget::Left(scenario.faults.number(*fault)));
+            }
+            faults
+        }
+    }
+}
+
+/// The orders of the model that carry out one command of the budget.
+pub fn commands(config: &Config, command: &AdminCommand) -> Vec<models::message::Command> {
+    use models::message::Command;
+    match command {
+        AdminCommand::Elect { topic, partition, kind } => {
+            let partitions = topics::partitions(config, topic, *partition);
+            partitions
+                .into_iter()
+                .map(|partition| Command::Elect(partition, topics::election(*kind)))
+                .collect()
+        }
+        AdminCommand::AlterConfig { topic, key, value } => topic_index(config, topic)
+            .map(|index| {
+                let before = config.topics[usize::from(index.0)].settings;
+                topics::alteration(index, before, key, value)
+            })
+            .into_iter()
+            .collect(),
+        AdminCommand::CreateTopic { topic } => topic_index(config, &topic.name)
+            .map(Command::CreateTopic)
+            .into_iter()
+            .collect(),
+        AdminCommand::Reassign { topic, to } => moves(config, topic, to)
+            .into_iter()
+            .map(|(partition, target)| Command::Reassign(partition, target))
+            .collect(),
+        AdminCommand::CancelReassignment { topic, partition } => topics::partitions(config, topic, *partition)
+            .into_iter()
+            .map(Command::CancelReassignment)
+            .collect(),
+        AdminCommand::AddPartitions { topic, partitions, .. } => topic_index(config, topic)
+            .map(|index| Command::AddPartitions(index, *partitions))
+            .into_iter()
+            .collect(),
+        AdminCommand::DeleteTopic { topic } => topic_index(config, topic)
+            .map(Command::DeleteTopic)
+            .into_iter()
+            .collect(),
+        AdminCommand::DeleteRecords {
+            topic,
+            partition,
+            below,
+        } => topics::partitions(config, topic, Some(*partition))
+            .into_iter()
+            .map(|partition| Command::DeleteRecords(partition, below.map(Offset)))
+            .collect(),
+        AdminCommand::AddController { controller } => quorum::controller(config, *controller)
+            .map(Command::AddController)
+            .into_iter()
+            .collect(),
+        AdminCommand::RemoveController { controller } => quorum::controller(config, *controller)
+            .map(Command::RemoveController)
+            .into_iter()
+            .collect(),
+    }
+}
+
+/// Partitions of the model with the replicas that they shall have.
+pub(crate) fn moves(config: &Config, topic: &str, to: &Moves) -> Vec<(Partition, Brokers)> {
+    to.iter()
+        .flat_map(|(number, nodes)| {
+            let partitions = topics::partitions(config, topic, Some(*number));
+            partitions.into_iter().map(|partition| (partition, topics::ids(nodes)))
+        })
+        .collect()
+}
+
+fn control(scenario: &Scenario) -> Result<models::config::Control, Refusal> {
+    match &scenario.control {
+        Control::Kraft { .. } | Control::KraftCombined { .. } => Ok(models::config::Control::Kraft),
+        Control::ZooKeeper { ensemble, .. } => {
+            let ensemble = byte("control", "an ensemble of", u64::from(*ensemble))?;
+            Ok(models::config::Control::ZooKeeper { ensemble })
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

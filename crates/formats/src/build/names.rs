@@ -1,0 +1,249 @@
+//! The names that a scenario may use, and the properties that it checks.
+
+use std::sync::LazyLock;
+
+use checker::clients::ClientProperty;
+use checker::explore::SAMPLERS;
+use checker::properties::applies::{self, Need, NotApplicable};
+use checker::properties::{Checked, Entry, Liveness, PROPERTIES};
+use checker::witness;
+use models::Kafka;
+use models::config::Pace;
+use models::consensus::{raft, zab};
+use models::rules::{Features, PRESETS, coordination};
+use sim_core::{Registered, StepProperty};
+
+use crate::build::coordination::is_hosted;
+use crate::build::ensemble::has_servers;
+use crate::build::topics::uses_transactions;
+use crate::internal_topics::has_relay;
+use crate::scenario::event::{AdminCommand, Event, StopKind, Transacting};
+use crate::scenario::names::{Names, SwitchName};
+use crate::scenario::nodes::has_quorum;
+use crate::scenario::producer::configured;
+use crate::scenario::schema::{Acks, Client, Control, Scenario, Wants};
+
+static PRESET_NAMES: LazyLock<Vec<&'static str>> = LazyLock::new(|| PRESETS.iter().map(|preset| preset.name).collect());
+
+static PROPERTY_NAMES: LazyLock<Vec<&'static str>> =
+    LazyLock::new(|| PROPERTIES.iter().map(|property| property.about.name).collect());
+
+static WITNESS_NAMES: LazyLock<Vec<&'static str>> =
+    LazyLock::new(|| witness::ALL.iter().map(|(name, _)| *name).collect());
+
+static SWITCH_WORDS: LazyLock<Vec<(&'static str, Vec<&'static str>)>> = LazyLock::new(|| {
+    let of_quorums = raft::Rules::values().into_iter().chain(zab::Rules::values());
+    Features::values()
+        .into_iter()
+        .chain(of_quorums)
+        .chain(coordination::Rules::values())
+        .collect()
+});
+
+static SWITCH_NAMES: LazyLock<Vec<SwitchName<'static>>> = LazyLock::new(|| {
+    SWITCH_WORDS
+        .iter()
+        .map(|(name, values)| SwitchName { name, values })
+        .collect()
+});
+
+static SAMPLER_NAMES: LazyLock<Vec<&'static str>> = LazyLock::new(|| SAMPLERS.iter().map(|(name, ..)| *name).collect());
+
+/// All names that a scenario may use.
+pub fn names() -> Names<'static> {
+    Names {
+        presets: &PRESET_NAMES,
+        properties: &PROPERTY_NAMES,
+        witnesses: &WITNESS_NAMES,
+        switches: &SWITCH_NAMES,
+        samplers: &SAMPLER_NAMES,
+    }
+}
+
+/// Returns the state properties that a scenario checks.
+pub fn properties(scenario: &Scenario) -> Vec<Registered<Kafka>> {
+    checked(scenario)
+        .filter_map(|property| property.states.or(property.hosted.states))
+        .collect()
+}
+
+/// Returns the step properties that a scenario checks.
+pub fn step_properties(scenario: &Scenario) -> Vec<StepProperty<Kafka>> {
+    checked(scenario).filter_map(|property| property.steps).collect()
+}
+
+/// Returns the liveness properties that a scenario checks.
+pub fn liveness(scenario: &Scenario) -> Vec<Liveness> {
+    checked(scenario)
+        .filter_map(|property| property.end.or(property.hosted.end))
+        .collect()
+}
+
+/// Returns the properties of groups and transactions that a scenario checks at this pace.
+pub fn client_properties(scenario: &Scenario, pace: Pace) -> Vec<ClientProperty> {
+    let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
+    let applies = requested.filter(|property| lacking(scenario, pace, property.about.name).is_none());
+    applies
+        .filter_map(|property| property.clients.filter(|_| pace == Pace::Clock))
+        .collect()
+}
+
+/// Returns the properties that a scenario requests and that do not apply to it, in the order of the table. Those of groups and
+/// transactions are listed only if the scenario names them.
+pub fn not_applicable(scenario: &Scenario, pace: Pace) -> Vec<NotApplicable> {
+    let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
+    requested
+        .filter(|property| property.clients.is_none() || !scenario.properties.is_empty())
+        .filter_map(|property| lacking(scenario, pace, property.about.name))
+        .collect()
+}
+
+/// Returns the requested properties that apply to a scenario. `build` removes those that do not apply with a clock.
+fn checked(scenario: &Scenario) -> impl Iterator<Item = &'static Entry> {
+    let applies = |property: &&Entry| lacking(scenario, Pace::Free, property.about.name).is_none();
+    let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
+    requested.filter(applies)
+}
+
+/// Returns true if the scenario names this property, or names none and the property is checked by default.
+pub(super) fn is_requested(scenario: &Scenario, property: &Entry) -> bool {
+    let name = property.about.name;
+    let is_named = scenario.properties.iter().any(|wanted| wanted == name);
+    let is_default = scenario.properties.is_empty() && property.checked == Checked::ByDefault;
+    let is_omitted = scenario.omit.iter().any(|omission| omission.property == name);
+    (is_named || is_default) && !is_omitted
+}
+
+/// Returns the reason why a property does not apply to this scenario, if there is one.
+fn lacking(scenario: &Scenario, pace: Pace, name: &str) -> Option<NotApplicable> {
+    applies::not_applicable(name, |need| has(scenario, pace, need))
+}
+
+/// Returns true if the cluster, clients, script or faults of a scenario meet a requirement of a property.
+fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
+    let zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
+    let has_client = |is_one: fn(&Client) -> bool| scenario.clients.iter().any(is_one);
+    match need {
+        Need::Writes | Need::Answers | Need::AcksAll | Need::Reads | Need::Consumer | Need::Followers
+            if has_relay(scenario) =>
+        {
+            true
+        }
+        Need::Kraft => !zookeeper,
+        Need::ZooKeeper => zookeeper,
+        Need::Quorum => has_quorum(scenario),
+        Need::Servers => has_servers(scenario),
+        Need::Writes => acks(scenario).next().is_some(),
+        Need::Answers => acks(scenario).any(|acks| acks != Acks::None),
+        Need::AcksAll => acks(scenario).any(|acks| acks == Acks::All),
+        Need::Reads => scenario.clients.iter().any(reads),
+        Need::Consumer => scenario.clients.iter().any(reads_records),
+        Need::Followers | Need::Reassignment if !scenario.grown.is_empty() => true,
+        Need::Followers => has_followers(scenario),
+        Need::Reassignment => {
+            let ordered = |event: &Event| matches!(event, Event::Reassign { .. });
+            let possible = |command: &AdminCommand| matches!(command, AdminCommand::Reassign { .. });
+            scenario.script.iter().any(ordered) || scenario.faults.admin.iter().any(possible)
+        }
+        Need::Shutdown => {
+            let how = |event: &Event| {
+                matches!(
+                    event,
+                    Event::Stop {
+                        how: StopKind::Clean,
+                        ..
+                    }
+                )
+            };
+            scenario.events().any(how) || scenario.faults.stop > 0
+        }
+        Need::Idempotent => scenario.clients.iter().any(is_idempotent) || has_numbering(scenario),
+        Need::Order => has_client(is_idempotent) || has_client(|client| client.properties().is_some()),
+        Need::NoClock => pace == Pace::Free,
+        Need::Clock => pace == Pace::Clock,
+        Need::Groups => has_groups(scenario),
+        Need::Transactions => {
+            uses_transactions(scenario) || has_client(|client| matches!(client, Client::Transactional { .. }))
+        }
+        Need::Coordinators => pace == Pace::Clock || is_hosted(scenario),
+        Need::Numbering => has_numbering(scenario),
+    }
+}
+
+/// Returns true if a producer without transactions numbers its batches.
+fn has_numbering(scenario: &Scenario) -> bool {
+    scenario.clients.iter().any(|client| {
+        let own = client.properties().map(|set| configured(&scenario.preset, &set));
+        client.is_pipelined() || matches!(own, Some(Ok(own)) if own.settings.idempotent)
+    })
+}
+
+/// Returns true if a client of the scenario or of its script is in a consumer group.
+fn has_groups(scenario: &Scenario) -> bool {
+    let consumes = |event: &Event| {
+        let has_offset = |does: &Transacting| matches!(does, Transacting::Offset { .. });
+        matches!(event, Event::Consume { .. }) || matches!(event, Event::Transaction { does, .. } if has_offset(does))
+    };
+    let is_group = |client: &Client| {
+        matches!(
+            client,
+            Client::Group { .. } | Client::Member { .. } | Client::Transactional { reads: Some(_), .. }
+        )
+    };
+    scenario.events().any(consumes) || scenario.clients.iter().any(is_group)
+}
+
+/// Whether a client is an idempotent producer.
+fn is_idempotent(client: &Client) -> bool {
+    matches!(
+        client,
+        Client::Producer {
+            idempotent: Some(true),
+            ..
+        } | Client::Idempotent { .. }
+    )
+}
+
+/// The `acks` of everybody who writes at least one record.
+fn acks(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
+    let writers = scenario.clients.iter().filter_map(Client::writes);
+    let of_clients = writers.filter(|(_, records)| *records > 0).map(|(acks, _)| acks);
+    let producer = move |name: &str| {
+        let named = scenario.clients.iter().find(|client| client.id() == name);
+        Some(named?.writes()?.0)
+    };
+    let of_script = scenario.script.iter().filter_map(move |event| match event {
+        Event::Produce { client, acks, .. } => client.as_deref().map_or(Some(*acks), producer),
+        Event::ProduceBatch { .. } => Some(Acks::All),
+        _ => None,
+    });
+    of_clients.chain(of_script)
+}
+
+fn reads(client: &Client) -> bool {
+    matches!(client, Client::Consumer { .. })
+}
+
+fn reads_records(client: &Client) -> bool {
+    reads(client)
+        && !matches!(
+            client,
+            Client::Consumer {
+                wants: Wants::EndOffset,
+                ..
+            }
+        )
+}
+
+/// Whether a partition has more than one replica, at first or later.
+fn has_followers(scenario: &Scenario) -> bool {
+    let adds_replicas = |command| match command {
+        AdminCommand::Reassign { to, .. } => to.values().any(|replicas| replicas.len() > 1),
+        _ => false,
+    };
+    scenario
+        .number("default.replication.factor")
+        .is_some_and(|factor: u64| factor != 1)
+        || scenario.all_topics().any(|topic| scenario.replication_of(topic) > 1)
+        || scenario.admin_commands().any(adds_replicas)
+}

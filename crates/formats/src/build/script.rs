@@ -1,0 +1,45 @@
+//! Refuses the events of a script that the model cannot perform.
+
+use sim_tools::tools::configs::is_dynamic;
+
+use super::{MIN_ISR, Refusal, UNCLEAN, is_followed, refuse};
+use crate::scenario::event::{AdminCommand, Event};
+use crate::scenario::schema::Scenario;
+
+/// Refuses events that would change nothing in the model though they do in a real cluster.
+pub(super) fn check(scenario: &Scenario) -> Result<(), Refusal> {
+    for (at, event) in scenario.script.iter().enumerate() {
+        let path = format!("script[{at}]");
+        match event {
+            Event::SlowDisk { delay: Some(_), .. } => {
+                let sentence = "a disk that is only slower is not modelled yet: leave `delay` out, and it stands still";
+                return Err(refuse(format!("{path}.delay"), sentence));
+            }
+            Event::AlterConfig { key, .. } if !is_followed(key) => return Err(fixed(key, &format!("{path}.key"))),
+            Event::AlterBrokerConfig {
+                key,
+                value: Some(value),
+                ..
+            } if is_dynamic(key) && !is_followed(key) => {
+                let sentence = format!("the broker setting `{key}: {value}` is not modelled while brokers run");
+                return Err(refuse(format!("{path}.key"), sentence));
+            }
+            _ => {}
+        }
+    }
+    for (at, command) in scenario.faults.admin.iter().enumerate() {
+        if let AdminCommand::AlterConfig { key, .. } = command
+            && ![MIN_ISR, UNCLEAN].contains(&key.as_str())
+        {
+            return Err(fixed(key, &format!("faults.admin[{at}].key")));
+        }
+    }
+    Ok(())
+}
+
+fn fixed(key: &str, path: &str) -> Refusal {
+    refuse(
+        path,
+        format!("changing `{key}` of a topic that exists is not modelled yet"),
+    )
+}

@@ -1,0 +1,174 @@
+//! Builds the times of a cluster from the defaults of the preset's release and the settings of the scenario.
+
+use models::config::{Balance, Pace, Times};
+use sim_core::{Latency, Ratio, Span};
+use sim_text::input::path::Path;
+use sim_text::input::time_span::TimeSpan;
+
+use super::{NEVER, Refusal, refuse};
+use crate::scenario::schema::{Client, Control, Scenario};
+use crate::scenario::settings::{Release, client_setting};
+
+/// A message takes this long where the script is played, in microseconds.
+const LATENCY_US: u32 = 500;
+
+/// `zookeeper.session.timeout.ms` from 2.5 on.
+const ZK_SESSION: Span = Span::from_ms(18_000);
+
+/// Pings in a session timeout: so a killed broker's session ends after five sixths of it or more, as recorded.
+const PINGS: u64 = 6;
+
+/// Maximum virtual time to wait for the cluster to settle.
+pub const SETTLE_MAX: Span = Span::from_s(3_600);
+
+const SESSION: &str = "broker.session.timeout.ms";
+const HEARTBEAT: &str = "broker.heartbeat.interval.ms";
+const FETCH_WAIT: &str = "replica.fetch.wait.max.ms";
+
+/// Converts a time of a scenario.
+pub fn span(time: TimeSpan) -> Span {
+    Span::from_us(time.micros()).min(NEVER)
+}
+
+/// Refuses times with which a cluster cannot settle.
+pub(super) fn check(scenario: &Scenario, pace: Pace, times: &Times) -> Result<(), Refusal> {
+    let ms = |span: Span| span.as_us() / 1_000;
+    let (session, heartbeat) = (ms(times.session), ms(times.heartbeat));
+    let has_zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
+    if has_zookeeper && session == 0 {
+        let sentence = "the cluster does not settle: a session with ZooKeeper lasts less than 1 ms";
+        return Err(refuse("control.session", sentence));
+    }
+    // Session requests pass all members of an ensemble.
+    let answer = Span::from_us(8 * u64::from(LATENCY_US));
+    let has_ensemble = matches!(scenario.control, Control::ZooKeeper { protocol: Some(_), .. });
+    if has_ensemble && pace == Pace::Clock && times.session < answer {
+        let sentence = format!(
+            "the cluster does not settle: a session with ZooKeeper lasts {session} ms, and the ensemble responds within {} ms",
+            ms(answer)
+        );
+        let problem = refuse("control.session", sentence);
+        return Err(Box::new(problem.help("make the session longer")));
+    }
+    let round_trip = ms(Span::from_us(2 * u64::from(LATENCY_US)));
+    if !has_zookeeper && session <= heartbeat + round_trip {
+        let sentence = format!("the cluster does not settle: `{SESSION}` is {session}, `{HEARTBEAT}` is {heartbeat}");
+        let problem = refuse(path_of(scenario, &[SESSION, HEARTBEAT]), sentence);
+        let problem = problem.note("the session of a broker ends before its next heartbeat arrives");
+        return Err(Box::new(
+            problem.help("make the session longer than the heartbeat interval"),
+        ));
+    }
+    // The cluster has settled if nothing changes for two periods.
+    let is_slow = |period: Span| 2 * period.as_us() >= SETTLE_MAX.as_us();
+    let period = match (is_slow(times.heartbeat), is_slow(times.fetch_wait)) {
+        _ if pace == Pace::Free => return Ok(()),
+        (false, false) => return Ok(()),
+        (true, _) if has_zookeeper => format!("a session with ZooKeeper lasts {session} ms"),
+        (true, _) => format!("`{HEARTBEAT}` is {heartbeat}"),
+        (false, true) => format!("`{FETCH_WAIT}` is {}", ms(times.fetch_wait)),
+    };
+    let sentence = format!("the cluster does not settle within an hour: {period}");
+    let path = match scenario.control {
+        Control::ZooKeeper { session: Some(_), .. } => "control.session".to_owned(),
+        _ => path_of(scenario, &[HEARTBEAT, FETCH_WAIT, "zookeeper.session.timeout.ms"]),
+    };
+    Err(refuse(path, sentence))
+}
+
+/// The path of the first of these settings that the scenario has.
+fn path_of(scenario: &Scenario, names: &[&str]) -> String {
+    let given = names.iter().find(|name| scenario.settings.contains_key(**name));
+    let settings = Path::field("settings");
+    given.map_or(settings.clone(), |name| settings.key(name)).to_string()
+}
+
+/// Returns all times. Times without a setting keep the model's default.
+pub(super) fn of(scenario: &Scenario, pace: Pace) -> Times {
+    let ms = |name: &str, default: Span| millis(scenario, name).map_or(default, |ms| long(ms, 1_000));
+    let own = Times::default();
+    let (session, heartbeat) = match &scenario.control {
+        Control::Kraft { .. } | Control::KraftCombined { .. } => {
+            (ms(SESSION, own.session), ms(HEARTBEAT, own.heartbeat))
+        }
+        Control::ZooKeeper { session, .. } => {
+            let session = session.map(|session| long(session.micros(), 1));
+            let session = session.unwrap_or_else(|| ms("zookeeper.session.timeout.ms", ZK_SESSION));
+            (session, Span::from_us(session.as_us() / PINGS))
+        }
+    };
+    Times {
+        session,
+        heartbeat,
+        lag: ms("replica.lag.time.max.ms", own.lag),
+        fetch_wait: ms(FETCH_WAIT, own.fetch_wait),
+        fetch_backoff: ms("replica.fetch.backoff.ms", own.fetch_backoff),
+        checkpoint: ms("replica.high.watermark.checkpoint.interval.ms", own.checkpoint),
+        request: of_client(scenario, "request.timeout.ms", own.request),
+        delivery: delivery(scenario, own.delivery),
+        retry: of_client(scenario, "retry.backoff.ms", own.retry),
+        retry_max: of_client(scenario, "retry.backoff.max.ms", own.retry_max),
+        metadata_age: of_client(scenario, "metadata.max.age.ms", own.metadata_age),
+        balance: seconds(scenario, "leader.imbalance.check.interval.seconds", own.balance),
+        shutdown_retry: ms("controlled.shutdown.retry.backoff.ms", own.shutdown_retry),
+        isr_notice: own.isr_notice,
+        boot: own.boot,
+        latency: match pace {
+            Pace::Clock => Latency::fixed(LATENCY_US),
+            // A sampler with a clock wants messages to overtake each other now and then.
+            Pace::Free => Latency {
+                base_us: 300,
+                jitter_us: 700,
+                tail: one_in_fifty(),
+                tail_us: 100_000,
+            },
+        },
+        producers: own.producers,
+    }
+}
+
+fn one_in_fifty() -> Ratio {
+    Ratio::new(1, 50).expect("one is less than fifty")
+}
+
+/// `auto.leader.rebalance.enable`.
+pub(super) fn balance(scenario: &Scenario) -> Balance {
+    match scenario.in_force("auto.leader.rebalance.enable").as_deref() {
+        Some("true") => Balance::Automatic,
+        _ => Balance::Manual,
+    }
+}
+
+fn millis(scenario: &Scenario, name: &str) -> Option<u64> {
+    scenario.in_force(name)?.parse().ok()
+}
+
+fn seconds(scenario: &Scenario, name: &str, default: Span) -> Span {
+    millis(scenario, name).map_or(default, |seconds| long(seconds, 1_000_000))
+}
+
+/// A number of units of so many microseconds, at most [`NEVER`].
+fn long(number: u64, unit_us: u64) -> Span {
+    Span::from_us(number.saturating_mul(unit_us)).min(NEVER)
+}
+
+/// A setting of clients in its default.
+fn of_client(scenario: &Scenario, name: &str, default: Span) -> Span {
+    let release = Release::of_preset(&scenario.preset);
+    let value = client_setting(name).and_then(|setting| setting.default_in(release));
+    value
+        .and_then(|value| value.parse().ok())
+        .map_or(default, Span::from_ms)
+}
+
+/// Differs from Kafka: all producers have one delivery timeout here, the longest that a scenario names.
+fn delivery(scenario: &Scenario, default: Span) -> Span {
+    let given = scenario.clients.iter().filter_map(|client| match client {
+        Client::Producer { timeout, .. } => timeout.map(|timeout| long(timeout.micros(), 1)),
+        Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        Client::KafkaProducer { .. } | Client::Idempotent { .. } | Client::Transactional { .. } => None,
+    });
+    given
+        .max()
+        .unwrap_or_else(|| of_client(scenario, "delivery.timeout.ms", default))
+}

@@ -1,0 +1,152 @@
+//! Selects the preset of a recording by the version and the mode in its head.
+
+use std::fmt;
+
+use sim_tools::tools::{ControlPlane, Edition};
+
+use crate::recording::{Head, Mode};
+
+/// The setting by which a broker speaks to others as an older release did.
+pub const INTER_BROKER_PROTOCOL: &str = "inter.broker.protocol.version";
+
+/// Returns the edition of the recorded tools.
+pub fn edition(head: &Head) -> Edition {
+    Edition::of(control_plane(head.mode), head.version.line())
+}
+
+fn control_plane(mode: Mode) -> ControlPlane {
+    match mode {
+        Mode::Zk => ControlPlane::ZooKeeper,
+        Mode::Kraft | Mode::Combined => ControlPlane::Kraft,
+    }
+}
+
+/// Returns the preset of a feature release such as `(3, 9)`: its own, or the next newer one. Returns `None` if the release is
+/// newer than every preset.
+pub fn preset_of(control_plane: ControlPlane, line: (u32, u32)) -> Option<&'static str> {
+    Some(match (control_plane, line) {
+        (ControlPlane::ZooKeeper, (0, 0..=10)) => "zk-0.10",
+        (ControlPlane::ZooKeeper, (0, _)) => "zk-0.11",
+        (ControlPlane::ZooKeeper, (1, _)) => "zk-1.1",
+        (ControlPlane::ZooKeeper, (2, 0)) => "zk-2.0",
+        (ControlPlane::ZooKeeper, (2, 1)) => "zk-2.1",
+        (ControlPlane::ZooKeeper, (2, 2..=3)) => "zk-2.3",
+        (ControlPlane::ZooKeeper, (2, 4..=5)) => "zk-2.5",
+        (ControlPlane::ZooKeeper, (2, _)) => "zk-2.8",
+        (ControlPlane::ZooKeeper, (3, 0..=9)) => "zk-3.9",
+        (ControlPlane::Kraft, (0..=2, _) | (3, 0..=4)) => "kraft-3.3",
+        (ControlPlane::Kraft, (3, 5)) => "kraft-3.5",
+        (ControlPlane::Kraft, (3, 6)) => "kraft-3.6",
+        (ControlPlane::Kraft, (3, 7)) => "kraft-3.7",
+        (ControlPlane::Kraft, (3, 8)) => "kraft-3.8",
+        (ControlPlane::Kraft, (3, _)) => "kraft-3.9",
+        (ControlPlane::Kraft, (4, 0)) => "kraft-4.0",
+        (ControlPlane::Kraft, (4, 1)) => "kraft-4.1",
+        (ControlPlane::Kraft, (4, 2)) => "kraft-4.2",
+        (ControlPlane::Kraft, (4, 3)) => "kraft-4.3",
+        (ControlPlane::Kraft, (4, 4)) => "kraft-4.4",
+        (_, (3.., _)) => return None,
+    })
+}
+
+/// A preset by name, and what came later than the recorded release and is turned back.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Preset {
+    /// Name of the preset, `kraft-4.3`.
+    pub name: &'static str,
+    /// Rules of the preset that the recorded release does not have.
+    pub turned_back: Vec<TurnedBack>,
+}
+
+/// A rule of a later release that the recorded one does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TurnedBack {
+    /// Brokers speak as before 0.11 to each other: a follower cuts to its high watermark, records have no epochs (KIP-101).
+    SpeaksWithoutEpochs,
+    /// Brokers speak as 0.11 to 1.1 did: the answer where an epoch ended names no epoch, and a fetch neither (KIP-279,
+    /// KIP-320).
+    AnswersWithoutEpoch,
+}
+
+/// `kraft-4.3 that appends to the ISR`
+impl fmt::Display for Preset {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name)?;
+        for (i, turned_back) in self.turned_back.iter().enumerate() {
+            f.write_str(if i == 0 { " that " } else { " and " })?;
+            f.write_str(match turned_back {
+                TurnedBack::SpeaksWithoutEpochs => "cuts to the high watermark",
+                TurnedBack::AnswersWithoutEpoch => "names no epoch to its followers",
+            })?;
+        }
+        Ok(())
+    }
+}
+
+impl Preset {
+    /// Returns a note if the recorded release has no preset of its own.
+    pub fn note(&self, head: &Head) -> Option<String> {
+        let (major, minor) = head.version.line();
+        let own = self.name.ends_with(&format!("-{major}.{minor}"));
+        (!own).then(|| format!("{} has no preset of its own: this is {self}", head.version))
+    }
+
+    /// The preset of a recording: its own, or the next newer one with the rules turned back that came later. None if
+    /// the recorded release is newer than every preset.
+    pub fn of(head: &Head) -> Option<Self> {
+        let name = preset_of(control_plane(head.mode), head.version.line())?;
+        let turned_back = spoken(head).into_iter().collect();
+        Some(Self { name, turned_back })
+    }
+}
+
+/// Returns the rules that `inter.broker.protocol.version` disables.
+fn spoken(head: &Head) -> Option<TurnedBack> {
+    let mut numbers = head
+        .setting(INTER_BROKER_PROTOCOL)?
+        .split(['.', '-'])
+        .map(str::parse::<u32>);
+    match (numbers.next()?.ok()?, numbers.next()?.ok()?) {
+        (0, ..=10) => Some(TurnedBack::SpeaksWithoutEpochs),
+        (0, _) | (1, _) => Some(TurnedBack::AnswersWithoutEpoch),
+        (2.., _) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::recording::Recording;
+
+    #[track_caller]
+    fn check(cluster: &str, expected: &str) {
+        let text = format!("# x\n# kafka {cluster}\n[   0.00] == end\n");
+        let head = Recording::parse(&text).unwrap().head;
+        assert_eq!(
+            Preset::of(&head).map(|p| p.to_string()).as_deref().unwrap_or("none"),
+            expected
+        );
+    }
+
+    #[test]
+    fn a_release_without_preset_takes_the_next_newer_one() {
+        check("2.5.1 · zk · brokers 1 · 1 zookeeper", "zk-2.5");
+        check("3.9.1 · zk · brokers 1 · 1 zookeeper", "zk-3.9");
+        check("0.10.2 · zk · brokers 1 · 1 zookeeper", "zk-0.10");
+        check("2.2.1 · zk · brokers 1 · 1 zookeeper", "zk-2.3");
+        check("2.8.0 · zk · brokers 1 · 1 zookeeper", "zk-2.8");
+        check("3.4.1 · kraft · brokers 1 · controllers 10", "kraft-3.3");
+        check("3.8.1 · combined · brokers 1 · controllers 1", "kraft-3.8");
+        check("3.9.1 · combined · brokers 1 · controllers 1", "kraft-3.9");
+        check("4.0.0 · kraft · brokers 1 · controllers 10", "kraft-4.0");
+        check("4.1.1 · kraft · brokers 1 · controllers 10", "kraft-4.1");
+        check("4.2.0 · kraft · brokers 1 · controllers 10", "kraft-4.2");
+        check("4.3.0 · combined · brokers 1 · controllers 1", "kraft-4.3");
+        check("4.4.0 · kraft · brokers 1 · controllers 10", "kraft-4.4");
+        let old = "2.5.1 · zk · brokers 1 · 1 zookeeper\n# inter.broker.protocol.version=";
+        check(&format!("{old}0.10.2"), "zk-2.5 that cuts to the high watermark");
+        check(&format!("{old}1.1-IV0"), "zk-2.5 that names no epoch to its followers");
+        check(&format!("{old}2.4"), "zk-2.5");
+        check("5.0.0 · kraft · brokers 1 · controllers 10", "none");
+    }
+}

@@ -1,0 +1,57 @@
+//! Recordings of experiments on real clusters, as typed data. This module does not depend on the model.
+
+mod batch;
+mod blocks;
+mod client;
+mod command;
+mod content;
+mod disk;
+mod error;
+mod head;
+mod observed;
+mod value;
+mod verb;
+
+pub use batch::{Batch, BatchKind, LogRecord};
+pub use client::{ClientRun, Part};
+#[doc(hidden)]
+pub use command::ToolRun as Command;
+pub use command::{Exit, ToolRun};
+pub use disk::{Checkpoint, Disk, EpochEntry, Fields, MetadataRecord, RecordKey};
+pub use error::{Problem, RecordingError};
+pub use head::{Head, Mode, Version};
+pub use observed::{Observed, PartitionState};
+pub use value::{expand, shorten};
+
+use sim_core::Span;
+#[doc(hidden)]
+pub use sim_core::Span as Micros;
+
+pub use crate::scenario::event::Isolation;
+pub use content::{Block, Content, Recording};
+pub use models::message::Acks;
+#[doc(hidden)]
+pub use sim_tools::command::ProduceResult as Answer;
+pub use sim_tools::command::process::Process;
+pub use sim_tools::command::{Input, ProduceResult};
+pub use sim_tools::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};
+
+impl Recording {
+    /// Parses a recording.
+    ///
+    /// # Errors
+    /// If the text is not a recording, a block has no time, or `== end` is missing. A block with a time but unknown content
+    /// is not an error, and becomes [`Content::Unparsed`].
+    pub fn parse(text: &str) -> Result<Self, Box<RecordingError>> {
+        blocks::parse(text)
+    }
+
+    /// Returns the recorded time of a line, which is the time of its block.
+    pub fn time_of(&self, line: usize) -> Option<Span> {
+        self.blocks
+            .iter()
+            .rev()
+            .find(|block| block.line <= line)
+            .map(|block| block.at)
+    }
+}

@@ -1,0 +1,565 @@
+//! The events of a script.
+
+mod admin;
+mod clients;
+mod commands;
+
+use serde::{Deserialize, Serialize};
+use sim_text::input::time_span::TimeSpan;
+use sim_tools::command::steps::is_first;
+use sim_tools::groups::coordinator::Protocol;
+
+use crate::scenario::config_value::ConfigValue;
+use crate::scenario::defaults::is_default;
+use crate::scenario::schema::{Acks, NodeId, PartitionIndex, Reset, Topic};
+
+pub use admin::AdminCommand;
+pub use admin::{ElectionKind, Moves};
+pub use sim_tools::command::steps::{ConsumerChange, Isolation, Transacting};
+
+/// One event of a script. Events happen in the order of the file. `at` delays an event until that virtual time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub enum Event {
+    /// Ends the process of a broker.
+    Stop {
+        broker: NodeId,
+        /// How the process ends.
+        how: StopKind,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Starts a stopped broker.
+    Start {
+        broker: NodeId,
+        /// The content of its disk.
+        #[serde(default)]
+        disk: Disk,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Suspends the process of a broker (`SIGSTOP`). Its connections stay open.
+    Pause {
+        broker: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Resumes a paused broker (`SIGCONT`).
+    Resume {
+        broker: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Drops all packets between two nodes, both ways. Their connections stay open.
+    Cut {
+        /// The two nodes.
+        between: (NodeId, NodeId),
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Drops all packets from one node to another.
+    CutOneWay {
+        /// The sender.
+        from: NodeId,
+        /// The receiver.
+        to: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Restores cut links.
+    Heal {
+        /// The two nodes. Default: all cut links.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        between: Option<(NodeId, NodeId)>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Breaks the connections between two nodes. In-flight messages are lost.
+    Reset {
+        /// The two nodes.
+        between: (NodeId, NodeId),
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Adds latency between two nodes.
+    SlowLink {
+        /// The two nodes.
+        between: (NodeId, NodeId),
+        /// Additional latency in each direction. `0s` removes it.
+        by: TimeSpan,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Runs until the cluster is quiescent.
+    Settle {
+        /// Label for the moment after this event.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        label: Option<String>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Lets this much virtual time pass.
+    Wait(TimeSpan),
+    /// Labels this moment, for `--at label:NAME`.
+    Label(String),
+    /// An operator requests a leader election.
+    Elect {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: all partitions of the topic.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Type of the election.
+        kind: ElectionKind,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator changes a topic setting.
+    AlterConfig {
+        /// Name of the topic.
+        topic: String,
+        /// Property name of the setting.
+        key: String,
+        /// The new value.
+        value: ConfigValue,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator changes a dynamic setting of brokers (`kafka-configs --entity-type brokers --alter`).
+    AlterBrokerConfig {
+        /// The broker. Default: all brokers of the cluster (`--entity-default`).
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        broker: Option<NodeId>,
+        /// Property name of the setting.
+        key: String,
+        /// The new value. Without a value, deletes the setting (`--delete-config`).
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        value: Option<ConfigValue>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator describes the dynamic settings of brokers.
+    DescribeBrokerConfig {
+        /// The broker. Default: the settings of the whole cluster (`--entity-default`).
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        broker: Option<NodeId>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator creates a topic.
+    CreateTopic {
+        /// The topic, as in `topics`.
+        topic: Topic,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator describes the settings of a topic (`kafka-configs --describe`).
+    DescribeConfig {
+        /// Name of the topic.
+        topic: String,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator generates a reassignment (`kafka-reassign-partitions --generate`).
+    ProposeReassignment {
+        /// Name of the topic.
+        topic: String,
+        /// The brokers that may get replicas.
+        among: Vec<NodeId>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator starts a reassignment (`kafka-reassign-partitions --execute`).
+    Reassign {
+        /// Name of the topic.
+        topic: String,
+        /// The target replicas of the partitions, the preferred leader first.
+        to: Moves,
+        /// Whether the reassignment may start while another one is in progress (`--additional`).
+        #[serde(default, skip_serializing_if = "is_default")]
+        additional: bool,
+        /// Bytes per second (`--throttle`). The simulator shows this limit, but does not apply it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        throttle: Option<u64>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator verifies the progress of a reassignment (`--verify`).
+    VerifyReassignment {
+        /// Name of the topic.
+        topic: String,
+        /// The target replicas of the partitions.
+        to: Moves,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator cancels a reassignment (`--cancel`).
+    CancelReassignment {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: all partitions of the topic.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator lists the reassignments in progress (`--list`).
+    ListReassignments {
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator adds partitions to a topic (`kafka-topics --alter --partitions`).
+    AddPartitions {
+        /// Name of the topic.
+        topic: String,
+        /// The new total number of partitions.
+        partitions: u32,
+        /// Replicas of each new partition, the preferred leader first. Default: the cluster places them.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        assignment: Option<Vec<Vec<NodeId>>>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator deletes a topic.
+    DeleteTopic {
+        /// Name of the topic.
+        topic: String,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator deletes the oldest records of a partition (`kafka-delete-records`).
+    DeleteRecords {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// Deletes the records below this offset. Default: all committed records (`-1`).
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        below: Option<u32>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator adds a controller to the voters (`kafka-metadata-quorum add-controller`).
+    AddController {
+        controller: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// An operator removes a controller from the voters (`kafka-metadata-quorum remove-controller`).
+    RemoveController {
+        controller: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// A client writes one record.
+    Produce {
+        /// The producer. Default: a new client, which requests metadata first.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        client: Option<String>,
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// Value of the record.
+        value: String,
+        /// The `acks` of a new client. A producer of the scenario has its own.
+        #[serde(default)]
+        acks: Acks,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// A new client writes a batch of records with `acks=all`.
+    ProduceBatch {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the partition of the key, or else the first one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// The key of all records.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        key: Option<String>,
+        /// The value of a single record. Several records have numbers behind it.
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        value: String,
+        /// Number of records. Default: 1.
+        #[serde(default = "one", skip_serializing_if = "is_one")]
+        records: u32,
+        /// Whether the values of several records have numbers. Default: true.
+        #[serde(default = "yes", skip_serializing_if = "is_yes")]
+        numbered: bool,
+        /// Whether the records have no value, so that a compaction deletes their key.
+        #[serde(default, skip_serializing_if = "is_default")]
+        tombstone: bool,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Starts a consumer of a group. It reads and commits until it ends.
+    Consume {
+        /// Name of the consumer, unique among those that run.
+        consumer: String,
+        /// `group.id`
+        group: String,
+        /// Names of the topics.
+        topics: Vec<String>,
+        /// Value of `partition.assignment.strategy`, with commas. Default: `range`. With the consumer protocol: `uniform` or `range`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        assignor: Option<String>,
+        /// `group.protocol`. `Consumer` needs Kafka 4.0.
+        #[serde(default, skip_serializing_if = "is_default")]
+        protocol: Protocol,
+        /// Where it begins without a committed offset.
+        #[serde(default)]
+        reset: Reset,
+        /// `isolation.level`
+        #[serde(default, skip_serializing_if = "is_default")]
+        isolation: Isolation,
+        /// `session.timeout.ms`, for the classic protocol. Default: that of the release, 45 s from 3.0 on.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        session: Option<TimeSpan>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Ends, suspends or resumes the process of a consumer.
+    ChangeConsumer {
+        /// Name of the consumer.
+        consumer: String,
+        change: ConsumerChange,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// A transactional producer does something.
+    Transaction {
+        /// Name of the client.
+        client: String,
+        /// The action.
+        does: Transacting,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Runs a command of Kafka's tools, and prints its output.
+    Run {
+        /// The command line, such as `kafka-consumer-groups --list`.
+        command: String,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// All brokers lose power at the same time.
+    PowerAll {
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Stops a server of the ZooKeeper ensemble.
+    StopZooKeeper {
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Starts a stopped server of the ZooKeeper ensemble.
+    StartZooKeeper {
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// Replaces the start of a node's metadata log by a snapshot. Requires a quorum of controllers.
+    Snapshot {
+        /// Id of the controller or broker.
+        node: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// The log directory of a broker fails.
+    DirFail {
+        broker: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// The disk of a broker is full.
+    FullDisk {
+        broker: NodeId,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+    /// The disk of a broker becomes slow.
+    SlowDisk {
+        broker: NodeId,
+        /// Additional time for each write and flush. Default: writes and flushes stall.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        delay: Option<TimeSpan>,
+        /// How long the disk stays slow. Default: until the broker restarts.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        lasts: Option<TimeSpan>,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
+}
+
+impl Event {
+    /// Returns the earliest virtual time of the event, if it has one.
+    pub fn at(&self) -> Option<TimeSpan> {
+        self.time().copied().flatten()
+    }
+
+    /// Returns the same command for the fault budget, if the budget can have this event.
+    pub(crate) fn admin_command(&self) -> Option<AdminCommand> {
+        macro_rules! same {
+            ($($kind:ident { $($field:ident),* })*) => {
+                match self {
+                    $(Event::$kind { $($field,)* .. } => Some(AdminCommand::$kind { $($field: $field.to_owned()),* }),)*
+                    _ => None,
+                }
+            };
+        }
+        same! {
+            Elect { topic, partition, kind }
+            AlterConfig { topic, key, value }
+            CreateTopic { topic }
+            Reassign { topic, to }
+            CancelReassignment { topic, partition }
+            AddPartitions { topic, partitions, assignment }
+            DeleteTopic { topic }
+            DeleteRecords { topic, partition, below }
+            AddController { controller }
+            RemoveController { controller }
+        }
+    }
+
+    /// Sets the earliest virtual time. `Wait` and `Label` have none.
+    pub fn set_at(&mut self, time: TimeSpan) {
+        if let Some(at) = self.time_mut() {
+            *at = Some(time);
+        }
+    }
+}
+
+/// Defines a method that returns the field `at` of an event.
+macro_rules! time_of {
+    ($name:ident, $($reference:tt)+) => {
+        impl Event {
+            fn $name(self: $($reference)+ Self) -> Option<$($reference)+ Option<TimeSpan>> {
+                match self {
+                    Event::Stop { at, .. }
+                    | Event::Start { at, .. }
+                    | Event::Pause { at, .. }
+                    | Event::Resume { at, .. }
+                    | Event::Cut { at, .. }
+                    | Event::CutOneWay { at, .. }
+                    | Event::Heal { at, .. }
+                    | Event::Reset { at, .. }
+                    | Event::SlowLink { at, .. }
+                    | Event::Settle { at, .. }
+                    | Event::Elect { at, .. }
+                    | Event::AlterConfig { at, .. }
+                    | Event::AlterBrokerConfig { at, .. }
+                    | Event::DescribeBrokerConfig { at, .. }
+                    | Event::CreateTopic { at, .. }
+                    | Event::DescribeConfig { at, .. }
+                    | Event::ProposeReassignment { at, .. }
+                    | Event::Reassign { at, .. }
+                    | Event::VerifyReassignment { at, .. }
+                    | Event::CancelReassignment { at, .. }
+                    | Event::ListReassignments { at }
+                    | Event::AddPartitions { at, .. }
+                    | Event::DeleteTopic { at, .. }
+                    | Event::DeleteRecords { at, .. }
+                    | Event::AddController { at, .. }
+                    | Event::RemoveController { at, .. }
+                    | Event::Produce { at, .. }
+                    | Event::ProduceBatch { at, .. }
+                    | Event::Consume { at, .. }
+                    | Event::ChangeConsumer { at, .. }
+                    | Event::Transaction { at, .. }
+                    | Event::Run { at, .. }
+                    | Event::PowerAll { at }
+                    | Event::StopZooKeeper { at }
+                    | Event::StartZooKeeper { at }
+                    | Event::Snapshot { at, .. }
+                    | Event::DirFail { at, .. }
+                    | Event::FullDisk { at, .. }
+                    | Event::SlowDisk { at, .. }
+                    => Some(at),
+                    Event::Wait(_) | Event::Label(_) => None,
+                }
+            }
+        }
+    };
+}
+time_of!(time, &);
+time_of!(time_mut, &mut);
+
+/// How a broker's process ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum StopKind {
+    /// `SIGTERM`: a controlled shutdown.
+    Clean,
+    /// `SIGKILL`: the process ends at once. The page cache survives.
+    Kill,
+    /// The host loses power. Unflushed data is lost.
+    PowerLoss,
+}
+
+/// The content of the disk of a starting broker.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Disk {
+    /// The data that the broker left there.
+    #[default]
+    Kept,
+    /// An empty disk.
+    Wiped,
+    /// A disk that was formatted for another cluster. A later start with `Kept` finds the original data again.
+    OtherCluster,
+}
+
+fn one() -> u32 {
+    1
+}
+
+fn is_one(number: &u32) -> bool {
+    *number == 1
+}
+
+fn yes() -> bool {
+    true
+}
+
+fn is_yes(value: &bool) -> bool {
+    *value
+}

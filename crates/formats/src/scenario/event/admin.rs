@@ -1,0 +1,96 @@
+//! The operator commands that a search may place at any moment.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use sim_tools::command::steps::is_first;
+
+use crate::scenario::config_value::ConfigValue;
+use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+
+/// An operator command in the fault budget. It happens at most once, at a moment that the search chooses.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub enum AdminCommand {
+    /// See [`Event::Elect`](super::Event::Elect).
+    Elect {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: all partitions of the topic.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Type of the election.
+        kind: ElectionKind,
+    },
+    /// See [`Event::AlterConfig`](super::Event::AlterConfig).
+    AlterConfig {
+        /// Name of the topic.
+        topic: String,
+        /// Property name of the setting.
+        key: String,
+        /// The new value.
+        value: ConfigValue,
+    },
+    /// See [`Event::CreateTopic`](super::Event::CreateTopic).
+    CreateTopic {
+        /// The topic, as in `topics`.
+        topic: Topic,
+    },
+    /// See [`Event::Reassign`](super::Event::Reassign). Each partition moves at a moment of its own.
+    Reassign {
+        /// Name of the topic.
+        topic: String,
+        /// The target replicas of the partitions, the preferred leader first.
+        to: Moves,
+    },
+    /// See [`Event::CancelReassignment`](super::Event::CancelReassignment).
+    CancelReassignment {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: all partitions of the topic.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+    },
+    /// See [`Event::AddPartitions`](super::Event::AddPartitions).
+    AddPartitions {
+        /// Name of the topic.
+        topic: String,
+        /// The new total number of partitions.
+        partitions: u32,
+        /// Replicas of each new partition, the preferred leader first. Default: the cluster places them.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        assignment: Option<Vec<Vec<NodeId>>>,
+    },
+    /// See [`Event::DeleteTopic`](super::Event::DeleteTopic).
+    DeleteTopic {
+        /// Name of the topic.
+        topic: String,
+    },
+    /// See [`Event::DeleteRecords`](super::Event::DeleteRecords).
+    DeleteRecords {
+        /// Name of the topic.
+        topic: String,
+        /// The partition. Default: the first partition.
+        #[serde(default, skip_serializing_if = "is_first")]
+        partition: PartitionIndex,
+        /// Deletes the records below this offset. Default: all committed records.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        below: Option<u32>,
+    },
+    /// See [`Event::AddController`](super::Event::AddController).
+    AddController { controller: NodeId },
+    /// See [`Event::RemoveController`](super::Event::RemoveController).
+    RemoveController { controller: NodeId },
+}
+
+/// Types of leader elections.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum ElectionKind {
+    /// Elects the first replica of the assignment, if it is in sync.
+    Preferred,
+    /// Elects a replica outside the ISR if no other replica can lead.
+    Unclean,
+}
+
+/// The target replicas of a topic, by partition.
+pub type Moves = BTreeMap<PartitionIndex, Vec<NodeId>>;

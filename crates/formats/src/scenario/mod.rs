@@ -1,0 +1,62 @@
+//! The scenario file: schema, loader and validation.
+//!
+//! ```
+//! use sim_formats::scenario::load::load;
+//! use sim_formats::scenario::names::Names;
+//!
+//! let names = Names {
+//!     presets: &["kraft-3.9", "kraft-4.3"],
+//!     properties: &["no-committed-loss"],
+//!     witnesses: &[],
+//!     switches: &[],
+//!     samplers: &[],
+//! };
+//! let text = r#"(
+//!     name: "one-broker-stops",
+//!     control: Kraft(controllers: [101]),
+//!     brokers: [1, 2, 3],
+//!     topics: [(name: "t", assignment: [[1, 2, 3]], config: {"min.insync.replicas": 2})],
+//!     script: [Stop(broker: 4, how: Kill)],
+//! )"#;
+//! let problems = load("lab.ron", text.as_bytes(), &names).expect_err("there is no broker 4");
+//! assert_eq!(
+//!     problems[0].to_string(),
+//!     "\
+//! error[scenario]: script[0] stops broker 4, but the cluster has brokers 1, 2, 3
+//!  --> lab.ron:6:27
+//!   |
+//! 6 |     script: [Stop(broker: 4, how: Kill)],
+//!   |                           ^
+//!   = note: brokers are declared at lab.ron:4:14
+//! "
+//! );
+//! ```
+
+pub mod changes;
+pub mod config_value;
+mod constructors;
+pub(crate) mod control_characters;
+mod defaults;
+pub mod event;
+pub mod event_list;
+pub mod explain;
+mod faults;
+pub mod gaps;
+mod layout;
+pub mod load;
+pub mod names;
+pub mod nodes;
+pub mod producer;
+pub(crate) mod resolved;
+pub mod room;
+pub mod schema;
+pub mod settings;
+pub mod start_state;
+pub mod syntax;
+mod topic;
+pub mod validate;
+
+pub use faults::CONSUMER_FAULTS;
+/// The paths of these modules in earlier releases. They are in [`input`](sim_text::input).
+pub use sim_text::input::{diagnostic, messages, path, quote as shell, render, source, text, time_span};
+pub use syntax::{PROBLEMS_MAX, ron_options};

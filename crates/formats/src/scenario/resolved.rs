@@ -1,0 +1,105 @@
+//! Applies the defaults and the aliases of settings to a scenario. Validation and building both read it through these functions.
+
+use std::collections::BTreeMap;
+
+use crate::scenario::config_value::ConfigValue;
+use crate::scenario::event::{AdminCommand, Event};
+use crate::scenario::schema::{Scenario, Topic};
+use crate::scenario::settings::{Release, node_setting};
+
+/// The number of partitions of a topic over time.
+#[derive(Clone, Copy)]
+pub(crate) struct Size {
+    /// At its creation.
+    pub(crate) first: u64,
+    /// The largest number that an operator command asks for, or 0.
+    pub(crate) grown: u64,
+    /// Whether `first` comes from `num.partitions`.
+    pub(crate) is_default: bool,
+}
+
+impl Scenario {
+    /// Returns the value that the scenario gives a setting of nodes, under any of its names.
+    pub(crate) fn setting(&self, name: &str) -> Option<&ConfigValue> {
+        let setting = node_setting(name)?;
+        let given = self.settings.iter().find(|(key, _)| setting.is_called(key));
+        given.map(|(_, value)| value)
+    }
+
+    /// Returns the number that the scenario gives a setting of nodes.
+    pub fn number<N: std::str::FromStr>(&self, name: &str) -> Option<N> {
+        self.setting(name)?.to_string().parse().ok()
+    }
+
+    /// Returns a setting of nodes: the value of the scenario, or the default of its release.
+    pub(crate) fn in_force(&self, name: &str) -> Option<String> {
+        let default = || node_setting(name)?.default_in(Release::of_preset(&self.preset));
+        let given = self.setting(name).map(ToString::to_string);
+        given.or_else(|| default().map(str::to_owned))
+    }
+
+    /// Returns the value that the scenario gives a setting of this topic, or of all topics.
+    pub(crate) fn topic_setting<'s>(&'s self, topic: &'s Topic, name: &str) -> Option<&'s ConfigValue> {
+        topic.config.get(name).or_else(|| self.setting(name))
+    }
+
+    /// Returns the number of partitions that a topic is created with. Default: `num.partitions`.
+    pub fn partitions_of(&self, topic: &Topic) -> u64 {
+        let is_given = topic.assignment.is_some() || topic.partitions.is_some();
+        let default = self.number("num.partitions").filter(|_| !is_given);
+        default.unwrap_or_else(|| topic.partition_count())
+    }
+
+    /// Returns the replication factor of a topic. Default: `default.replication.factor`.
+    pub fn replication_of(&self, topic: &Topic) -> u64 {
+        let is_given = topic.assignment.is_some() || topic.replication.is_some();
+        let default = self.number("default.replication.factor").filter(|_| !is_given);
+        default.unwrap_or_else(|| topic.replication_factor())
+    }
+
+    /// Returns the operator commands of the script, then those of the fault budget.
+    pub(crate) fn admin_commands(&self) -> impl Iterator<Item = AdminCommand> {
+        let of_script = self.script.iter().filter_map(Event::admin_command);
+        of_script.chain(self.faults.admin.iter().cloned())
+    }
+
+    /// Returns the topics that operator commands create.
+    pub(crate) fn created_topics(&self) -> impl Iterator<Item = &Topic> {
+        let of_script = self.script.iter().filter_map(|event| match event {
+            Event::CreateTopic { topic, .. } => Some(topic),
+            _ => None,
+        });
+        let of_budget = self.faults.admin.iter().filter_map(|command| match command {
+            AdminCommand::CreateTopic { topic } => Some(topic),
+            _ => None,
+        });
+        of_script.chain(of_budget)
+    }
+
+    /// Returns the topics of the start, then those that are created later.
+    pub(crate) fn all_topics(&self) -> impl Iterator<Item = &Topic> {
+        self.topics.iter().chain(self.created_topics())
+    }
+
+    /// Returns the size of each topic by its name. A topic that is created again keeps its first size.
+    pub(crate) fn sizes(&self) -> BTreeMap<&str, Size> {
+        let mut sizes = BTreeMap::new();
+        for topic in self.all_topics() {
+            let first = self.partitions_of(topic);
+            let is_default = first != topic.partition_count();
+            sizes.entry(topic.name.as_str()).or_insert(Size {
+                first,
+                grown: 0,
+                is_default,
+            });
+        }
+        for command in self.admin_commands() {
+            if let AdminCommand::AddPartitions { topic, partitions, .. } = command
+                && let Some(size) = sizes.get_mut(topic.as_str())
+            {
+                size.grown = size.grown.max(partitions.into());
+            }
+        }
+        sizes
+    }
+}

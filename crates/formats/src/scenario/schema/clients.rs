@@ -1,0 +1,341 @@
+//! The clients of a scenario file: their kinds, fields and defaults.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use sim_text::input::time_span::TimeSpan;
+use sim_tools::command::steps::Isolation;
+use sim_tools::groups;
+use sim_tools::ids::PartitionIndex;
+
+use crate::scenario::config_value::ConfigValue;
+use crate::scenario::defaults::is_default;
+
+pub use crate::scenario::producer::IN_FLIGHT_MAX;
+
+/// A client that runs independently of the script.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub enum Client {
+    /// Writes records `m1`, `m2`, ... to a topic.
+    Producer {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: all partitions in turn.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Replicas that must store a record before the leader responds.
+        #[serde(default)]
+        acks: Acks,
+        /// Number of records to write.
+        records: u32,
+        /// Kafka's `enable.idempotence`. Default: that of the preset.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        idempotent: Option<bool>,
+        /// Kafka's `retries`. Default: that of the preset.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        retries: Option<u32>,
+        /// Kafka's `delivery.timeout.ms`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        timeout: Option<TimeSpan>,
+        /// Number of records in a batch. Default: 1.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        batch: Option<u32>,
+    },
+    /// Reads all partitions of a topic, without a group.
+    Consumer {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it reads.
+        topic: String,
+        /// The offset at which it starts.
+        #[serde(default)]
+        reset: Reset,
+        /// The data that it requests.
+        #[serde(default, skip_serializing_if = "is_default")]
+        wants: Wants,
+        /// Kafka's `client.rack`. With `replica.selector.class`, the consumer reads from a replica in that rack.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        rack: Option<String>,
+    },
+    /// Consumers that share the partitions of a topic.
+    Group {
+        /// Kafka's `group.id`, unique in the scenario.
+        id: String,
+        /// Topic that the group reads.
+        topic: String,
+        /// Number of members.
+        members: u32,
+        /// The offset at which the group starts if it has no committed offset.
+        #[serde(default)]
+        reset: Reset,
+    },
+    /// One consumer in a group, in a world without a script.
+    Member {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Kafka's `group.id`.
+        group: String,
+        /// Topic that it subscribes to.
+        topic: String,
+        /// Kafka's `group.protocol`.
+        #[serde(default, skip_serializing_if = "is_default")]
+        protocol: groups::Protocol,
+        /// Kafka's `partition.assignment.strategy` with one assignor, or `group.remote.assignor`. Default: `range`, or `uniform`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        assignor: Option<String>,
+        /// The offset at which it starts if the group has no committed offset.
+        #[serde(default)]
+        reset: Reset,
+        /// Kafka's `isolation.level`.
+        #[serde(default, skip_serializing_if = "is_default")]
+        isolation: Isolation,
+        /// Kafka's `group.instance.id`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        instance: Option<String>,
+        /// The version of `JoinGroup`, for an old client. Default: one with all fields.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        join_version: Option<u8>,
+        /// The way in which it may stop without leaving its group. Default: it never stops.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        stops: Option<MemberStop>,
+    },
+    /// A producer that numbers its batches and retries them without a limit.
+    Idempotent {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: all partitions in turn.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Number of records to write, each in a batch of its own.
+        records: u32,
+        /// Kafka's `max.in.flight.requests.per.connection`. Default: 5.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        in_flight: Option<u32>,
+    },
+    /// A producer that writes its records in transactions, in a world without a script.
+    Transactional {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: all partitions in turn.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Number of records in each transaction.
+        records: u32,
+        /// The end that it requests for each transaction. Default: one commit.
+        #[serde(default = "one_commit")]
+        ends: Vec<TransactionEnd>,
+        /// Kafka's `transactional.id`. Default: the name of the client.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        transactional_id: Option<String>,
+        /// The topic that it processes. Each transaction then follows a poll with records, and has its offsets.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        reads: Option<Source>,
+        /// The epoch of the first producer of its `transactional.id`. Default: 0.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        epoch: Option<u16>,
+    },
+    /// A producer with the rules and the defaults of the Java client or of librdkafka.
+    KafkaProducer {
+        /// Name of the client, unique in the scenario.
+        id: String,
+        /// Topic that it writes to.
+        topic: String,
+        /// Partition that it writes to. Default: its partitioner selects one for each record.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<PartitionIndex>,
+        /// Number of records to write.
+        records: u32,
+        /// Number of records that its application sends at once. Default: 1.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        burst: Option<u32>,
+        /// Kafka's properties of a producer, and `library`.
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        properties: BTreeMap<String, ConfigValue>,
+    },
+}
+
+/// The topic that a transactional producer reads as a member of a group.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Source {
+    /// Kafka's `group.id`.
+    pub group: String,
+    /// Topic that it subscribes to.
+    pub topic: String,
+    /// Kafka's `group.protocol`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub protocol: groups::Protocol,
+}
+
+/// The way in which a member stops.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MemberStop {
+    /// Its process ends, as a `kill`.
+    Exit,
+    /// It sends only heartbeats after a `JoinGroup`, as a `pause`.
+    Hang,
+}
+
+/// The end that a producer requests for a transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TransactionEnd {
+    /// `commitTransaction`
+    Commit,
+    /// `abortTransaction`
+    Abort,
+}
+
+fn one_commit() -> Vec<TransactionEnd> {
+    vec![TransactionEnd::Commit]
+}
+
+impl Client {
+    /// Returns the name of the client.
+    pub fn id(&self) -> &str {
+        match self {
+            Client::Producer { id, .. } | Client::Consumer { id, .. } | Client::Group { id, .. } => id,
+            Client::Member { id, .. } | Client::Idempotent { id, .. } | Client::Transactional { id, .. } => id,
+            Client::KafkaProducer { id, .. } => id,
+        }
+    }
+
+    /// Returns the topic that the client writes or reads.
+    pub fn topic(&self) -> &str {
+        match self {
+            Client::Producer { topic, .. } | Client::Consumer { topic, .. } | Client::Group { topic, .. } => topic,
+            Client::Member { topic, .. }
+            | Client::Idempotent { topic, .. }
+            | Client::Transactional { topic, .. }
+            | Client::KafkaProducer { topic, .. } => topic,
+        }
+    }
+
+    /// Returns the only partition that the client writes to, if it names one.
+    pub fn partition(&self) -> Option<PartitionIndex> {
+        match self {
+            Client::Producer { partition, .. }
+            | Client::Idempotent { partition, .. }
+            | Client::KafkaProducer { partition, .. }
+            | Client::Transactional { partition, .. } => *partition,
+            Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        }
+    }
+
+    /// Returns the `acks` of a producer, and the number of all its records.
+    pub fn writes(&self) -> Option<(Acks, u64)> {
+        match self {
+            Client::Producer { acks, records, .. } => Some((*acks, u64::from(*records))),
+            Client::KafkaProducer {
+                records, properties, ..
+            } => {
+                let acks = match properties.get("acks").map(ConfigValue::to_string).as_deref() {
+                    Some("0") => Acks::None,
+                    Some("1") => Acks::One,
+                    _ => Acks::All,
+                };
+                Some((acks, u64::from(*records)))
+            }
+            Client::Idempotent { records, .. } => Some((Acks::All, u64::from(*records))),
+            Client::Transactional { records, ends, .. } => Some((Acks::All, u64::from(*records) * ends.len() as u64)),
+            Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
+        }
+    }
+
+    /// Returns true if the client has a field for which a play has no event.
+    pub fn needs_search(&self) -> bool {
+        match self {
+            Client::Member {
+                instance,
+                join_version,
+                stops,
+                ..
+            } => instance.is_some() || join_version.is_some() || stops.is_some(),
+            Client::Transactional { reads, epoch, .. } => reads.is_some() || epoch.is_some(),
+            Client::Producer { .. }
+            | Client::Consumer { .. }
+            | Client::Group { .. }
+            | Client::Idempotent { .. }
+            | Client::KafkaProducer { .. } => false,
+        }
+    }
+
+    /// Returns true if the client exists only in a world without a script and without a clock.
+    pub fn needs_slots(&self) -> bool {
+        matches!(self, Client::Member { .. } | Client::Transactional { .. })
+    }
+
+    /// Returns the properties of a producer that has the rules of a library in a play.
+    pub fn properties(&self) -> Option<Vec<(String, String)>> {
+        let pair = |name: &str, value: &dyn ToString| (name.to_owned(), value.to_string());
+        match self {
+            Client::KafkaProducer { properties, .. } => {
+                Some(properties.iter().map(|(name, value)| pair(name, value)).collect())
+            }
+            Client::Idempotent { .. } => Some(vec![
+                pair("enable.idempotence", &true),
+                pair("batch.size", &0),
+                pair("max.in.flight.requests.per.connection", &self.burst()),
+                pair(
+                    "partitioner.class",
+                    &"org.apache.kafka.clients.producer.RoundRobinPartitioner",
+                ),
+            ]),
+            Client::Producer { .. } | Client::Consumer { .. } | Client::Group { .. } => None,
+            Client::Member { .. } | Client::Transactional { .. } => None,
+        }
+    }
+
+    /// Returns the number of records that the application of such a producer sends at once.
+    pub fn burst(&self) -> u32 {
+        match self {
+            Client::KafkaProducer { burst, .. } => burst.unwrap_or(1),
+            Client::Idempotent { in_flight, .. } => in_flight.unwrap_or(IN_FLIGHT_MAX),
+            _ => 1,
+        }
+    }
+
+    /// Returns true if a search has the client among its applications, with several requests in flight.
+    pub fn is_pipelined(&self) -> bool {
+        matches!(self, Client::Idempotent { .. })
+    }
+}
+
+/// The data that a consumer requests.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Wants {
+    #[default]
+    Records,
+    /// Only the end offset of the log, as tools that monitor lag do.
+    EndOffset,
+}
+
+/// Kafka's `acks`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Acks {
+    /// `acks=all` (-1): all in-sync replicas have the record.
+    #[default]
+    All,
+    /// `acks=1`: the leader has the record.
+    One,
+    /// `acks=0`: the leader sends no response.
+    None,
+}
+
+/// Kafka's `auto.offset.reset`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Reset {
+    /// The first offset of the log.
+    Earliest,
+    /// The end of the log.
+    #[default]
+    Latest,
+    /// No reset: the consumer reports an error.
+    None,
+}

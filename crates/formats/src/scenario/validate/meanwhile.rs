@@ -1,0 +1,68 @@
+//! Validates the events that happen while the script goes on.
+
+use sim_text::input::messages as say;
+use sim_text::input::path::Path;
+
+use super::{Finding, Judge, error, script};
+use crate::scenario::event::{Disk, Event};
+
+pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
+    let scenario = judge.scenario;
+    for (index, event) in scenario.meanwhile.iter().enumerate() {
+        let path = judge.element("meanwhile", index);
+        if !is_possible(event) {
+            let message = say::MEANWHILE_EVENT.with(&[("event", &path)]);
+            findings.push(error(path, message).help(&say::HELP_MEANWHILE));
+            continue;
+        }
+        if event.at().is_none() && judge.gaps.is_complete("meanwhile") {
+            let message = say::MEANWHILE_TIME.with(&[("event", &path)]);
+            findings.push(error(path.clone(), message).help(&say::HELP_MEANWHILE_TIME));
+        }
+        script::references(judge, event, &path, findings);
+    }
+    if scenario.script.is_empty() && judge.gaps.is_complete("script") {
+        if !scenario.meanwhile.is_empty() {
+            findings.push(error(Path::field("meanwhile"), &say::MEANWHILE_ALONE));
+        }
+        let faults = &scenario.faults;
+        for (kind, number) in [
+            ("consumer_kill", faults.consumer_kill),
+            ("consumer_pause", faults.consumer_pause),
+        ] {
+            if number > 0 {
+                let path = Path::field("faults").child(kind);
+                findings.push(error(path, say::FAULT_WITHOUT_TIME.with(&[("kind", &kind)])));
+            }
+        }
+    }
+}
+
+/// Returns true if an event needs no operator and no response.
+fn is_possible(event: &Event) -> bool {
+    let is_simple = !matches!(
+        event,
+        Event::Start {
+            disk: Disk::OtherCluster,
+            ..
+        } | Event::SlowDisk { delay: Some(_), .. }
+    );
+    is_simple
+        && matches!(
+            event,
+            Event::Stop { .. }
+                | Event::Start { .. }
+                | Event::Pause { .. }
+                | Event::Resume { .. }
+                | Event::Cut { .. }
+                | Event::CutOneWay { .. }
+                | Event::Heal { .. }
+                | Event::Reset { .. }
+                | Event::PowerAll { .. }
+                | Event::DirFail { .. }
+                | Event::FullDisk { .. }
+                | Event::SlowDisk { .. }
+                | Event::Consume { .. }
+                | Event::ChangeConsumer { .. }
+        )
+}

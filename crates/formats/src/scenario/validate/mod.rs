@@ -1,0 +1,56 @@
+//! Validates a parsed scenario. Everything that it names must exist, and the simulator must support it.
+
+mod claims;
+mod clients;
+mod cluster;
+mod consumers;
+mod finding;
+mod judge;
+mod limits;
+mod meanwhile;
+mod script;
+mod settings;
+mod start_state;
+mod topics;
+
+use std::cell::OnceCell;
+
+use sim_text::input::numbers::counted;
+
+use crate::scenario::gaps::Gaps;
+use crate::scenario::names::Names;
+use crate::scenario::schema::Scenario;
+
+pub use cluster::needed_plane;
+pub use finding::{Finding, Point};
+use finding::{error, warning};
+use judge::{Judge, meant, name_list, node_list};
+pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, RECORDS_MAX, REPLICAS_MAX};
+pub use topics::is_topic_name;
+
+/// Returns all errors and warnings of a scenario. If the scenario exceeds a limit, returns only that error. `gaps` lists the
+/// parts that could not be parsed.
+pub fn validate(scenario: &Scenario, names: &Names<'_>, gaps: &Gaps) -> Vec<Finding> {
+    let limits = limits::check(scenario);
+    if !limits.is_empty() {
+        return limits;
+    }
+    let consumers = OnceCell::new();
+    let judge = Judge {
+        scenario,
+        names,
+        gaps,
+        sizes: scenario.sizes(),
+        consumers,
+    };
+    let mut findings = Vec::new();
+    cluster::check(&judge, &mut findings);
+    settings::check(&judge, &mut findings);
+    topics::check(&judge, &mut findings);
+    start_state::check(&judge, &mut findings);
+    clients::check(&judge, &mut findings);
+    script::check(&judge, &mut findings);
+    meanwhile::check(&judge, &mut findings);
+    claims::check(&judge, &mut findings);
+    findings
+}

@@ -1,0 +1,249 @@
+//! The trace file: the decisions of a run by identity, with the scenario of the run.
+//!
+//! A trace is the record of a run; a seed is only a way to make one. Replay stops at the first decision that no longer
+//! fits and reports the difference.
+
+mod divergence;
+mod reach;
+mod read;
+mod replay;
+mod write;
+
+use std::collections::BTreeMap;
+
+use checker::watch::Violation;
+use models::config::Pace;
+use models::state::slots::Value;
+use models::terms::faults::Fault;
+use models::{Kafka, World};
+use ron::value::RawValue;
+use serde::{Deserialize, Serialize};
+use sim_core::trace::{Decision, deed, perform};
+use sim_core::{Digest, Scratch};
+
+use crate::build::{Built, Refusal, build};
+use crate::scenario::schema::{Clock, Scenario};
+
+pub use crate::action_text::what;
+pub use divergence::{Difference, Divergence};
+pub use reach::{Parting, Reach};
+pub use replay::{Replay, Replayed, Stepped};
+pub use write::write_whole;
+
+/// Format of the trace files that this build reads and writes.
+pub const FORMAT_VERSION: u32 = 1;
+
+/// Revision of the rules. It is incremented by changes after which older traces may no longer fit.
+pub const RULES_REVISION: u32 = 2;
+
+/// Version of this build.
+pub const BUILD: &str = env!("CARGO_PKG_VERSION");
+
+/// All steps up to this number have a digest.
+const DIGESTS_ALL: usize = 200;
+/// Later steps have a digest only if their number is a multiple of this one.
+const DIGESTS_EVERY: usize = 50;
+
+/// Header of a trace.
+#[derive(Clone, Debug)]
+pub struct Header {
+    /// Format of the file.
+    pub format: u32,
+    /// Version of the build that recorded it.
+    pub build: String,
+    /// [`RULES_REVISION`] of that build.
+    pub rules_revision: u32,
+    /// Preset of the run.
+    pub preset: String,
+    /// Seed of the run.
+    pub seed: u64,
+    /// Whether the run had a clock. A clock changes the initial state and enables heartbeats.
+    pub clock: Clock,
+    /// The trace from which this one was branched or shrunk.
+    pub parent: Option<String>,
+    /// Reason for keeping the trace, in one line.
+    pub why: Option<String>,
+    /// The violation by the last step.
+    pub violated: Option<Violated>,
+    /// Labels, each with the step after which it stands.
+    pub labels: BTreeMap<String, usize>,
+    /// Fields that are unknown to this build, kept as they are.
+    pub unknown: BTreeMap<String, Box<RawValue>>,
+}
+
+/// The violation that a trace shows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Violated {
+    /// Property name.
+    pub property: String,
+    /// The object concerned: `m1`, `t-0`.
+    pub about: String,
+    /// Step that violated the property.
+    pub step: usize,
+    /// Reason in one sentence.
+    pub reason: String,
+}
+
+/// One decision of a trace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TraceStep {
+    /// The action, and the answers to its choices.
+    pub decision: Decision<Kafka>,
+    /// Digest of its effects. In long traces, only some steps have one.
+    pub digest: Option<Digest>,
+    /// Text for readers: the action, and the message that it delivers.
+    pub what: String,
+}
+
+/// A run that can be replayed.
+#[derive(Clone, Debug)]
+pub struct TraceFile {
+    /// Header of the trace.
+    pub header: Header,
+    /// The scenario of the run.
+    pub scenario: Scenario,
+    /// Its decisions, numbered from 1.
+    pub steps: Vec<TraceStep>,
+}
+
+/// A completed run, to be recorded.
+#[derive(Clone, Copy, Debug)]
+pub struct Run<'r> {
+    /// The scenario with all changes by command-line flags.
+    pub scenario: &'r Scenario,
+    /// Whether the run had a clock.
+    pub pace: Pace,
+    pub seed: u64,
+    /// All decisions.
+    pub decisions: &'r [Decision<Kafka>],
+    /// The violation by the last decision.
+    pub violation: Option<&'r Violation>,
+}
+
+impl TraceFile {
+    /// Repeats a run and records it.
+    ///
+    /// # Errors
+    /// Fails if the scenario cannot be simulated.
+    ///
+    /// # Panics
+    /// If the decisions do not belong to a run of this scenario.
+    pub fn record(run: &Run<'_>) -> Result<Self, Refusal> {
+        Self::record_from(run, None)
+    }
+
+    /// Like [`record`](Self::record), but the run may begin with other values of the slots. A file cannot store them.
+    ///
+    /// # Errors
+    /// Fails if the scenario cannot be simulated.
+    pub fn record_from(run: &Run<'_>, initial: Option<&[Value]>) -> Result<Self, Refusal> {
+        let built = build(run.scenario, Some(run.pace))?;
+        let mut world = built.initial();
+        if let Some(values) = initial {
+            world.set_values(values.to_vec());
+        }
+        let violated = run.violation.map(|violation| Violated {
+            property: violation.property.to_owned(),
+            about: violation.failure.about.clone(),
+            step: run.decisions.len(),
+            reason: violation.failure.reason.clone(),
+        });
+        let header = Header {
+            format: FORMAT_VERSION,
+            build: BUILD.to_owned(),
+            rules_revision: RULES_REVISION,
+            preset: run.scenario.preset.clone(),
+            seed: run.seed,
+            clock: clock(run.pace),
+            parent: None,
+            why: None,
+            violated,
+            labels: BTreeMap::new(),
+            unknown: BTreeMap::new(),
+        };
+        Ok(Self {
+            header,
+            scenario: run.scenario.clone(),
+            steps: steps(world, run.decisions),
+        })
+    }
+
+    /// Builds the cluster of this trace.
+    ///
+    /// # Errors
+    /// Fails if this build cannot simulate its scenario.
+    pub fn built(&self) -> Result<Built, Refusal> {
+        build(&self.scenario, Some(self.pace()))
+    }
+
+    /// Returns whether the run had a clock.
+    pub fn pace(&self) -> Pace {
+        match self.header.clock {
+            Clock::On => Pace::Clock,
+            Clock::Off => Pace::Free,
+        }
+    }
+
+    /// Returns the decisions without digests and texts.
+    pub fn decisions(&self) -> Vec<Decision<Kafka>> {
+        self.steps.iter().map(|step| step.decision.clone()).collect()
+    }
+}
+
+fn clock(pace: Pace) -> Clock {
+    match pace {
+        Pace::Clock => Clock::On,
+        Pace::Free => Clock::Off,
+    }
+}
+
+/// Performs the decisions, and records the text and the digest of each one.
+fn steps(mut world: World<'_>, decisions: &[Decision<Kafka>]) -> Vec<TraceStep> {
+    let mut scratch = Scratch::default();
+    let count = decisions.len();
+    let mut steps = Vec::with_capacity(count);
+    for (at, decision) in decisions.iter().enumerate() {
+        let what = what(&world, &decision.action);
+        let performed = perform(&mut world, decision, &mut scratch);
+        assert!(
+            performed.is_ok(),
+            "step {} of a run does not fit the run's own scenario",
+            at + 1
+        );
+        let digest = has_digest(at + 1, count).then(|| deed(&scratch).digest);
+        steps.push(TraceStep {
+            decision: decision.clone(),
+            digest,
+            what,
+        });
+    }
+    steps
+}
+
+fn has_digest(step: usize, last: usize) -> bool {
+    step <= DIGESTS_ALL || step == last || step.is_multiple_of(DIGESTS_EVERY)
+}
+
+/// Returns the number of faults of each kind that a trace spends.
+///
+/// # Errors
+/// Fails if this build cannot simulate its scenario.
+pub fn what_is_spent(trace: &TraceFile) -> Result<Vec<(Fault, u8)>, Refusal> {
+    let built = trace.built()?;
+    let mut world = built.initial();
+    let mut scratch = Scratch::default();
+    let mut spent: BTreeMap<Fault, u8> = BTreeMap::new();
+    for step in &trace.steps {
+        let fault = world.find(&step.decision.action).and_then(|offer| offer.spends);
+        if perform(&mut world, &step.decision, &mut scratch).is_err() {
+            break;
+        }
+        if let Some(fault) = fault {
+            *spent.entry(fault).or_default() += 1;
+        }
+    }
+    Ok(spent.into_iter().collect())
+}
+
+#[cfg(test)]
+mod tests;

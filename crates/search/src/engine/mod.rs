@@ -1,0 +1,103 @@
+//! The exhaustive search, for worlds of slots and for any [`System`](crate::System).
+//!
+//! | file | job |
+//! |---|---|
+//! | `bounds`, `tally`, `report` | bounds, counts and result of a search |
+//! | `levels` | the breadth-first loop |
+//! | `phases` | the phases of a round on all threads |
+//! | `parents` | steps to each state |
+//! | `systems` | whole states of a system |
+//!
+//! In a world of slots, each state carries its moves:
+//!
+//! | file | job |
+//! |---|---|
+//! | `source` | interface of the worlds that can be searched |
+//! | `moves` | known moves, their outcomes and verdicts |
+//! | `learning`, `register` | new ones: each thread asks the world, and then adds them under a lock |
+//! | `listing` | the moves of a new state |
+//! | `chain` | steps that go first, whose states are not stored |
+//! | `memo` | hash table from the values of some slots to a number |
+//! | `block`, `level` | states to expand |
+//! | `known`, `fingerprints` | set of the known states |
+//! | `recent` | cache of fingerprints |
+//! | `thread`, `shared` | the work of each phase, and the data of all threads |
+//! | `walk` | rounds and memory |
+//! | `checkpoint` | a search in a file |
+//! | `together` | a search of several processes |
+//!
+//! A *move* is one offer on certain values of all slots that it reads. A successor of a state is the sum of its fingerprint and the
+//! gain of a move. Only a new state is created. It inherits the moves of its parent, except those that read a changed slot.
+//!
+//! The states of a level have an order: that of their parents, then that of the steps. It is the same for any number of threads.
+
+mod block;
+mod bounds;
+mod chain;
+mod checkpoint;
+mod fingerprints;
+mod known;
+mod learning;
+mod level;
+mod levels;
+mod listing;
+mod memo;
+mod moves;
+mod parents;
+mod phases;
+mod recent;
+mod register;
+mod report;
+mod shared;
+pub(crate) mod source;
+pub mod systems;
+mod tally;
+mod thread;
+mod together;
+mod walk;
+
+use std::ops::ControlFlow;
+
+use sim_core::trace::Decision;
+
+pub use bounds::{Compact, Processes, Space};
+pub use checkpoint::{Checkpointing, Trouble};
+pub use report::{CompactReport, CompactVerdict, Counted, Stopped};
+pub use source::{Change, Marks};
+
+use crate::interned::{Interned, KINDS, Shareable};
+use crate::search::Progress;
+use tally::Names;
+
+/// Searches a world within these bounds, and reports progress to `watch`.
+///
+/// # Errors
+/// Same as [`Compact::run`].
+pub fn search<M: Shareable>(
+    bounds: &Compact,
+    space: &Interned<'_, M>,
+    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
+) -> Result<CompactReport<Decision<M>>, Trouble> {
+    let at_rest = |state: &[u32]| space.violated_at_rest(state);
+    search_world(bounds, space, space.searched(&at_rest), watch)
+}
+
+/// Searches `world`, which `space` has returned.
+pub(crate) fn search_world<M: Shareable>(
+    bounds: &Compact,
+    space: &Interned<'_, M>,
+    world: source::World<'_>,
+    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
+) -> Result<CompactReport<Decision<M>>, Trouble> {
+    let names = space.properties().len().max(space.witnesses().len());
+    assert!(names <= 32, "a set of properties or witnesses has 32 bits");
+    let (found, steps) = walk::search(bounds, world, watch)?;
+    let names = Names {
+        properties: space.properties(),
+        witnesses: space.witnesses(),
+        kinds: &KINDS,
+    };
+    Ok(CompactReport::new(found, &names, bounds.exact, || {
+        space.single_steps(&steps)
+    }))
+}

@@ -1,0 +1,16 @@
+//! Exhaustive search of any system or model. It has no word of Kafka.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`system`] | interface of searchable systems: [`System`], [`Steps`], [`Findings`] |
+//! | [`search`] | options and verdicts of a search of any system; liveness |
+//! | [`engine`] | the search itself: threads, fingerprints, checkpoints |
+//! | [`interned`] | any model as a world for [`engine`]: every value has an ID, and every local step runs once |
+
+pub mod engine;
+pub mod interned;
+pub mod search;
+pub mod system;
+
+pub use search::{Report, Search, Verdict};
+pub use system::{Findings, Steps, System};

@@ -1,0 +1,533 @@
+//! Runs one program of a script: a command of the shell itself, a text tool, a script, or a command for the cluster.
+
+use sim_tools::command::inspect::DataFile;
+use sim_tools::command::{Command, Context, Input, Words, is_for_cluster, program_name as name};
+use sim_tools::tools::ToolOutput;
+
+use super::expand::with_escapes;
+use super::filters;
+use super::programs::{has_no_effect, is_own};
+use super::script::{Flow, Script, Stop, Stream, refused};
+use super::stdin::Stdin;
+use super::{Place, Shell};
+
+/// Programs that run the command behind them.
+const WRAPPERS: [&str; 12] = [
+    "sudo", "nohup", "time", "exec", "winpty", "call", "env", "command", "nice", "stdbuf", "watch", "timeout",
+];
+/// Flags of `docker exec` and `kubectl exec` with a value.
+const WITH_VALUE: [&str; 10] = [
+    "-u",
+    "--user",
+    "-e",
+    "--env",
+    "-w",
+    "--workdir",
+    "-n",
+    "--namespace",
+    "-c",
+    "--container",
+];
+
+fn is_variable(name: &str) -> bool {
+    let is_letter = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
+    name.starts_with(|letter: char| letter.is_ascii_alphabetic() || letter == '_') && name.chars().all(is_letter)
+}
+
+/// Returns the names and the values of the words of the form `name=value`.
+fn assignments(words: &[String]) -> impl Iterator<Item = (String, String)> {
+    let pairs = words.iter().filter_map(|word| word.split_once('='));
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned()))
+}
+
+fn is_shell(program: &str) -> bool {
+    ["bash", "sh", "zsh"].contains(&name(program))
+}
+
+/// Returns the place of the first word that is neither a flag nor the value of one.
+fn container_name(words: &[String], from: usize) -> Option<usize> {
+    let mut at = from;
+    while words.get(at)?.starts_with('-') {
+        at += 1 + usize::from(WITH_VALUE.contains(&words[at].as_str()));
+    }
+    (at < words.len()).then_some(at)
+}
+
+/// Returns the word with a dash that a word processor has made of `--`, and the word that was meant.
+fn typographic(words: &[String]) -> Option<(&str, String)> {
+    words.iter().find_map(|word| {
+        let rest = word.strip_prefix(['\u{2013}', '\u{2014}', '\u{2212}'])?;
+        Some((word.as_str(), format!("--{}", rest.trim_start_matches('-'))))
+    })
+}
+
+impl Script<'_> {
+    /// Runs a program with its arguments.
+    pub(super) fn program(&mut self, mut words: Vec<String>, comment: &str) -> Flow<()> {
+        if let Some((name, args)) = words.split_first()
+            && self.call_alias(name, args)?
+        {
+            return Ok(());
+        }
+        let outer = self.container.clone();
+        let result = match self.unwrapped(&mut words) {
+            Ok(true) if !words.is_empty() => self.bare_program(words, comment),
+            Ok(_) => Ok(()),
+            Err(stop) => Err(stop),
+        };
+        self.container = outer;
+        result
+    }
+
+    fn bare_program(&mut self, words: Vec<String>, comment: &str) -> Flow<()> {
+        if let Some((word, meant)) = typographic(&words) {
+            return Err(refused(format!(
+                "`{word}` begins with a dash of a word processor: write `{meant}`"
+            )));
+        }
+        let words = self.service(&words)?.unwrap_or(words);
+        let args = &words[1..];
+        if self.call_function(&words[0], args)? {
+            return Ok(());
+        }
+        if let Some(script) = self.shell.script(&words[0]) {
+            return self.run_script(&script, args.to_vec());
+        }
+        let name = name(&words[0]).to_owned();
+        if self.launch(&name, args, comment)? {
+            return Ok(());
+        }
+        let read = match name == "cat" || filters::is_tool(&name) {
+            true => self.read_data_files(args, comment)?,
+            false => Vec::new(),
+        };
+        let is_local = self
+            .builtin(&name, args)
+            .and_then(|is_one| Ok(is_one || self.text_tool(&name, args)?));
+        read.iter().for_each(|path| drop(self.shell.files.remove(path)));
+        if is_local? {
+            return Ok(());
+        }
+        let output = match &self.container {
+            _ if is_own(&name) && !is_for_cluster(&name) => self.machine.own(&words),
+            Some(Place {
+                name: container,
+                broker,
+                is_container: true,
+            }) if !self.machine.runs(*broker) => {
+                let error = format!("Error response from daemon: container {container} is not running");
+                Ok(ToolOutput::failure(Vec::new(), vec![error]))
+            }
+            _ => {
+                let command = self.parse(Words::new(&name, args), comment);
+                command.and_then(|command| self.machine.execute(&command))
+            }
+        };
+        self.show(output.map_err(refused)?);
+        for line in self.machine.background() {
+            self.print(Stream::Terminal, line + "\n");
+        }
+        Ok(())
+    }
+
+    /// Adds the text files of brokers that these arguments name to the files of the shell. Returns their paths.
+    fn read_data_files(&mut self, args: &[String], comment: &str) -> Flow<Vec<String>> {
+        let is_new = |path: &&String| DataFile::at(path).is_some() && self.shell.file(path).is_err();
+        let paths: Vec<String> = args.iter().filter(is_new).cloned().collect();
+        let mut texts = Vec::new();
+        for path in &paths {
+            let command = self.parse(Words::new("cat", [path]), comment);
+            let output = command.and_then(|command| self.machine.execute(&command));
+            texts.push(output.map_err(refused)?.stdout_text());
+        }
+        self.shell.files.extend(paths.iter().cloned().zip(texts));
+        Ok(paths)
+    }
+
+    /// Parses a program for the cluster. Only a console producer reads the standard input.
+    fn parse(&mut self, mut words: Words, comment: &str) -> Result<Command, String> {
+        if words.program == "kafka-console-producer" && !words.has("--help") {
+            let input = self.read_all();
+            let input =
+                input.ok_or("kafka-console-producer needs its records: `echo hello | kafka-console-producer ...`")?;
+            words
+                .inputs
+                .extend(input.lines().map(|line| Input::Line(line.to_owned())));
+        }
+        words.is_background = self.is_background;
+        let shell: &Shell = self.shell;
+        let context = Context {
+            nodes: &shell.nodes,
+            container: self.local_broker(),
+            comment,
+            read_file: &|name| shell.file(name),
+        };
+        Command::parse(words, &context)
+    }
+
+    /// Reads the rest of the standard input.
+    pub(super) fn read_all(&mut self) -> Option<String> {
+        self.input.take().map(|input| input.rest().to_owned())
+    }
+
+    fn show(&mut self, output: ToolOutput) {
+        let text = |lines: Vec<String>| {
+            lines
+                .into_iter()
+                .flat_map(|line| [line, "\n".to_owned()])
+                .collect::<String>()
+        };
+        self.shell.status = output.exit_code;
+        self.print(Stream::Output, text(output.stdout));
+        self.print(Stream::Errors, text(output.stderr));
+    }
+
+    /// Removes wrappers such as `sudo` and `docker exec`. Returns false if nothing is left to run.
+    fn unwrapped(&mut self, words: &mut Vec<String>) -> Flow<bool> {
+        loop {
+            let Some(first) = words.first() else { return Ok(true) };
+            let program = name(first).to_owned();
+            let is_assignment = first.split_once('=').is_some_and(|(name, _)| is_variable(name));
+            if is_assignment {
+                words.remove(0);
+                continue;
+            }
+            if WRAPPERS.contains(&program.as_str()) && words.len() > 1 {
+                self.unwrap_flags(&program, words);
+                // `watch` passes its words to a shell.
+                if program == "watch" && words.len() == 1 {
+                    words.splice(0..0, ["sh".to_owned(), "-c".to_owned()]);
+                }
+                continue;
+            }
+            let is_compose = words.get(1).is_some_and(|word| word == "compose");
+            let verb = 1 + usize::from(is_compose);
+            let runs_containers = ["docker", "docker-compose", "podman", "kubectl"].contains(&program.as_str());
+            if !runs_containers || words.get(verb).is_none_or(|word| word != "exec") {
+                return self.shell_in(words);
+            }
+            let place = container_name(words, verb + 1);
+            let place = place.ok_or_else(|| refused(format!("{program} exec names no container")))?;
+            let broker = self.shell.nodes.broker(&words[place]);
+            self.container = broker.map(|broker| Place {
+                name: words[place].clone(),
+                broker,
+                is_container: true,
+            });
+            words.drain(..=place);
+            words.retain(|word| word != "--");
+            if words.is_empty() {
+                return Err(refused(format!("{program} exec runs no command")));
+            }
+        }
+    }
+
+    /// Removes a wrapper with its flags. `timeout 10` limits a console consumer.
+    fn unwrap_flags(&mut self, program: &str, words: &mut Vec<String>) {
+        words.remove(0);
+        while words.first().is_some_and(|word| word.starts_with('-')) {
+            let has_value = ["-u", "-n", "-k", "-s", "-g"].contains(&words[0].as_str());
+            words.drain(..words.len().min(1 + usize::from(has_value)));
+        }
+        if program != "timeout" || words.len() < 2 {
+            return;
+        }
+        let time = words.remove(0);
+        let seconds: Option<u64> = time.trim_end_matches('s').parse().ok();
+        let is_consumer = words.iter().any(|word| name(word) == "kafka-console-consumer");
+        let has_limit = words
+            .iter()
+            .any(|word| word == "--timeout-ms" || word == "--max-messages");
+        if let Some(seconds) = seconds.filter(|_| is_consumer && !has_limit) {
+            words.extend(["--timeout-ms".to_owned(), (seconds * 1_000).to_string()]);
+        }
+    }
+
+    /// Runs `bash -c 'COMMAND'`, `bash FILE` and `bash`. Returns true if the words are another program.
+    fn shell_in(&mut self, words: &mut Vec<String>) -> Flow<bool> {
+        match &words[..] {
+            [shell] if is_shell(shell) => match self.read_all() {
+                Some(text) => self.run_script(&text, Vec::new())?,
+                None => self.shell.inside.push(self.container.clone()),
+            },
+            [shell, flag, command, args @ ..] if is_shell(shell) && flag.starts_with('-') && flag.ends_with('c') => {
+                let arguments = args.get(1..).unwrap_or_default().to_vec();
+                self.run_script(&command.clone(), arguments)?;
+            }
+            [shell, rest @ ..] if is_shell(shell) => {
+                let mut rest = rest.iter().skip_while(|word| word.starts_with('-'));
+                let Some(file) = rest.next() else { return Ok(false) };
+                // A script of Kafka itself is a tool.
+                if name(file).starts_with("kafka-") && self.shell.script(file).is_none() {
+                    words.remove(0);
+                    return Ok(true);
+                }
+                let text = self.shell.file(file).map_err(refused)?;
+                self.run_script(&text, rest.cloned().collect())?;
+            }
+            _ => return Ok(true),
+        }
+        Ok(false)
+    }
+
+    /// Runs `exit`, `return`, `break` and `continue`. `exit` in a container only leaves the container.
+    fn leave(&mut self, name: &str, args: &[String]) -> Flow<()> {
+        let loops = || args.first().and_then(|word| word.parse().ok()).unwrap_or(1);
+        let ends_script = self.depth > 0 || self.shell.inside.is_empty();
+        let stop = match name {
+            "exit" | "logout" if !ends_script => {
+                self.shell.inside.pop();
+                return Ok(());
+            }
+            "exit" | "logout" => Stop::Exit,
+            "return" => Stop::Return,
+            "break" => return Err(Stop::Break(loops())),
+            "continue" => return Err(Stop::Continue(loops())),
+            _ => return Ok(()),
+        };
+        let status = args.first().and_then(|word| word.parse().ok());
+        self.shell.status = status.unwrap_or(self.shell.status);
+        Err(stop)
+    }
+
+    /// Runs a command of the shell. Returns false if it is none.
+    fn builtin(&mut self, name: &str, args: &[String]) -> Flow<bool> {
+        self.leave(name, args)?;
+        let mut status = 0;
+        match name {
+            // `@echo off` of a batch file.
+            "echo" if matches!(args, [word] if word == "off" || word == "on") => {}
+            "echo" => self.echo(args),
+            "printf" => self.printf(args)?,
+            "true" | ":" | "exit" | "logout" => {}
+            "false" => status = 1,
+            "test" => status = u8::from(!self.test(args).map_err(refused)?),
+            "[" => {
+                let words = args.strip_suffix(&["]".to_owned()]).unwrap_or(args);
+                status = u8::from(!self.test(words).map_err(refused)?);
+            }
+            "shift" => {
+                let count = args
+                    .first()
+                    .and_then(|word| word.parse().ok())
+                    .unwrap_or(1_usize)
+                    .min(self.shell.arguments.len());
+                self.shell.arguments.drain(..count);
+            }
+            "export" | "declare" | "local" | "readonly" | "typeset" => self.shell.variables.extend(assignments(args)),
+            "alias" => self.shell.aliases.extend(assignments(args)),
+            "cp" | "mv" | "scp" => self.copy(args),
+            "docker" | "kubectl" if args.first().is_some_and(|verb| verb == "cp") => self.copy(args),
+            "unset" => args.iter().for_each(|name| drop(self.shell.variables.remove(name))),
+            "let" => {
+                let text = args.join(",");
+                let value = super::arithmetic::evaluate(&text, &mut self.shell.variables).map_err(refused)?;
+                status = u8::from(value == 0);
+            }
+            "eval" => {
+                self.run(&args.join(" "))?;
+                return Ok(true);
+            }
+            "source" | "." => {
+                let text = args.first().and_then(|file| self.shell.file(file).ok());
+                self.run(&text.unwrap_or_default())?;
+                return Ok(true);
+            }
+            "read" => status = self.read_line(args),
+            "seq" => {
+                let lines = sequence(args).map_err(refused)?;
+                self.print(Stream::Output, lines.join("\n") + "\n");
+            }
+            "cat" | "type" => self.cat(args)?,
+            "tee" => self.tee(args),
+            "date" => {
+                let text = sim_tools::tools::files::clock(self.machine.time(), args.first().map(String::as_str));
+                self.print(Stream::Output, text + "\n");
+            }
+            _ if has_no_effect(name, args) => {}
+            _ => match self.list_processes(name, args) {
+                Some(listed) => status = listed,
+                None => return Ok(false),
+            },
+        }
+        self.shell.status = status;
+        Ok(true)
+    }
+
+    fn echo(&mut self, args: &[String]) {
+        let is_flag = |word: &&String| word.len() > 1 && word[1..].chars().all(|letter| "neE".contains(letter));
+        let flags: Vec<&String> = args
+            .iter()
+            .take_while(|word| word.starts_with('-') && is_flag(word))
+            .collect();
+        let has = |letter| flags.iter().any(|flag| flag.contains(letter));
+        let text = args[flags.len()..].join(" ");
+        let text = if has('e') { with_escapes(&text) } else { text };
+        let end = if has('n') { "" } else { "\n" };
+        self.print(Stream::Output, text + end);
+    }
+
+    /// `printf FORMAT ARGUMENTS`: the format repeats until it has used all arguments.
+    fn printf(&mut self, args: &[String]) -> Flow<()> {
+        let Some((format, mut rest)) = args.split_first() else {
+            return Ok(());
+        };
+        let format = with_escapes(format);
+        let mut text = String::new();
+        loop {
+            let (before, mut letters) = (rest.len(), format.chars());
+            while let Some(letter) = letters.next() {
+                if letter != '%' {
+                    text.push(letter);
+                    continue;
+                }
+                let mut spec = String::new();
+                let kind = letters.find(|letter| {
+                    let is_kind = letter.is_alphabetic() || *letter == '%';
+                    if !is_kind {
+                        spec.push(*letter);
+                    }
+                    is_kind
+                });
+                if kind == Some('%') {
+                    text.push('%');
+                    continue;
+                }
+                let value = rest.split_first().map(|(value, others)| {
+                    rest = others;
+                    value.as_str()
+                });
+                let width: usize = spec.trim_start_matches(['-', '0']).parse().unwrap_or(0);
+                let value = match kind {
+                    Some('s') => value.unwrap_or_default(),
+                    Some('d' | 'i') => value.unwrap_or("0"),
+                    Some(other) => return Err(refused(format!("printf %{other} is not modelled"))),
+                    None => {
+                        return Err(refused(
+                            "printf with a format that ends in `%` is not modelled".to_owned(),
+                        ));
+                    }
+                };
+                text += &match (spec.starts_with('-'), spec.starts_with('0')) {
+                    (true, _) => format!("{value:<width$}"),
+                    (false, true) => format!("{value:0>width$}"),
+                    (false, false) => format!("{value:>width$}"),
+                };
+            }
+            if rest.is_empty() || rest.len() == before {
+                break;
+            }
+        }
+        self.print(Stream::Output, text);
+        Ok(())
+    }
+
+    /// `cp` and `mv` of a file that the session has written. Other files belong to an installation, which is not simulated.
+    fn copy(&mut self, args: &[String]) {
+        if let [.., from, to] = args
+            && let Some(text) = self.shell.files.get(from).cloned()
+        {
+            let path = to.split_once(':').map_or(to.as_str(), |(_host, path)| path);
+            let file = if path.ends_with('/') { from } else { "" };
+            self.shell.files.insert(format!("{path}{file}"), text);
+        }
+    }
+
+    /// `tee FILE`: writes the input to files, and prints it.
+    fn tee(&mut self, args: &[String]) {
+        let text = self.read_all().unwrap_or_default();
+        let is_appended = args.iter().any(|word| word == "-a");
+        for file in args.iter().filter(|word| !word.starts_with('-')) {
+            if !is_appended {
+                self.shell.files.insert(file.clone(), String::new());
+            }
+            self.shell.append(file, &text);
+        }
+        self.print(Stream::Output, text);
+    }
+
+    /// `read NAME`: stores the next line of the input. Returns 1 at its end.
+    fn read_line(&mut self, args: &[String]) -> u8 {
+        let Some(line) = self.input.as_mut().and_then(Stdin::line) else {
+            return 1;
+        };
+        let names: Vec<&String> = args.iter().filter(|word| !word.starts_with('-')).collect();
+        let mut words = line.trim();
+        for (at, name) in names.iter().enumerate() {
+            let (first, others) = match at + 1 == names.len() {
+                true => (words, ""),
+                false => words.split_once(char::is_whitespace).unwrap_or((words, "")),
+            };
+            self.shell.variables.insert((*name).clone(), first.to_owned());
+            words = others.trim_start();
+        }
+        0
+    }
+
+    fn cat(&mut self, args: &[String]) -> Flow<()> {
+        let files: Vec<&String> = args.iter().filter(|word| !word.starts_with('-')).collect();
+        let text = match files.is_empty() {
+            true => self.read_all().unwrap_or_default(),
+            false => {
+                let texts: Result<Vec<String>, String> = files.iter().map(|file| self.shell.file(file)).collect();
+                texts.map_err(refused)?.concat()
+            }
+        };
+        self.print(Stream::Output, text);
+        Ok(())
+    }
+
+    /// `sed -i`. A file that the session does not have belongs to an installation, which is not simulated.
+    fn edit_in_place(&mut self, args: &[String], file: &str) -> Flow<()> {
+        let unknown =
+            |_| format!("{file} is no file of this session, so sed changes nothing: `--set` changes settings");
+        let text = self.shell.file(file).map_err(unknown).map_err(refused)?;
+        if let Some(filtered) = filters::run("sed", args, &|_| Ok(text.clone())) {
+            self.shell
+                .files
+                .insert(file.to_owned(), filtered.map_err(refused)?.text);
+        }
+        Ok(())
+    }
+
+    /// Runs a text tool. Returns false if the program is none.
+    fn text_tool(&mut self, name: &str, args: &[String]) -> Flow<bool> {
+        if let ("sed", [flag, rest @ .., file]) = (name, args)
+            && flag.starts_with("-i")
+        {
+            return self.edit_in_place(rest, file).map(|()| true);
+        }
+        let input = self.input.clone().unwrap_or_default();
+        let shell: &Shell = self.shell;
+        let read = |file: Option<&str>| match file {
+            Some(file) => shell.file(file),
+            None => Ok(input.rest().to_owned()),
+        };
+        let Some(filtered) = filters::run(name, args, &read) else {
+            return Ok(false);
+        };
+        let filtered = filtered.map_err(refused)?;
+        self.shell.status = filtered.status;
+        self.print(Stream::Output, filtered.text);
+        Ok(true)
+    }
+}
+
+/// Maximum number of lines that `seq` prints.
+const NUMBERS_MAX: i64 = 100_000;
+
+/// Returns the output of `seq`: `seq LAST`, `seq FIRST LAST` or `seq FIRST STEP LAST`.
+fn sequence(args: &[String]) -> Result<Vec<String>, String> {
+    let found: Option<Vec<i64>> = args.iter().map(|number| number.parse().ok()).collect();
+    let (first, step, last) = match found.as_deref() {
+        Some([last]) => (1, 1, *last),
+        Some([first, last]) => (*first, 1, *last),
+        Some([first, step, last]) if *step != 0 => (*first, *step, *last),
+        _ => return Err(format!("seq {} is not modelled", args.join(" "))),
+    };
+    let count = (last.saturating_sub(first) / step).saturating_add(1);
+    if count > NUMBERS_MAX {
+        return Err(format!("a list of numbers has at most {NUMBERS_MAX}"));
+    }
+    Ok((0..count.max(0)).map(|at| (first + at * step).to_string()).collect())
+}

@@ -1,0 +1,618 @@
+//! Executes the commands of a script: lists, pipes, redirections, loops, conditions and functions.
+
+use std::sync::Arc;
+
+use brush_parser::ast::{
+    AndOr, AndOrList, Assignment, AssignmentName, AssignmentValue, Command, CommandPrefixOrSuffixItem as Item,
+    CompoundCommand, CompoundList, CompoundListItem, IoFileRedirectKind, IoFileRedirectTarget, IoRedirect, Pipeline,
+    Program, SeparatorOperator, SimpleCommand, Word,
+};
+use brush_parser::{ParseError, Parser, ParserOptions};
+use sim_tools::ids::NodeId;
+
+use super::stdin::Stdin;
+use super::{Container, Machine, Shell};
+
+/// Maximum number of commands that one line or script executes.
+const COMMANDS_MAX: usize = 1_000_000;
+/// Maximum number of scripts and functions that call each other.
+const DEPTH_MAX: usize = 32;
+/// Rounds of a loop that nothing ends, such as `while true`.
+const ENDLESS_ROUNDS: usize = 5;
+/// Maximum rounds of a loop that waits for a condition.
+const ROUNDS_MAX: usize = 1_000;
+
+/// The reason why the next command does not run.
+#[derive(Debug)]
+pub(super) enum Stop {
+    /// `break`, out of this number of loops.
+    Break(usize),
+    /// `continue` of the loop at this distance.
+    Continue(usize),
+    /// `return`
+    Return,
+    /// `exit`
+    Exit,
+    /// The command is not modelled. The next one runs.
+    Refused(String),
+}
+
+pub(super) type Flow<T> = Result<T, Stop>;
+
+/// Returns the reason that skips one command.
+pub(super) fn refused(why: String) -> Stop {
+    Stop::Refused(why)
+}
+
+/// The destination of printed text.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Stream {
+    Output,
+    Errors,
+    /// The terminal itself. Pipes and files do not get it.
+    Terminal,
+}
+
+/// The destination of a redirected stream.
+#[derive(Clone)]
+enum Target {
+    Stream(Stream),
+    File { name: String, is_appended: bool },
+    Nothing,
+}
+
+/// The redirections of a command.
+struct Redirected {
+    input: Option<String>,
+    output: Target,
+    errors: Target,
+}
+
+/// A running script.
+pub(super) struct Script<'s> {
+    pub(super) shell: &'s mut Shell,
+    pub(super) machine: &'s mut dyn Machine,
+    pub(super) printed: Vec<(Stream, String)>,
+    /// The rest of the standard input.
+    pub(super) input: Option<Stdin>,
+    /// Whether `&` follows the command, and its output goes to the terminal.
+    pub(super) is_background: bool,
+    pub(super) container: Container,
+    /// Whether all commands are modelled.
+    pub(super) is_understood: bool,
+    /// The comment of each line.
+    comments: Vec<String>,
+    pub(super) depth: usize,
+    commands: usize,
+}
+
+/// Parses a script.
+pub(super) fn parsed(text: &str) -> Result<Program, ParseError> {
+    Parser::new(text.as_bytes(), &ParserOptions::default()).parse_program()
+}
+
+/// Returns the comment of each line, without the sign.
+pub(super) fn comments(text: &str) -> Vec<String> {
+    let (mut comments, mut quote, mut before) = (vec![String::new()], None, ' ');
+    let mut letters = text.chars().peekable();
+    while let Some(letter) = letters.next() {
+        match (quote, letter) {
+            (None, '#') if before.is_whitespace() || before == ';' => {
+                let mut comment = String::new();
+                while let Some(letter) = letters.next_if(|letter| *letter != '\n') {
+                    comment.push(letter);
+                }
+                if let Some(last) = comments.last_mut() {
+                    *last = comment.trim_start_matches('#').trim().to_owned();
+                }
+            }
+            (None, '\'' | '"') => quote = Some(letter),
+            (Some(open), _) if open == letter => quote = None,
+            (None | Some('"'), '\\') => drop(letters.next_if(|letter| *letter != '\n')),
+            (_, '\n') => comments.push(String::new()),
+            _ => {}
+        }
+        before = letter;
+    }
+    comments
+}
+
+/// Returns true for a single program whose standard output is not redirected.
+fn prints_to_terminal(commands: &AndOrList) -> bool {
+    let [Command::Simple(command)] = &commands.first.seq[..] else {
+        return false;
+    };
+    let redirects_output = |item: &Item| {
+        matches!(
+            item,
+            Item::IoRedirect(IoRedirect::File(None | Some(1), ..) | IoRedirect::OutputAndError(..))
+        )
+    };
+    commands.additional.is_empty() && !command.suffix.iter().flat_map(|suffix| &suffix.0).any(redirects_output)
+}
+
+impl<'s> Script<'s> {
+    pub(super) fn new(shell: &'s mut Shell, machine: &'s mut dyn Machine) -> Self {
+        Self {
+            container: shell.inside.last().cloned().flatten(),
+            shell,
+            machine,
+            printed: Vec::new(),
+            input: None,
+            is_background: false,
+            is_understood: true,
+            comments: Vec::new(),
+            depth: 0,
+            commands: 0,
+        }
+    }
+
+    /// Returns the broker of the container or the host in which the command runs.
+    pub(super) fn local_broker(&self) -> Option<NodeId> {
+        self.container.as_ref().map(|place| place.broker)
+    }
+
+    /// Adds text to a stream.
+    pub(super) fn print(&mut self, stream: Stream, text: impl Into<String>) {
+        let text = text.into();
+        if !text.is_empty() {
+            self.printed.push((stream, text));
+        }
+    }
+
+    /// Executes the commands of a text.
+    pub(super) fn run(&mut self, text: &str) -> Flow<()> {
+        let program = parsed(text).map_err(|why| refused(wrong(text, &why)))?;
+        let outer = std::mem::replace(&mut self.comments, comments(text));
+        let result = program.complete_commands.iter().try_for_each(|list| self.list(list));
+        self.comments = outer;
+        result
+    }
+
+    /// Executes a script of its own with these arguments. Its `exit` ends only the script.
+    pub(super) fn run_script(&mut self, text: &str, arguments: Vec<String>) -> Flow<()> {
+        match self.called(arguments, |script| script.run(text)) {
+            Err(Stop::Exit | Stop::Return) => Ok(()),
+            result => result,
+        }
+    }
+
+    fn called(&mut self, arguments: Vec<String>, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
+        if self.depth >= DEPTH_MAX {
+            return Err(refused(format!("more than {DEPTH_MAX} scripts call each other")));
+        }
+        let outer = std::mem::replace(&mut self.shell.arguments, arguments);
+        self.depth += 1;
+        let result = run(self);
+        self.depth -= 1;
+        self.shell.arguments = outer;
+        result
+    }
+
+    /// Returns the output of `$(...)`.
+    pub(super) fn output_of(&mut self, command: &str) -> Flow<String> {
+        let ((), text) = self.captured(|script| match script.run(command) {
+            Err(Stop::Exit) => Ok(()),
+            result => result,
+        })?;
+        Ok(text)
+    }
+
+    /// Runs commands, and returns their standard output.
+    fn captured<T>(&mut self, run: impl FnOnce(&mut Self) -> Flow<T>) -> Flow<(T, String)> {
+        let before = std::mem::take(&mut self.printed);
+        let result = run(self);
+        let own = std::mem::replace(&mut self.printed, before);
+        let mut text = String::new();
+        for (stream, part) in own {
+            match stream {
+                Stream::Output => text += &part,
+                Stream::Errors | Stream::Terminal => self.printed.push((stream, part)),
+            }
+        }
+        Ok((result?, text))
+    }
+
+    fn list(&mut self, list: &CompoundList) -> Flow<()> {
+        // Commands behind `&` run to their end, too. Only consumers stay in the background.
+        for CompoundListItem(commands, separator) in &list.0 {
+            self.is_background = matches!(separator, SeparatorOperator::Async) && prints_to_terminal(commands);
+            match self.and_or(commands) {
+                Err(Stop::Refused(why)) => {
+                    self.is_understood = false;
+                    self.shell.status = 127;
+                    self.print(Stream::Terminal, format!("sim: {why}\n"));
+                }
+                result => result?,
+            }
+        }
+        Ok(())
+    }
+
+    fn and_or(&mut self, list: &AndOrList) -> Flow<()> {
+        self.pipeline(&list.first)?;
+        for next in &list.additional {
+            match next {
+                AndOr::And(pipeline) if self.shell.status == 0 => self.pipeline(pipeline)?,
+                AndOr::Or(pipeline) if self.shell.status != 0 => self.pipeline(pipeline)?,
+                AndOr::And(_) | AndOr::Or(_) => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn pipeline(&mut self, pipeline: &Pipeline) -> Flow<()> {
+        let Some((last, before)) = pipeline.seq.split_last() else {
+            return Ok(());
+        };
+        let outer = self.input.clone();
+        for command in before {
+            let ((), text) = self.captured(|script| script.command(command))?;
+            self.input = Some(text.into());
+        }
+        let result = self.command(last);
+        if !before.is_empty() {
+            self.input = outer;
+        }
+        result?;
+        if pipeline.bang {
+            self.shell.status = u8::from(self.shell.status == 0);
+        }
+        Ok(())
+    }
+
+    fn command(&mut self, command: &Command) -> Flow<()> {
+        self.commands += 1;
+        if self.commands > COMMANDS_MAX {
+            return Err(refused(format!("a script has at most {COMMANDS_MAX} commands")));
+        }
+        match command {
+            Command::Simple(simple) => self.simple(simple),
+            Command::Compound(compound, None) => self.compound(compound),
+            Command::Compound(compound, Some(redirects)) => {
+                let redirected = self.redirected(&redirects.0)?;
+                self.redirect(redirected, |script| script.compound(compound))
+            }
+            Command::Function(function) => {
+                let body = Arc::new(function.body.clone());
+                self.shell.functions.insert(function.fname.value.clone(), body);
+                Ok(())
+            }
+            Command::ExtendedTest(test, _) => {
+                let holds = self.extended_test(&test.expr)?;
+                self.shell.status = u8::from(!holds);
+                Ok(())
+            }
+        }
+    }
+
+    fn simple(&mut self, command: &SimpleCommand) -> Flow<()> {
+        let (mut words, mut redirects, mut line) = (Vec::new(), Vec::new(), 1);
+        for item in command.prefix.iter().flat_map(|prefix| &prefix.0) {
+            match item {
+                Item::AssignmentWord(assignment, _) => self.assign(assignment)?,
+                Item::IoRedirect(redirect) => redirects.push(redirect.clone()),
+                Item::Word(word) => words.extend(self.words(&word.value)?),
+                Item::ProcessSubstitution(..) => return Err(refused("`<(...)` is not modelled".to_owned())),
+            }
+        }
+        let line_of = |word: &Word| word.loc.as_ref().map_or(1, |place| place.start.line);
+        if let Some(word) = &command.word_or_name {
+            line = line_of(word);
+            words.extend(self.words(&word.value)?);
+        }
+        for item in command.suffix.iter().flat_map(|suffix| &suffix.0) {
+            match item {
+                Item::Word(word) | Item::AssignmentWord(_, word) => {
+                    line = line_of(word);
+                    words.extend(self.words(&word.value)?);
+                }
+                Item::IoRedirect(redirect) => redirects.push(redirect.clone()),
+                Item::ProcessSubstitution(..) => return Err(refused("`<(...)` is not modelled".to_owned())),
+            }
+        }
+        let comment = self.comments.get(line - 1).cloned().unwrap_or_default();
+        if redirects.is_empty() {
+            return self.program(words, &comment);
+        }
+        let redirected = self.redirected(&redirects)?;
+        self.redirect(redirected, |script| script.program(words, &comment))
+    }
+
+    fn assign(&mut self, assignment: &Assignment) -> Flow<()> {
+        let AssignmentName::VariableName(name) = &assignment.name else {
+            return Err(refused(format!("the list in `{assignment}` is not modelled")));
+        };
+        let value = match &assignment.value {
+            AssignmentValue::Scalar(word) => self.text(&word.value, Unset::Name)?,
+            AssignmentValue::Array(items) => {
+                let mut words = Vec::new();
+                for (_, word) in items {
+                    words.extend(self.words(&word.value)?);
+                }
+                words.join(" ")
+            }
+        };
+        let value = match self.shell.variables.get(name).filter(|_| assignment.append) {
+            Some(before) => before.clone() + &value,
+            None => value,
+        };
+        self.shell.variables.insert(name.clone(), value);
+        self.shell.status = 0;
+        Ok(())
+    }
+
+    fn redirected(&mut self, redirects: &[IoRedirect]) -> Flow<Redirected> {
+        let mut found = Redirected {
+            input: None,
+            output: Target::Stream(Stream::Output),
+            errors: Target::Stream(Stream::Errors),
+        };
+        for redirect in redirects {
+            match redirect {
+                IoRedirect::HereDocument(_, document) => {
+                    let text = match document.requires_expansion {
+                        true => self.document(&document.doc.value)?,
+                        false => document.doc.value.clone(),
+                    };
+                    found.input = Some(text);
+                }
+                IoRedirect::HereString(_, word) => found.input = Some(self.text(&word.value, Unset::Name)? + "\n"),
+                IoRedirect::OutputAndError(word, is_appended) => {
+                    found.output = self.target(word, *is_appended)?;
+                    found.errors = found.output.clone();
+                }
+                IoRedirect::File(number, kind, target) => self.redirect_file((*number, kind, target), &mut found)?,
+            }
+        }
+        Ok(found)
+    }
+
+    fn redirect_file(
+        &mut self,
+        (number, kind, target): (Option<i32>, &IoFileRedirectKind, &IoFileRedirectTarget),
+        found: &mut Redirected,
+    ) -> Flow<()> {
+        let to = match (kind, target) {
+            (IoFileRedirectKind::Read | IoFileRedirectKind::ReadAndWrite, IoFileRedirectTarget::Filename(word)) => {
+                let name = self.text(&word.value, Unset::Name)?;
+                found.input = Some(match name.as_str() {
+                    "/dev/null" => String::new(),
+                    name => self.shell.file(name).map_err(refused)?,
+                });
+                return Ok(());
+            }
+            (IoFileRedirectKind::Append, IoFileRedirectTarget::Filename(word)) => self.target(word, true)?,
+            (_, IoFileRedirectTarget::Filename(word)) => self.target(word, false)?,
+            (_, IoFileRedirectTarget::Fd(1)) => found.output.clone(),
+            (_, IoFileRedirectTarget::Fd(2)) => found.errors.clone(),
+            (_, IoFileRedirectTarget::Duplicate(word)) => match word.value.as_str() {
+                "1" => found.output.clone(),
+                "2" => found.errors.clone(),
+                other => return Err(refused(format!("the redirection to `&{other}` is not modelled"))),
+            },
+            _ => return Err(refused("this redirection is not modelled".to_owned())),
+        };
+        match number {
+            None | Some(1) => found.output = to,
+            Some(2) => found.errors = to,
+            Some(other) => return Err(refused(format!("the redirection of stream {other} is not modelled"))),
+        }
+        Ok(())
+    }
+
+    fn target(&mut self, word: &Word, is_appended: bool) -> Flow<Target> {
+        let name = self.text(&word.value, Unset::Name)?;
+        Ok(match name.as_str() {
+            "/dev/null" | "nul" | "NUL" => Target::Nothing,
+            "/dev/stdout" => Target::Stream(Stream::Output),
+            "/dev/stderr" => Target::Stream(Stream::Errors),
+            _ => Target::File { name, is_appended },
+        })
+    }
+
+    /// Runs a command whose streams are redirected.
+    fn redirect(&mut self, redirected: Redirected, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
+        let outer = redirected.input.map(|input| self.input.replace(input.into()));
+        let before = std::mem::take(&mut self.printed);
+        let result = run(self);
+        let own = std::mem::replace(&mut self.printed, before);
+        if let Some(outer) = outer {
+            self.input = outer;
+        }
+        for target in [&redirected.output, &redirected.errors] {
+            if let Target::File {
+                name,
+                is_appended: false,
+            } = target
+            {
+                self.shell
+                    .files
+                    .insert(name.trim_start_matches("./").to_owned(), String::new());
+            }
+        }
+        for (stream, text) in own {
+            let target = match stream {
+                Stream::Output => &redirected.output,
+                Stream::Errors => &redirected.errors,
+                Stream::Terminal => &Target::Stream(Stream::Terminal),
+            };
+            match target {
+                Target::Stream(stream) => self.printed.push((*stream, text)),
+                Target::File { name, .. } => self.shell.append(name, &text),
+                Target::Nothing => {}
+            }
+        }
+        result
+    }
+
+    fn compound(&mut self, command: &CompoundCommand) -> Flow<()> {
+        match command {
+            CompoundCommand::BraceGroup(group) => self.list(&group.list),
+            CompoundCommand::Subshell(shell) => match self.list(&shell.list) {
+                Err(Stop::Exit) => Ok(()),
+                result => result,
+            },
+            CompoundCommand::IfClause(clause) => {
+                if self.condition(&clause.condition)? {
+                    return self.list(&clause.then);
+                }
+                for other in clause.elses.iter().flatten() {
+                    let holds = other.condition.as_ref().map(|condition| self.condition(condition));
+                    if holds.transpose()?.unwrap_or(true) {
+                        return self.list(&other.body);
+                    }
+                }
+                self.shell.status = 0;
+                Ok(())
+            }
+            CompoundCommand::ForClause(clause) => {
+                let values = match &clause.values {
+                    None => self.shell.arguments.clone(),
+                    Some(words) => {
+                        let mut values = Vec::new();
+                        for word in words {
+                            values.extend(self.words(&word.value)?);
+                        }
+                        values
+                    }
+                };
+                for value in values {
+                    self.shell.variables.insert(clause.variable_name.clone(), value);
+                    if !self.round(&clause.body.list)? {
+                        break;
+                    }
+                }
+                Ok(())
+            }
+            CompoundCommand::ArithmeticForClause(clause) => {
+                if let Some(first) = &clause.initializer {
+                    self.number(first)?;
+                }
+                while clause
+                    .condition
+                    .as_ref()
+                    .map_or(Ok(1), |condition| self.number(condition))?
+                    != 0
+                {
+                    if !self.round(&clause.body.list)? {
+                        break;
+                    }
+                    if let Some(next) = &clause.updater {
+                        self.number(next)?;
+                    }
+                }
+                Ok(())
+            }
+            CompoundCommand::WhileClause(clause) => self.repeat(&clause.0, &clause.1.list, true),
+            CompoundCommand::UntilClause(clause) => self.repeat(&clause.0, &clause.1.list, false),
+            CompoundCommand::CaseClause(clause) => self.case(clause),
+            CompoundCommand::Arithmetic(arithmetic) => {
+                let value = self.number(&arithmetic.expr)?;
+                self.shell.status = u8::from(value == 0);
+                Ok(())
+            }
+            CompoundCommand::Coprocess(_) => Err(refused("coproc is not modelled".to_owned())),
+        }
+    }
+
+    fn condition(&mut self, list: &CompoundList) -> Flow<bool> {
+        self.list(list)?;
+        Ok(self.shell.status == 0)
+    }
+
+    /// Runs the body of a loop once. Returns false if the loop ends.
+    fn round(&mut self, body: &CompoundList) -> Flow<bool> {
+        self.commands += 1;
+        match self.list(body) {
+            Ok(()) | Err(Stop::Continue(0 | 1)) => Ok(true),
+            Err(Stop::Break(0 | 1)) => Ok(false),
+            Err(Stop::Continue(loops)) => Err(Stop::Continue(loops - 1)),
+            Err(Stop::Break(loops)) => Err(Stop::Break(loops - 1)),
+            Err(stop) => Err(stop),
+        }
+    }
+
+    /// Runs a `while` or `until` loop. A loop that does not end by itself ends as with Ctrl-C.
+    fn repeat(&mut self, condition: &CompoundList, body: &CompoundList, wanted: bool) -> Flow<()> {
+        let is_endless = ["true", ":", "[ 1 ]", "((1))"].contains(&condition.to_string().trim());
+        let most = if is_endless { ENDLESS_ROUNDS } else { ROUNDS_MAX };
+        let reads = condition.to_string().contains("read ");
+        let mut rounds = 0;
+        while self.condition(condition)? == wanted {
+            if rounds == most && !reads {
+                let sentence = format!("sim: the loop ended after {most} rounds, as with Ctrl-C\n");
+                self.print(Stream::Terminal, sentence);
+                self.shell.status = 130;
+                return Ok(());
+            }
+            rounds += 1;
+            if !self.round(body)? {
+                break;
+            }
+        }
+        self.shell.status = 0;
+        Ok(())
+    }
+
+    fn case(&mut self, clause: &brush_parser::ast::CaseClauseCommand) -> Flow<()> {
+        let value = self.text(&clause.value.value, Unset::Nothing)?;
+        for case in &clause.cases {
+            for pattern in &case.patterns {
+                let pattern = self.text(&pattern.value, Unset::Nothing)?;
+                let regex = brush_parser::pattern::pattern_to_regex_str(&pattern, true).ok();
+                let regex = regex.and_then(|regex| regex_lite::Regex::new(&format!("^(?s:{regex})$")).ok());
+                let regex = regex.ok_or_else(|| refused(format!("the pattern `{pattern}` is not modelled")))?;
+                if regex.is_match(&value) {
+                    return case.cmd.as_ref().map_or(Ok(()), |list| self.list(list));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Calls a function of the script. Returns false if there is none of this name.
+    pub(super) fn call_function(&mut self, name: &str, arguments: &[String]) -> Flow<bool> {
+        let Some(body) = self.shell.functions.get(name).cloned() else {
+            return Ok(false);
+        };
+        match self.called(arguments.to_vec(), |script| script.compound(&body.0)) {
+            Err(Stop::Return) | Ok(()) => Ok(true),
+            Err(stop) => Err(stop),
+        }
+    }
+}
+
+/// Describes a syntax error.
+fn wrong(text: &str, why: &ParseError) -> String {
+    let first = text.lines().next().unwrap_or_default();
+    match why {
+        ParseError::ParsingNear(place) => {
+            let line = text.lines().nth(place.line.saturating_sub(1)).unwrap_or_default();
+            let rest: String = line.chars().skip(place.column.saturating_sub(1)).collect();
+            format!("a shell does not accept `{}` here", rest.trim())
+        }
+        ParseError::ParsingAtEndOfInput => format!("`{first}` is not complete"),
+        ParseError::Tokenizing { .. } => format!("a quote in `{first}` is not closed"),
+    }
+}
+
+/// The text that a variable without a value leaves.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Unset {
+    /// Its name, so that a message can show it.
+    Name,
+    /// An empty text, as in a shell.
+    Nothing,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_line_has_its_comment() {
+        assert_eq!(comments("a#b 'c # d'  # 2번 브로커\ne"), ["2번 브로커", ""]);
+        assert_eq!(comments("# x\nb \"\n# y\""), ["x", "", ""]);
+    }
+}

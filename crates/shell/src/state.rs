@@ -1,0 +1,119 @@
+//! The state of a shell, and the cluster on which its commands run.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use brush_parser::ast::FunctionBody;
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::command::{Command, Nodes};
+use sim_tools::ids::NodeId;
+use sim_tools::tools::ToolOutput;
+
+/// Shell variables with their values.
+pub(super) type Variables = BTreeMap<String, String>;
+
+/// The container or the host of a broker.
+#[derive(Clone)]
+pub(super) struct Place {
+    pub(super) name: String,
+    pub(super) broker: NodeId,
+    /// Whether it ends with its broker.
+    pub(super) is_container: bool,
+}
+
+/// The place in which a command runs. `None` for other machines.
+pub(super) type Container = Option<Place>;
+
+/// The cluster on which commands run.
+pub trait Machine {
+    /// Executes a command.
+    ///
+    /// # Errors
+    /// If the command is not modelled, with the reason.
+    fn execute(&mut self, command: &Command) -> Result<ToolOutput, String>;
+
+    /// Executes a command of the session, such as `.events`.
+    ///
+    /// # Errors
+    /// If there is no such command.
+    fn own(&mut self, words: &[String]) -> Result<ToolOutput, String>;
+
+    /// Returns true if the process of a node runs.
+    fn runs(&self, node: NodeId) -> bool;
+
+    /// Returns the time in milliseconds since 1970.
+    fn time(&self) -> i64;
+
+    /// Returns new lines for the terminal: those of consumers in the background, and notes about flags.
+    fn background(&mut self) -> Vec<String>;
+}
+
+/// A shell: its variables, functions and files, and the nodes of the cluster.
+#[derive(Clone)]
+pub struct Shell {
+    pub(super) nodes: Nodes,
+    /// Reads a file that no line has written.
+    pub(super) read_file: fn(&str) -> Option<String>,
+    pub(super) files: BTreeMap<String, String>,
+    pub(super) variables: Variables,
+    pub(super) functions: BTreeMap<String, Arc<FunctionBody>>,
+    pub(super) aliases: BTreeMap<String, String>,
+    pub(super) arguments: Vec<String>,
+    /// The exit status of the last command.
+    pub(super) status: u8,
+    /// The shells that are open in containers (`docker exec -it kafka1 bash`) and on hosts (`ssh kafka1`).
+    pub(super) inside: Vec<Container>,
+}
+
+impl Shell {
+    /// Returns a shell for the nodes of a scenario. `read_file` returns files that no line has written.
+    pub fn new(scenario: &Scenario, read_file: fn(&str) -> Option<String>) -> Self {
+        Self {
+            nodes: Nodes::of(scenario),
+            read_file,
+            files: BTreeMap::new(),
+            variables: Variables::new(),
+            functions: BTreeMap::new(),
+            aliases: BTreeMap::new(),
+            arguments: Vec::new(),
+            status: 0,
+            inside: Vec::new(),
+        }
+    }
+
+    /// Returns the content of a file.
+    pub(super) fn file(&self, name: &str) -> Result<String, String> {
+        let written = self
+            .files
+            .get(name)
+            .or_else(|| self.files.get(name.trim_start_matches("./")));
+        let content = written.cloned().or_else(|| (self.read_file)(name));
+        content.ok_or_else(|| match name.rsplit('/').next() {
+            Some("server.log" | "controller.log" | "state-change.log") => {
+                format!("there is no file {name}: `.events` prints what has happened in the cluster")
+            }
+            _ if name.contains("server") && name.ends_with(".properties") => {
+                format!("there is no file {name}: `kafka-configs --describe --all --broker 1` prints the settings")
+            }
+            _ => format!("there is no file {name}"),
+        })
+    }
+
+    /// Returns a script that earlier commands have written.
+    pub(super) fn script(&self, name: &str) -> Option<String> {
+        let file = name.trim_start_matches("./");
+        self.files.get(name).or_else(|| self.files.get(file)).cloned()
+    }
+
+    /// Adds text to the end of a file.
+    pub(super) fn append(&mut self, name: &str, text: &str) {
+        let name = name.trim_start_matches("./");
+        if !self.files.contains_key(name) {
+            let before = (self.read_file)(name).unwrap_or_default();
+            self.files.insert(name.to_owned(), before);
+        }
+        if let Some(file) = self.files.get_mut(name) {
+            file.push_str(text);
+        }
+    }
+}

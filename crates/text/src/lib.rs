@@ -1,0 +1,11 @@
+//! Text as people write it: encodings, diagnostics with positions, and files that are always complete.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`encoding`] | decodes text files |
+//! | [`input`] | texts that people write, and their problems |
+//! | [`whole_file`] | writes files that are always complete |
+
+pub mod encoding;
+pub mod input;
+pub mod whole_file;

@@ -1,0 +1,342 @@
+//! Commands for processes, disks and links, in the words of Docker, of a shell, and of Kafka's scripts.
+
+use std::fmt;
+
+use sim_core::Span;
+
+pub use super::names::Process;
+use sim_text::input::time_span::TimeSpan;
+
+use super::{Context, Nodes, Words};
+use crate::ids::NodeId;
+
+/// Something that happens to a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProcessChange {
+    Start,
+    /// It shuts down cleanly.
+    Stop,
+    /// It is killed.
+    Kill,
+    /// Its machine loses power.
+    PowerLoss,
+    /// It is suspended (`SIGSTOP`).
+    Pause,
+    /// It continues (`SIGCONT`).
+    Resume,
+    /// Its disk is replaced by an empty one.
+    Wipe,
+}
+
+/// Something that happens to the disk of a broker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DiskChange {
+    /// The log directory fails.
+    Fail,
+    /// The disk is full.
+    Full,
+    /// Writes and flushes stall.
+    Stall,
+    /// Stalled writes and flushes continue.
+    Resume,
+}
+
+/// Something that happens to the link between two nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkChange {
+    /// Drops all packets both ways. Connections stay open.
+    Cut,
+    /// Drops all packets from the first node to the second.
+    CutOneWay,
+    /// Restores a cut link.
+    Heal,
+    /// Breaks the connections. In-flight messages are lost.
+    Reset,
+    /// Adds this latency in each direction. Zero removes it.
+    Slow(Span),
+}
+
+/// A change of processes, disks or links.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProcessCommand {
+    /// Changes processes at the same time, then prints the names of their containers, as Docker does.
+    Change(ProcessChange, Vec<Process>, Vec<String>),
+    /// Stops processes cleanly, starts them again, and prints the names of their containers.
+    Restart(Vec<Process>, Vec<String>),
+    /// `.power all`: all brokers lose power at the same time.
+    PowerAll,
+    /// `.disk full kafka1`
+    Disk(DiskChange, NodeId),
+    /// `.cut kafka1 kafka2`
+    Link(LinkChange, NodeId, NodeId),
+    /// `.cut kafka1`: cuts or restores the links of a node to all other nodes.
+    Links(LinkChange, NodeId),
+    /// `.heal`: restores all cut links.
+    HealAll,
+    /// `.snapshot kafka1`: replaces the start of a node's metadata log by a snapshot.
+    Snapshot(NodeId),
+}
+
+/// The verbs of Docker.
+const VERBS: [(&str, ProcessChange); 5] = [
+    ("start", ProcessChange::Start),
+    ("stop", ProcessChange::Stop),
+    ("kill", ProcessChange::Kill),
+    ("pause", ProcessChange::Pause),
+    ("unpause", ProcessChange::Resume),
+];
+/// The words of `.disk`.
+const DISKS: [(&str, DiskChange); 4] = [
+    ("fail", DiskChange::Fail),
+    ("full", DiskChange::Full),
+    ("stall", DiskChange::Stall),
+    ("resume", DiskChange::Resume),
+];
+
+/// The faults that no program of a shell causes, each with an example and its effect.
+pub const FAULTS: [(&str, &str); 7] = [
+    (".power kafka1", "a host loses power; `.power all` for all hosts"),
+    (".disk full kafka1", "also fail, stall, resume and wipe"),
+    (
+        ".cut kafka1 kafka2",
+        "drop packets; one name: all its links; or `one-way`",
+    ),
+    (".heal kafka1 kafka2", "restore a cut link; all links without names"),
+    (".reset kafka1 kafka2", "break the connections"),
+    (".slow kafka1 kafka2 200ms", "add latency; 0 removes it"),
+    (".snapshot kafka1", "write a snapshot of the metadata log"),
+];
+
+impl ProcessCommand {
+    /// Returns the change of one node.
+    pub fn change(change: ProcessChange, node: NodeId) -> Self {
+        Self::Change(change, vec![Process::Node(node)], Vec::new())
+    }
+}
+
+/// Parses a program that changes processes, disks or links. Returns `None` for other programs.
+pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<ProcessCommand, String>> {
+    let of_meant = |change| meant(words, context).map(|node| ProcessCommand::change(change, node));
+    let of_zookeeper = |change| {
+        let server = context.nodes.server(&words.program)?;
+        Ok(ProcessCommand::Change(change, vec![server], Vec::new()))
+    };
+    Some(match words.program.as_str() {
+        "docker" | "docker-compose" | "podman" => container_command(words, context.nodes),
+        "kill" => signal(&words.args).and_then(|change| match with_process_ids(words, context.nodes) {
+            several if several.len() > 1 => Ok(ProcessCommand::Change(change, several, Vec::new())),
+            _ => of_meant(change),
+        }),
+        "zkServer" => match words.args.first().map(String::as_str) {
+            Some("start" | "start-foreground") => of_zookeeper(ProcessChange::Start),
+            Some("stop") => of_zookeeper(ProcessChange::Stop),
+            _ => Err("zkServer has start and stop here: `zkCli get /controller` shows whether it responds".to_owned()),
+        },
+        "rm" => wipe(words, context.nodes),
+        "kafka-server-start" => of_meant(ProcessChange::Start),
+        "kafka-server-stop" => of_meant(ProcessChange::Stop),
+        "zookeeper-server-start" => of_zookeeper(ProcessChange::Start),
+        "zookeeper-server-stop" => of_zookeeper(ProcessChange::Stop),
+        program => {
+            let usage = super::usage(&FAULTS, program)?;
+            fault(words, context.nodes).and_then(|found| found.ok_or(usage))
+        }
+    })
+}
+
+/// Parses one of [`FAULTS`]. Returns `None` if the arguments have another form.
+fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String> {
+    let link = |change, from, to| match (nodes.id(from)?, nodes.id(to)?) {
+        (from, to) if from == to => Err(format!("{} needs two different nodes", words.program)),
+        (from, to) => Ok(ProcessCommand::Link(change, from, to)),
+    };
+    let all = |change, names: &[&str]| {
+        let named = names.iter().map(|name| nodes.id(name).map(Process::Node));
+        let named: Result<_, String> = named.collect();
+        named.map(|named| ProcessCommand::Change(change, named, Vec::new()))
+    };
+    let args: Vec<&str> = words.args.iter().map(String::as_str).collect();
+    Ok(Some(match (words.program.as_str(), &args[..]) {
+        (".power", ["all"]) => ProcessCommand::PowerAll,
+        (".power", [_, ..]) => all(ProcessChange::PowerLoss, &args)?,
+        (".disk", ["wipe", _, ..]) => all(ProcessChange::Wipe, &args[1..])?,
+        (".disk", [word, name]) => match DISKS.iter().find(|(known, _)| known == word) {
+            Some((_, change)) => ProcessCommand::Disk(*change, nodes.id(name)?),
+            None => return Ok(None),
+        },
+        (".cut", [from, to]) => link(LinkChange::Cut, from, to)?,
+        (".cut", [from, to, "one-way"]) => link(LinkChange::CutOneWay, from, to)?,
+        (".cut", [name]) => ProcessCommand::Links(LinkChange::Cut, nodes.id(name)?),
+        (".heal", [name]) => ProcessCommand::Links(LinkChange::Heal, nodes.id(name)?),
+        (".heal", []) => ProcessCommand::HealAll,
+        (".heal", [from, to]) => link(LinkChange::Heal, from, to)?,
+        (".reset", [from, to]) => link(LinkChange::Reset, from, to)?,
+        (".slow", [from, to, by]) => match super::time(by) {
+            Some(by) => link(LinkChange::Slow(by), from, to)?,
+            None => return Ok(None),
+        },
+        (".snapshot", [name]) => ProcessCommand::Snapshot(nodes.id(name)?),
+        _ => return Ok(None),
+    }))
+}
+
+/// Returns the node that a command means: by the file that it starts with, its comment, a process id, or a name.
+fn meant(words: &Words, context: &Context<'_>) -> Result<NodeId, String> {
+    let (nodes, args) = (context.nodes, &words.args);
+    let by_name = || {
+        let values = args.iter().map(|word| word.trim_start_matches("--node-id="));
+        let mut names = values.filter(|word| !word.starts_with('-'));
+        names.find_map(|word| nodes.id(word).ok())
+    };
+    let by_file = by_name().filter(|_| words.program == "kafka-server-start");
+    let by_process = || args.iter().find_map(|word| nodes.of_process(word.parse().ok()?));
+    let by_place = || {
+        let only = context.container.or_else(|| nodes.implied(""));
+        only.filter(|_| words.program != "kill")
+    };
+    let node = by_file.or_else(|| nodes.commented(context.comment));
+    let node = node.or_else(by_process).or_else(by_name).or_else(by_place);
+    node.ok_or_else(|| format!("{} names no broker: write `# broker 1` behind it", words.program))
+}
+
+/// Returns the nodes whose process ids are among the arguments.
+fn with_process_ids(words: &Words, nodes: &Nodes) -> Vec<Process> {
+    let known = words
+        .args
+        .iter()
+        .filter_map(|word| nodes.of_process(word.parse().ok()?));
+    known.map(Process::Node).collect()
+}
+
+/// Returns the change that the signal of `kill` causes.
+pub(super) fn signal(args: &[String]) -> Result<ProcessChange, String> {
+    let mut flags = args.iter().skip_while(|word| !word.starts_with('-'));
+    let signal = match flags.next().map(String::as_str) {
+        Some("-s" | "--signal") => flags.next().map_or("", String::as_str),
+        Some(flag) => flag.trim_start_matches("--signal=").trim_start_matches('-'),
+        None => "TERM",
+    };
+    match signal.trim_start_matches("SIG") {
+        "9" | "KILL" => Ok(ProcessChange::Kill),
+        "15" | "TERM" | "2" | "INT" => Ok(ProcessChange::Stop),
+        "19" | "STOP" => Ok(ProcessChange::Pause),
+        "18" | "CONT" => Ok(ProcessChange::Resume),
+        other => Err(format!(
+            "kill -{other} is not modelled: the signals are TERM, INT, KILL, STOP and CONT"
+        )),
+    }
+}
+
+/// Returns the verb of a command of Docker, and the arguments behind it.
+pub(super) fn docker_verb<'a>(mut args: &'a [&'a str]) -> (&'a str, &'a [&'a str]) {
+    loop {
+        args = match args {
+            ["compose" | "container", rest @ ..] | ["-f" | "--file" | "-p", _, rest @ ..] => rest,
+            [verb, rest @ ..] => return (verb, rest),
+            [] => return ("", args),
+        };
+    }
+}
+
+/// `docker stop kafka1`, `docker compose start kafka1`
+fn container_command(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, String> {
+    let program = &words.program;
+    let args: Vec<&str> = words.args.iter().map(String::as_str).collect();
+    let is_compose = args.first() == Some(&"compose") || program == "docker-compose";
+    let (verb, rest) = docker_verb(&args);
+    let refusal = |instead: &str| Err(format!("{program} {verb} is not modelled: {instead}"));
+    let mut change = match (VERBS.iter().find(|(name, _)| *name == verb), verb, rest) {
+        (Some((_, change)), ..) => *change,
+        (None, "up" | "restart", _) => ProcessChange::Start,
+        (None, "down", []) => ProcessChange::Stop,
+        (None, "network", ["disconnect", .., name]) => {
+            return Ok(ProcessCommand::Links(LinkChange::Cut, nodes.id(name)?));
+        }
+        (None, "network", ["connect", .., name]) => {
+            return Ok(ProcessCommand::Links(LinkChange::Heal, nodes.id(name)?));
+        }
+        (None, "down" | "rm" | "volume", _) => {
+            return refusal("`docker compose stop` stops all brokers, and `.disk wipe kafka1` empties a disk");
+        }
+        (None, "logs", _) => return refusal("`.events` prints what has happened in the cluster"),
+        (None, ..) => return refusal("it has ps, start, stop, restart, kill, pause and unpause here"),
+    };
+    let mut args = rest.iter().copied();
+    let (mut processes, mut names) = (Vec::new(), Vec::new());
+    while let Some(word) = args.next() {
+        match word {
+            "-t" | "--time" | "--timeout" => drop(args.next()),
+            "-d" | "--detach" => {}
+            "-s" | "--signal" if verb == "kill" => change = signal(&[format!("-{}", args.next().unwrap_or_default())])?,
+            flag if flag.starts_with('-') => return Err(format!("{program} {verb} {flag} is not modelled")),
+            name => {
+                processes.push(nodes.process(name)?);
+                names.extend((!is_compose).then(|| name.to_owned()));
+            }
+        }
+    }
+    if processes.is_empty() && (verb == "up" || is_compose) {
+        processes.extend(nodes.all().iter().copied().map(Process::Node));
+    }
+    match verb {
+        _ if processes.is_empty() => Err(format!("{program} {verb} names no container")),
+        "restart" => Ok(ProcessCommand::Restart(processes, names)),
+        _ => Ok(ProcessCommand::Change(change, processes, names)),
+    }
+}
+
+/// `rm -rf` of the log directory of a broker.
+fn wipe(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, String> {
+    let (flags, paths): (Vec<&String>, Vec<&String>) = words.args.iter().partition(|word| word.starts_with('-'));
+    let brokers: Option<Vec<Process>> = paths.iter().map(|path| nodes.broker(path).map(Process::Node)).collect();
+    match brokers.filter(|all| !all.is_empty() && flags.iter().any(|flag| flag.contains(['r', 'R']))) {
+        Some(brokers) => Ok(ProcessCommand::Change(ProcessChange::Wipe, brokers, Vec::new())),
+        None => Err("rm is modelled only for the log directories of brokers, such as `rm -rf kafka-2/data`".to_owned()),
+    }
+}
+
+/// Returns the names of containers.
+fn containers(processes: &[Process]) -> String {
+    let name = |process: &Process| match process {
+        Process::Node(id) => format!("kafka{id}"),
+        Process::ZooKeeper(0) => "zookeeper".to_owned(),
+        Process::ZooKeeper(number) => format!("zookeeper{number}"),
+    };
+    processes.iter().map(name).collect::<Vec<_>>().join(" ")
+}
+
+impl fmt::Display for ProcessCommand {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // Compose prints no names.
+        let docker = |verb: &str, processes: &[Process], names: &[String]| match names {
+            [] => format!("docker compose {verb} {}", containers(processes)),
+            names => format!("docker {verb} {}", names.join(" ")),
+        };
+        f.write_str(&match self {
+            Self::Change(ProcessChange::PowerLoss, processes, _) => format!(".power {}", containers(processes)),
+            Self::Change(ProcessChange::Wipe, processes, _) => format!(".disk wipe {}", containers(processes)),
+            Self::Change(change, processes, names) => docker(word(&VERBS, change), processes, names),
+            Self::Restart(processes, names) => docker("restart", processes, names),
+            Self::PowerAll => ".power all".to_owned(),
+            Self::Disk(change, id) => format!(".disk {} kafka{id}", word(&DISKS, change)),
+            Self::Link(LinkChange::Cut, from, to) => format!(".cut kafka{from} kafka{to}"),
+            Self::Link(LinkChange::CutOneWay, from, to) => format!(".cut kafka{from} kafka{to} one-way"),
+            Self::Link(LinkChange::Heal, from, to) => format!(".heal kafka{from} kafka{to}"),
+            Self::Link(LinkChange::Reset, from, to) => format!(".reset kafka{from} kafka{to}"),
+            Self::Link(LinkChange::Slow(by), from, to) => {
+                format!(".slow kafka{from} kafka{to} {}", TimeSpan::from_micros(by.as_us()))
+            }
+            Self::Links(LinkChange::Heal, id) => format!(".heal kafka{id}"),
+            Self::Links(_, id) => format!(".cut kafka{id}"),
+            Self::HealAll => ".heal".to_owned(),
+            Self::Snapshot(id) => format!(".snapshot kafka{id}"),
+        })
+    }
+}
+
+/// Returns the word of a value in a table.
+fn word<T: PartialEq>(table: &[(&'static str, T)], value: &T) -> &'static str {
+    let row = table.iter().find(|(_, known)| known == value);
+    row.expect("the table has a row for each value that is printed with it")
+        .0
+}

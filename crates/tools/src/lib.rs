@@ -1,0 +1,15 @@
+//! Kafka's command-line tools: their flags, their output, and pasted tables.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`command`] | one value for a typed line, a line of a recording, an event of a script, and a fault of a plan |
+//! | [`tools`] | prints the output of each tool, and reads pasted output |
+//! | [`groups`] | consumer groups: their settings, pasted tables, and lag |
+//! | [`ids`] | nodes, partitions, offsets and epochs |
+
+extern crate alloc;
+
+pub mod command;
+pub mod groups;
+pub mod ids;
+pub mod tools;

@@ -1,0 +1,83 @@
+//! The output of `docker ps` and `docker inspect`.
+
+use super::ToolOutput;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ContainerState {
+    Running,
+    Paused,
+    Exited,
+}
+
+/// The container of a process.
+pub struct Container {
+    pub name: String,
+    pub image: String,
+    pub state: ContainerState,
+}
+
+impl Container {
+    /// Returns the heading and the value of a field of a template.
+    ///
+    /// Differs from Docker: the id is the name, and a status has no time and no exit code.
+    fn field(&self, name: &str) -> Result<(&'static str, String), String> {
+        let by_state = |words: [&str; 3]| words[self.state as usize].to_owned();
+        Ok(match name {
+            ".ID" | ".Id" => ("CONTAINER ID", self.name.clone()),
+            ".Names" | ".Name" | ".Service" => ("NAMES", self.name.clone()),
+            ".Image" => ("IMAGE", self.image.clone()),
+            ".Ports" => ("PORTS", String::new()),
+            ".Status" => ("STATUS", by_state(["Up", "Up (Paused)", "Exited"])),
+            ".State" | ".State.Status" => ("STATE", by_state(["running", "paused", "exited"])),
+            ".State.Running" => ("RUNNING", by_state(["true", "true", "false"])),
+            ".State.Paused" => ("PAUSED", by_state(["false", "true", "false"])),
+            _ => {
+                let known = ".Names, .Image, .Status, .State.Status and .State.Running are";
+                return Err(format!("the field {name} of a container is not modelled: {known}"));
+            }
+        })
+    }
+
+    /// Fills a template. Returns the line of the headings and the line of the values.
+    fn filled(&self, template: &str) -> Result<(String, String), String> {
+        let (mut headings, mut values, mut rest) = (String::new(), String::new(), template);
+        while let Some((before, inside)) = rest.split_once("{{") {
+            let (name, after) = inside.split_once("}}").ok_or("a `{{` of the template is not closed")?;
+            let (heading, value) = self.field(name.trim())?;
+            headings.extend([before, heading]);
+            values.extend([before, &value]);
+            rest = after;
+        }
+        Ok((headings + rest, values + rest))
+    }
+}
+
+/// Returns a line for each container. A template that begins with `table` gets headings and aligned columns.
+pub fn list(containers: &[Container], template: &str) -> Result<ToolOutput, String> {
+    let template = template.replace(r"\t", "\t");
+    let columns = template.strip_prefix("table ");
+    let template = columns.unwrap_or(&template);
+    let rows = containers.iter().map(|container| Ok(container.filled(template)?.1));
+    let mut rows = rows.collect::<Result<Vec<String>, String>>()?;
+    if columns.is_none() {
+        return Ok(ToolOutput::success(rows));
+    }
+    let any = Container {
+        name: String::new(),
+        image: String::new(),
+        state: ContainerState::Running,
+    };
+    rows.insert(0, any.filled(template)?.0);
+    let width = |at: usize| {
+        rows.iter()
+            .filter_map(|row| row.split('\t').nth(at))
+            .map(str::len)
+            .max()
+    };
+    let aligned = |row: &String| {
+        let cell = |(at, cell)| format!("{cell:<0$}   ", width(at).unwrap_or(0));
+        let line: String = row.split('\t').enumerate().map(cell).collect();
+        line.trim_end().to_owned()
+    };
+    Ok(ToolOutput::success(rows.iter().map(aligned).collect()))
+}

@@ -1,0 +1,130 @@
+//! The output of `ls` for the directories of a broker.
+
+use super::ToolOutput;
+use super::dump_log::TIME;
+
+/// A file or a directory.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct File {
+    name: String,
+    size: u64,
+    is_folder: bool,
+}
+
+impl File {
+    /// Returns a file with this size in bytes.
+    pub fn new(name: String, size: u64) -> Self {
+        Self {
+            name,
+            size,
+            is_folder: false,
+        }
+    }
+
+    /// Returns a directory.
+    pub fn folder(name: String) -> Self {
+        Self {
+            is_folder: true,
+            ..Self::new(name, 4096)
+        }
+    }
+}
+
+/// The form of a listing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Listed {
+    /// `-l`
+    pub long: bool,
+    /// `-h`
+    pub human: bool,
+}
+
+/// Returns the output of `ls` at a time in milliseconds since the beginning.
+pub fn list(mut files: Vec<File>, form: Listed, now: i64) -> ToolOutput {
+    files.sort_by(|one, other| one.name.cmp(&other.name));
+    if !form.long {
+        return ToolOutput::success(files.into_iter().map(|file| file.name).collect());
+    }
+    let size = |file: &File| match form.human {
+        true => human(file.size),
+        false => file.size.to_string(),
+    };
+    let width = files.iter().map(|file| size(file).len()).max().unwrap_or(0);
+    let date = date(TIME + now);
+    let line = |file: &File| {
+        let rights = if file.is_folder { "drwxr-xr-x" } else { "-rw-r--r--" };
+        format!("{rights} 1 kafka kafka {:>width$} {date} {}", size(file), file.name)
+    };
+    ToolOutput::success(files.iter().map(line).collect())
+}
+
+/// Returns a size as `ls -h` does: rounded up, with one digit after the point below 10.
+fn human(bytes: u64) -> String {
+    const UNITS: [&str; 5] = ["", "K", "M", "G", "T"];
+    let (mut unit, mut size) = (0, 1_u64);
+    while bytes / size >= 1024 && unit + 1 < UNITS.len() {
+        (unit, size) = (unit + 1, size * 1024);
+    }
+    let tenths = (bytes * 10).div_ceil(size);
+    match unit {
+        0 => bytes.to_string(),
+        _ if tenths < 100 => format!("{}.{}{}", tenths / 10, tenths % 10, UNITS[unit]),
+        _ => format!("{}{}", bytes.div_ceil(size), UNITS[unit]),
+    }
+}
+
+/// Returns a time in milliseconds since 1970 as `Sep 13 12:26`.
+///
+/// Converts days to a date of the Gregorian calendar whose years begin in March.
+fn date(time: i64) -> String {
+    const MONTHS: [&str; 12] = [
+        "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec", "Jan", "Feb",
+    ];
+    let minutes = time / 60_000;
+    let days = minutes / 1_440 + 719_468;
+    let day_of_era = days % 146_097;
+    let year = (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
+    let day_of_year = day_of_era - (365 * year + year / 4 - year / 100);
+    let month = (5 * day_of_year + 2) / 153;
+    let day = day_of_year - (153 * month + 2) / 5 + 1;
+    let name = MONTHS[month as usize];
+    format!("{name} {day:>2} {:02}:{:02}", minutes / 60 % 24, minutes % 60)
+}
+
+/// Returns the output of `date` at a time in milliseconds since 1970. `+%s` prints seconds.
+pub fn clock(time: i64, format: Option<&str>) -> String {
+    const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
+    let (seconds, days) = (time / 1_000, time / 86_400_000);
+    if format.is_some_and(|format| format.starts_with("+%s")) {
+        return seconds.to_string();
+    }
+    // 400 years have 146,097 days. Years begin in March here.
+    let of_era = (days + 719_468) % 146_097;
+    let year = (of_era - of_era / 1_460 + of_era / 36_524 - of_era / 146_096) / 365;
+    let day_of_year = of_era - (365 * year + year / 4 - year / 100);
+    let year = 2_000 + year + i64::from(day_of_year >= 306);
+    let weekday = DAYS[(days % 7) as usize];
+    format!("{weekday} {}:{:02} UTC {year}", date(time), seconds % 60)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sizes_and_dates_look_like_those_of_ls() {
+        for (bytes, text) in [
+            (340, "340"),
+            (1_020, "1020"),
+            (9_591, "9.4K"),
+            (10_485_760, "10M"),
+            (63_988, "63K"),
+        ] {
+            assert_eq!(human(bytes), text);
+        }
+        assert_eq!(date(TIME), "Sep 13 12:26");
+        assert_eq!(date(1_709_251_140_000), "Feb 29 23:59");
+        assert_eq!(clock(1_709_251_140_000, None), "Thu Feb 29 23:59:00 UTC 2024");
+        assert_eq!(clock(1_709_251_140_000, Some("+%s")), "1709251140");
+    }
+}

@@ -1,0 +1,40 @@
+//! The output of Kafka's command-line tools, as pure functions from plain data to text, byte for byte.
+//!
+//! This module does not depend on the simulated cluster. Callers fill the structs of [`view`], and get a [`ToolOutput`]
+//! back.
+//! The output is based on recordings of real clusters. Comments mark the parts that are based only on Kafka's source.
+
+pub mod configs;
+pub mod containers;
+pub mod describe;
+pub mod dump_log;
+pub mod edition;
+pub mod election;
+pub mod features;
+pub mod files;
+pub mod group_offsets;
+pub mod groups;
+pub mod java_hash;
+pub mod log_dirs;
+pub mod logs;
+pub mod output;
+pub mod partitioner;
+pub mod pasted;
+pub(crate) mod produced;
+pub mod quorum;
+pub mod reassign;
+pub mod records;
+pub mod storage;
+pub mod topics;
+pub mod transactions;
+pub mod usage;
+pub mod verifiable;
+pub mod view;
+
+pub use edition::{ControlPlane, Dialect, Edition, Release};
+
+pub use crate::ids;
+#[doc(hidden)]
+pub use ids::PartitionIndex as PartitionId;
+pub use ids::{BrokerId, DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
+pub use output::ToolOutput;

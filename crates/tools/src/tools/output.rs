@@ -1,0 +1,57 @@
+//! The output of a finished tool: its lines on stdout and stderr, and its exit status.
+
+/// The output and the exit status of a tool.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[must_use = "a tool is run for what it prints"]
+pub struct ToolOutput {
+    /// Lines on standard output, without line breaks.
+    pub stdout: Vec<String>,
+    /// Lines on standard error, without line breaks and without stack frames.
+    pub stderr: Vec<String>,
+    /// Exit status of the process; 0 is success.
+    pub exit_code: u8,
+}
+
+impl ToolOutput {
+    /// Returns a successful output with these lines.
+    pub fn success(stdout: Vec<String>) -> ToolOutput {
+        ToolOutput {
+            stdout,
+            ..ToolOutput::default()
+        }
+    }
+
+    /// Returns a failure with exit status 1, which all of Kafka's tools use.
+    pub fn failure(stdout: Vec<String>, stderr: Vec<String>) -> ToolOutput {
+        ToolOutput {
+            stdout,
+            stderr,
+            exit_code: 1,
+        }
+    }
+
+    /// Adds lines before the other errors.
+    pub fn after(mut self, warnings: impl IntoIterator<Item = String>) -> ToolOutput {
+        self.stderr.splice(0..0, warnings);
+        self
+    }
+
+    /// Returns the shell's error for a script that the release does not have.
+    pub fn no_such_script(script: &str) -> ToolOutput {
+        ToolOutput {
+            stdout: Vec::new(),
+            stderr: vec![format!("{script}: command not found")],
+            exit_code: 127,
+        }
+    }
+
+    /// Returns standard output as one text. Every line ends with a line feed.
+    pub fn stdout_text(&self) -> String {
+        self.stdout.iter().flat_map(|line| [line.as_str(), "\n"]).collect()
+    }
+}
+
+/// Joins numbers with commas, as Kafka's tables and messages do.
+pub fn comma_list<T: ToString>(items: &[T]) -> String {
+    items.iter().map(T::to_string).collect::<Vec<_>>().join(",")
+}
