@@ -132,14 +132,14 @@ pub(crate) struct Process {
 
 /// The state of a partition in one partition epoch, as far as log lines have it.
 #[derive(Clone, Debug)]
-pub(crate) struct Sighting {
+pub(crate) struct LoggedState {
     /// The first line.
     pub at: Logged,
     pub leader_epoch: u32,
     pub fields: PartitionChange,
 }
 
-impl Sighting {
+impl LoggedState {
     /// Adds the fields of another line.
     pub fn complete(&mut self, other: PartitionChange) {
         let own = &mut self.fields;

@@ -44,7 +44,7 @@ pub(crate) enum Input {
 
 /// The state in which the controller decides about a partition.
 #[derive(Clone, Copy)]
-pub(crate) struct Court<'c> {
+pub(crate) struct DecisionContext<'c> {
     pub state: &'c PartitionState,
     pub features: &'c Features,
     pub min_isr: usize,
@@ -56,14 +56,14 @@ pub(crate) struct Court<'c> {
 
 /// The result of judging a change.
 #[derive(Clone, Debug)]
-pub(crate) struct Ruling {
+pub(crate) struct DecisionCheck {
     pub input: Input,
     pub choice: Choice,
     /// The known defect without which the controller would have decided otherwise, and that other state.
     pub defect: Option<(&'static str, Option<PartitionState>)>,
 }
 
-impl Court<'_> {
+impl DecisionContext<'_> {
     /// Returns the state after an input and how its leader was chosen, or `None` if the controller refuses the input.
     pub fn decide(&self, input: &Input) -> Option<(PartitionState, Choice)> {
         let (state, reads) = (self.state, Reads::default());
@@ -130,7 +130,7 @@ impl Court<'_> {
     }
 
     /// Returns the first of the inputs that leads to `next`, and the known defect that this decision has.
-    pub fn judge(&self, inputs: &[Input], next: &PartitionState) -> Option<Ruling> {
+    pub fn judge(&self, inputs: &[Input], next: &PartitionState) -> Option<DecisionCheck> {
         let (input, choice) = self.find(inputs, next)?;
         let present = MENDS.iter().filter_map(|(switch, mended, faulty, defect)| {
             let has_defect = with(self.features, switch, faulty) == *self.features;
@@ -143,7 +143,7 @@ impl Court<'_> {
         let may_differ = !is_plain(self.state) || !is_plain(next) || self.state.replicas != next.replicas;
         let mut present = may_differ.then_some(present).into_iter().flatten();
         let defect = present.find_map(|(features, defect)| {
-            let mended = Court {
+            let mended = DecisionContext {
                 features: &features,
                 ..*self
             };
@@ -151,14 +151,14 @@ impl Court<'_> {
             (!other.as_ref().is_some_and(|other| is_same(other, next))).then_some((defect, other))
         });
         let input = input.clone();
-        Some(Ruling { input, choice, defect })
+        Some(DecisionCheck { input, choice, defect })
     }
 
     /// Returns the defect of the catalogue with which a controller would make a change that these rules do not allow.
     pub fn fitting_defect(&self, inputs: &[Input], next: &PartitionState) -> Option<&'static str> {
         MENDS.iter().find_map(|(switch, _, faulty, defect)| {
             let features = with(self.features, switch, faulty);
-            let faulty = Court {
+            let faulty = DecisionContext {
                 features: &features,
                 ..*self
             };

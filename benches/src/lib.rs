@@ -1,6 +1,6 @@
 //! Cluster configurations for the benchmarks.
 
-use models::config::{Balance, ClientConfig, ClientKind, Config, Pace, PartitionConfig, ProducerConfig, Times};
+use models::config::{Balance, ClientConfig, ClientKind, Config, PartitionConfig, ProducerConfig, TimeModel, Times};
 use models::message::Acks;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
@@ -10,7 +10,7 @@ use sim_core::{Latency, Span};
 /// Three brokers, twelve partitions with a producer each, and a clock, for a constant load.
 pub fn steady(batches: u16) -> Config {
     let mut config = Config::small(Features::KRAFT_4_3, 3, 1);
-    config.pace = Pace::Clock;
+    config.pace = TimeModel::Clock;
     config.balance = Balance::Manual;
     config.faults = Faults::unlimited();
     let rotated = |number: u32| -> Brokers { (0..3).map(|at| BrokerId((number + at) % 3 + 1)).collect() };

@@ -3,9 +3,9 @@
 
 use std::process::ExitCode;
 
-use checker::at_once::Steps;
 use checker::cluster::interned;
 use checker::properties::{REGISTERED, STEP};
+use checker::reduction::Steps;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
 use models::rules::preset;
 use models::terms::faults::{Fault, Faults};

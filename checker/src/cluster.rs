@@ -13,10 +13,10 @@ use models::settle::{goes_on, settled};
 use models::state::slots::{Slot, Value};
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashSet};
-use sim_core::chooser::Odometer;
+use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
-use sim_search::engine::{self, Compact, CompactReport, Trouble};
+use sim_search::engine::{self, BfsOptions, SearchReport, Trouble};
 use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
 use sim_search::search::{Progress, Report, Search};
 use sim_search::system::{Findings, Steps, System};
@@ -106,7 +106,7 @@ impl<'c> Cluster<'c> {
     }
 
     fn expand(&self, state: &Shared, world: &World<'c>, offer: &Offer<Kafka>, steps: &mut Steps<Self>) {
-        let mut odometer = Odometer::default();
+        let mut odometer = ChoiceEnumerator::default();
         let mut scratch = Scratch::watching(self.step_properties.clone());
         loop {
             let mut next = world.clone();
@@ -171,22 +171,22 @@ pub fn at_rest(properties: &[Liveness]) -> AtRest<Kafka> {
     }
 }
 
-/// Searches a cluster with the optimization level of this crate. [`Compact::run`] is generic: a direct call compiles the search in
+/// Searches a cluster with the optimization level of this crate. [`BfsOptions::run`] is generic: a direct call compiles the search in
 /// the caller's crate.
 ///
 /// # Errors
-/// Same as [`Compact::run`].
+/// Same as [`BfsOptions::run`].
 pub fn search(
-    bounds: &Compact,
+    bounds: &BfsOptions,
     space: &Interned<'_, Kafka>,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<CompactReport<Decision<Kafka>>, Trouble> {
+) -> Result<SearchReport<Decision<Kafka>>, Trouble> {
     engine::search(bounds, space, watch)
 }
 
 /// Returns the inputs of all properties in a search of a cluster. `None` if it stores more than `max_states` states.
 pub fn observe(space: &Interned<'_, Kafka>, max_states: u64) -> Option<Observed> {
-    space.observe(max_states, crate::at_once::is_judged)
+    space.observe(max_states, crate::reduction::is_judged)
 }
 
 /// Searches a cluster in any order, on one thread, with the optimization level of this crate.
@@ -203,7 +203,7 @@ pub fn check_in_order(
     search: &Search,
     space: &Interned<'_, Kafka>,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> CompactReport<Decision<Kafka>> {
+) -> SearchReport<Decision<Kafka>> {
     let system = InternedSystem::new(space);
     engine::systems::search(&system, search, watch).summary(|trace| system.decisions(trace))
 }

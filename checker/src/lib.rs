@@ -3,7 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`sample`] | random runs of clusters, quorums and any system, with one file per sampling strategy |
-//! | [`at_once`] | steps of a cluster that a search takes at once |
+//! | [`reduction`] | steps of a cluster that a search takes at once |
 //! | [`spec`] | published replication specifications and two-phase commit, with their exact state counts |
 //! | [`cluster`] | the cluster world as a searchable system |
 //! | [`clients`] | consumer groups and transactions, for the properties of clients |
@@ -11,7 +11,7 @@
 //! | [`quorum`] | the two models of a quorum: their properties, searches, and the rules that they need |
 //! | [`watch`], [`witness`] | the properties to check after each step; conditions that a run should reach |
 //! | [`quiescence`] | runs a world without new faults until it is quiescent |
-//! | [`stillness`] | detects that a cluster with a clock has settled |
+//! | [`settling`] | detects that a cluster with a clock has settled |
 //! | [`shrink`] | smaller traces with the same violation |
 //! | [`narrate`] | a trace in words, step by step |
 //! | [`history`] | anomalies in what clients saw |
@@ -20,7 +20,6 @@
 //!
 //! The exhaustive search is the crate `sim-search`. This crate re-exports it: [`system`], [`search`], [`engine`] and [`interned`].
 
-pub mod at_once;
 pub mod causality;
 pub mod clients;
 pub mod cluster;
@@ -30,10 +29,11 @@ pub mod narrate;
 pub mod properties;
 pub mod quiescence;
 pub mod quorum;
+pub mod reduction;
 pub mod sample;
+pub mod settling;
 pub mod shrink;
 pub mod spec;
-pub mod stillness;
 pub mod watch;
 pub mod witness;
 
@@ -47,3 +47,9 @@ pub use sim_search::{Findings, Report, Search, Steps, System, Verdict, engine, i
 pub use engine as compact;
 #[doc(hidden)]
 pub use quiescence as rest;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::reduction as at_once;
+#[doc(hidden)]
+pub use self::settling as stillness;

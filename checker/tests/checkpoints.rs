@@ -5,20 +5,20 @@ use std::ops::ControlFlow;
 use std::path::Path;
 use std::time::Duration;
 
-use checker::at_once::Steps;
 use checker::cluster::{at_rest, interned, search, search_in_order};
 use checker::properties::{LIVENESS, REGISTERED, STEP};
+use checker::reduction::Steps;
 use models::Kafka;
 use models::config::Config;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
 use sim_search::Search;
-use sim_search::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
+use sim_search::engine::{BfsOptions, Checkpointing, SearchReport, SearchVerdict, Stopped, Trouble};
 use sim_search::interned::{Interned, InternedSystem};
 use sim_search::search::OnViolation;
 
-type Found = CompactReport<Decision<Kafka>>;
+type Found = SearchReport<Decision<Kafka>>;
 
 fn small(features: Features, faults: &[(Fault, u8)]) -> Config {
     let mut config = Config::small(features, 2, 1);
@@ -32,8 +32,8 @@ fn world(config: &Config) -> Interned<'_, Kafka> {
 }
 
 /// Writes a checkpoint after each round.
-fn saved(bounds: &Compact, path: &Path, resume: bool) -> Compact {
-    Compact {
+fn saved(bounds: &BfsOptions, path: &Path, resume: bool) -> BfsOptions {
+    BfsOptions {
         checkpoint: Some(Checkpointing {
             path: path.to_owned(),
             every: Duration::ZERO,
@@ -44,19 +44,19 @@ fn saved(bounds: &Compact, path: &Path, resume: bool) -> Compact {
     }
 }
 
-fn run(space: &Interned<'_, Kafka>, bounds: &Compact) -> Result<Found, Trouble> {
+fn run(space: &Interned<'_, Kafka>, bounds: &BfsOptions) -> Result<Found, Trouble> {
     search(bounds, space, &mut |_| ControlFlow::Continue(()))
 }
 
 /// Searches the world, and returns the number of values of each slot, too.
-fn whole(space: &Interned<'_, Kafka>, bounds: &Compact) -> (Found, usize) {
+fn whole(space: &Interned<'_, Kafka>, bounds: &BfsOptions) -> (Found, usize) {
     let report = run(space, bounds).expect("the temporary folder can be written");
     let values = space.values_per_slot().iter().map(|(_, count)| count).sum();
-    (CompactReport { memory: 0, ..report }, values)
+    (SearchReport { memory: 0, ..report }, values)
 }
 
 /// Ends a search after some rounds. The file at `copy` is the one that a killed process leaves.
-fn cut(space: &Interned<'_, Kafka>, bounds: &Compact, rounds: usize, copy: &Path) {
+fn cut(space: &Interned<'_, Kafka>, bounds: &BfsOptions, rounds: usize, copy: &Path) {
     let file = &bounds.checkpoint.as_ref().expect("it has a file").path;
     let mut done = 0;
     let ended = search(bounds, space, &mut |_| {
@@ -68,22 +68,22 @@ fn cut(space: &Interned<'_, Kafka>, bounds: &Compact, rounds: usize, copy: &Path
         ControlFlow::Break(())
     });
     let verdict = ended.expect("the folder can be written").verdict;
-    assert_eq!(verdict, CompactVerdict::Inconclusive(Stopped::Interrupted));
+    assert_eq!(verdict, SearchVerdict::Inconclusive(Stopped::Interrupted));
 }
 
 #[test]
 fn a_search_that_was_killed_after_any_round_ends_with_the_same_report() {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
     let (file, copy) = (folder.path().join("check"), folder.path().join("copy"));
-    let all = Compact {
+    let all = BfsOptions {
         on_violation: OnViolation::CountAll,
-        ..Compact::default()
+        ..BfsOptions::default()
     };
-    let exact = Compact {
+    let exact = BfsOptions {
         exact: true,
         ..all.clone()
     };
-    let deep = Compact {
+    let deep = BfsOptions {
         max_depth: Some(14),
         ..all.clone()
     };
@@ -95,7 +95,7 @@ fn a_search_that_was_killed_after_any_round_ends_with_the_same_report() {
         ("whole states", &kill, &exact),
         ("some levels", &kill, &deep),
         ("all violations", &old, &all),
-        ("first violation", &old, &Compact::default()),
+        ("first violation", &old, &BfsOptions::default()),
         ("late", &late, &all),
     ];
     for (name, config, bounds) in searches {
@@ -119,9 +119,9 @@ fn a_world_that_was_used_before_continues_from_a_checkpoint() {
     let (file, copy) = (folder.path().join("check"), folder.path().join("copy"));
     let config = small(Features::KRAFT_4_3, &[(Fault::Kill, 1)]);
     for exact in [false, true] {
-        let bounds = Compact {
+        let bounds = BfsOptions {
             exact,
-            ..Compact::default()
+            ..BfsOptions::default()
         };
         let eager = || {
             let steps = Steps::new(&config, REGISTERED).expect("a KRaft cluster without a clock");
@@ -145,13 +145,13 @@ fn a_damaged_or_foreign_checkpoint_is_refused() {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
     let file = folder.path().join("check");
     let config = small(Features::KRAFT_4_3, &[]);
-    let bounds = Compact::default();
-    let resumed = |bounds: &Compact| run(&world(&config), &saved(bounds, &file, true));
+    let bounds = BfsOptions::default();
+    let resumed = |bounds: &BfsOptions| run(&world(&config), &saved(bounds, &file, true));
     assert!(matches!(resumed(&bounds), Err(Trouble::Io(..))), "there is no file");
     run(&world(&config), &saved(&bounds, &file, false)).expect("the folder can be written");
     resumed(&bounds).expect("the file is complete");
 
-    let other_bounds = Compact {
+    let other_bounds = BfsOptions {
         exact: true,
         ..bounds.clone()
     };
@@ -182,10 +182,10 @@ fn a_full_disk_pauses_checkpoints_and_not_the_search() {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
     let (file, obstacle) = (folder.path().join("check"), folder.path().join("check.tmp"));
     let config = small(Features::KRAFT_4_3, &[(Fault::Kill, 1)]);
-    let (expected, _) = whole(&world(&config), &Compact::default());
+    let (expected, _) = whole(&world(&config), &BfsOptions::default());
     // A folder blocks the path of the new file, like a full disk.
     fs::create_dir(&obstacle).expect("the folder is new");
-    let bounds = saved(&Compact::default(), &file, false);
+    let bounds = saved(&BfsOptions::default(), &file, false);
     let blocked = run(&world(&config), &bounds).expect("the search goes on");
     assert!(blocked.unsaved.is_some() && !file.exists());
     assert_eq!(
@@ -202,6 +202,6 @@ fn a_full_disk_pauses_checkpoints_and_not_the_search() {
         ControlFlow::Continue(())
     });
     assert_eq!(freed.expect("the search goes on").unsaved, None);
-    let (resumed, _) = whole(&world(&config), &saved(&Compact::default(), &file, true));
+    let (resumed, _) = whole(&world(&config), &saved(&BfsOptions::default(), &file, true));
     assert!(resumed == expected, "{resumed:?}\n{expected:?}");
 }

@@ -1,7 +1,7 @@
 //! Worlds with coordinators and numbering producers in their slots: runs reach their end, and values survive a checkpoint.
 
-use checker::at_once::{FirstSteps, Uncovered};
 use checker::properties::shared::{ledger, subscriber};
+use checker::reduction::{FirstSteps, Uncovered};
 use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Workload};
 use models::config::{
     ClientConfig, ClientKind, Config, ConsumerConfig, Coordination, PartitionConfig, Reset, TopicConfig, Wants,

@@ -2,9 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use checker::at_once::Steps;
 use checker::cluster::{answers_a_fetch, check_in_order, interned, search};
 use checker::properties::{REGISTERED, STEP};
+use checker::reduction::Steps;
 use models::Kafka;
 use models::config::{Config, Control, UncleanElection};
 use models::consensus::net::{self, Layer};
@@ -17,19 +17,19 @@ use models::terms::ids::{BrokerId, ControllerId};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
 use sim_search::Search;
-use sim_search::engine::{Compact, CompactReport, CompactVerdict, Stopped};
+use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Interned;
 use sim_search::search::OnViolation;
 
-type Found = CompactReport<Decision<Kafka>>;
+type Found = SearchReport<Decision<Kafka>>;
 
-fn found(space: &Interned<'_, Kafka>, bounds: &Compact) -> Found {
+fn found(space: &Interned<'_, Kafka>, bounds: &BfsOptions) -> Found {
     let report = search(bounds, space, &mut |_| ControlFlow::Continue(()));
     report.expect("a temporary file can be written")
 }
 
 /// Searches whole states, and then with moves.
-fn both(space: &Interned<'_, Kafka>, bounds: &Compact) -> [Found; 2] {
+fn both(space: &Interned<'_, Kafka>, bounds: &BfsOptions) -> [Found; 2] {
     let plain = Search {
         max_depth: bounds.max_depth,
         on_violation: bounds.on_violation,
@@ -84,11 +84,11 @@ fn worlds() -> Vec<(&'static str, Config, usize)> {
     ]
 }
 
-fn all(depth: usize) -> Compact {
-    Compact {
+fn all(depth: usize) -> BfsOptions {
+    BfsOptions {
         max_depth: Some(depth),
         on_violation: OnViolation::CountAll,
-        ..Compact::default()
+        ..BfsOptions::default()
     }
 }
 
@@ -112,8 +112,8 @@ fn same(name: &str, plain: &Found, fast: &Found) {
 /// Returns the number of steps to the violation.
 fn steps(report: &Found) -> Option<usize> {
     match &report.verdict {
-        CompactVerdict::Violated { trace, .. } => Some(trace.len()),
-        CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+        SearchVerdict::Violated { trace, .. } => Some(trace.len()),
+        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     }
 }
 
@@ -155,7 +155,7 @@ fn both_searches_count_the_same_with_steps_at_once() {
 fn whole_states_give_the_same_counts_as_fingerprints() {
     let config = small(Features::KRAFT_4_3, 2, &[(Fault::Kill, 1)]);
     let space = interned(&config, REGISTERED, STEP);
-    let exact = Compact { exact: true, ..all(40) };
+    let exact = BfsOptions { exact: true, ..all(40) };
     let [plain, fast] = both(&space, &exact);
     assert!(fast.exact);
     same("whole states", &plain, &fast);
@@ -165,8 +165,8 @@ fn whole_states_give_the_same_counts_as_fingerprints() {
 fn the_first_violation_ends_the_search_with_a_shortest_trace_that_replays() {
     let config = small(Features::HW_TRUNCATION, 3, &[(Fault::Kill, 1), (Fault::Late, 1)]);
     let space = interned(&config, REGISTERED, STEP);
-    let [plain, fast] = both(&space, &Compact::default());
-    let CompactVerdict::Violated { trace, .. } = &fast.verdict else {
+    let [plain, fast] = both(&space, &BfsOptions::default());
+    let SearchVerdict::Violated { trace, .. } = &fast.verdict else {
         panic!("the old rules lose a record")
     };
     assert_eq!(steps(&plain), Some(trace.len()));
@@ -180,12 +180,12 @@ fn the_first_violation_ends_the_search_with_a_shortest_trace_that_replays() {
 fn a_search_ends_before_it_exceeds_its_memory() {
     let config = small(Features::KRAFT_4_3, 3, &[(Fault::Kill, 1)]);
     let space = interned(&config, REGISTERED, STEP);
-    let bounds = Compact {
+    let bounds = BfsOptions {
         max_memory: Some(8 << 20),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let report = found(&space, &bounds);
-    assert_eq!(report.verdict, CompactVerdict::Inconclusive(Stopped::MaxMemory));
+    assert_eq!(report.verdict, SearchVerdict::Inconclusive(Stopped::MaxMemory));
     assert!(report.memory <= 8 << 20, "{}", report.memory);
     assert!(report.frontier > 0 && report.complete_to < Some(report.depth()));
 }
@@ -195,15 +195,15 @@ fn any_number_of_threads_finds_the_same() {
     let named = |(name, ..): &(&str, Config, usize)| ["kill", "old truncation", "zookeeper"].contains(name);
     for (name, config, _) in worlds().into_iter().filter(named) {
         let search = |threads, on_violation| {
-            let bounds = Compact {
+            let bounds = BfsOptions {
                 threads,
                 on_violation,
                 max_states: Some(20_000),
-                ..Compact::default()
+                ..BfsOptions::default()
             };
             let space = interned(&config, REGISTERED, STEP);
             let report = found(&space, &bounds);
-            (CompactReport { memory: 0, ..report }, space.values_per_slot())
+            (SearchReport { memory: 0, ..report }, space.values_per_slot())
         };
         for on_violation in [OnViolation::Stop, OnViolation::CountAll] {
             let one = search(1, on_violation);

@@ -4,8 +4,8 @@ mod worlds;
 
 use std::ops::ControlFlow;
 
-use checker::at_once::{FirstSteps, Uncovered, Unsupported};
 use checker::cluster::{observe, search};
+use checker::reduction::{FirstSteps, Uncovered, Unsupported};
 use checker::watch::Watch;
 use models::Kafka;
 use models::config::Control;
@@ -17,20 +17,20 @@ use models::terms::actions::Timer;
 use models::terms::faults::Fault::{self, Admin, Expiry, Kill, Late, Power, Reset, Stop, Wipe};
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Offer};
-use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_search::interned::first::Unobserved;
 use sim_search::interned::{DeadParts, GoFirst, Interned, Missed};
 
 use worlds::{Case, Reference};
 
-fn searched(space: &Interned<'_, Kafka>, threads: usize) -> CompactReport<Decision<Kafka>> {
-    let bounds = Compact {
+fn searched(space: &Interned<'_, Kafka>, threads: usize) -> SearchReport<Decision<Kafka>> {
+    let bounds = BfsOptions {
         threads,
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let report = search(&bounds, space, &mut |_| ControlFlow::Continue(())).expect("the search writes no file");
     // The memory is a measurement. It depends on the order in which threads number the moves.
-    CompactReport { memory: 0, ..report }
+    SearchReport { memory: 0, ..report }
 }
 
 #[test]
@@ -213,12 +213,12 @@ fn the_trace_of_a_violation_has_the_steps_of_all_chains() {
         let mut case = Case::new("kraft-4.4", 2, 1, &[fault]);
         case.set(switch, "off");
         let space = case.first_steps().reduce(case.space(Reference::Commuting));
-        let CompactVerdict::Violated { property, trace } = searched(&space, 1).verdict else {
+        let SearchVerdict::Violated { property, trace } = searched(&space, 1).verdict else {
             panic!("{switch} is needed");
         };
         let entry = checker::properties::find(property).expect("a property");
         let watch = Watch::new(&settled(&case.config), entry.states.as_slice(), entry.steps.as_slice());
-        let found = checker::at_once::shortened(&case.config, &watch, &trace, 0);
+        let found = checker::reduction::shortened(&case.config, &watch, &trace, 0);
         assert_eq!(found.map(|found| found.violation.property), Some(property));
     }
 }

@@ -3,7 +3,7 @@
 
 use checker::explore::{OnViolation, Plan, Runner, SamplerKind, series};
 use checker::history::{Anomaly, Kind, What, history_of, judge};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use checker::properties::REGISTERED;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset};
 use models::message::Command;
@@ -99,7 +99,7 @@ fn with_suffix(config: &Config, decisions: &[Decision<Kafka>]) -> Vec<Decision<K
 /// Returns the anomalies that clients observe, and the number of records that they read.
 fn reproaches(config: &Config, decisions: &[Decision<Kafka>]) -> (Vec<Anomaly>, usize) {
     let initial = settled(config).into_values();
-    let tale = Tale::of(config, &initial, &with_suffix(config, decisions)).expect("they fit");
+    let tale = ReplayedTrace::of(config, &initial, &with_suffix(config, decisions)).expect("they fit");
     let history = history_of(&tale);
     let read = history.iter().map(|event| match &event.what {
         What::Polled { records, .. } => records.len(),

@@ -13,24 +13,24 @@ use models::terms::faults::{Fault, Faults};
 use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Failure, Purpose, Scratch, Stream};
-use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_search::interned::{AtRest, Interned, InternedSystem, Successors};
 use sim_search::search::{OnViolation, Report};
 use sim_search::{Search, Verdict};
 
-type Found = CompactReport<Decision<Kafka>>;
+type Found = SearchReport<Decision<Kafka>>;
 
-fn fast(config: &Config, search: &Compact) -> Found {
+fn fast(config: &Config, search: &BfsOptions) -> Found {
     let space = interned(config, REGISTERED, STEP);
     search
         .run(&space, &mut |_| ControlFlow::Continue(()))
         .expect("the temporary folder can be written")
 }
 
-fn all() -> Compact {
-    Compact {
+fn all() -> BfsOptions {
+    BfsOptions {
         on_violation: OnViolation::CountAll,
-        ..Compact::default()
+        ..BfsOptions::default()
     }
 }
 
@@ -73,7 +73,7 @@ fn both_searches_see_the_same_states_transitions_and_violations() {
         let plain = plain(&config, 11);
         let fast = fast(
             &config,
-            &Compact {
+            &BfsOptions {
                 max_depth: Some(11),
                 ..all()
             },
@@ -112,7 +112,7 @@ fn both_searches_see_the_same_states_transitions_and_violations() {
 #[test]
 fn searches_in_other_orders_see_the_same_states_transitions_and_violations() {
     for (name, config) in worlds() {
-        let bounds = Compact {
+        let bounds = BfsOptions {
             max_depth: Some(9),
             ..all()
         };
@@ -166,7 +166,7 @@ fn a_violation_comes_with_a_trace_that_is_as_short_as_the_plain_one_and_replays(
     let Verdict::Violated { trace: shortest, .. } = plain.verdict else {
         panic!("the old rules lose a record")
     };
-    let CompactVerdict::Violated { property, trace } = fast(&config, &Compact::default()).verdict else {
+    let SearchVerdict::Violated { property, trace } = fast(&config, &BfsOptions::default()).verdict else {
         panic!("the old rules lose a record")
     };
     assert_eq!(trace.len(), shortest.len());
@@ -230,7 +230,7 @@ fn atomic_round_trips_reach_less_and_find_nothing_else() {
     assert!(coarse.states < fine.states, "{} of {}", coarse.states, fine.states);
     assert_eq!(
         (&coarse.verdict, &fine.verdict),
-        (&CompactVerdict::Holds, &CompactVerdict::Holds)
+        (&SearchVerdict::Holds, &SearchVerdict::Holds)
     );
     assert_eq!(
         coarse.unreached().collect::<Vec<_>>(),
@@ -269,7 +269,7 @@ fn what_must_hold_at_rest_is_judged_in_every_state_of_rest_and_in_no_other() {
     assert_eq!(report.states, seen.len() as u64);
     assert!(resting > 0 && resting < report.states);
     assert_eq!(counted.map(|counted| counted.violating_states), Some(resting));
-    let CompactVerdict::Violated { trace, .. } = &report.verdict else {
+    let SearchVerdict::Violated { trace, .. } = &report.verdict else {
         panic!("every run rests somewhere")
     };
     let mut world = settled(&config);

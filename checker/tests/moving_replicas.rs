@@ -1,7 +1,7 @@
 //! Operator commands about replicas, partitions and topics: their effects on a settled cluster, without a lost record.
 
 use checker::properties::{LIVENESS, REGISTERED};
-use models::config::{Birth, Config, PartitionConfig};
+use models::config::{Config, Creation, PartitionConfig};
 use models::message::{Code, Command};
 use models::metadata::PartitionState;
 use models::rules::{Features, ReassignmentCompletion};
@@ -155,7 +155,7 @@ fn targets_that_kafka_refuses_are_refused() {
 fn a_topic_gets_more_partitions_and_never_fewer() {
     let mut config = config(Features::KRAFT_4_3, 2, &[1, 2]);
     let mut added = PartitionConfig::new(TopicIndex(0), 1, ids(&[2, 1]));
-    added.birth = Birth::Added;
+    added.birth = Creation::Added;
     config.partitions.push(added);
     let mut world = settled(&config);
     assert_eq!(state(&world, Partition(1)), None);

@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use checker::causality::{
-    Causality, Cause, Finding, Judge, Rival, counterfactuals, explain, first_failure, table, why,
+    AlternativeRules, Causality, Cause, Finding, Judge, counterfactuals, explain, first_failure, table, why,
 };
-use checker::narrate::{Diff, Glyphs, Layout, LogsView, Messages, Tale, page};
+use checker::narrate::{Diff, Glyphs, Layout, LogsView, Messages, ReplayedTrace, page};
 use models::Kafka;
 use models::config::{
-    Balance, BrokerConfig, ClientConfig, ClientKind, Config, ConsumerConfig, Flush, MessageFormat, Pace,
-    PartitionConfig, ProducerConfig, Reset, Times, TopicConfig, TopicSettings, UncleanElection, Wants,
+    Balance, BrokerConfig, ClientConfig, ClientKind, Config, ConsumerConfig, Flush, MessageFormat, PartitionConfig,
+    ProducerConfig, Reset, TimeModel, Times, TopicConfig, TopicSettings, UncleanElection, Wants,
 };
 use models::message::{Acks, Command, Election, Lane};
 use models::rules::{PRESETS, preset};
@@ -37,7 +37,7 @@ fn cluster(rules: &str) -> Config {
     };
     Config {
         control: models::config::Control::Kraft,
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         brokers: ids.clone().map(|id| BrokerConfig { id, features }).collect(),
         controller: features,
         quorum: None,
@@ -127,9 +127,9 @@ fn expect(name: &str, actual: &str) {
     );
 }
 
-fn told(config: &Config, then: impl FnOnce(&Tale<'_>)) {
+fn told(config: &Config, then: impl FnOnce(&ReplayedTrace<'_>)) {
     let initial = settled(config).into_values();
-    then(&Tale::of(config, &initial, &loss()).expect("the loss fits"));
+    then(&ReplayedTrace::of(config, &initial, &loss()).expect("the loss fits"));
 }
 
 #[test]
@@ -202,7 +202,7 @@ fn until_quiet(config: &Config, mut decisions: Vec<Decision<Kafka>>) -> Vec<Deci
     }
 }
 
-fn explained(tale: &Tale<'_>, rivals: &[Rival<'_>]) -> String {
+fn explained(tale: &ReplayedTrace<'_>, rivals: &[AlternativeRules<'_>]) -> String {
     let judge = Judge::named("no-committed-loss").expect("a property of this name");
     let (last, finding) = first_failure(tale, &judge).expect("a promised record is lost");
     let explanation = explain(tale, &Causality::of(tale), &finding, last);
@@ -219,8 +219,8 @@ fn a_loss_is_explained_with_what_would_have_prevented_it() {
         config
     };
     let rivals = [
-        Rival::settled("kraft-4.3", &newest),
-        Rival::settled("unclean.leader.election.enable=true", &unclean),
+        AlternativeRules::settled("kraft-4.3", &newest),
+        AlternativeRules::settled("unclean.leader.election.enable=true", &unclean),
     ];
     told(&cluster("hw-truncation"), |tale| {
         expect("explain.txt", &explained(tale, &rivals))
@@ -239,7 +239,7 @@ fn an_answer_that_was_lost_with_its_connection_is_named() {
             choices: vec![],
         }),
     );
-    let tale = Tale::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
+    let tale = ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
     let text = explained(&tale, &[]).split_whitespace().collect::<Vec<_>>().join(" ");
     for claim in [
         "The response of step 8 with this high watermark for broker 2 was lost in step 10.",
@@ -272,7 +272,7 @@ fn a_loss_by_power_is_told_as_one() {
         choices: vec![],
     });
     let decisions = until_quiet(&config, decisions);
-    let tale = Tale::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
+    let tale = ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
     let layout = Layout {
         diff: Diff::Shown,
         ..Layout::default()
@@ -414,7 +414,7 @@ fn whatever_happens_can_be_told_and_explained() {
         let config = busy(preset.name);
         let initial = settled(&config).into_values();
         for seed in 0..8 {
-            let tale = Tale::of(&config, &initial, &walk(&config, seed, 150)).expect("a walk fits itself");
+            let tale = ReplayedTrace::of(&config, &initial, &walk(&config, seed, 150)).expect("a walk fits itself");
             let text = page(&tale, 1, tale.last(), layout);
             let margins = text
                 .lines()
@@ -476,6 +476,7 @@ fn a_decision_that_does_not_fit_stops_the_tale_there() {
     let config = cluster("hw-truncation");
     let mut decisions = loss();
     decisions.remove(4);
-    let stuck = Tale::of(&config, &settled(&config).into_values(), &decisions).expect_err("nothing was acknowledged");
+    let stuck =
+        ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect_err("nothing was acknowledged");
     assert_eq!(stuck.step, 6);
 }

@@ -8,18 +8,18 @@ use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
-use checker::at_once::Steps;
 use checker::cluster::{interned, search};
 use checker::properties::{REGISTERED, STEP};
+use checker::reduction::Steps;
 use models::Kafka;
 use models::config::Config;
 use models::rules::{Features, Switch};
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
-use sim_search::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Processes, Stopped, Trouble};
+use sim_search::engine::{BfsOptions, Checkpointing, Processes, SearchReport, SearchVerdict, Stopped, Trouble};
 use sim_search::search::OnViolation;
 
-type Found = CompactReport<Decision<Kafka>>;
+type Found = SearchReport<Decision<Kafka>>;
 
 /// Returns free addresses of this machine.
 fn addresses(count: usize) -> Vec<String> {
@@ -50,7 +50,7 @@ fn world(features: Features, records: u16, faults: &[(Fault, u8)]) -> Config {
 }
 
 /// Runs one of several processes. It ends after this many states.
-fn run(config: &Config, bounds: &Compact, states: usize) -> Result<(Found, usize), Trouble> {
+fn run(config: &Config, bounds: &BfsOptions, states: usize) -> Result<(Found, usize), Trouble> {
     let steps = Steps::new(config, REGISTERED).expect("a KRaft cluster without a clock");
     let space = interned(config, REGISTERED, STEP).with_steps_at_once(Box::new(steps));
     let report = search(bounds, &space, &mut |come| match come.states < states {
@@ -58,14 +58,14 @@ fn run(config: &Config, bounds: &Compact, states: usize) -> Result<(Found, usize
         false => ControlFlow::Break(()),
     })?;
     let values = space.values_per_slot().iter().map(|(_, count)| count).sum();
-    Ok((CompactReport { memory: 0, ..report }, values))
+    Ok((SearchReport { memory: 0, ..report }, values))
 }
 
 /// Runs all processes. `bounds` returns those of one of them, and its number of states.
 fn together(
     config: &Config,
     count: usize,
-    bounds: impl Fn(usize) -> (Compact, usize) + Sync,
+    bounds: impl Fn(usize) -> (BfsOptions, usize) + Sync,
 ) -> Vec<Result<(Found, usize), Trouble>> {
     let addresses = addresses(count);
     thread::scope(|scope| {
@@ -87,9 +87,9 @@ fn together(
 
 #[test]
 fn several_processes_find_the_same_as_one() {
-    let all = Compact {
+    let all = BfsOptions {
         on_violation: OnViolation::CountAll,
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let safe = world(Features::KRAFT_4_3, 2, &[(Fault::Kill, 2)]);
     let features = Features {
@@ -102,9 +102,9 @@ fn several_processes_find_the_same_as_one() {
         let found = found.expect("all processes run to the end");
         assert!(found == expected, "{found:?}\n{expected:?}");
     }
-    let (expected, _) = run(&unsafe_world, &Compact::default(), usize::MAX).expect("it writes no file");
-    assert!(matches!(expected.verdict, CompactVerdict::Violated { .. }));
-    for found in together(&unsafe_world, 3, |_| (Compact::default(), usize::MAX)) {
+    let (expected, _) = run(&unsafe_world, &BfsOptions::default(), usize::MAX).expect("it writes no file");
+    assert!(matches!(expected.verdict, SearchVerdict::Violated { .. }));
+    for found in together(&unsafe_world, 3, |_| (BfsOptions::default(), usize::MAX)) {
         assert_eq!(found.expect("all processes run to the end").0.verdict, expected.verdict);
     }
 }
@@ -113,20 +113,20 @@ fn several_processes_find_the_same_as_one() {
 fn the_search_goes_on_after_a_process_has_ended() {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
     let config = world(Features::KRAFT_4_3, 1, &[(Fault::Kill, 1), (Fault::Reset, 1)]);
-    let expected = run(&config, &Compact::default(), usize::MAX).expect("it writes no file");
-    let saved = |own: usize, resume| Compact {
+    let expected = run(&config, &BfsOptions::default(), usize::MAX).expect("it writes no file");
+    let saved = |own: usize, resume| BfsOptions {
         checkpoint: Some(Checkpointing {
             path: Path::join(folder.path(), format!("process-{own}")),
             every: Duration::from_secs(3_600),
             world: "test".to_owned(),
             resume,
         }),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let states = |own| if own == 1 { 30_000 } else { usize::MAX };
     for found in together(&config, 2, |own| (saved(own, false), states(own))) {
         let verdict = found.expect("all processes stop together").0.verdict;
-        assert_eq!(verdict, CompactVerdict::Inconclusive(Stopped::Interrupted));
+        assert_eq!(verdict, SearchVerdict::Inconclusive(Stopped::Interrupted));
     }
     for found in together(&config, 2, |own| (saved(own, true), usize::MAX)) {
         assert!(found.expect("all processes run to the end") == expected);
@@ -138,9 +138,9 @@ fn a_process_that_ends_is_named() {
     let config = world(Features::KRAFT_4_3, 2, &[(Fault::Kill, 2)]);
     let addresses = addresses(2);
     let run = |own| {
-        let bounds = Compact {
+        let bounds = BfsOptions {
             processes: Some(process(&addresses, own)),
-            ..Compact::default()
+            ..BfsOptions::default()
         };
         let space = interned(&config, REGISTERED, STEP);
         search(&bounds, &space, &mut |come| {
@@ -160,9 +160,9 @@ fn a_process_that_ends_is_named() {
 
 /// Searches a small world as this process. Returns the number of states, or the error.
 fn as_process(processes: Processes) -> Result<u64, String> {
-    let bounds = Compact {
+    let bounds = BfsOptions {
         processes: Some(processes),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let found = run(&world(Features::KRAFT_4_3, 1, &[(Fault::Kill, 2)]), &bounds, 30_000);
     found

@@ -7,7 +7,7 @@ use checker::quorum::{Draw, Grain, QuorumModel, Reduced, Sampled, Searched, Vote
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::{Config, Flushing, Rules};
 use models::consensus::zab;
-use sim_search::engine::{Compact, CompactVerdict};
+use sim_search::engine::{BfsOptions, SearchVerdict};
 
 /// Maximum number of states in the searches of this file.
 const MAX_STATES: u64 = 1_000_000;
@@ -20,10 +20,10 @@ const ALIKE: Reduced = Reduced {
 };
 
 fn search(model: &QuorumModel, reduced: impl Into<Reduced>) -> Searched {
-    let bounds = Compact {
+    let bounds = BfsOptions {
         threads: 2,
         max_states: Some(MAX_STATES),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let searched = model.search(None, reduced, &bounds, &mut |_| ControlFlow::Continue(()));
     searched.expect("nothing is written to disk")
@@ -33,7 +33,7 @@ fn search(model: &QuorumModel, reduced: impl Into<Reduced>) -> Searched {
 #[track_caller]
 fn holds(model: &QuorumModel, reduced: impl Into<Reduced>, states: u64) {
     let searched = search(model, reduced);
-    assert_eq!(searched.report.verdict, CompactVerdict::Holds, "{:?}", searched.reason);
+    assert_eq!(searched.report.verdict, SearchVerdict::Holds, "{:?}", searched.reason);
     assert_eq!((searched.report.states, searched.report.frontier), (states, 0));
 }
 
@@ -244,10 +244,10 @@ fn a_client_sees_another_tree_where_a_leader_commits_alone() {
     let mut rules = zab::Rules::ALL_ON;
     rules.set("quorum_of_acks", "off").expect("it is a switch");
     let faults = Faults::entries(2).with(Kind::Election, 1).with(Kind::Kill, 1);
-    let bounds = Compact {
+    let bounds = BfsOptions {
         threads: 2,
         max_states: Some(MAX_STATES),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let searched = serving(rules, faults).search(Some("one-tree"), Grain::RoundTrips, &bounds, &mut |_| {
         ControlFlow::Continue(())
@@ -315,10 +315,10 @@ fn found(rule: &RuleTest, reduced: Reduced, flushing: Flushing) -> Option<(&'sta
     let (model, _) = rule.subject(rule.off)?;
     let QuorumModel::Raft(config) = model else { return None };
     let model = QuorumModel::Raft(Config { flushing, ..config });
-    let bounds = Compact {
+    let bounds = BfsOptions {
         threads: 2,
         max_states: Some(MAX_STATES),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let searched = model.search(
         Some(rule.property),
@@ -327,8 +327,8 @@ fn found(rule: &RuleTest, reduced: Reduced, flushing: Flushing) -> Option<(&'sta
         &mut |_| ControlFlow::Continue(()),
     );
     match searched.expect("nothing is written to disk").report.verdict {
-        CompactVerdict::Violated { property, trace } => Some((property, trace.len())),
-        CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+        SearchVerdict::Violated { property, trace } => Some((property, trace.len())),
+        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     }
 }
 

@@ -4,12 +4,12 @@ mod whole;
 
 use std::ops::ControlFlow;
 
-use checker::at_once::{Class, Obstacle, Steps, Unsupported, shortened};
 use checker::cluster::{answers_a_fetch, interned, search};
 use checker::properties::{REGISTERED, STEP};
+use checker::reduction::{Class, Obstacle, Steps, Unsupported, shortened};
 use checker::watch::Watch;
 use models::Kafka;
-use models::config::{Config, Control, Pace};
+use models::config::{Config, Control, TimeModel};
 use models::message::Command;
 use models::message::{Lane, Msg};
 use models::rules::{Features, is_readable, preset};
@@ -20,7 +20,7 @@ use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::trace::perform;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch};
 use sim_search::Search;
-use sim_search::engine::{Compact, CompactVerdict};
+use sim_search::engine::{BfsOptions, SearchVerdict};
 use sim_search::interned::{AtOnce, Interned, InternedSystem};
 
 use crate::coordinators::{CLASSIC, CONSUMER};
@@ -172,9 +172,9 @@ fn a_missing_rule_is_found_with_steps_at_once_too() {
         features.set(switch, "off").expect("a value of the switch");
         let config = world(features, &[(fault, 1)]);
         let found = |space: &Interned<'_, Kafka>| {
-            let report = search(&Compact::default(), space, &mut |_| ControlFlow::Continue(()));
+            let report = search(&BfsOptions::default(), space, &mut |_| ControlFlow::Continue(()));
             match report.expect("the search writes no file").verdict {
-                CompactVerdict::Violated { property, trace } => (property, trace),
+                SearchVerdict::Violated { property, trace } => (property, trace),
                 other => panic!("{switch}: {other:?}"),
             }
         };
@@ -237,7 +237,8 @@ fn a_search_begins_after_the_steps_at_once_of_the_initial_state() {
     }
     assert_eq!(world.fingerprint(), fingerprint);
 
-    let report = search(&Compact::default(), &space, &mut |_| ControlFlow::Continue(())).expect("it writes no files");
+    let report =
+        search(&BfsOptions::default(), &space, &mut |_| ControlFlow::Continue(())).expect("it writes no files");
     let plain = Search::breadth_first().run(&InternedSystem::new(&space));
     assert_eq!((report.states, report.digest), (plain.states as u64, plain.digest));
 }
@@ -280,7 +281,7 @@ fn worlds_with_another_control_plane_or_a_clock_have_no_steps_at_once() {
         Steps::new(&config, REGISTERED).err()
     };
     assert_eq!(
-        unsupported(|config| config.pace = Pace::Clock),
+        unsupported(|config| config.pace = TimeModel::Clock),
         Some(Unsupported::Clock)
     );
     let zookeeper = unsupported(|config| config.control = Control::ZooKeeper { ensemble: 3 });

@@ -35,7 +35,7 @@ use clap::error::ErrorKind;
 
 use args::{Cli, Verb};
 use exit::{CallError, Exit};
-use output::{Characters, Format, Output, Talk, When};
+use output::{Characters, Format, Output, Verbosity, When};
 use settings::{Settings, Timing};
 
 fn main() -> ExitCode {
@@ -66,7 +66,7 @@ fn call(cli: Cli) -> Exit {
             let format = cli.global.format.unwrap_or(Format::Human);
             let when = cli.global.color.unwrap_or(When::Auto);
             return refuse(
-                &mut Output::new(format, when, Characters::Unicode, Talk::Normal),
+                &mut Output::new(format, when, Characters::Unicode, Verbosity::Normal),
                 &refusal,
             );
         }
@@ -113,5 +113,5 @@ fn plain(typed: &[String]) -> Output {
         .any(|pair| pair[0] == "--format" && pair[1].starts_with("json"));
     let json = pairs || typed.iter().any(|word| word.starts_with("--format=json"));
     let format = if json { Format::Json } else { Format::Human };
-    Output::new(format, When::Auto, Characters::Unicode, Talk::Normal)
+    Output::new(format, When::Auto, Characters::Unicode, Verbosity::Normal)
 }

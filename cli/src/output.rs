@@ -43,7 +43,7 @@ pub enum Characters {
 
 /// How much is printed to stderr.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Talk {
+pub enum Verbosity {
     /// Errors and warnings only.
     Quiet,
     /// Also hints and progress.
@@ -89,7 +89,7 @@ pub struct Output {
     /// The width of the terminal. `None` for pipes and files.
     width: Option<usize>,
     /// How much is printed to stderr.
-    pub talk: Talk,
+    pub talk: Verbosity,
     closed: Closed,
 }
 
@@ -110,7 +110,7 @@ pub fn to_stderr(text: impl Display) {
 
 impl Output {
     /// Creates the output in this form.
-    pub fn new(format: Format, when: When, characters: Characters, talk: Talk) -> Output {
+    pub fn new(format: Format, when: When, characters: Characters, talk: Verbosity) -> Output {
         Output {
             stdout: BufWriter::new(io::stdout()),
             format,
@@ -254,15 +254,15 @@ impl Output {
 
     /// Prints a hint to stderr, unless the call is quiet.
     pub fn hint(&mut self, text: impl Display) {
-        self.say(Talk::Normal, text);
+        self.say(Verbosity::Normal, text);
     }
 
     /// Prints the current action to stderr, if the call is verbose.
     pub fn note(&mut self, text: impl Display) {
-        self.say(Talk::Verbose, text);
+        self.say(Verbosity::Verbose, text);
     }
 
-    fn say(&mut self, from: Talk, text: impl Display) {
+    fn say(&mut self, from: Verbosity, text: impl Display) {
         if self.talk >= from {
             self.flush();
             to_stderr(for_terminal(&as_called(&text.to_string())) + "\n");

@@ -1,6 +1,6 @@
 //! Applies `--preset`, `--set`, `--faults` and `--property` to a scenario.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_formats::build::{CONSUMER_FAULTS, names};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -176,7 +176,7 @@ fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<()
 }
 
 /// Refuses a property of `--property` that does not apply to the scenario.
-pub fn applicable(scenario: &Scenario, names: &[String], pace: Pace) -> Result<(), CallError> {
+pub fn applicable(scenario: &Scenario, names: &[String], pace: TimeModel) -> Result<(), CallError> {
     let without = sim_formats::build::not_applicable(scenario, pace);
     match without.iter().find(|none| names.iter().any(|name| name == none.name)) {
         None => Ok(()),

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use crate::output::{Talk, to_stderr};
+use crate::output::{Verbosity, to_stderr};
 
 /// Maximum redraws per second on a terminal.
 const UPDATES_PER_SECOND: u8 = 4;
@@ -20,18 +20,18 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Starts the clock. `Talk::Quiet` hides the display.
-    pub fn new(talk: Talk) -> Progress {
+    /// Starts the clock. `Verbosity::Quiet` hides the display.
+    pub fn new(talk: Verbosity) -> Progress {
         let on_terminal = std::io::stderr().is_terminal();
         let target = match talk {
-            Talk::Quiet => ProgressDrawTarget::hidden(),
+            Verbosity::Quiet => ProgressDrawTarget::hidden(),
             _ if on_terminal => ProgressDrawTarget::stderr_with_hz(UPDATES_PER_SECOND),
-            Talk::Normal | Talk::Verbose | Talk::Detailed => ProgressDrawTarget::hidden(),
+            Verbosity::Normal | Verbosity::Verbose | Verbosity::Detailed => ProgressDrawTarget::hidden(),
         };
         let bar = ProgressBar::with_draw_target(None, target);
         let style = ProgressStyle::with_template("{spinner} {elapsed_precise}  {msg}");
         bar.set_style(style.expect("the template names known fields"));
-        let next_line = (talk != Talk::Quiet && !on_terminal).then_some(BETWEEN_LINES);
+        let next_line = (talk != Verbosity::Quiet && !on_terminal).then_some(BETWEEN_LINES);
         Progress {
             bar,
             start: Instant::now(),

@@ -13,7 +13,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
 
 use crate::args::{Global, Lang, Reduce};
 use crate::exit::{CallError, known, reason};
-use crate::output::{Characters, Format, Talk, When};
+use crate::output::{Characters, Format, Verbosity, When};
 use crate::parse;
 
 /// Name of the settings file.
@@ -146,7 +146,7 @@ pub struct Settings {
     /// Whether wall-clock figures are printed.
     pub timing: Timing,
     /// How much is printed to stderr.
-    pub talk: Talk,
+    pub talk: Verbosity,
 }
 
 /// Whether wall-clock figures are printed.
@@ -175,10 +175,10 @@ impl Settings {
             values.push((setting, value, source));
         }
         let talk = match (global.quiet, global.verbose) {
-            (true, _) => Talk::Quiet,
-            (false, 0) => Talk::Normal,
-            (false, 1) => Talk::Verbose,
-            (false, _) => Talk::Detailed,
+            (true, _) => Verbosity::Quiet,
+            (false, 0) => Verbosity::Normal,
+            (false, 1) => Verbosity::Verbose,
+            (false, _) => Verbosity::Detailed,
         };
         let timing = if global.timing { Timing::Shown } else { Timing::Hidden };
         let mut settings = Settings {

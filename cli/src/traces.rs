@@ -4,7 +4,7 @@ use std::io::Read;
 use std::path::Path;
 
 use checker::explore::Found;
-use models::config::Pace;
+use models::config::TimeModel;
 use scenarios::bugs::releases::plane;
 use scenarios::builtin;
 use sim_formats::scenario::load::to_ron;
@@ -168,7 +168,7 @@ pub fn exit_with(trace: Option<&Result<String, CallError>>, exit: Exit) -> Exit 
 pub fn record(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, CallError> {
     let run = Run {
         scenario,
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         seed,
         decisions: &found.decisions,
         violation: Some(&found.violation),

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::repository::{contains_word, files, read};
 
-const CRATES: [&str; 10] = [
+const CRATES: [&str; 11] = [
+    "crates",
     "autopsy",
     "sim-core",
     "models",

@@ -1,10 +1,11 @@
-//! Checks that the files and the layers of `models`, `scenarios` and `cli` have no import circles.
+//! Checks that the files and the layers of each crate have no import circles.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
 use crate::folder::root;
+use crate::repository::files;
 
 /// Names from the root of the crate to a module.
 type Module = Vec<String>;
@@ -24,28 +25,47 @@ struct Sources(BTreeMap<Module, Source>);
 /// The modules that each module needs.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
-/// Folders whose files are the methods of one type, `Cluster` or `SimulatedCluster`. Each counts as one file.
-const ONE_TYPE: [&str; 2] = ["cluster", "conform"];
+/// Crates whose files still form circles.
+const EXCEPTIONS: &[&str] = &[
+    "autopsy",
+    //
+    "checker",
+    //
+    "crates/advisor",
+    //
+    "crates/cluster",
+    //
+    "crates/conform",
+    //
+    "crates/search",
+    //
+    "crates/shell",
+    //
+    "page",
+    //
+    "real",
+    //
+    "sim-core",
+    //
+    "wire",
+];
 
 #[test]
 fn files_have_no_import_circles() {
-    for name in ["models", "scenarios", "cli"] {
-        let unit = |file: &str| {
-            if name == "scenarios" && ONE_TYPE.contains(&layer(file)) {
-                layer(file).into()
-            } else {
-                file.into()
-            }
-        };
-        assert_no_circles(&format!("files of {name}"), &grouped(name, unit));
-    }
+    assert_no_circles("files", |file| file);
 }
 
 #[test]
 fn layers_have_no_import_circles() {
-    for name in ["models", "scenarios", "cli"] {
-        assert_no_circles(&format!("layers of {name}"), &grouped(name, |file| layer(file).into()));
-    }
+    assert_no_circles("layers", layer);
+}
+
+/// Returns the folders of all crates of the product, so that a new crate is checked without a change here.
+fn crates() -> Vec<String> {
+    let manifests = files("toml");
+    let folders = manifests.iter().filter_map(|path| path.strip_suffix("/Cargo.toml"));
+    let product = folders.filter(|folder| !folder.starts_with("compat/") && !EXCEPTIONS.contains(folder));
+    product.map(String::from).collect()
 }
 
 fn layer(file: &str) -> &str {
@@ -53,14 +73,18 @@ fn layer(file: &str) -> &str {
 }
 
 /// Returns the imports between the units that the files of a crate belong to.
-fn grouped(name: &str, unit: impl Fn(&str) -> String) -> Graph {
+fn grouped(name: &str, unit: fn(&str) -> &str) -> Graph {
     let mut units = Graph::new();
     for (file, needs) in graph_of(name) {
-        let (own, needs) = (unit(&file), needs.iter().map(|needed| unit(needed)));
+        let importer = unit(&file);
+        let imported = needs
+            .iter()
+            .map(|needed| unit(needed))
+            .filter(|needed| *needed != importer);
         units
-            .entry(own.clone())
+            .entry(importer.to_owned())
             .or_default()
-            .extend(needs.filter(|needed| *needed != own));
+            .extend(imported.map(String::from));
     }
     units
 }
@@ -73,13 +97,16 @@ fn graph_of(name: &str) -> Graph {
 
 /// Fails with all circles, and the imports that form them.
 #[track_caller]
-fn assert_no_circles(what: &str, graph: &Graph) {
+fn assert_no_circles(what: &str, unit: fn(&str) -> &str) {
     let mut text = String::new();
-    for circle in circles(graph) {
-        text += &format!("\n{} {what} import each other:\n", circle.len());
-        for one in &circle {
-            let needs: Vec<&str> = graph[one].intersection(&circle).map(String::as_str).collect();
-            text += &format!("  {one} needs {}\n", needs.join(", "));
+    for name in crates() {
+        let graph = grouped(&name, unit);
+        for circle in circles(&graph) {
+            text += &format!("\n{} {what} of {name} import each other:\n", circle.len());
+            for one in &circle {
+                let needs: Vec<&str> = graph[one].intersection(&circle).map(String::as_str).collect();
+                text += &format!("  {one} needs {}\n", needs.join(", "));
+            }
         }
     }
     assert!(text.is_empty(), "{text}");

@@ -23,9 +23,15 @@ pub use sender::SenderConfig;
 
 pub use crate::terms::{Control, TopicSettings, UncleanElection};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::Creation as Birth;
+#[doc(hidden)]
+pub use self::TimeModel as Pace;
+
 /// Whether the simulation has a clock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Pace {
+pub enum TimeModel {
     /// With a clock: heartbeats and periodic tasks run, and budgets may be unlimited.
     Clock,
     /// Without a clock: timers and periodic tasks are actions that may happen at any time.
@@ -74,7 +80,7 @@ pub struct PartitionConfig {
     /// Brokers that may host a replica at some time: the assignment and all brokers that the scenario's commands name.
     pub hosts: Brokers,
     /// When the partition is created.
-    pub birth: Birth,
+    pub birth: Creation,
     /// Whether `assignment` is the actual assignment, or only its length counts.
     pub placement: Placement,
     /// The state at the start of a run. Default: all replicas are in sync, and the first of them leads.
@@ -128,7 +134,7 @@ impl PartitionConfig {
             number,
             hosts: assignment.clone(),
             assignment,
-            birth: Birth::WithTopic,
+            birth: Creation::WithTopic,
             placement: Placement::Given,
             start: None,
             down: Vec::new(),
@@ -164,7 +170,7 @@ pub enum Placement {
 
 /// When a partition is created.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Birth {
+pub enum Creation {
     WithTopic,
     /// Later, by a command.
     Added,
@@ -349,7 +355,7 @@ pub enum Flush {
 #[derive(Clone, Debug)]
 pub struct Config {
     /// Whether the simulation has a clock.
-    pub pace: Pace,
+    pub pace: TimeModel,
     /// The control plane.
     pub control: Control,
     /// The brokers, sorted by id.
@@ -415,7 +421,7 @@ impl Config {
             retries: 0,
         };
         Self {
-            pace: Pace::Free,
+            pace: TimeModel::Free,
             control: Control::Kraft,
             brokers: ids.clone().map(|id| BrokerConfig { id, features }).collect(),
             controller: features,
@@ -618,6 +624,6 @@ impl Config {
 
     /// Whether every fault budget is limited, as a search requires.
     pub fn is_finite(&self) -> bool {
-        self.pace == Pace::Free && self.faults.iter().all(|(_, budget)| budget != Budget::Unlimited)
+        self.pace == TimeModel::Free && self.faults.iter().all(|(_, budget)| budget != Budget::Unlimited)
     }
 }

@@ -1,6 +1,6 @@
 //! Tests of a KRaft quorum inside a cluster: elections, commits, and dropped uncommitted records.
 
-use models::config::{Config, Control, Pace, TopicSettings};
+use models::config::{Config, Control, TimeModel, TopicSettings};
 use models::consensus::net::NodeId;
 use models::consensus::raft::Rules;
 use models::control::kraft::quorum::{QuorumController, RaftManager, Roster};
@@ -21,7 +21,7 @@ fn with_quorum(controllers: &[u32]) -> Config {
     let brokers: Vec<BrokerId> = config.broker_ids().collect();
     config.control = Control::Quorum;
     config.quorum = Some(Roster::new(&controllers, &brokers, Rules::NEWEST));
-    assert_eq!(config.pace, Pace::Free);
+    assert_eq!(config.pace, TimeModel::Free);
     config
 }
 

@@ -1,7 +1,7 @@
 //! Tests of individually simulated ZooKeeper servers: they decide as the ideal server does, with any of them as the
 //! leader.
 
-use models::config::{Config, Control, Pace};
+use models::config::{Config, Control, TimeModel};
 use models::consensus::net::Layer;
 use models::consensus::{net, zab};
 use models::control::zookeeper::ZooKeeper;
@@ -19,7 +19,7 @@ use sim_core::{Action, Harmless, Scratch, Span, Timed};
 /// Three brokers and three ZooKeeper servers, which are simulated individually or as one ideal server.
 fn config(is_real: bool) -> Config {
     let mut config = Config::small(Features::ZK_3_9, 3, 1);
-    config.pace = Pace::Clock;
+    config.pace = TimeModel::Clock;
     config.control = Control::ZooKeeper { ensemble: 3 };
     config.faults = Faults::unlimited();
     config.ensemble = is_real.then(|| zab::Config {
@@ -151,7 +151,7 @@ fn comes_to_rest(world: &mut World<'_>, event: Event) {
 #[test]
 fn without_a_clock_the_next_leader_ends_the_sessions_of_the_dead() {
     let config = Config {
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         ..config(true)
     };
     let mut world = settled(&config);

@@ -1,7 +1,8 @@
 //! Tests that a world which grows later equals a world with all room from the start, under every control plane and any faults.
 
 use models::config::{
-    Birth, BrokerConfig, ClientConfig, ClientKind, Config, Control, Pace, PartitionConfig, ProducerConfig, Roster,
+    BrokerConfig, ClientConfig, ClientKind, Config, Control, Creation, PartitionConfig, ProducerConfig, Roster,
+    TimeModel,
 };
 use models::consensus::net::Layer;
 use models::consensus::{net, raft, zab};
@@ -20,7 +21,7 @@ const NEW_BROKER: BrokerId = BrokerId(4);
 /// Returns three brokers under each control plane.
 fn planes() -> Vec<(&'static str, Config)> {
     let timed = |features, control| Config {
-        pace: Pace::Clock,
+        pace: TimeModel::Clock,
         control,
         faults: Faults::unlimited(),
         ..Config::small(features, 3, 0)
@@ -72,7 +73,7 @@ fn enlarge(config: &mut Config, stage: usize) -> Vec<Action<Kafka>> {
         }
         1 => {
             let mut added = PartitionConfig::new(TopicIndex(0), 1, ids(&[3, 2, 1]));
-            added.birth = Birth::Added;
+            added.birth = Creation::Added;
             config.partitions.push(added);
             vec![order(Command::AddPartitions(TopicIndex(0), 2))]
         }

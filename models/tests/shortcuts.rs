@@ -1,6 +1,6 @@
 //! Tests that an action found by its identity equals the offer of its slot.
 
-use models::config::{Config, Pace};
+use models::config::{Config, TimeModel};
 use models::rules::Features;
 use models::settle::settled;
 use models::terms::faults::Faults;
@@ -26,7 +26,7 @@ fn every_offer_of_a_cluster_without_a_clock_is_found() {
 #[test]
 fn every_offer_of_a_cluster_with_a_clock_is_found() {
     let mut config = Config::small(Features::KRAFT_4_3, 3, 2);
-    (config.pace, config.faults) = (Pace::Clock, Faults::unlimited());
+    (config.pace, config.faults) = (TimeModel::Clock, Faults::unlimited());
     let mut timed = Timed::new(World::new(&config), 0, latency);
     for id in config.broker_ids() {
         let start = sim_core::Action::Environment(models::terms::actions::Event::Start(id));

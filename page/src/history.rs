@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use sim_cluster::ProcessChange;
-use sim_cluster::film::{Election, Film, Link, NodeState, PartitionFilm, PartitionState, Process};
+use sim_cluster::timeline::{Election, Link, NodeState, PartitionFilm, PartitionState, Process, Timeline};
 
 use crate::marks::change;
 use crate::words::{Words, brokers, plural, say, subject};
@@ -21,7 +21,7 @@ impl Cause {
     }
 }
 
-pub fn node_name(film: &Film, id: u32) -> Words {
+pub fn node_name(film: &Timeline, id: u32) -> Words {
     match film.nodes.get(&id).and_then(|node| node.last()) {
         Some(NodeState { is_broker: true, .. }) => brokers(&[id]),
         _ => say!("controller {id}", "컨트롤러 {id}"),
@@ -29,14 +29,14 @@ pub fn node_name(film: &Film, id: u32) -> Words {
 }
 
 /// Returns `broker 1 and broker 2`.
-pub fn link_name(film: &Film, (one, other): Link) -> Words {
+pub fn link_name(film: &Timeline, (one, other): Link) -> Words {
     let other = other.map_or_else(|| say!("the controller", "컨트롤러"), |id| node_name(film, id));
     let (Words { en, ko }, Words { en: to, ko: ko_to }) = (node_name(film, one), other);
     say!("{en} and {to}", "{ko}–{ko_to}")
 }
 
 /// Returns the changes of a node.
-pub fn of_node(film: &Film, id: u32) -> Vec<Cause> {
+pub fn of_node(film: &Timeline, id: u32) -> Vec<Cause> {
     let Words { en, ko } = node_name(film, id);
     let ko_subject = subject(&ko);
     let sentence = |before: NodeState, after: NodeState| match change(before.process, after.process) {
@@ -65,7 +65,7 @@ pub fn of_node(film: &Film, id: u32) -> Vec<Cause> {
 }
 
 /// Returns the cuts of links, and their ends.
-pub fn of_links(film: &Film) -> Vec<Cause> {
+pub fn of_links(film: &Timeline) -> Vec<Cause> {
     let mut causes = Vec::new();
     for pair in film.cuts.changes().windows(2) {
         let ((_, before), (at, after)) = (&pair[0], &pair[1]);

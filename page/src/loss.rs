@@ -1,6 +1,6 @@
 //! Describes in at most four sentences how records were lost.
 
-use sim_cluster::film::{Election, Film, Gone, LogEnd, PartitionFilm, Process, Track};
+use sim_cluster::timeline::{Election, Gone, LogEnd, PartitionFilm, Process, Timeline, Track};
 
 use crate::history::{self, Cause};
 use crate::words::{Words, brokers, plural, say, subject};
@@ -41,7 +41,7 @@ impl Stay {
 }
 
 /// Returns the causes of a loss that happened at this time.
-pub fn causes(film: &Film, gone: &Gone, time: u64) -> Vec<Cause> {
+pub fn causes(film: &Timeline, gone: &Gone, time: u64) -> Vec<Cause> {
     let partition = film
         .partitions
         .iter()
@@ -91,7 +91,7 @@ fn alone(partition: &PartitionFilm, time: u64) -> Option<Cause> {
 }
 
 /// Returns the faults of disks that have destroyed copies of the record.
-fn lost_on_disks(film: &Film, stays: &[Stay], value: &str) -> Option<Cause> {
+fn lost_on_disks(film: &Timeline, stays: &[Stay], value: &str) -> Option<Cause> {
     let by = |process: Process| -> Vec<(u64, u32)> {
         let is_by = |(at, id): &(u64, u32)| {
             let state = film.nodes.get(id).and_then(|node| node.at(*at));
@@ -119,7 +119,7 @@ fn lost_on_disks(film: &Film, stays: &[Stay], value: &str) -> Option<Cause> {
 }
 
 /// Returns the last change of a broker that had the record, or of a link.
-fn last_fault(film: &Film, stays: &[Stay], time: u64) -> Option<Cause> {
+fn last_fault(film: &Timeline, stays: &[Stay], time: u64) -> Option<Cause> {
     let of_nodes = stays.iter().flat_map(|stay| history::of_node(film, stay.broker));
     let causes = of_nodes.chain(history::of_links(film));
     causes

@@ -1,7 +1,7 @@
 //! The labels of faults and commands on the time axis.
 
 use serde::Serialize;
-use sim_cluster::film::{Film, Process};
+use sim_cluster::timeline::{Process, Timeline};
 use sim_tools::command::Command;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
@@ -88,7 +88,7 @@ impl Mark {
     }
 
     /// Returns the changes of the processes of a film up to a time, for a run without steps: a script, or a live cluster.
-    pub fn of_film(film: &Film, until: u64) -> Vec<(u64, Self)> {
+    pub fn of_film(film: &Timeline, until: u64) -> Vec<(u64, Self)> {
         let mut marks = Vec::new();
         for (id, node) in &film.nodes {
             for pair in node.until(until).windows(2) {

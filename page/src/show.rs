@@ -1,7 +1,7 @@
 //! Everything that a page draws of a run.
 
 use serde::Serialize;
-use sim_cluster::film::{Film, Track};
+use sim_cluster::timeline::{Timeline, Track};
 use sim_cluster::{About, Entry};
 use sim_formats::scenario::schema::{Control, Scenario};
 
@@ -15,7 +15,7 @@ use crate::verdict::{Verdict, verdicts};
 #[serde(rename_all = "camelCase")]
 pub struct Show {
     /// The states of the cluster.
-    pub film: Film,
+    pub film: Timeline,
     /// The result of each step.
     pub outcomes: Vec<StepResult>,
     pub(crate) verdicts: Track<Verdict>,
@@ -65,7 +65,7 @@ impl Setup {
 
 impl Show {
     /// Returns the show of a cluster that runs elsewhere.
-    pub fn of_film(film: Film, scenario: &Scenario) -> Self {
+    pub fn of_film(film: Timeline, scenario: &Scenario) -> Self {
         Self {
             outcomes: Vec::new(),
             verdicts: verdicts(&film),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::Serialize;
-use sim_cluster::film::{Film, Gone, NodeState, PartitionState, Process, Track};
+use sim_cluster::timeline::{Gone, NodeState, PartitionState, Process, Timeline, Track};
 
 use crate::history::{self, Cause, link_name, node_name};
 use crate::loss;
@@ -38,7 +38,7 @@ pub struct Verdict {
 }
 
 /// Returns the verdict for each moment.
-pub fn verdicts(film: &Film) -> Track<Verdict> {
+pub fn verdicts(film: &Timeline) -> Track<Verdict> {
     fn times<T: PartialEq>(track: &Track<T>) -> impl Iterator<Item = u64> + '_ {
         track.changes().iter().map(|(at, _)| *at)
     }
@@ -71,7 +71,7 @@ pub fn verdicts(film: &Film) -> Track<Verdict> {
 type Placed<'f> = (usize, &'f PartitionState);
 
 struct Moment<'f> {
-    film: &'f Film,
+    film: &'f Timeline,
     /// The changes of all nodes and links.
     faults: &'f [Cause],
     time: u64,

@@ -18,4 +18,8 @@ mod wait;
 
 pub use error::Error;
 pub use kafka::Kafka;
-pub use wait::Patience;
+pub use wait::WaitLimit;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::WaitLimit as Patience;

@@ -9,12 +9,12 @@ const POLL: Duration = Duration::from_millis(25);
 
 /// The limit of a wait, and the way to notice Ctrl-C.
 #[derive(Clone, Copy, Debug)]
-pub struct Patience {
+pub struct WaitLimit {
     pub limit: Duration,
     pub is_interrupted: fn() -> bool,
 }
 
-impl Patience {
+impl WaitLimit {
     /// Returns the same with another limit.
     #[must_use]
     pub fn of(self, limit: Duration) -> Self {

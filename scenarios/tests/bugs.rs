@@ -20,8 +20,8 @@ use scenarios::bugs::{Bug, Catalogue, control};
 use scenarios::testing::replay_folder;
 use sim_core::trace::Decision;
 use sim_core::{Recorded, Scratch};
-use sim_formats::build::{Built, build};
-use sim_search::engine::CompactVerdict;
+use sim_formats::build::{ClusterSetup, build};
+use sim_search::engine::SearchVerdict;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("bugs")
@@ -62,7 +62,7 @@ fn a_transaction_hangs_after_a_coordinator_has_acted_on_an_unreplicated_entry() 
 }
 
 /// Returns the violation that these decisions cause. Decisions that do not fit are skipped.
-fn outcome(built: &Built, decisions: &[Decision<Kafka>]) -> Option<Violation> {
+fn outcome(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Option<Violation> {
     let mut world = settled(&built.config);
     let watch = built.watch(&world);
     let mut scratch = Scratch::watching(built.step_properties.clone());
@@ -182,9 +182,9 @@ fn a_search_finds_the_bugs_of_transactions_and_producers_only_with_their_safegua
             let built = build(&small.world(&scenario), None).expect("it can be simulated");
             let report = search(&built, &effort, "check", &mut |_, _| ControlFlow::Continue(()));
             match report.expect("it ends").verdict {
-                CompactVerdict::Violated { property, .. } => property,
-                CompactVerdict::Holds => "holds",
-                CompactVerdict::Inconclusive(_) => "inconclusive",
+                SearchVerdict::Violated { property, .. } => property,
+                SearchVerdict::Holds => "holds",
+                SearchVerdict::Inconclusive(_) => "inconclusive",
             }
         });
         assert_eq!(verdicts, [bug.card.property.as_str(), "holds"], "{name}");

@@ -1,9 +1,9 @@
 //! Finds the causes of every regression trace in the catalogue. They must include the safeguard on its card, and
 //! counterfactual reruns must work.
 
-use checker::causality::{Causality, Explanation, Finding, Judge, Rival, counterfactuals, explain};
-use checker::narrate::Tale;
-use models::config::Pace;
+use checker::causality::{AlternativeRules, Causality, Explanation, Finding, Judge, counterfactuals, explain};
+use checker::narrate::ReplayedTrace;
+use models::config::TimeModel;
 use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
 use sim_cluster::cause::causes;
@@ -12,12 +12,12 @@ use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 
 /// Calls `look` for each entry, with its trace, tale and explanation.
-fn explained(mut look: impl FnMut(&Bug, &TraceFile, &Tale<'_>, &Explanation)) {
+fn explained(mut look: impl FnMut(&Bug, &TraceFile, &ReplayedTrace<'_>, &Explanation)) {
     for bug in Catalogue::embedded().expect("it is valid").bugs {
         let trace = bug.regression.as_ref().expect("every bug has one");
         let built = trace.built().expect("it was recorded");
         let initial = built.initial().into_values();
-        let tale = Tale::of(&built.config, &initial, &trace.decisions()).expect("it was recorded");
+        let tale = ReplayedTrace::of(&built.config, &initial, &trace.decisions()).expect("it was recorded");
         let violated = trace.header.violated.as_ref().expect("it shows a bug");
         let finding = Finding {
             property: violated.property.clone(),
@@ -48,11 +48,11 @@ fn every_regression_can_be_asked_what_would_have_been_otherwise() {
     explained(|bug, trace, tale, explanation| {
         let others: Vec<_> = PRESETS
             .iter()
-            .filter_map(|preset| build(&under_preset(&trace.scenario, preset.name), Some(Pace::Free)).ok())
+            .filter_map(|preset| build(&under_preset(&trace.scenario, preset.name), Some(TimeModel::Free)).ok())
             .collect();
-        let rivals: Vec<Rival<'_>> = others
+        let rivals: Vec<AlternativeRules<'_>> = others
             .iter()
-            .map(|built| Rival::settled(built.preset.clone(), &built.config))
+            .map(|built| AlternativeRules::settled(built.preset.clone(), &built.config))
             .collect();
         let judge = Judge::named(&explanation.finding.property).expect("it is violated");
         let rows = counterfactuals(tale, explanation, &rivals, &judge);

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use checker::properties::applies::Need;
 use checker::properties::find;
 use expect_test::{Expect, expect};
-use models::config::Pace;
+use models::config::TimeModel;
 use scenarios::bugs::{Catalogue, control};
 use scenarios::builtin;
 use sim_cluster::compare::{Counted, Plane, Row, Side, acts_apart, follow, played, steps_apart};
@@ -17,7 +17,7 @@ fn a_trace_parts_where_the_safeguard_acts_and_only_one_side_loses() {
     for bug in Catalogue::embedded().expect("it is valid").bugs {
         let trace = bug.regression.as_ref().expect("every bug has one");
         let decisions = trace.decisions();
-        let off = follow("off", &trace.scenario, Pace::Free, &decisions).expect("it was recorded");
+        let off = follow("off", &trace.scenario, TimeModel::Free, &decisions).expect("it was recorded");
         assert!(off.impossible.is_empty(), "{}", bug.name);
         let (step, violation) = off.violation.as_ref().expect("it shows the bug");
         assert_eq!(
@@ -29,7 +29,7 @@ fn a_trace_parts_where_the_safeguard_acts_and_only_one_side_loses() {
         if bug.card.safeguard.is_empty() {
             continue;
         }
-        let on = follow("on", &control(&bug), Pace::Free, &decisions).expect("it can be played");
+        let on = follow("on", &control(&bug), TimeModel::Free, &decisions).expect("it can be played");
         assert!(on.violation.is_none(), "{}", bug.name);
         // A liveness violation may appear only after the last step, and no step shows the state of a controller.
         let property = find(&bug.card.property).expect("a card names a property");

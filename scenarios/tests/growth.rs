@@ -5,9 +5,9 @@ use sim_core::Scratch;
 use sim_core::trace::perform;
 use sim_formats::build::{build, names};
 use sim_formats::recording::ProduceResult;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::load::check;
 use sim_formats::scenario::ron_options;
-use sim_formats::scenario::room::Room;
 use sim_formats::scenario::schema::{Control, NodeId, Protocol, Scenario};
 
 /// Returns three brokers without topics under each control plane.
@@ -58,7 +58,7 @@ fn assert_replays(cluster: &Cluster<'_>) {
     let text = ron_options().to_string(cluster.scenario()).expect("it can be written");
     let scenario: Scenario = ron_options().from_str(&text).expect("it can be read");
     assert!(check(&scenario, &names()).is_empty());
-    let built = build(&scenario, Some(models::config::Pace::Clock)).expect("it can be simulated");
+    let built = build(&scenario, Some(models::config::TimeModel::Clock)).expect("it can be simulated");
     let (mut world, mut scratch) = (built.initial(), Scratch::default());
     for (at, decision) in cluster.decisions().iter().enumerate() {
         assert_eq!(perform(&mut world, decision, &mut scratch), Ok(()), "step {at}");
@@ -149,7 +149,9 @@ fn room_that_is_refused_changes_nothing() {
         (3, "a new broker needs an id above 3"),
         (101, "node 101 is a controller"),
     ] {
-        let refusal = cluster.grow(Room::Broker(NodeId(id))).expect_err("the id is taken");
+        let refusal = cluster
+            .grow(Extension::Broker(NodeId(id)))
+            .expect_err("the id is taken");
         assert_eq!(refusal.0, reason);
     }
     assert_eq!((cluster.scenario().clone(), cluster.world().fingerprint()), before);
@@ -259,7 +261,7 @@ fn a_large_cluster_has_room_only_for_the_replicas_that_its_controller_chooses() 
         cluster.settle();
         if has_room_everywhere {
             let topic = ron_options().from_str(r#"(name: "t", partitions: 4, replication: 2)"#);
-            assert_eq!(cluster.grow(Room::Topic(topic.expect("it is a topic"))), Ok(()));
+            assert_eq!(cluster.grow(Extension::Topic(topic.expect("it is a topic"))), Ok(()));
             let further = ron_options().from_str(r#"Partitions(topic: "t", partitions: 6, replication: 2)"#);
             assert_eq!(cluster.grow(further.expect("it is room")), Ok(()));
         }

@@ -1,6 +1,6 @@
 //! Each event of a script gives the expected lines, and no others.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use sim_cluster::play::{Ended, Entry, Options, Played, Show, Table, Until, Watched, event_lines, play};
 use sim_core::Span;
 use sim_formats::build::names;
@@ -293,7 +293,7 @@ fn who_watches_hears_of_every_step_and_changes_none() {
         .trace()
         .map_err(|why| why.to_string())
         .expect("it was just played");
-    assert_eq!(trace.pace(), Pace::Clock);
+    assert_eq!(trace.pace(), TimeModel::Clock);
     let recorded: Vec<&str> = trace.steps.iter().map(|step| step.what.as_str()).collect();
     let said: Vec<&str> = heard.iter().map(|watched| watched.what.as_str()).collect();
     assert_eq!(said, recorded);

@@ -1,6 +1,6 @@
 //! A pasted table becomes a cluster in exactly this state, and only Kafka's rules change it.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::{World, settle};
 use proptest::collection::vec;
 use proptest::prelude::{ProptestConfig, Strategy, proptest};
@@ -9,7 +9,7 @@ use sim_advisor::import::{Files, Imported};
 use sim_cluster::view::{Seen, View, dialect};
 use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Scratch;
-use sim_formats::build::{Built, build, build_session, names};
+use sim_formats::build::{ClusterSetup, build, build_session, names};
 use sim_formats::scenario::load::{check, load, to_ron};
 use sim_formats::scenario::schema::NodeId;
 use sim_text::input::diagnostic::{Diagnostic, Severity};
@@ -49,7 +49,7 @@ fn imported(text: &str, preset: &str) -> Imported {
     imported
 }
 
-fn topics(built: &Built, world: &World<'_>) -> Vec<TopicView> {
+fn topics(built: &ClusterSetup, world: &World<'_>) -> Vec<TopicView> {
     let view = View::new(built, world, Seen::ByController);
     rows(
         &view
@@ -63,11 +63,11 @@ fn topics(built: &Built, world: &World<'_>) -> Vec<TopicView> {
 #[track_caller]
 fn keeps(text: &str, preset: &str) -> Vec<u32> {
     let scenario = imported(text, preset).scenario;
-    for pace in [Pace::Free, Pace::Clock] {
+    for pace in [TimeModel::Free, TimeModel::Clock] {
         let built = build(&scenario, Some(pace)).expect("the scenario can be simulated");
         let mut world = built.initial();
         assert_eq!(topics(&built, &world), rows(text), "{pace:?}");
-        if pace == Pace::Free {
+        if pace == TimeModel::Free {
             settle::settle(&mut world, &mut Scratch::default());
             assert_eq!(topics(&built, &world), rows(text), "settled");
         }
@@ -79,7 +79,7 @@ fn keeps(text: &str, preset: &str) -> Vec<u32> {
     scenario.state.offline().map(|id| id.0).collect()
 }
 
-fn topics_of(cluster: &Cluster<'_>, built: &Built) -> Vec<TopicView> {
+fn topics_of(cluster: &Cluster<'_>, built: &ClusterSetup) -> Vec<TopicView> {
     let view = cluster.view(Seen::ByController);
     rows(
         &view
@@ -169,7 +169,7 @@ fn a_cluster_with_zookeeper_begins_in_the_state_of_its_table() {
 fn a_running_reassignment_goes_on() {
     let text = table(&["Leader: 1\tReplicas: 4,2,1\tIsr: 1,2\tAdding Replicas: 4\tRemoving Replicas: 1"]);
     let scenario = imported(&text, "kraft-3.7").scenario;
-    let built = build(&scenario, Some(Pace::Clock)).expect("the scenario can be simulated");
+    let built = build(&scenario, Some(TimeModel::Clock)).expect("the scenario can be simulated");
     assert_eq!(topics(&built, &built.initial()), rows(&text));
     assert_eq!(after(&text, "kraft-3.7", &[]), ["4 2,4"]);
 }

@@ -6,6 +6,10 @@ use serde::Serialize;
 
 use crate::rng::Stream;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ChoiceEnumerator as Odometer;
+
 /// A choice with its answer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct Choice {
@@ -87,12 +91,12 @@ impl Chooser for Seeded<'_> {
 
 /// Iterates over all combinations of answers. The last choice varies fastest.
 #[derive(Clone, Default, Debug)]
-pub struct Odometer {
+pub struct ChoiceEnumerator {
     digits: Vec<(u32, u32)>,
     next: usize,
 }
 
-impl Odometer {
+impl ChoiceEnumerator {
     /// Moves to the next combination, and restarts at the first choice. Returns false after the last combination.
     pub fn advance(&mut self) -> bool {
         self.digits.truncate(self.next);
@@ -107,7 +111,7 @@ impl Odometer {
     }
 }
 
-impl Chooser for Odometer {
+impl Chooser for ChoiceEnumerator {
     fn choose(&mut self, what: &'static str, of: u32) -> u32 {
         let position = self.next;
         self.next += 1;
@@ -130,7 +134,7 @@ mod tests {
 
     #[test]
     fn odometer_tries_every_combination_once() {
-        let mut odometer = Odometer::default();
+        let mut odometer = ChoiceEnumerator::default();
         let mut seen = Vec::new();
         loop {
             let first = odometer.choose("first", 2);

@@ -36,6 +36,7 @@ pub mod time;
 pub mod timed;
 pub mod timers;
 pub mod trace;
+pub mod words;
 pub mod world;
 
 pub use budget::Budget;

@@ -3,7 +3,7 @@
 
 use alloc::vec::Vec;
 
-use crate::chooser::{Choice, Chooser, Odometer};
+use crate::chooser::{Choice, ChoiceEnumerator, Chooser};
 use crate::context::{Context, Effects};
 use crate::footprint::Stage;
 use crate::model::{Arrival, Input, Model};
@@ -41,7 +41,7 @@ pub fn run<M: Model>(
 
 /// Returns all outcomes of a step, one for each combination of answers.
 pub fn outcomes<M: Model>(config: &M::Config, node: M::Node, input: &Input<M>, values: &[M::Value]) -> Vec<Outcome<M>> {
-    let mut odometer = Odometer::default();
+    let mut odometer = ChoiceEnumerator::default();
     let mut all = Vec::new();
     loop {
         let mut values = values.to_vec();

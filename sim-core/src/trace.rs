@@ -14,6 +14,12 @@ use crate::offer::Action;
 use crate::offers::Offers;
 use crate::world::{Scratch, World};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ReplayMismatch as Misfit;
+#[doc(hidden)]
+pub use self::StepEffects as Deed;
+
 /// One decision of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(bound = "")]
@@ -40,7 +46,7 @@ impl<M: Model> Decision<M> {
 
 /// The effects of a replayed decision, as text. They are identical under all drivers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Deed {
+pub struct StepEffects {
     /// The operations, one per line.
     pub effects: Vec<String>,
     /// The digest of these lines. A new effect changes it, but a new field of a slot does not.
@@ -49,7 +55,7 @@ pub struct Deed {
 
 /// The reason why a recorded decision does not match the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Misfit {
+pub enum ReplayMismatch {
     /// The action is not possible in this state.
     NotEnabled {
         /// The action as text.
@@ -72,7 +78,7 @@ pub enum Misfit {
     },
 }
 
-impl fmt::Display for Misfit {
+impl fmt::Display for ReplayMismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotEnabled { action, instead } if instead.is_empty() => write!(f, "`{action}` is not possible here"),
@@ -96,11 +102,11 @@ impl fmt::Display for Misfit {
 }
 
 /// Returns the effects of the last action as text, with their digest.
-pub fn deed<M: Model>(scratch: &Scratch<M>) -> Deed {
+pub fn deed<M: Model>(scratch: &Scratch<M>) -> StepEffects {
     let effects: Vec<String> = scratch.ops.iter().map(|(slot, op)| format!("{slot} {op}")).collect();
     let mut bytes = Vec::new();
     let digest = content(&effects, &mut bytes);
-    Deed { effects, digest }
+    StepEffects { effects, digest }
 }
 
 /// Performs one recorded decision.
@@ -112,7 +118,7 @@ pub fn perform<M: Model>(
     world: &mut World<'_, M>,
     decision: &Decision<M>,
     scratch: &mut Scratch<M>,
-) -> Result<(), Misfit> {
+) -> Result<(), ReplayMismatch> {
     let Some(offer) = world.find(&decision.action) else {
         return Err(not_enabled(world, &decision.action));
     };
@@ -133,18 +139,18 @@ pub fn perform<M: Model>(
             .iter()
             .map(|choice| (choice.what.to_string(), choice.of))
             .collect();
-        Err(Misfit::OtherChoices { asked })
+        Err(ReplayMismatch::OtherChoices { asked })
     }
 }
 
-fn not_enabled<M: Model>(world: &World<'_, M>, action: &Action<M>) -> Misfit {
+fn not_enabled<M: Model>(world: &World<'_, M>, action: &Action<M>) -> ReplayMismatch {
     let slot = M::offered_by(world.config(), action);
     let mut offers = Vec::new();
     if world.has(slot) {
         M::offers(world.config(), slot, world.get(slot), &mut Offers::names(&mut offers));
     }
     let instead = offers.iter().take(4).map(|offer| offer.action.to_string()).collect();
-    Misfit::NotEnabled {
+    ReplayMismatch::NotEnabled {
         action: action.to_string(),
         instead,
     }

@@ -9,7 +9,7 @@ mod ping_pong;
 use ping_pong::{Command, Name, PingPong, Rules, Slot};
 use proptest::prelude::*;
 use sim_core::outcome::outcomes;
-use sim_core::trace::{Decision, Misfit, deed, perform};
+use sim_core::trace::{Decision, ReplayMismatch, deed, perform};
 use sim_core::{Action, Chooser, Digest, Enabled, Fingerprint, Model, Offer, Recorded, Scratch, World};
 
 const RULES: Rules = Rules { strokes: 6, gusts: 2 };
@@ -155,7 +155,7 @@ proptest! {
             }
             let before = world.digests();
             let decision = Decision { action, choices: Vec::new() };
-            let refused = matches!(perform(&mut world, &decision, &mut Scratch::default()), Err(Misfit::NotEnabled { .. }));
+            let refused = matches!(perform(&mut world, &decision, &mut Scratch::default()), Err(ReplayMismatch::NotEnabled { .. }));
             prop_assert!(refused);
             prop_assert_eq!(world.digests(), before);
         }

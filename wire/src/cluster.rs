@@ -4,8 +4,8 @@ use std::sync::mpsc::channel;
 use std::sync::{Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 
-use sim_cluster::film::Film;
 use sim_cluster::losses::Loss;
+use sim_cluster::timeline::Timeline;
 
 use crate::Error;
 use crate::control::{Control, chaos};
@@ -102,7 +102,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the cluster has ended.
-    pub fn film(&self) -> Result<Film, Error> {
+    pub fn film(&self) -> Result<Timeline, Error> {
         self.control.call(crate::film::of)
     }
 

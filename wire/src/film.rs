@@ -1,6 +1,6 @@
 //! The last minutes of a cluster as a film, with the records and groups of real clients.
 
-use sim_cluster::film::{Film, Group, shortened};
+use sim_cluster::timeline::{Group, Timeline, shortened};
 
 use crate::server::Server;
 use crate::status::Status;
@@ -12,7 +12,7 @@ const LENGTH: u64 = 120_000;
 const LOG_INTERVAL: u64 = 1_000;
 
 /// Returns the film up to now. Its groups are only those of its last moment.
-pub(crate) fn of(server: &mut Server) -> Film {
+pub(crate) fn of(server: &mut Server) -> Timeline {
     let partitions = Status::of(server).partitions;
     let recorded = server.edge.simulation.film();
     recorded.forget_before(recorded.end.saturating_sub(LENGTH));

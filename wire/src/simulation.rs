@@ -14,8 +14,8 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicIndex};
 use sim_cluster::admin::{Admin, AdminError};
-use sim_cluster::film::Film;
 use sim_cluster::outside::{OFFSETS_TOPIC, RELAY};
+use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry};
 use sim_core::{Instant, Span};
 use sim_formats::scenario::schema::Scenario;
@@ -78,7 +78,7 @@ impl Simulation {
     }
 
     /// Returns the film of the cluster, and records it for the next ten minutes.
-    pub(crate) fn film(&mut self) -> &mut Film {
+    pub(crate) fn film(&mut self) -> &mut Timeline {
         self.film_ends = self.cluster.now() + Span::from_s(600);
         self.cluster.film()
     }

@@ -8,8 +8,8 @@ use models::terms::ids::{BrokerId, Brokers};
 
 use super::replay::Context;
 use super::{Broker, Change, Doubt, History, Lack, Partition, Reason, Source, Step, Stop, blank};
-use crate::evidence::{Life, Process, Seen, Sighting};
-use crate::judge::{self, Court, Input};
+use crate::evidence::{Life, LoggedState, Process, Seen};
+use crate::judge::{self, DecisionContext, Input};
 use crate::record::Record;
 use crate::release::Release;
 use crate::time::{MINUTE, SECOND, Time};
@@ -192,7 +192,7 @@ impl Partition {
 
     /// Turns the states in log lines into steps.
     fn add_sightings(&mut self, release: &Release, min_isr: usize) {
-        let mut sightings: Vec<(u32, Sighting)> = Vec::new();
+        let mut sightings: Vec<(u32, LoggedState)> = Vec::new();
         let mut all: Vec<_> = std::mem::take(&mut self.sightings).into_iter().collect();
         all.sort_by_key(|((_, epoch), _)| *epoch);
         for ((_, epoch), sighting) in all {
@@ -231,7 +231,7 @@ impl Partition {
         }
     }
 
-    fn sighted(&self, sighting: &Sighting, release: &Release, min_isr: usize) -> Step {
+    fn sighted(&self, sighting: &LoggedState, release: &Release, min_isr: usize) -> Step {
         let (last, fields) = (self.steps.last(), &sighting.fields);
         let before = last.map_or_else(blank, |last| last.state.clone());
         let leader = fields.leader.unwrap_or(before.leader);
@@ -239,7 +239,7 @@ impl Partition {
             leader.is_some() && (leader == Some(id) || fields.isr.iter().flatten().any(|other| *other == id))
         };
         let features = release.features();
-        let court = Court {
+        let court = DecisionContext {
             state: &before,
             features: &features,
             min_isr,

@@ -14,7 +14,7 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use crate::evidence::Process;
-use crate::judge::{Court, Input};
+use crate::judge::{DecisionContext, Input};
 use crate::read::{Kind, METADATA};
 use crate::release::Release;
 use crate::time::Time;
@@ -272,8 +272,8 @@ impl Place<'_> {
     }
 
     /// Calls `ask` with the court for a state of this partition, and the brokers as they are now.
-    pub fn court<T>(&self, state: &PartitionState, ask: impl FnOnce(Court<'_>) -> T) -> T {
-        ask(Court {
+    pub fn court<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
+        ask(DecisionContext {
             state,
             features: &self.history.release.features(),
             min_isr: self.min_isr(),

@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Brokers};
 use models::terms::{LeaderEpoch, PartitionEpoch};
 use sim_tools::tools::TopicId;
 
-use crate::evidence::{Replica, Sighting};
+use crate::evidence::{LoggedState, Replica};
 use crate::judge::Input;
 use crate::record::{DirectoryId, Epochs};
 use crate::thin;
@@ -124,7 +124,7 @@ pub(crate) struct Partition {
     pub findings: Vec<Finding>,
     pub replicas: BTreeMap<BrokerId, Replica>,
     /// States in log lines that the metadata log does not have, by topic id and partition epoch.
-    pub sightings: BTreeMap<(Option<TopicId>, u32), Sighting>,
+    pub sightings: BTreeMap<(Option<TopicId>, u32), LoggedState>,
 }
 
 /// Returns a state without replicas.

@@ -8,7 +8,7 @@ use models::terms::{Choice, UncleanElection};
 use sim_tools::tools::TopicId;
 
 use super::{Broker, Change, Doubt, Finding, History, Lack, Partition, Place, Reason, Source, Step, Stop, blank};
-use crate::judge::{self, Court, Input, Ruling};
+use crate::judge::{self, DecisionCheck, DecisionContext, Input};
 use crate::record::{Batch, DirectoryId, Epochs, PartitionRecord, Record};
 use crate::thin::push_latest;
 use crate::time::Time;
@@ -368,7 +368,7 @@ impl Place<'_> {
             after: after.clone(),
             expected,
         };
-        let Some(Ruling { input, choice, defect }) = ruling else {
+        let Some(DecisionCheck { input, choice, defect }) = ruling else {
             let is_outsider = |id: BrokerId| !before.isr.contains(&id) && !before.elr.contains(&id);
             let is_unclean = match self.history.log.is_whole {
                 true => after.leader.is_some_and(is_outsider),
@@ -403,10 +403,10 @@ impl Place<'_> {
     }
 
     /// Judges under the rules of the release. Falls back on the settings and releases that the files do not rule out.
-    fn ruling(&self, court: Court<'_>, inputs: &[Input], after: &PartitionState) -> Option<Ruling> {
+    fn ruling(&self, court: DecisionContext<'_>, inputs: &[Input], after: &PartitionState) -> Option<DecisionCheck> {
         // The configuration file of the controller can allow unclean elections.
         let is_set = self.topic.settings.unclean.or(self.history.defaults.unclean).is_some();
-        let allowed = Court {
+        let allowed = DecisionContext {
             unclean: if is_set {
                 court.unclean
             } else {
@@ -417,7 +417,7 @@ impl Place<'_> {
         let release = &self.history.release;
         let of_other_release = || {
             let under = |preset| {
-                Court {
+                DecisionContext {
                     features: &release.features_of(preset),
                     ..allowed
                 }

@@ -14,7 +14,7 @@ use crate::record::{DirectoryId, Epochs, PartitionRecord, Record, Register};
 
 /// The content of a log line.
 #[derive(Debug)]
-pub(super) enum Said<'l> {
+pub(super) enum LogEvent<'l> {
     /// The line has only the id of its process.
     Identity,
     /// An observation of the replica of a partition.
@@ -58,7 +58,7 @@ struct Line<'l> {
     rest: &'l str,
 }
 
-type Parser = for<'l> fn(Line<'l>) -> Option<Vec<Said<'l>>>;
+type Parser = for<'l> fn(Line<'l>) -> Option<Vec<LogEvent<'l>>>;
 
 /// The words that identify a kind of line, and its parser.
 #[rustfmt::skip]
@@ -66,9 +66,9 @@ const KINDS: &[(&str, Parser)] = &[
     // state-change.log: `Partition.makeLeader`, `makeFollower`.
     (" starts at leader epoch ", role),
     ("Skipped the become-", skipped),
-    ("Creating new partition ", |line| one(Said::Topic(first_word(line.rest), value(line.rest, "topic id ")?))),
-    (" was marked as RECOVERING", |line| one(Said::Recovering(word(line.before, "topic partition ")?))),
-    ("Stopped fetchers as part of controlled shutdown", |_| one(Said::Life(Life::Stopping))),
+    ("Creating new partition ", |line| one(LogEvent::Topic(first_word(line.rest), value(line.rest, "topic id ")?))),
+    (" was marked as RECOVERING", |line| one(LogEvent::Recovering(word(line.before, "topic partition ")?))),
+    ("Stopped fetchers as part of controlled shutdown", |_| one(LogEvent::Life(Life::Stopping))),
     // server.log: `LogManager`, `UnifiedLog`, `Partition`, `ReplicaFetcherManager`.
     ("Completed load of Log(dir=", loaded),
     ("Created log for partition ", created),
@@ -86,23 +86,23 @@ const KINDS: &[(&str, Parser)] = &[
     ("] Transition from STARTING to STARTED", |line| life(line, Life::Serving)),
     ("] Transition from STARTED to SHUTTING_DOWN", |line| life(line, Life::Stopping)),
     ("] Transition from SHUTTING_DOWN to SHUTDOWN", |line| life(line, Life::Stopped)),
-    (" since no clean shutdown file was found", |_| one(Said::Life(Life::Recovering))),
-    ("Stopping serving replicas in dir ", |_| one(Said::Life(Life::DirectoryFailed))),
-    ("Shutdown broker because the metadata log dir ", |_| one(Said::Life(Life::DirectoryFailed))),
-    ("] Successfully registered broker ", |line| one(Said::Registered(value(line.rest, "broker epoch ")?))),
-    ("] Incarnation ", |line| one(Said::Cluster(word(line.rest, " in cluster ")?))),
-    ("Kafka version: ", |line| one(Said::Release(first_word(line.rest)))),
-    ("Kafka startTimeMs: ", |line| one(Said::Now(first_word(line.rest).parse().ok()?))),
-    ("\tmin.insync.replicas = ", |line| one(Said::Setting(MIN_ISR, first_word(line.rest)))),
-    ("\tunclean.leader.election.enable = ", |line| one(Said::Setting(UNCLEAN, first_word(line.rest)))),
-    ("[BrokerLifecycleManager id=", |_| one(Said::Identity)),
-    ("[ReplicaFetcher replicaId=", |_| one(Said::Identity)),
+    (" since no clean shutdown file was found", |_| one(LogEvent::Life(Life::Recovering))),
+    ("Stopping serving replicas in dir ", |_| one(LogEvent::Life(Life::DirectoryFailed))),
+    ("Shutdown broker because the metadata log dir ", |_| one(LogEvent::Life(Life::DirectoryFailed))),
+    ("] Successfully registered broker ", |line| one(LogEvent::Registered(value(line.rest, "broker epoch ")?))),
+    ("] Incarnation ", |line| one(LogEvent::Cluster(word(line.rest, " in cluster ")?))),
+    ("Kafka version: ", |line| one(LogEvent::Release(first_word(line.rest)))),
+    ("Kafka startTimeMs: ", |line| one(LogEvent::Now(first_word(line.rest).parse().ok()?))),
+    ("\tmin.insync.replicas = ", |line| one(LogEvent::Setting(MIN_ISR, first_word(line.rest)))),
+    ("\tunclean.leader.election.enable = ", |line| one(LogEvent::Setting(UNCLEAN, first_word(line.rest)))),
+    ("[BrokerLifecycleManager id=", |_| one(LogEvent::Identity)),
+    ("[ReplicaFetcher replicaId=", |_| one(LogEvent::Identity)),
     // controller.log: `ClusterControlManager`, `ReplicationControlManager`, `ConfigurationControlManager`.
-    ("Creating new QuorumController with clusterId ", |line| Some(vec![Said::ControllerStarts, Said::Cluster(first_word(line.rest))])),
+    ("Creating new QuorumController with clusterId ", |line| Some(vec![LogEvent::ControllerStarts, LogEvent::Cluster(first_word(line.rest))])),
     (": RegisterBrokerRecord(", registers),
     (": BrokerRegistrationChangeRecord(", broker_change),
-    ("] Fencing broker ", |line| one(Said::Expired(broker(line.rest, "")?))),
-    ("] Unfenced broker ", |line| one(Said::Released(broker(line.rest, "")?)).filter(|_| line.rest.contains("granted"))),
+    ("] Fencing broker ", |line| one(LogEvent::Expired(broker(line.rest, "")?))),
+    ("] Unfenced broker ", |line| one(LogEvent::Released(broker(line.rest, "")?)).filter(|_| line.rest.contains("granted"))),
     ("Replayed TopicRecord for topic ", |line| replayed(Record::Topic(first_word(line.rest).to_owned(), value(line.rest, "topic ID ")?))),
     ("Replayed RemoveTopicRecord for topic ", |line| replayed(Record::RemoveTopic(value(line.rest, "with ID ")?))),
     ("Replayed ConfigRecord for ConfigResource(type=", config),
@@ -140,7 +140,7 @@ pub(super) fn is_known(line: &[u8]) -> bool {
 }
 
 /// Returns the content of a line.
-pub(super) fn parse(whole: &str) -> Vec<Said<'_>> {
+pub(super) fn parse(whole: &str) -> Vec<LogEvent<'_>> {
     let parse = |found: aho_corasick::Match| {
         let (before, rest) = (&whole[..found.start()], &whole[found.end()..]);
         KINDS[found.pattern().as_usize()].1(Line { whole, before, rest })
@@ -153,24 +153,24 @@ pub(super) fn writer(line: &str) -> Option<BrokerId> {
     IDS.iter().find_map(|key| broker(line, key))
 }
 
-fn one(said: Said<'_>) -> Option<Vec<Said<'_>>> {
+fn one(said: LogEvent<'_>) -> Option<Vec<LogEvent<'_>>> {
     Some(vec![said])
 }
 
-fn replica(partition: &str, seen: Seen) -> Option<Vec<Said<'_>>> {
-    one(Said::Replica(partition, seen))
+fn replica(partition: &str, seen: Seen) -> Option<Vec<LogEvent<'_>>> {
+    one(LogEvent::Replica(partition, seen))
 }
 
-fn replayed<'l>(record: Record) -> Option<Vec<Said<'l>>> {
-    one(Said::Replayed(record, 0))
+fn replayed<'l>(record: Record) -> Option<Vec<LogEvent<'l>>> {
+    one(LogEvent::Replayed(record, 0))
 }
 
-fn of_log(line: Line<'_>, seen: Seen) -> Option<Vec<Said<'_>>> {
+fn of_log(line: Line<'_>, seen: Seen) -> Option<Vec<LogEvent<'_>>> {
     replica(word(line.whole, " partition=")?, seen)
 }
 
-fn life(line: Line<'_>, life: Life) -> Option<Vec<Said<'_>>> {
-    one(Said::Life(life)).filter(|_| line.before.contains("[BrokerServer id="))
+fn life(line: Line<'_>, life: Life) -> Option<Vec<LogEvent<'_>>> {
+    one(LogEvent::Life(life)).filter(|_| line.before.contains("[BrokerServer id="))
 }
 
 /// Returns the last part of the path at the start of a text.
@@ -178,7 +178,7 @@ fn folder(text: &str) -> Option<&str> {
     text.split(", topic").next()?.rsplit(['/', '\\']).next()
 }
 
-fn role(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn role(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let Line { before, rest, .. } = line;
     let led = word(before, "Leader ");
     let partition = led.or_else(|| word(before, "Follower "))?;
@@ -200,7 +200,7 @@ fn role(line: Line<'_>) -> Option<Vec<Said<'_>>> {
         led_before: previous_epoch.is_some() && broker(rest, "Previous leader Some(") == writer(before),
         is_state_change: true,
     };
-    let mut said = vec![Said::Replica(partition, Seen::Role(role))];
+    let mut said = vec![LogEvent::Replica(partition, Seen::Role(role))];
     let change = PartitionChange {
         leader: Some(leader),
         isr: list(rest, "ISR "),
@@ -213,20 +213,20 @@ fn role(line: Line<'_>) -> Option<Vec<Said<'_>>> {
         leader: epoch,
         partition,
     });
-    said.extend(epochs.map(|epochs| Said::State(subject, epochs, Box::new(change))));
+    said.extend(epochs.map(|epochs| LogEvent::State(subject, epochs, Box::new(change))));
     Some(said)
 }
 
-fn skipped(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn skipped(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let partition = word(line.rest, "state change for ")?;
     let state = registration(Subject::Named(partition, value(line.rest, "topic id Some(")), line.rest);
     let committed =
-        value(line.rest, "Current high watermark ").map(|end| Said::Replica(partition, Seen::Committed(end)));
+        value(line.rest, "Current high watermark ").map(|end| LogEvent::Replica(partition, Seen::Committed(end)));
     Some(state.into_iter().chain(committed).collect())
 }
 
 /// Parses a `PartitionRegistration`, or the `LeaderAndIsrPartitionState` that brokers of 3.9 print.
-fn registration<'l>(subject: Subject<'l>, text: &'l str) -> Option<Said<'l>> {
+fn registration<'l>(subject: Subject<'l>, text: &'l str) -> Option<LogEvent<'l>> {
     let state = after(text, "PartitionRegistration").or_else(|| after(text, "PartitionState"))?;
     let state = state.split("change record").next()?;
     let is_recovering = matches!(word(state, "leaderRecoveryState="), Some("RECOVERING" | "1"));
@@ -244,7 +244,7 @@ fn registration<'l>(subject: Subject<'l>, text: &'l str) -> Option<Said<'l>> {
         leader: value(state, "leaderEpoch=")?,
         partition: value(state, "partitionEpoch=")?,
     };
-    Some(Said::State(subject, epochs, Box::new(change)))
+    Some(LogEvent::State(subject, epochs, Box::new(change)))
 }
 
 fn lists(text: &str) -> PartitionChange {
@@ -258,34 +258,37 @@ fn lists(text: &str) -> PartitionChange {
     }
 }
 
-fn loaded(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn loaded(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let partition = folder(line.rest)?;
     let topic = value(line.rest, "topicId=").map(Seen::topic);
     let seen = topic
         .into_iter()
         .chain([Seen::Loaded(value(line.rest, "logEndOffset=")?)]);
-    Some(seen.map(|seen| Said::Replica(partition, seen)).collect())
+    Some(seen.map(|seen| LogEvent::Replica(partition, seen)).collect())
 }
 
-fn created(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn created(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     replica(first_word(line.rest), Seen::Created).filter(|_| !line.rest.contains("-future with properties"))
 }
 
-fn swapped(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn swapped(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let (copy, log) = line.rest.split_once(" and removing ")?;
     let (kept, removed) = (value(copy, "logEndOffset=")?, value(log, "logEndOffset=")?);
     replica(first_word(line.rest), Seen::Swapped { kept, removed })
 }
 
-fn shrinking(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn shrinking(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let partition = word(line.before, "[Partition ")?;
     let committed = Seen::Committed(value(line.rest, "highWatermark: ")?);
     let end = Seen::AtLeast(value(line.rest, "endOffset: ")?);
-    Some(vec![Said::Replica(partition, committed), Said::Replica(partition, end)])
+    Some(vec![
+        LogEvent::Replica(partition, committed),
+        LogEvent::Replica(partition, end),
+    ])
 }
 
 /// Parses `Map(orders-0 -> InitialFetchState(Some(ID),BrokerEndPoint(..),EPOCH,OFFSET), ..)`.
-fn fetchers(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn fetchers(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let leader = Some(broker(line.rest, "")?);
     let parts: Vec<&str> = line.rest.split(" -> InitialFetchState(").collect();
     let said = parts.windows(2).filter_map(|pair| {
@@ -301,12 +304,12 @@ fn fetchers(line: Line<'_>) -> Option<Vec<Said<'_>>> {
             led_before: false,
             is_state_change: false,
         };
-        Some(Said::Replica(partition, Seen::Role(role)))
+        Some(LogEvent::Replica(partition, Seen::Role(role)))
     });
     Some(said.collect())
 }
 
-fn registers(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn registers(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let directories = after(line.rest, " logDirs=[").and_then(|text| text.split(']').next());
     let directories = directories
         .unwrap_or_default()
@@ -321,10 +324,10 @@ fn registers(line: Line<'_>) -> Option<Vec<Said<'_>>> {
         directories: directories.map(|id| DirectoryId(id.0)).collect(),
         level_max: after(line.rest, "'metadata.version'").and_then(|text| value(text, "maxSupportedVersion=")),
     };
-    one(Said::Replayed(Record::Register(register), epoch))
+    one(LogEvent::Replayed(Record::Register(register), epoch))
 }
 
-fn broker_change(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn broker_change(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let id = broker(line.rest, "brokerId=")?;
     let record = match (value(line.rest, "fenced=")?, value(line.rest, "inControlledShutdown=")) {
         (1, _) => Record::Fence(id),
@@ -332,10 +335,10 @@ fn broker_change(line: Line<'_>) -> Option<Vec<Said<'_>>> {
         (_, Some(1)) => Record::ShutDown(id),
         _ => return None,
     };
-    one(Said::Replayed(record, value(line.rest, "brokerEpoch=")?))
+    one(LogEvent::Replayed(record, value(line.rest, "brokerEpoch=")?))
 }
 
-fn config(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn config(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let topic = match (first_word(line.rest), word(line.rest, "name='")?) {
         ("TOPIC", name) => Some(name.to_owned()),
         ("BROKER", "") => None,
@@ -349,13 +352,13 @@ fn config(line: Line<'_>) -> Option<Vec<Said<'_>>> {
     })
 }
 
-fn feature(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn feature(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let name = word(line.rest, "feature ")?;
     replayed(Record::Feature(name.to_owned(), value(line.rest, " to ")?))
 }
 
 /// Parses `orders-0 with topic ID X: isr: [1] -> [2], leader: 1 -> 2, ..`.
-fn unclean(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn unclean(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let new = |key: &str| after(after(line.rest, key)?, " -> ");
     let change = PartitionChange {
         leader: Some(Some(broker(new(" leader: ")?, "")?)),
@@ -368,11 +371,11 @@ fn unclean(line: Line<'_>) -> Option<Vec<Said<'_>>> {
         partition: value(new("partitionEpoch: ")?, "")?,
     };
     let subject = Subject::Named(first_word(line.rest), value(line.rest, "topic ID "));
-    one(Said::State(subject, epochs, Box::new(change)))
+    one(LogEvent::State(subject, epochs, Box::new(change)))
 }
 
 /// Parses a change of replicas. In 4.4 the line ends with the new ISR and epochs, in 3.9 it has only the record.
-fn assignment(line: Line<'_>) -> Option<Vec<Said<'_>>> {
+fn assignment(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let (record, result) = line.rest.split_once(") for topic ")?;
     let change = PartitionChange {
         isr: after(result, "isr: ").map_or(list(record, " isr="), |text| list(text, " -> ")),
@@ -384,7 +387,7 @@ fn assignment(line: Line<'_>) -> Option<Vec<Said<'_>>> {
     match value(result, "leaderEpoch: ").zip(value(result, "partitionEpoch: ")) {
         Some((leader, partition)) => {
             let epochs = Epochs { leader, partition };
-            one(Said::State(Subject::Id(topic, index), epochs, Box::new(change)))
+            one(LogEvent::State(Subject::Id(topic, index), epochs, Box::new(change)))
         }
         None => replayed(Record::Partition(Box::new(PartitionRecord {
             topic,

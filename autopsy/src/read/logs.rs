@@ -9,10 +9,10 @@ use sim_tools::tools::TopicId;
 
 use super::Clusters;
 use super::files::{self, Lines};
-use super::line::{self, Said, Subject};
+use super::line::{self, LogEvent, Subject};
 use super::owners::Owners;
 use super::zones::{Reference, Shifts, Zones};
-use crate::evidence::{FileIndex, Life, Logged, Seen, Sighting};
+use crate::evidence::{FileIndex, Life, Logged, LoggedState, Seen};
 use crate::history::{History, Reason, Source};
 use crate::record::{Epochs, Record};
 use crate::thin;
@@ -161,30 +161,30 @@ impl Reader<'_> {
         };
         for said in line::parse(text) {
             match (said, writer) {
-                (Said::Topic(partition, topic), _) => {
+                (LogEvent::Topic(partition, topic), _) => {
                     position.topic_ids.insert(partition.to_owned(), topic);
                     writer
                         .into_iter()
                         .for_each(|id| self.replica(id, partition, at, Seen::topic(topic)));
                 }
-                (Said::Replica(..) | Said::Life(_), None) => position.has_unattributed = true,
-                (Said::Replica(partition, seen), Some(id)) => self.replica(id, partition, at, seen),
-                (Said::Life(life), Some(id)) => {
+                (LogEvent::Replica(..) | LogEvent::Life(_), None) => position.has_unattributed = true,
+                (LogEvent::Replica(partition, seen), Some(id)) => self.replica(id, partition, at, seen),
+                (LogEvent::Life(life), Some(id)) => {
                     self.history.processes.entry(id).or_default().has_server_log |= !log.is_state_changes;
                     self.life(id, at, life);
                 }
-                (Said::State(subject, epochs, fields), _) => self.state(&subject, at, epochs, *fields, position),
-                (Said::Recovering(partition), _) => drop(position.recovering.insert(partition.to_owned())),
-                (Said::Registered(epoch), Some(id)) => self.registration(id, epoch, at),
-                (Said::Replayed(record, epoch), _) => self.replayed(record, epoch, at, position),
-                (Said::Expired(id), _) => self.life(id, at, Life::Expired),
-                (Said::Released(id), _) => self.life(id, at, Life::Stopping),
-                (Said::ControllerStarts, _) => position.replays.clear(),
-                (Said::Release(version), _) => self.history.release.see_version(version),
-                (Said::Cluster(id), _) => self.clusters.see(id, log.path),
-                (Said::Now(millis), _) => self.zones.vote(at, Reference::Utc(Time::of(millis))),
-                (Said::Setting(name, value), _) => self.history.configured.set(name, Some(value)),
-                (Said::Identity | Said::Registered(_), _) => {}
+                (LogEvent::State(subject, epochs, fields), _) => self.state(&subject, at, epochs, *fields, position),
+                (LogEvent::Recovering(partition), _) => drop(position.recovering.insert(partition.to_owned())),
+                (LogEvent::Registered(epoch), Some(id)) => self.registration(id, epoch, at),
+                (LogEvent::Replayed(record, epoch), _) => self.replayed(record, epoch, at, position),
+                (LogEvent::Expired(id), _) => self.life(id, at, Life::Expired),
+                (LogEvent::Released(id), _) => self.life(id, at, Life::Stopping),
+                (LogEvent::ControllerStarts, _) => position.replays.clear(),
+                (LogEvent::Release(version), _) => self.history.release.see_version(version),
+                (LogEvent::Cluster(id), _) => self.clusters.see(id, log.path),
+                (LogEvent::Now(millis), _) => self.zones.vote(at, Reference::Utc(Time::of(millis))),
+                (LogEvent::Setting(name, value), _) => self.history.configured.set(name, Some(value)),
+                (LogEvent::Identity | LogEvent::Registered(_), _) => {}
             }
         }
     }
@@ -270,11 +270,14 @@ impl Reader<'_> {
             .iter()
             .filter(|((_, epoch), _)| *epoch == epochs.partition);
         neighbours.for_each(|(_, other)| self.zones.vote(at, Reference::Line(other.at)));
-        let sighting = partition.sightings.entry((id, epochs.partition)).or_insert(Sighting {
-            at,
-            leader_epoch: epochs.leader,
-            fields: PartitionChange::default(),
-        });
+        let sighting = partition
+            .sightings
+            .entry((id, epochs.partition))
+            .or_insert(LoggedState {
+                at,
+                leader_epoch: epochs.leader,
+                fields: PartitionChange::default(),
+            });
         sighting.complete(fields);
         if is_sooner(at, sighting.at) {
             sighting.at = at;
@@ -364,7 +367,7 @@ impl Reader<'_> {
     }
 }
 
-fn is_unclean(sighting: &Sighting) -> bool {
+fn is_unclean(sighting: &LoggedState) -> bool {
     sighting.fields.recovery == Some(Recovery::Recovering)
 }
 

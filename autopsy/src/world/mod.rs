@@ -11,7 +11,7 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, Expectation, PartitionIndex, Scenario, Topic};
 use sim_formats::scenario::start_state::PartitionStart;
 use sim_text::input::diagnostic::Diagnostic;
-use sim_tools::tools::Edition;
+use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 
@@ -72,7 +72,7 @@ pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
         });
         topic.partitions.push(row(place.index, &step.state));
     }
-    let edition = Edition::of_preset(history.release.preset().name).ok_or(Error::NoPartition);
+    let edition = KafkaRelease::of_preset(history.release.preset().name).ok_or(Error::NoPartition);
     let topics: Vec<TopicView> = topics.into_values().collect();
     match topics.is_empty() {
         true => Err(Error::NoPartition),

@@ -7,13 +7,13 @@ use std::fs;
 use std::ops::ControlFlow;
 use std::time::Instant;
 
-use checker::at_once::{FirstSteps, Steps};
 use checker::cluster::{at_rest, interned, search};
 use checker::properties::{REGISTERED, STEP};
+use checker::reduction::{FirstSteps, Steps};
 use models::config::Config;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
-use sim_search::engine::Compact;
+use sim_search::engine::BfsOptions;
 use sim_search::search::OnViolation;
 
 /// Returns the processor time of this process in hundredths of a second. Zero without `/proc`.
@@ -37,10 +37,10 @@ fn main() {
         .with(Fault::Kill, kills)
         .with(Fault::Late, late)
         .with(Fault::Reset, resets);
-    let bounds = Compact {
+    let bounds = BfsOptions {
         threads: threads.into(),
         on_violation: OnViolation::CountAll,
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let mut states = REGISTERED.to_vec();
     states.retain(|property| FirstSteps::knows(property.name));

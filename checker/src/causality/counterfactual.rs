@@ -12,10 +12,10 @@ use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
 
-use super::judge::{Court, Judge};
+use super::judge::{BoundProperties, Judge};
 use super::text::wrapped;
 use super::{Explanation, Finding, Loss, LostMessage, connection};
-use crate::narrate::{Names, Tale, in_flight, short};
+use crate::narrate::{Names, ReplayedTrace, in_flight, short};
 use crate::quiescence::{Alone, Ending, Order, let_alone};
 
 /// Maximum column of the outcome in a table. Longer changes are wrapped.
@@ -23,7 +23,7 @@ const OUTCOME_AT: usize = 64;
 
 /// Other rules for the same decisions.
 #[derive(Clone, Debug)]
-pub struct Rival<'c> {
+pub struct AlternativeRules<'c> {
     /// Name of the rules.
     pub name: String,
     /// The same scenario under these rules.
@@ -32,7 +32,7 @@ pub struct Rival<'c> {
     pub initial: Vec<Value>,
 }
 
-impl<'c> Rival<'c> {
+impl<'c> AlternativeRules<'c> {
     /// Creates rules whose scenario starts from the settled state.
     pub fn settled(name: impl Into<String>, config: &'c Config) -> Self {
         Self {
@@ -84,9 +84,9 @@ pub struct Counterfactual {
 
 /// Reruns the trace with a change to each fault and each contributing step, in order, and then under the other rules.
 pub fn counterfactuals(
-    tale: &Tale<'_>,
+    tale: &ReplayedTrace<'_>,
     explanation: &Explanation,
-    rivals: &[Rival<'_>],
+    rivals: &[AlternativeRules<'_>],
     judge: &Judge,
 ) -> Vec<Counterfactual> {
     let faults = tale
@@ -113,7 +113,12 @@ pub fn counterfactuals(
 }
 
 /// Reruns the same decisions under other rules.
-pub fn under(tale: &Tale<'_>, explanation: &Explanation, rival: &Rival<'_>, judge: &Judge) -> Counterfactual {
+pub fn under(
+    tale: &ReplayedTrace<'_>,
+    explanation: &Explanation,
+    rival: &AlternativeRules<'_>,
+    judge: &Judge,
+) -> Counterfactual {
     let rerun = Rerun::new(rival.config, &rival.initial, judge);
     rerun.row(tale, explanation, TraceChange::Under(rival.name.clone()))
 }
@@ -122,7 +127,7 @@ pub fn under(tale: &Tale<'_>, explanation: &Explanation, rival: &Rival<'_>, judg
 struct Rerun<'c> {
     world: World<'c>,
     scratch: Scratch<Kafka>,
-    court: Court,
+    court: BoundProperties,
     found: Option<Finding>,
     skipped: Vec<usize>,
     decisions: Vec<Decision<Kafka>>,
@@ -152,7 +157,7 @@ impl<'c> Rerun<'c> {
         }
     }
 
-    fn row(mut self, tale: &Tale<'_>, explanation: &Explanation, change: TraceChange) -> Counterfactual {
+    fn row(mut self, tale: &ReplayedTrace<'_>, explanation: &Explanation, change: TraceChange) -> Counterfactual {
         let came = self.play(tale, &change);
         match came {
             Came::ToEnd(Ending::Rest) => self.found = self.court.at_rest(&self.world),
@@ -178,7 +183,7 @@ impl<'c> Rerun<'c> {
 
     /// Replays all decisions with the change, then runs the world to its end, unless the last decision closes a cycle.
     /// Stops at the first failure.
-    fn play(&mut self, tale: &Tale<'_>, change: &TraceChange) -> Came {
+    fn play(&mut self, tale: &ReplayedTrace<'_>, change: &TraceChange) -> Came {
         let mut passed = Vec::new();
         for (at, decision) in tale.decisions().iter().enumerate() {
             let number = at + 1;
@@ -261,7 +266,7 @@ impl<'c> Rerun<'c> {
     }
 }
 
-fn ends_in_a_cycle(tale: &Tale<'_>) -> bool {
+fn ends_in_a_cycle(tale: &ReplayedTrace<'_>) -> bool {
     let steps = tale.decisions().len();
     let last = tale.world_after(steps).fingerprint();
     (0..steps)
@@ -280,7 +285,7 @@ fn is_promised(world: &World<'_>, loss: &Loss) -> bool {
 
 impl TraceChange {
     /// Describes the change.
-    pub fn text(&self, tale: &Tale<'_>) -> String {
+    pub fn text(&self, tale: &ReplayedTrace<'_>) -> String {
         let words = |step: &usize| tale.step(*step).map_or_else(String::new, |step| short(tale, step));
         match self {
             Self::ArrivesBefore(step) => format!("all messages in flight arrive before step {step}: {}", words(step)),
@@ -299,7 +304,7 @@ impl TraceChange {
 }
 
 /// A delivery or a timer can only be delayed. It happens at the end, if it still can.
-fn happens_by_itself(tale: &Tale<'_>, step: usize) -> bool {
+fn happens_by_itself(tale: &ReplayedTrace<'_>, step: usize) -> bool {
     tale.step(step).is_some_and(|step| {
         matches!(
             step.action,
@@ -329,7 +334,7 @@ impl Outcome {
 }
 
 /// Returns the table below an explanation.
-pub fn table(tale: &Tale<'_>, explanation: &Explanation, rows: &[Counterfactual]) -> String {
+pub fn table(tale: &ReplayedTrace<'_>, explanation: &Explanation, rows: &[Counterfactual]) -> String {
     let lines: Vec<_> = rows
         .iter()
         .map(|row| (row.change.text(tale), row.outcome.text(explanation)))

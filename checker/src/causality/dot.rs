@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::{Causality, Cause};
-use crate::narrate::{Step, Tale, short};
+use crate::narrate::{ReplayedTrace, Step, short};
 
 impl Causality {
     /// Returns a graph of these steps, or of all steps if the set is empty. Faults are filled; the last step has a
     /// double frame.
-    pub fn to_dot(&self, tale: &Tale<'_>, only: &BTreeSet<usize>) -> String {
+    pub fn to_dot(&self, tale: &ReplayedTrace<'_>, only: &BTreeSet<usize>) -> String {
         let shown = |step: usize| only.is_empty() || only.contains(&step);
         let mut text =
             String::from("digraph causality {\n  rankdir=TB;\n  node [shape=box, fontname=\"monospace\"];\n");
@@ -34,12 +34,12 @@ impl Causality {
     }
 }
 
-fn label(tale: &Tale<'_>, step: &Step) -> String {
+fn label(tale: &ReplayedTrace<'_>, step: &Step) -> String {
     let text = format!("{} {}", step.number, short(tale, step));
     text.replace('\\', "\\\\").replace('"', "\\\"")
 }
 
-fn look(tale: &Tale<'_>, step: &Step) -> String {
+fn look(tale: &ReplayedTrace<'_>, step: &Step) -> String {
     let filled = if step.is_fault() { ", style=filled" } else { "" };
     let last = if step.number == tale.last() {
         ", peripheries=2"

@@ -9,7 +9,7 @@ use models::terms::ids::BrokerId;
 use super::loss::{Committed, Gone, Loss, PassedBy, Vanished, loss_of};
 use super::text::{Paragraph, brokers};
 use super::{Causality, Cause, LostMessage, in_brackets};
-use crate::narrate::{Names, Tale, partition_state, short};
+use crate::narrate::{Names, ReplayedTrace, partition_state, short};
 use crate::properties::{Losses, find};
 use crate::watch::Violation;
 
@@ -61,7 +61,7 @@ pub struct Explanation {
 }
 
 /// Explains why a property failed in step `last`, which is usually the last step of the trace.
-pub fn explain(tale: &Tale<'_>, causality: &Causality, finding: &Finding, last: usize) -> Explanation {
+pub fn explain(tale: &ReplayedTrace<'_>, causality: &Causality, finding: &Finding, last: usize) -> Explanation {
     // The history of an acknowledged record is relevant for any property.
     let story = loss_of(tale, causality, &finding.about);
     let mut roots = vec![last];
@@ -94,7 +94,7 @@ pub fn explain(tale: &Tale<'_>, causality: &Causality, finding: &Finding, last: 
 
 impl Explanation {
     /// Returns the explanation as text for one screen.
-    pub fn text(&self, tale: &Tale<'_>) -> String {
+    pub fn text(&self, tale: &ReplayedTrace<'_>) -> String {
         let paragraphs = self.paragraphs(tale);
         let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
         format!("{}\n\n{paragraphs}", self.headline())
@@ -115,14 +115,14 @@ impl Explanation {
     }
 
     /// Returns the paragraphs of the text, in its order.
-    pub fn paragraphs(&self, tale: &Tale<'_>) -> Vec<Paragraph> {
+    pub fn paragraphs(&self, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
         match &self.loss {
             Some(loss) => of_loss(loss, tale),
             None => self.of_unfolding(tale),
         }
     }
 
-    fn of_unfolding(&self, tale: &Tale<'_>) -> Vec<Paragraph> {
+    fn of_unfolding(&self, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
         let Unfolding { last, causes, faults } = &self.unfolding;
         let words = |step: usize| tale.step(step).map_or_else(String::new, |step| short(tale, step));
         let mut all = vec![about("last", *last, words(*last))];
@@ -157,7 +157,7 @@ fn about(label: &'static str, step: usize, words: impl Into<String>) -> Paragrap
     }
 }
 
-fn of_loss(loss: &Loss, tale: &Tale<'_>) -> Vec<Paragraph> {
+fn of_loss(loss: &Loss, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
     let mut all = vec![promised(loss, tale)];
     if loss
         .gone
@@ -209,7 +209,7 @@ fn not_known(loss: &Loss) -> Option<Paragraph> {
     Some(about("not known", loss.promised_in(), words))
 }
 
-fn promised(loss: &Loss, tale: &Tale<'_>) -> Paragraph {
+fn promised(loss: &Loss, tale: &ReplayedTrace<'_>) -> Paragraph {
     let record = loss.record;
     let answered = loss
         .acked

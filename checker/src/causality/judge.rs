@@ -5,7 +5,7 @@ use sim_core::trace::perform;
 use sim_core::{Registered, Scratch, StepProperty};
 
 use super::Finding;
-use crate::narrate::Tale;
+use crate::narrate::ReplayedTrace;
 use crate::properties::{Liveness, find};
 use crate::watch::Watch;
 
@@ -38,16 +38,16 @@ impl Judge {
     }
 
     /// Binds the properties to the slots of a world. The returned scratch checks the properties of steps.
-    pub(super) fn seated(&self, world: &World<'_>) -> (Court, Scratch<Kafka>) {
+    pub(super) fn seated(&self, world: &World<'_>) -> (BoundProperties, Scratch<Kafka>) {
         let watch = Watch::new(world, &self.states, &self.steps).ending(&self.ends);
-        (Court(watch), Scratch::watching(self.steps.clone()))
+        (BoundProperties(watch), Scratch::watching(self.steps.clone()))
     }
 }
 
 /// Properties bound to the slots of a world.
-pub(super) struct Court(Watch);
+pub(super) struct BoundProperties(Watch);
 
-impl Court {
+impl BoundProperties {
     /// Returns the property that the last action violated.
     pub(super) fn after(&self, world: &World<'_>, scratch: &Scratch<Kafka>) -> Option<Finding> {
         self.0.after(world, scratch).as_ref().map(Finding::from)
@@ -65,7 +65,7 @@ impl Court {
 }
 
 /// Returns the first step of a tale that violates a property, with the property. Liveness properties are not checked.
-pub fn first_failure(tale: &Tale<'_>, judge: &Judge) -> Option<(usize, Finding)> {
+pub fn first_failure(tale: &ReplayedTrace<'_>, judge: &Judge) -> Option<(usize, Finding)> {
     let mut world = tale.world_after(0);
     let (court, mut scratch) = judge.seated(&world);
     tale.decisions().iter().enumerate().find_map(|(at, decision)| {

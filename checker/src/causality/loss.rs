@@ -10,7 +10,7 @@ use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partitio
 use sim_core::Action;
 
 use super::{Causality, LostMessage};
-use crate::narrate::{Step, Tale, holders, is_up, log_of, partition_state, promises};
+use crate::narrate::{ReplayedTrace, Step, holders, is_up, log_of, partition_state, promises};
 
 /// The commit of a record: a leader's high watermark passed it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -149,7 +149,7 @@ impl Loss {
 }
 
 /// Returns the history of the record that a property names (`m1`). Returns `None` if the record was never promised.
-pub fn loss_of(tale: &Tale<'_>, causality: &Causality, about: &str) -> Option<Loss> {
+pub fn loss_of(tale: &ReplayedTrace<'_>, causality: &Causality, about: &str) -> Option<Loss> {
     let record = RecordId(about.strip_prefix('m')?.parse().ok()?);
     let (partition, offset) = place(tale, record)?;
     let committed = committed(tale, partition, record);
@@ -173,7 +173,7 @@ pub fn loss_of(tale: &Tale<'_>, causality: &Causality, about: &str) -> Option<Lo
 }
 
 /// Returns the partition and offset of a promised record, from the ledger or from a producer's acknowledgement.
-fn place(tale: &Tale<'_>, record: RecordId) -> Option<(Partition, Offset)> {
+fn place(tale: &ReplayedTrace<'_>, record: RecordId) -> Option<(Partition, Offset)> {
     tale.config().all_partitions().find_map(|partition| {
         let known = promises(tale, partition, tale.last())?;
         let acked = known
@@ -193,7 +193,7 @@ fn place(tale: &Tale<'_>, record: RecordId) -> Option<(Partition, Offset)> {
     })
 }
 
-fn committed(tale: &Tale<'_>, partition: Partition, record: RecordId) -> Option<Committed> {
+fn committed(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<Committed> {
     facts(tale).find_map(|(step, node, fact)| {
         let Fact::Committed {
             partition: of,
@@ -217,7 +217,7 @@ fn committed(tale: &Tale<'_>, partition: Partition, record: RecordId) -> Option<
     })
 }
 
-fn acked(tale: &Tale<'_>, partition: Partition, record: RecordId) -> Option<(usize, ClientId, Acks)> {
+fn acked(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<(usize, ClientId, Acks)> {
     facts(tale).find_map(|(step, node, fact)| {
         let Fact::Acked {
             partition: of,
@@ -234,7 +234,7 @@ fn acked(tale: &Tale<'_>, partition: Partition, record: RecordId) -> Option<(usi
 }
 
 /// Returns the step and offset of the producer's acknowledgement.
-fn acked_at(tale: &Tale<'_>, partition: Partition, record: RecordId) -> Option<(usize, Offset)> {
+fn acked_at(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<(usize, Offset)> {
     facts(tale).find_map(|(step, _, fact)| {
         let Fact::Acked {
             partition: of,
@@ -253,14 +253,14 @@ fn acked_at(tale: &Tale<'_>, partition: Partition, record: RecordId) -> Option<(
     })
 }
 
-fn facts<'t>(tale: &'t Tale<'_>) -> impl Iterator<Item = (&'t Step, Node, &'t Fact)> {
+fn facts<'t>(tale: &'t ReplayedTrace<'_>) -> impl Iterator<Item = (&'t Step, Node, &'t Fact)> {
     tale.steps()
         .iter()
         .flat_map(|step| step.facts().map(move |(node, fact)| (step, node, fact)))
 }
 
 fn unaware(
-    tale: &Tale<'_>,
+    tale: &ReplayedTrace<'_>,
     causality: &Causality,
     partition: Partition,
     at: (Offset, RecordId),
@@ -283,7 +283,13 @@ fn unaware(
 }
 
 /// Whether this lost message carried a high watermark above the offset to the follower.
-fn tells(tale: &Tale<'_>, lost: &LostMessage, follower: BrokerId, partition: Partition, offset: Offset) -> bool {
+fn tells(
+    tale: &ReplayedTrace<'_>,
+    lost: &LostMessage,
+    follower: BrokerId,
+    partition: Partition,
+    offset: Offset,
+) -> bool {
     let Slot::Queue(_, Node::Broker(to), Lane::Fetch(of)) = lost.queue else {
         return false;
     };
@@ -296,7 +302,7 @@ fn tells(tale: &Tale<'_>, lost: &LostMessage, follower: BrokerId, partition: Par
         && sent.is_some_and(|step| step.sent().any(|(queue, msg)| queue == lost.queue && high(msg)))
 }
 
-fn copies(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<(usize, Vec<BrokerId>)> {
+fn copies(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<(usize, Vec<BrokerId>)> {
     let mut copies: Vec<(usize, Vec<BrokerId>)> = Vec::new();
     for step in 0..=tale.last() {
         let held = holders(tale, partition, at, step);
@@ -308,7 +314,7 @@ fn copies(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<
     copies
 }
 
-fn gone(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Vec<Gone> {
+fn gone(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Vec<Gone> {
     let mut gone: Vec<Gone> = Vec::new();
     for step in &tale.steps()[promised..] {
         let left = holders(tale, partition, at, step.number);
@@ -334,7 +340,7 @@ fn gone(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), promised:
     gone
 }
 
-fn vanished(tale: &Tale<'_>, step: &Step, broker: BrokerId, partition: Partition) -> Vanished {
+fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> Vanished {
     match step.action {
         Action::Environment(Event::Power(_) | Event::PowerAll) => return Vanished::Power,
         Action::Environment(Event::Wipe(_)) => return Vanished::Wipe,
@@ -364,7 +370,7 @@ fn vanished(tale: &Tale<'_>, step: &Step, broker: BrokerId, partition: Partition
 }
 
 /// Returns the brokers with the record that are electable after `after` steps.
-fn candidates(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), after: usize) -> Vec<BrokerId> {
+fn candidates(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), after: usize) -> Vec<BrokerId> {
     let electable = promises(tale, partition, after)
         .map(|known| known.electable.clone())
         .unwrap_or_default();
@@ -372,7 +378,12 @@ fn candidates(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), aft
     held.filter(|broker| electable.contains(broker)).collect()
 }
 
-fn passed_by(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Option<PassedBy> {
+fn passed_by(
+    tale: &ReplayedTrace<'_>,
+    partition: Partition,
+    at: (Offset, RecordId),
+    promised: usize,
+) -> Option<PassedBy> {
     if !candidates(tale, partition, at, tale.last()).is_empty() {
         return None;
     }
@@ -392,7 +403,7 @@ fn passed_by(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), prom
 }
 
 /// Returns the first election after the promise from which on no leader had the record.
-fn sealed(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Option<Sealed> {
+fn sealed(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Option<Sealed> {
     let mut sealed = None;
     for step in &tale.steps()[promised..] {
         let known = partition_state(tale, partition, step.number - 1).map(|state| state.leader_epoch);

@@ -30,16 +30,20 @@ use petgraph::graph::{DiGraph, NodeIndex};
 use petgraph::visit::EdgeRef;
 use sim_core::Action;
 
-use crate::narrate::{Names, Step, Tale};
+use crate::narrate::{Names, ReplayedTrace, Step};
 
 use queues::Queues;
 
-pub use counterfactual::{Counterfactual, Outcome, Rival, TraceChange, counterfactuals, table, under};
+pub use counterfactual::{AlternativeRules, Counterfactual, Outcome, TraceChange, counterfactuals, table, under};
 pub use explain::{Explanation, Finding, Unfolding, explain};
 pub use judge::{Judge, first_failure};
 pub use loss::{Committed, Gone, Loss, PassedBy, Sealed, Stranded, Unaware, Vanished, loss_of};
 pub use text::{Paragraph, paragraph};
 pub use why::{Branch, PathError, Why, why};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::AlternativeRules as Rival;
 
 /// Link from a step to a later one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -58,7 +62,7 @@ pub enum Cause {
 
 impl Cause {
     /// Describes the link in words.
-    pub fn words(self, tale: &Tale<'_>) -> String {
+    pub fn words(self, tale: &ReplayedTrace<'_>) -> String {
         let names = Names::new(tale.config());
         match self {
             Self::Message(queue) => format!("message {}", connection(names, queue)),
@@ -103,7 +107,7 @@ pub fn principal(causes: &[Cause]) -> Option<Cause> {
 }
 
 /// Returns ` [message broker 2 -> broker 1]`, or an empty string.
-fn in_brackets(tale: &Tale<'_>, causes: &[Cause]) -> String {
+fn in_brackets(tale: &ReplayedTrace<'_>, causes: &[Cause]) -> String {
     principal(causes).map_or_else(String::new, |cause| format!(" [{}]", cause.words(tale)))
 }
 
@@ -128,8 +132,8 @@ pub struct Causality {
 
 impl Causality {
     /// Builds the graph of a tale.
-    pub fn of(tale: &Tale<'_>) -> Self {
-        let mut weaver = Weaver::new(tale);
+    pub fn of(tale: &ReplayedTrace<'_>) -> Self {
+        let mut weaver = CausalGraphBuilder::new(tale);
         for step in tale.steps() {
             weaver.weave(step);
         }
@@ -176,7 +180,7 @@ impl Causality {
 
 /// Builds the graph step by step. It tracks the last writer of each slot, the senders of messages, and the armed
 /// timers.
-struct Weaver {
+struct CausalGraphBuilder {
     edges: BTreeMap<(usize, usize), Vec<Cause>>,
     steps: usize,
     writers: BTreeMap<Slot, usize>,
@@ -184,8 +188,8 @@ struct Weaver {
     queues: Queues,
 }
 
-impl Weaver {
-    fn new(tale: &Tale<'_>) -> Self {
+impl CausalGraphBuilder {
+    fn new(tale: &ReplayedTrace<'_>) -> Self {
         Self {
             edges: BTreeMap::new(),
             steps: 0,

@@ -8,7 +8,7 @@ use models::state::slots::{Slot, Value};
 use sim_core::{Model, Op};
 
 use super::{Cause, LostMessage};
-use crate::narrate::{Step, Tale, in_flight};
+use crate::narrate::{ReplayedTrace, Step, in_flight};
 
 /// A queue with the sending step of each message. Messages of the initial state have none.
 struct Followed {
@@ -28,7 +28,7 @@ pub(super) struct Queues {
 
 impl Queues {
     /// Creates the queues of the initial state.
-    pub(super) fn of(tale: &Tale<'_>) -> Self {
+    pub(super) fn of(tale: &ReplayedTrace<'_>) -> Self {
         let world = tale.world_after(0);
         let slots = world.slots().iter().filter(|slot| matches!(slot, Slot::Queue(..)));
         let followed = slots.map(|slot| {

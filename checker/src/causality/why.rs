@@ -11,7 +11,7 @@ use models::terms::ids::{BrokerId, ClientId, Partition};
 
 use super::{Causality, Cause, in_brackets};
 use crate::narrate::coordination::{application, sender};
-use crate::narrate::{Tale, is_up, listed, log_of, or_none, partition_state, short};
+use crate::narrate::{ReplayedTrace, is_up, listed, log_of, or_none, partition_state, short};
 
 /// Maximum depth of a tree, including the root.
 const LEVELS: usize = 6;
@@ -108,7 +108,7 @@ const COMMITTED_FIELDS: usize = 3;
 ///
 /// # Errors
 /// Fails if the path does not exist in this scenario. The error names the unknown part and the valid values.
-pub fn why(tale: &Tale<'_>, causality: &Causality, path: &str) -> Result<Why, PathError> {
+pub fn why(tale: &ReplayedTrace<'_>, causality: &Causality, path: &str) -> Result<Why, PathError> {
     let parsed = parse(tale, path)?;
     let texts: Vec<String> = (0..=tale.last()).map(|after| parsed.read(tale, after)).collect();
     let writer = (1..=tale.last()).rev().find(|step| texts[*step] != texts[step - 1]);
@@ -150,7 +150,7 @@ fn grow(causality: &Causality, step: usize, how: Vec<Cause>, level: usize, seen:
     }
 }
 
-fn parse(tale: &Tale<'_>, path: &str) -> Result<Path, PathError> {
+fn parse(tale: &ReplayedTrace<'_>, path: &str) -> Result<Path, PathError> {
     let config = tale.config();
     let unknown = |part: &str, expected: Vec<String>| PathError {
         path: path.into(),
@@ -208,7 +208,7 @@ fn parse(tale: &Tale<'_>, path: &str) -> Result<Path, PathError> {
 
 impl Path {
     /// Returns the value after `after` steps, in words.
-    fn read(self, tale: &Tale<'_>, after: usize) -> String {
+    fn read(self, tale: &ReplayedTrace<'_>, after: usize) -> String {
         match self {
             Self::Committed(partition, field) => {
                 let Some(state) = partition_state(tale, partition, after) else {
@@ -248,7 +248,7 @@ impl Path {
     }
 }
 
-fn believed(tale: &Tale<'_>, id: BrokerId, partition: Partition, field: Field, after: usize) -> String {
+fn believed(tale: &ReplayedTrace<'_>, id: BrokerId, partition: Partition, field: Field, after: usize) -> String {
     let log = log_of(tale, id, partition, after);
     let Some(Value::Replica(replica)) = tale.value(Slot::Replica(id, partition), after) else {
         return "no replica".into();
@@ -278,7 +278,7 @@ fn believed(tale: &Tale<'_>, id: BrokerId, partition: Partition, field: Field, a
 
 impl Why {
     /// Returns the tree as text, with causes indented below their effects.
-    pub fn text(&self, tale: &Tale<'_>) -> String {
+    pub fn text(&self, tale: &ReplayedTrace<'_>) -> String {
         let value = if self.value.is_empty() { "empty" } else { &self.value };
         match (&self.root, &self.before) {
             (Some(root), before) => {
@@ -293,7 +293,7 @@ impl Why {
 }
 
 impl Branch {
-    fn write(&self, tale: &Tale<'_>, level: usize, text: &mut String) {
+    fn write(&self, tale: &ReplayedTrace<'_>, level: usize, text: &mut String) {
         let words = tale.step(self.step).map_or_else(String::new, |step| short(tale, step));
         let how = in_brackets(tale, &self.how);
         let more = if self.cut { " .." } else { "" };

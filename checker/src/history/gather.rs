@@ -7,10 +7,10 @@ use models::terms::ids::{ClientId, Node, Offset, Partition, RecordId};
 use sim_core::Action;
 
 use super::{ClientEvent, What};
-use crate::narrate::{Names, Step, Tale};
+use crate::narrate::{Names, ReplayedTrace, Step};
 
 /// Returns the client history of a tale, ordered by step.
-pub fn history_of(tale: &Tale<'_>) -> Vec<ClientEvent> {
+pub fn history_of(tale: &ReplayedTrace<'_>) -> Vec<ClientEvent> {
     let mut history: Vec<ClientEvent> = Vec::new();
     for step in tale.steps() {
         history.extend(deleted(tale, step));
@@ -23,7 +23,7 @@ pub fn history_of(tale: &Tale<'_>) -> Vec<ClientEvent> {
     history
 }
 
-fn event(tale: &Tale<'_>, step: &Step, client: ClientId, partition: Partition, what: What) -> ClientEvent {
+fn event(tale: &ReplayedTrace<'_>, step: &Step, client: ClientId, partition: Partition, what: What) -> ClientEvent {
     ClientEvent {
         step: step.number,
         client: Names::new(tale.config()).client(client).to_owned(),
@@ -33,7 +33,7 @@ fn event(tale: &Tale<'_>, step: &Step, client: ClientId, partition: Partition, w
 }
 
 /// Returns an event for each partition of a topic that an operator deletes in this step.
-fn deleted<'t>(tale: &'t Tale<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
+fn deleted<'t>(tale: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
     let topic = match step.action {
         Action::Command(Node::Controller, Command::DeleteTopic(topic)) => Some(topic),
         Action::Command(..) | Action::Deliver(_) | Action::DeliverOverdue(_) => None,
@@ -50,7 +50,7 @@ fn deleted<'t>(tale: &'t Tale<'_>, step: &'t Step) -> impl Iterator<Item = Clien
 }
 
 /// Returns the record deletions of an operator in this step.
-fn purged<'t>(tale: &'t Tale<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
+fn purged<'t>(tale: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
     step.facts().filter_map(|(_, fact)| {
         let Fact::Purged { partition, below, .. } = fact else {
             return None;
@@ -85,7 +85,7 @@ fn sent(queue: Slot, msg: &Msg) -> Vec<(ClientId, Partition, What)> {
 }
 
 /// Returns the results that clients receive in this step.
-fn told(tale: &Tale<'_>, step: &Step, history: &[ClientEvent]) -> Vec<ClientEvent> {
+fn told(tale: &ReplayedTrace<'_>, step: &Step, history: &[ClientEvent]) -> Vec<ClientEvent> {
     let mut events = Vec::new();
     let read = match step.received() {
         Some((Node::Client(_), _, Msg::ReadAnswer { from, .. })) => Some(*from),

@@ -16,7 +16,7 @@ use sim_core::{Model, Op};
 
 use super::coordination::{application, of_coordinator};
 use super::names::{Names, broker, joined, listed, or_none};
-use super::tale::{Step, Tale};
+use super::replayed::{ReplayedTrace, Step};
 
 /// Subject of a line, so that a note can be placed beside it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -65,7 +65,7 @@ impl Subject {
 }
 
 /// Returns all changes of a step in slot order, without queues and the fault budget.
-pub fn changes(tale: &Tale<'_>, step: &Step) -> Vec<Line> {
+pub fn changes(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
     let mut lines = Vec::new();
     for (slot, before, after) in tale.changes(step) {
         match (&slot, before, after) {
@@ -157,14 +157,14 @@ pub fn decision(before: &PartitionState, after: &PartitionState) -> Option<Strin
 }
 
 /// Returns the controller's metadata before and after a step, if the step changed it.
-pub fn metadata_change<'t>(tale: &'t Tale<'_>, step: &Step) -> Option<(&'t Cluster, &'t Cluster)> {
+pub fn metadata_change<'t>(tale: &'t ReplayedTrace<'_>, step: &Step) -> Option<(&'t Cluster, &'t Cluster)> {
     let (before, after) = tale.change(step, authority_slot(tale.config()))?;
     let both = authority_of(before).zip(authority_of(after));
     both.filter(|(before, after)| before != after)
 }
 
 /// Returns the controller's decisions in this step, by partition.
-pub fn decisions(tale: &Tale<'_>, step: &Step) -> Vec<(Partition, String)> {
+pub fn decisions(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<(Partition, String)> {
     let Some((before, after)) = metadata_change(tale, step) else {
         return Vec::new();
     };
@@ -176,7 +176,7 @@ pub fn decisions(tale: &Tale<'_>, step: &Step) -> Vec<(Partition, String)> {
 }
 
 /// Lists changes in ZooKeeper: broker registrations, the controller, and partition states.
-fn of_zookeeper(tale: &Tale<'_>, before: &ZooKeeper, after: &ZooKeeper, lines: &mut Vec<Line>) {
+fn of_zookeeper(tale: &ReplayedTrace<'_>, before: &ZooKeeper, after: &ZooKeeper, lines: &mut Vec<Line>) {
     let mut line = |what: String| {
         lines.push(Line {
             subject: Subject::ZooKeeper,
@@ -200,7 +200,7 @@ fn of_zookeeper(tale: &Tale<'_>, before: &ZooKeeper, after: &ZooKeeper, lines: &
     of_partitions(tale, Subject::ZooKeeper, &before.cluster, &after.cluster, lines);
 }
 
-fn of_controller(tale: &Tale<'_>, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
+fn of_controller(tale: &ReplayedTrace<'_>, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
     for (id, registration) in after.brokers() {
         let old = before.broker(*id).map(|old| old.state);
         if old != Some(registration.state) {
@@ -221,7 +221,7 @@ fn of_controller(tale: &Tale<'_>, before: &Cluster, after: &Cluster, lines: &mut
     of_partitions(tale, Subject::Controller, before, after, lines);
 }
 
-fn of_partitions(tale: &Tale<'_>, subject: Subject, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
+fn of_partitions(tale: &ReplayedTrace<'_>, subject: Subject, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
     // With a single partition, the decision is printed beside the sentence.
     if Names::new(tale.config()).several() && before != after {
         for partition in tale.config().all_partitions() {
@@ -439,7 +439,7 @@ fn work(config: &Config, work: &Work) -> String {
 
 /// Returns one line per sent message: `broker 1 sends Fetch 1 to broker 2`. Messages into a closed connection are
 /// marked.
-pub fn messages(tale: &Tale<'_>, step: &Step) -> Vec<String> {
+pub fn messages(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<String> {
     let names = Names::new(tale.config());
     let mut lines = Vec::new();
     let mut queues: Vec<(Slot, Value)> = Vec::new();

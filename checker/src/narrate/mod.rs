@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `tale` | [`Tale`]: the replayed trace with the operations, facts and changed slots of each step |
+//! | `replayed` | [`ReplayedTrace`]: the replayed trace with the operations, facts and changed slots of each step |
 //! | `sentence` | one sentence per step |
 //! | `changes`, `notes` | changes of a step; margin notes |
 //! | `page` | both in columns: `sim replay --diff` |
@@ -14,20 +14,24 @@ mod logs;
 mod names;
 mod notes;
 mod page;
+mod replayed;
 mod sentence;
-mod tale;
 
 pub use changes::{Line, Subject, changes, decision, decisions, messages, metadata_change, stage};
 pub use logs::{LogsView, Mark, PartitionLogs, ReplicaLog};
 pub use notes::{Note, notes};
 pub use page::{Diff, Entry, Glyphs, Layout, Messages, entry, page, violated};
-pub use sentence::{sentence, short};
 #[allow(deprecated)]
 #[doc(hidden)]
-pub use tale::Change;
-pub use tale::{SlotChange, Step, Stuck, Tale};
+pub use replayed::Change;
+pub use replayed::{ReplayedTrace, SlotChange, Step, Stuck};
+pub use sentence::{sentence, short};
 
 pub(crate) use changes::in_flight;
 pub(crate) use names::{Names, is_up, joined, listed, log_of, or_none};
 pub(crate) use notes::{holders, promises};
 pub(crate) use sentence::partition_state;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ReplayedTrace as Tale;

@@ -6,7 +6,7 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, Listed, Node, Partition, RecordId};
 
-use super::tale::Tale;
+use super::replayed::ReplayedTrace;
 
 /// Names from a scenario's configuration.
 #[derive(Clone, Copy)]
@@ -113,7 +113,7 @@ pub fn or_none(id: Option<BrokerId>) -> String {
 }
 
 /// Returns the log of a broker after `after` steps.
-pub fn log_of<'t>(tale: &'t Tale<'_>, id: BrokerId, partition: Partition, after: usize) -> Option<&'t Log> {
+pub fn log_of<'t>(tale: &'t ReplayedTrace<'_>, id: BrokerId, partition: Partition, after: usize) -> Option<&'t Log> {
     match tale.value(Slot::Log(id, partition), after) {
         Some(Value::Log(log)) => Some(log),
         Some(_) | None => None,
@@ -121,7 +121,7 @@ pub fn log_of<'t>(tale: &'t Tale<'_>, id: BrokerId, partition: Partition, after:
 }
 
 /// Whether a broker's process runs after `after` steps.
-pub fn is_up(tale: &Tale<'_>, id: BrokerId, after: usize) -> bool {
+pub fn is_up(tale: &ReplayedTrace<'_>, id: BrokerId, after: usize) -> bool {
     matches!(tale.value(Slot::Life(id), after), Some(Value::Life(life)) if life.is_up())
 }
 

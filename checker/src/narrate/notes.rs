@@ -10,7 +10,7 @@ use sim_core::Action;
 
 use super::changes::Subject;
 use super::names::{broker, count, is_up, log_of, records};
-use super::tale::{Step, Tale};
+use super::replayed::{ReplayedTrace, Step};
 
 /// A note, and the change beside which it is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,13 +22,13 @@ pub struct Note {
 }
 
 /// Returns all notes about a step.
-pub fn notes(tale: &Tale<'_>, step: &Step) -> Vec<Note> {
+pub fn notes(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<Note> {
     step.facts()
         .filter_map(|(node, fact)| note(tale, step, node, fact))
         .collect()
 }
 
-fn note(tale: &Tale<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
+fn note(tale: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
     let alone = |text: String| Note { at: None, text };
     let beside = |partition: Partition, text: String| {
         let Node::Broker(id) = node else { return None };
@@ -106,7 +106,7 @@ fn committed(stored: &[Stored]) -> String {
 
 /// Describes the guarantee behind an acknowledgement.
 fn acknowledged(
-    tale: &Tale<'_>,
+    tale: &ReplayedTrace<'_>,
     step: &Step,
     partition: Partition,
     (acks, base): (Acks, Offset),
@@ -144,7 +144,7 @@ fn list(stored: &[Stored]) -> String {
 }
 
 /// Returns the ledger's promises about a partition after `after` steps.
-pub(crate) fn promises<'t>(tale: &'t Tale<'_>, partition: Partition, after: usize) -> Option<&'t Promises> {
+pub(crate) fn promises<'t>(tale: &'t ReplayedTrace<'_>, partition: Partition, after: usize) -> Option<&'t Promises> {
     match tale.value(Slot::Ledger, after) {
         Some(Value::Ledger(ledger)) => Some(ledger.promises(partition)),
         Some(_) | None => None,
@@ -152,7 +152,12 @@ pub(crate) fn promises<'t>(tale: &'t Tale<'_>, partition: Partition, after: usiz
 }
 
 /// Returns the brokers whose log has this record at this offset after `after` steps.
-pub(crate) fn holders(tale: &Tale<'_>, partition: Partition, at: (Offset, RecordId), after: usize) -> Vec<BrokerId> {
+pub(crate) fn holders(
+    tale: &ReplayedTrace<'_>,
+    partition: Partition,
+    at: (Offset, RecordId),
+    after: usize,
+) -> Vec<BrokerId> {
     let (offset, record) = at;
     let holds = |id: &BrokerId| {
         let log = log_of(tale, *id, partition, after);
@@ -168,7 +173,7 @@ pub(crate) fn holders(tale: &Tale<'_>, partition: Partition, at: (Offset, Record
         .collect()
 }
 
-fn truncated(tale: &Tale<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
+fn truncated(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
     let before = step.number - 1;
     let known = promises(tale, partition, before)?;
     let is_promised = |stored: &&Stored| {
@@ -190,7 +195,7 @@ fn truncated(tale: &Tale<'_>, step: &Step, partition: Partition, gone: &[Stored]
     })
 }
 
-fn lost(tale: &Tale<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
+fn lost(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
     let before = step.number - 1;
     let known = promises(tale, partition, before)?;
     let was_committed = |stored: &&Stored| {
@@ -209,7 +214,7 @@ fn lost(tale: &Tale<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> 
 }
 
 /// Returns acknowledged records that a new leader does not have.
-fn missing(tale: &Tale<'_>, step: &Step, node: Node, partition: Partition) -> Vec<RecordId> {
+fn missing(tale: &ReplayedTrace<'_>, step: &Step, node: Node, partition: Partition) -> Vec<RecordId> {
     let Node::Broker(id) = node else { return Vec::new() };
     let Some(known) = promises(tale, partition, step.number) else {
         return Vec::new();

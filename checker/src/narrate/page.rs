@@ -5,8 +5,8 @@ use std::fmt::Write;
 use super::changes::{Line, changes, decisions, messages};
 use super::names::Names;
 use super::notes::{Note, notes};
+use super::replayed::{ReplayedTrace, Step};
 use super::sentence::sentence;
-use super::tale::{Step, Tale};
 
 /// Column at which the text beside a sentence starts.
 const MARGIN: usize = 54;
@@ -74,7 +74,7 @@ pub struct Entry {
 }
 
 /// Creates the entry of a step.
-pub fn entry(tale: &Tale<'_>, step: &Step) -> Entry {
+pub fn entry(tale: &ReplayedTrace<'_>, step: &Step) -> Entry {
     let mut decided = decisions(tale, step);
     let single = if Names::new(tale.config()).several() {
         None
@@ -92,7 +92,7 @@ pub fn entry(tale: &Tale<'_>, step: &Step) -> Entry {
 }
 
 /// Renders the steps `from..=to` as text.
-pub fn page(tale: &Tale<'_>, from: usize, to: usize, layout: Layout) -> String {
+pub fn page(tale: &ReplayedTrace<'_>, from: usize, to: usize, layout: Layout) -> String {
     let mut text = String::new();
     for step in tale.steps().iter().filter(|step| (from..=to).contains(&step.number)) {
         text += &entry(tale, step).render(tale, layout);
@@ -107,10 +107,10 @@ pub fn violated(property: &str, reason: &str) -> String {
 
 impl Entry {
     /// Renders the lines of this step. The number column is as wide as the last step number of the tale.
-    pub fn render(&self, tale: &Tale<'_>, layout: Layout) -> String {
+    pub fn render(&self, tale: &ReplayedTrace<'_>, layout: Layout) -> String {
         let names = Names::new(tale.config());
         let width = tale.last().to_string().len().max(2);
-        let mut paper = Paper {
+        let mut paper = TextBuffer {
             text: String::new(),
             glyphs: layout.glyphs,
         };
@@ -137,7 +137,7 @@ impl Entry {
         paper.text
     }
 
-    fn change(&self, paper: &mut Paper, line: &Line, subject: &str, column: usize, last_of_subject: bool) {
+    fn change(&self, paper: &mut TextBuffer, line: &Line, subject: &str, column: usize, last_of_subject: bool) {
         let mut start = format!("      {subject:<column$}{}", line.what);
         if !line.detail.is_empty() {
             let gap = DETAIL.saturating_sub(start.chars().count()).max(3);
@@ -153,12 +153,12 @@ impl Entry {
 }
 
 /// Text buffer for lines with margin notes.
-struct Paper {
+struct TextBuffer {
     text: String,
     glyphs: Glyphs,
 }
 
-impl Paper {
+impl TextBuffer {
     /// Adds a line. Notes that do not fit beside it go to the next line, in the same column.
     fn line(&mut self, start: &str, column: usize, beside: &[String]) {
         let start = self.drawn(start);

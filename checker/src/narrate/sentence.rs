@@ -20,18 +20,18 @@ use sim_core::{Action, Input};
 
 use super::names::{Names, broker, count, log_of, records};
 use super::notes::about_to_ask;
-use super::tale::{Step, Tale};
+use super::replayed::{ReplayedTrace, Step};
 
 /// Describes one step.
-pub(super) struct Teller<'t, 'c> {
-    tale: &'t Tale<'c>,
+pub(super) struct StepFormatter<'t, 'c> {
+    tale: &'t ReplayedTrace<'c>,
     step: &'t Step,
     names: Names<'c>,
 }
 
 /// Returns a step in words, without its number.
-pub fn sentence(tale: &Tale<'_>, step: &Step) -> String {
-    Teller {
+pub fn sentence(tale: &ReplayedTrace<'_>, step: &Step) -> String {
+    StepFormatter {
         tale,
         step,
         names: Names::new(tale.config()),
@@ -39,7 +39,7 @@ pub fn sentence(tale: &Tale<'_>, step: &Step) -> String {
     .tell()
 }
 
-impl Teller<'_, '_> {
+impl StepFormatter<'_, '_> {
     fn tell(&self) -> String {
         self.of_sender().unwrap_or_else(|| self.action() + &self.next_request())
     }
@@ -482,7 +482,7 @@ fn stops(event: Event) -> Option<BrokerId> {
 
 /// Returns the controller's state of a partition after `after` steps.
 pub(crate) fn partition_state<'t>(
-    tale: &'t Tale<'_>,
+    tale: &'t ReplayedTrace<'_>,
     partition: Partition,
     after: usize,
 ) -> Option<&'t PartitionState> {
@@ -490,7 +490,7 @@ pub(crate) fn partition_state<'t>(
 }
 
 /// Returns a short description of a step for tables, without the controller's decision that follows from it.
-pub fn short(tale: &Tale<'_>, step: &Step) -> String {
+pub fn short(tale: &ReplayedTrace<'_>, step: &Step) -> String {
     let whole = if let Action::Fire(
         Node::Controller | Node::ZooKeeper | Node::Voter(_) | Node::Server(_),
         Timer::Session(id),

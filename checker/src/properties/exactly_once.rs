@@ -9,7 +9,7 @@ use models::config::Config;
 use models::coordinator::TxnResult;
 use models::decisions::producers::decided;
 use models::fact::{Ending, Polled};
-use models::state::remarks::Commits;
+use models::state::cluster_ledger::Commits;
 use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
 use sim_core::{Failure, Property};
 

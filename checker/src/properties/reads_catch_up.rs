@@ -3,7 +3,7 @@
 
 use models::World;
 use models::client::{Client, Consuming, Work};
-use models::config::{ClientKind, Pace, Wants};
+use models::config::{ClientKind, TimeModel, Wants};
 use models::message::Command;
 use models::settle::settle;
 use models::state::slots::{Slot, Value};
@@ -31,7 +31,7 @@ pub const ABOUT: About = About {
 /// Checks the final, quiescent world.
 pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
     let Some(quiet) = Quiet::new(world) else { return Ok(()) };
-    if world.config().pace == Pace::Clock {
+    if world.config().pace == TimeModel::Clock {
         return Ok(());
     }
     for id in world.config().client_ids() {

@@ -5,7 +5,7 @@ use std::ops::{ControlFlow, Range};
 use models::consensus::net::Quorum;
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Arrival, Input, Op, Registered, Scratch, StepProperty, World};
-use sim_search::engine::{self, Compact, CompactReport, CompactVerdict, Trouble};
+use sim_search::engine::{self, BfsOptions, SearchReport, SearchVerdict, Trouble};
 use sim_search::interned::{Answers, AtRest, Interned, Mirror, Shareable, Witnessing};
 use sim_search::search::Progress;
 
@@ -26,7 +26,7 @@ pub use QuorumModel as Subject;
 /// Result of a search.
 pub struct Searched {
     /// Verdict and counts, with the trace in words.
-    pub report: CompactReport<Step>,
+    pub report: SearchReport<Step>,
     /// Reason why the property fails at the end of that trace.
     pub reason: Option<String>,
     /// Slot with the most distinct values, and their number.
@@ -120,7 +120,7 @@ impl QuorumModel {
         &self,
         only: Option<&str>,
         reduced: impl Into<Reduced>,
-        bounds: &Compact,
+        bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
     ) -> Result<Searched, Trouble> {
         let reduced = reduced.into();
@@ -141,7 +141,7 @@ fn search<M: Shareable + Quorum>(
     start: World<'_, M>,
     mut judged: Judged<M>,
     reduced: Reduced,
-    bounds: &Compact,
+    bounds: &BfsOptions,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
 ) -> Result<Searched, Trouble> {
     let witnesses = judged.witnesses.clone();
@@ -166,18 +166,18 @@ fn search<M: Shareable + Quorum>(
     };
     let report = engine::search(bounds, &space, watch)?;
     let (verdict, reason) = match &report.verdict {
-        CompactVerdict::Violated { property, trace } => {
+        SearchVerdict::Violated { property, trace } => {
             let (trace, reason) = told(start, &judged, property, trace);
-            (CompactVerdict::Violated { property, trace }, reason)
+            (SearchVerdict::Violated { property, trace }, reason)
         }
-        CompactVerdict::Holds => (CompactVerdict::Holds, None),
-        CompactVerdict::Inconclusive(stopped) => (CompactVerdict::Inconclusive(*stopped), None),
+        SearchVerdict::Holds => (SearchVerdict::Holds, None),
+        SearchVerdict::Inconclusive(stopped) => (SearchVerdict::Inconclusive(*stopped), None),
     };
     let widest = space.values_per_slot().into_iter().next();
     Ok(Searched {
         widest: widest.map_or((String::new(), 0), |(slot, count)| (slot.to_string(), count)),
         reason,
-        report: CompactReport {
+        report: SearchReport {
             verdict,
             states: report.states,
             transitions: report.transitions,

@@ -6,7 +6,7 @@ use models::consensus::net::{Faults, Healing, Kind, Layer};
 use models::consensus::raft::{Config, Rules};
 use models::consensus::zab;
 use models::rules::Switch;
-use sim_search::engine::{Compact, CompactReport, CompactVerdict, Trouble};
+use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict, Trouble};
 
 use super::{Draw, Grain, QuorumModel, Sampled, liveness};
 
@@ -109,10 +109,10 @@ impl RuleTest {
         }
         let (model, grain) = self.subject(value).expect("only a run for ever has none");
         let only = (!value.is_empty()).then_some(self.property);
-        let bounds = Compact {
+        let bounds = BfsOptions {
             threads,
             max_states: Some(max_states),
-            ..Compact::default()
+            ..BfsOptions::default()
         };
         let searched = model.search(only, grain, &bounds, &mut |_| ControlFlow::Continue(()))?;
         Ok(answer(&searched.report))
@@ -130,16 +130,16 @@ fn base(switch: &str) -> Rules {
     }
 }
 
-fn answer<A>(report: &CompactReport<A>) -> Answer {
+fn answer<A>(report: &SearchReport<A>) -> Answer {
     let (found, shortest_steps) = match &report.verdict {
-        CompactVerdict::Violated { property, trace } => (Some(*property), Some(trace.len())),
-        CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => (None, None),
+        SearchVerdict::Violated { property, trace } => (Some(*property), Some(trace.len())),
+        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => (None, None),
     };
     Answer {
         found,
         shortest_steps,
         distinct_states: report.states,
-        is_complete: !matches!(report.verdict, CompactVerdict::Inconclusive(_)),
+        is_complete: !matches!(report.verdict, SearchVerdict::Inconclusive(_)),
     }
 }
 

@@ -20,7 +20,7 @@ use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use models::terms::{Lane, Timer};
 use models::{Kafka, World};
-use sim_core::chooser::Odometer;
+use sim_core::chooser::ChoiceEnumerator;
 use sim_core::{Action, Enabled, Offer, Property, Scratch, Shared, register};
 use sim_search::system::{Findings, Steps, System};
 
@@ -241,7 +241,7 @@ pub(super) fn successors<H: Hosted, S: System<State = State, Action = Step>>(
         let Some(offer) = worlds.before.find(&action) else {
             continue;
         };
-        let mut odometer = Odometer::default();
+        let mut odometer = ChoiceEnumerator::default();
         loop {
             let (choices, places) = worlds.perform(model, &offer, &mut odometer, &left);
             let (plan, changed, left) = (state.plan, worlds.changed(&places), left.clone());
@@ -317,7 +317,7 @@ impl Worlds {
         &mut self,
         model: &impl Hosted,
         offer: &Offer<Kafka>,
-        odometer: &mut Odometer,
+        odometer: &mut ChoiceEnumerator,
         left: &[u8],
     ) -> (Vec<u32>, Vec<usize>) {
         self.after.apply(offer, odometer, &mut self.scratch);

@@ -1,22 +1,22 @@
-//! Specifications as worlds for [`Compact::run`].
+//! Specifications as worlds for [`BfsOptions::run`].
 
 use std::io;
 use std::ops::ControlFlow;
 
-use sim_search::engine::{Compact, CompactReport, Space, Trouble, systems};
+use sim_search::engine::{BfsOptions, SearchReport, Space, Trouble, systems};
 use sim_search::search::{Progress, Search, Trace};
 use sim_search::system::System;
 
-/// A system that [`Compact::run`] can search, with one thread and without a memory limit.
+/// A system that [`BfsOptions::run`] can search, with one thread and without a memory limit.
 ///
 /// ```
 /// # use std::ops::ControlFlow;
-/// # use checker::engine::{Compact, CompactVerdict};
+/// # use checker::engine::{BfsOptions, SearchVerdict};
 /// # use checker::spec::{Symmetry, packed::PackedSpace, two_phase_commit::TwoPhaseCommit};
 /// let commit = TwoPhaseCommit::new(5, Symmetry::Off).expect("five is within the bounds");
-/// let report = Compact::default().run(&PackedSpace::new(&commit), &mut |_| ControlFlow::Continue(()));
+/// let report = BfsOptions::default().run(&PackedSpace::new(&commit), &mut |_| ControlFlow::Continue(()));
 /// let report = report.expect("there is no checkpoint");
-/// assert_eq!((report.verdict, report.states), (CompactVerdict::Holds, 8_832));
+/// assert_eq!((report.verdict, report.states), (SearchVerdict::Holds, 8_832));
 /// ```
 pub struct PackedSpace<'s, S>(&'s S);
 
@@ -32,9 +32,9 @@ impl<S: System> Space for PackedSpace<'_, S> {
 
     fn search(
         &self,
-        bounds: &Compact,
+        bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<CompactReport<S::Action>, Trouble> {
+    ) -> Result<SearchReport<S::Action>, Trouble> {
         if let Some(checkpoint) = &bounds.checkpoint {
             let error = io::Error::new(io::ErrorKind::Unsupported, "a specification has no checkpoints");
             return Err(Trouble::Io(checkpoint.path.clone(), error));

@@ -1,8 +1,8 @@
 //! Random small worlds, and the comparison of the values that properties see in them.
 
-use checker::at_once::{FirstSteps, Steps};
 use checker::cluster::{at_rest, interned, observe};
 use checker::properties::{Entry, PROPERTIES};
+use checker::reduction::{FirstSteps, Steps};
 use models::Kafka;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, PartitionConfig, Reset, Wants};
 use models::message::{Acks, Command, Election};

@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 
 use checker::cluster::search;
 use models::Kafka;
-use sim_search::engine::Compact;
+use sim_search::engine::BfsOptions;
 use sim_search::interned::{Interned, Successors};
 use sim_search::search::OnViolation;
 
@@ -46,9 +46,9 @@ struct Whole {
 /// If the reduced search misses a state or a step.
 pub fn compare(space: &Interned<'_, Kafka>, states_max: usize) -> Result<Counts, Difference> {
     let whole = Whole::explore(space, states_max).ok_or(Difference::TooLarge)?;
-    let all = Compact {
+    let all = BfsOptions {
         on_violation: OnViolation::CountAll,
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let report = search(&all, space, &mut |_| ControlFlow::Continue(())).expect("the search writes no file");
     let stored = (0..).zip(&whole.stored).filter(|(at, stored)| at == *stored);

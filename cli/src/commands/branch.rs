@@ -1,8 +1,8 @@
 //! `sim branch`: repeats a trace up to a step, does something else there, and goes on.
 
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
 use sim_formats::trace::{Run, TraceFile};
@@ -25,7 +25,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
         return super::branch_session::run(call, args);
     }
     let opened = replay::load(call, &args.trace)?;
-    if opened.trace.pace() == Pace::Clock {
+    if opened.trace.pace() == TimeModel::Clock {
         if let Some(label) = args.at.strip_prefix("label:") {
             place::of(&opened.trace, "--at", &args.at)?;
             return super::branch_script::run(call, &opened, label, &args.action.join(" "));
@@ -104,7 +104,7 @@ struct Branched {
 }
 
 /// Performs an action instead of the next step. Repeats the later steps that are still possible, then lets the cluster settle.
-fn branched(opened: &Opened, tale: &Tale<'_>, at: usize, chosen: Option<&Action<Kafka>>) -> Branched {
+fn branched(opened: &Opened, tale: &ReplayedTrace<'_>, at: usize, chosen: Option<&Action<Kafka>>) -> Branched {
     let mut world = tale.world_after(at);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
@@ -154,7 +154,7 @@ fn branched(opened: &Opened, tale: &Tale<'_>, at: usize, chosen: Option<&Action<
 fn save(call: &mut Call<'_>, opened: &Opened, at: usize, branched: Branched) -> Ended {
     let mut trace = TraceFile::record(&Run {
         scenario: &opened.trace.scenario,
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         seed: opened.trace.header.seed,
         decisions: &branched.decisions,
         violation: branched.violation.as_ref(),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use models::config::Pace;
+use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow, played, steps_apart, under_preset,
@@ -235,7 +235,7 @@ impl Report for Compared<'_> {
         json!({
             "input": self.args.input,
             "kind": match self.experiment {
-                Experiment::Trace(trace) if trace.pace() == Pace::Free => "trace",
+                Experiment::Trace(trace) if trace.pace() == TimeModel::Free => "trace",
                 Experiment::Trace(_) => "trace with a clock",
                 Experiment::Script(_) => "script",
             },

@@ -2,22 +2,22 @@
 
 use checker::narrate::LogsView;
 use models::World;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::state::slots;
 use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::Span;
-use sim_formats::build::{Built, build};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::tools::configs::Given;
 use sim_tools::tools::describe::{Filter, describe};
-use sim_tools::tools::edition::Dialect;
 use sim_tools::tools::pasted::{Table, differences};
+use sim_tools::tools::release::Dialect;
 
 use super::Call;
 use super::replay;
@@ -30,7 +30,7 @@ use crate::{input, pasted, place, traces};
 
 /// A state of a cluster.
 struct State {
-    built: Built,
+    built: ClusterSetup,
     values: Vec<slots::Value>,
     given: Option<Given>,
     /// Set if this build does not repeat the whole trace.
@@ -187,7 +187,7 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
     }
     let scenario = input::scenario(&args.input, &call.settings, |_| Ok(()), call.out)?;
     if scenario.script.is_empty() && at.is_none() {
-        let built = build(&scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, &args.input))?;
+        let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, &args.input))?;
         let values = built.initial().into_values();
         return Ok(State {
             built,
@@ -328,7 +328,7 @@ fn filter(args: &Describe) -> Filter {
     }
 }
 
-fn seen(args: &Describe, built: &Built) -> Result<Seen, CallError> {
+fn seen(args: &Describe, built: &ClusterSetup) -> Result<Seen, CallError> {
     let Some(word) = &args.view else {
         return Ok(Seen::ByController);
     };

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use checker::causality::{Causality, Explanation, Judge, Rival, counterfactuals, table, why};
-use checker::narrate::{Layout, Tale, entry, short};
-use models::config::{Config, Pace, UncleanElection};
+use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, table, why};
+use checker::narrate::{Layout, ReplayedTrace, entry, short};
+use models::config::{Config, TimeModel, UncleanElection};
 use models::rules::PRESETS;
 use models::terms::ids::RecordId;
 use serde_json::{Value, json};
@@ -80,7 +80,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
 fn requested(
     args: &Explain,
     opened: &Opened,
-    tale: &Tale<'_>,
+    tale: &ReplayedTrace<'_>,
     causality: &Causality,
 ) -> Result<Vec<(&'static str, String)>, CallError> {
     let mut sections = Vec::new();
@@ -164,7 +164,7 @@ impl Report for Story<'_> {
     }
 }
 
-fn of_clients(opened: &Opened, tale: &Tale<'_>, causality: &Causality) -> Option<String> {
+fn of_clients(opened: &Opened, tale: &ReplayedTrace<'_>, causality: &Causality) -> Option<String> {
     let (headline, paragraphs) = opened.story_of_clients(tale, causality)?;
     let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
     Some(format!("{headline}\n\n{paragraphs}"))
@@ -173,7 +173,7 @@ fn of_clients(opened: &Opened, tale: &Tale<'_>, causality: &Causality) -> Option
 /// Describes the history of the record that the window of a session follows, and the reason of its loss.
 fn of_record(
     opened: &Opened,
-    tale: &Tale<'_>,
+    tale: &ReplayedTrace<'_>,
     causality: &Causality,
     followed: (RecordId, RecordId),
 ) -> Vec<(&'static str, String)> {
@@ -195,7 +195,7 @@ fn nothing_to_explain() -> CallError {
 }
 
 /// Describes a recorded violation that this build does not reproduce, with the steps about its subject.
-fn as_recorded(opened: &Opened, tale: &Tale<'_>) -> Result<String, CallError> {
+fn as_recorded(opened: &Opened, tale: &ReplayedTrace<'_>) -> Result<String, CallError> {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(nothing_to_explain());
     };
@@ -217,7 +217,7 @@ fn as_recorded(opened: &Opened, tale: &Tale<'_>) -> Result<String, CallError> {
 }
 
 /// Prints the steps about a subject: in full as far as this build repeats the trace, then as recorded.
-fn steps_about(opened: &Opened, tale: &Tale<'_>, only: &replay::Only) -> String {
+fn steps_about(opened: &Opened, tale: &ReplayedTrace<'_>, only: &replay::Only) -> String {
     let width = opened.trace.steps.len().to_string().len().max(2);
     let steps = tale.steps().iter().filter(|step| only.shows(tale, step));
     let repeated = steps.map(|step| entry(tale, step).render(tale, Layout::default()));
@@ -228,7 +228,12 @@ fn steps_about(opened: &Opened, tale: &Tale<'_>, only: &replay::Only) -> String 
 }
 
 /// Lists the causes of a step, the nearest one last.
-fn of_step(opened: &Opened, tale: &Tale<'_>, causality: &Causality, number: usize) -> Result<String, CallError> {
+fn of_step(
+    opened: &Opened,
+    tale: &ReplayedTrace<'_>,
+    causality: &Causality,
+    number: usize,
+) -> Result<String, CallError> {
     if let Some((_, step)) = opened.recorded().find(|(other, _)| *other == number) {
         let (what, last) = (&step.what, tale.last());
         return Ok(format!(
@@ -251,7 +256,7 @@ fn of_step(opened: &Opened, tale: &Tale<'_>, causality: &Causality, number: usiz
 }
 
 /// Lists counterfactuals under the trace's own rules and under other rules.
-fn otherwise(opened: &Opened, tale: &Tale<'_>, explanation: &Explanation) -> Result<String, CallError> {
+fn otherwise(opened: &Opened, tale: &ReplayedTrace<'_>, explanation: &Explanation) -> Result<String, CallError> {
     let property = &explanation.finding.property;
     let judge = Judge::named(property).ok_or_else(|| CallError::usage(format!("there is no property `{property}`")))?;
     let configs = rivals(opened);
@@ -264,15 +269,17 @@ fn otherwise(opened: &Opened, tale: &Tale<'_>, explanation: &Explanation) -> Res
 }
 
 /// Returns other rules with their initial states.
-pub fn as_rivals(configs: &[(String, Config)]) -> Vec<Rival<'_>> {
-    let rivals = configs.iter().map(|(name, config)| Rival::settled(name, config));
+pub fn as_rivals(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
+    let rivals = configs
+        .iter()
+        .map(|(name, config)| AlternativeRules::settled(name, config));
     rivals.collect()
 }
 
 /// Returns the cluster under every other preset, and with the opposite `unclean.leader.election.enable`. With a clock,
 /// other rules already lead to another initial state, so that there are none.
 pub fn rivals(opened: &Opened) -> Vec<(String, Config)> {
-    if opened.trace.pace() == Pace::Clock {
+    if opened.trace.pace() == TimeModel::Clock {
         return Vec::new();
     }
     let own = &opened.trace.scenario;

@@ -1,7 +1,7 @@
 //! `sim graph`: prints a state space as a drawing or as data, the states nearest to the start first.
 
 use checker::cluster::Cluster;
-use models::config::Pace;
+use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_formats::build::build;
 use sim_search::search::drawing::Drawing;
@@ -17,7 +17,7 @@ use crate::report::{Report, each};
 /// Draws the states of one scenario, or of a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> Ended {
     let (scenario, given) = check::world(call, args.scenario.as_deref(), &args.faults, &args.property, false)?;
-    let built = build(&scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
     let cluster = Cluster::new(&built.config, &built.properties, &built.step_properties);
     let drawing = Drawing::of(&cluster, args.max_nodes.max(1));
     if drawing.cut > 0 {

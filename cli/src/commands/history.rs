@@ -1,7 +1,7 @@
 //! `--history` of `sim run` and `sim replay`: operations of clients with their results, and the anomalies among them.
 
 use checker::history::{Anomaly, ClientEvent, history_of, judge};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use serde_json::{Value, json};
 
 use crate::output::{Output, Tone};
@@ -15,7 +15,7 @@ pub struct History {
 
 impl History {
     /// Returns the history up to step `to`.
-    pub fn of(tale: &Tale<'_>, to: usize) -> History {
+    pub fn of(tale: &ReplayedTrace<'_>, to: usize) -> History {
         let mut events = history_of(tale);
         events.retain(|event| event.step <= to);
         let anomalies = judge(&events);

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use checker::narrate::Tale;
-use models::config::Pace;
+use checker::narrate::ReplayedTrace;
+use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{
     AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as Shown, Until, play_and,
@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
     let scenario = input::scenario(&args.scenario, &call.settings, change, call.out)?;
-    overrides::applicable(&scenario, &args.property, Pace::Clock)?;
+    overrides::applicable(&scenario, &args.property, TimeModel::Clock)?;
     let until = until(args.until.as_deref())?;
     if args.watch {
         call.text_flag("--watch");
@@ -180,7 +180,7 @@ pub fn cut_short(played: &Played) -> Option<String> {
 
 fn history(played: &Played) -> Result<History, CallError> {
     let initial = played.built.initial().into_values();
-    let tale = Tale::outline(&played.built.config, &initial, &played.decisions);
+    let tale = ReplayedTrace::outline(&played.built.config, &initial, &played.decisions);
     let tale = tale.map_err(|stuck| Diagnostic::error(Kind::Internal, stuck.to_string()))?;
     Ok(History::of(&tale, tale.last()))
 }

@@ -1,8 +1,8 @@
 //! The parts of an answer that `sim check` and `sim spec` share.
 
 use serde_json::{Value, json};
-use sim_search::engine::CompactReport;
-use sim_search::engine::{CompactVerdict, Counted};
+use sim_search::engine::SearchReport;
+use sim_search::engine::{Counted, SearchVerdict};
 use sim_text::input::wrap;
 
 use crate::output::Output;
@@ -11,14 +11,14 @@ use crate::output::grouped;
 use crate::report::each;
 
 /// Describes the verdict of a property.
-fn became<A>(property: &Counted, verdict: &CompactVerdict<A>) -> String {
+fn became<A>(property: &Counted, verdict: &SearchVerdict<A>) -> String {
     let (states, steps) = (
         counted(property.violating_states, "state"),
         counted(property.violating_steps, "step"),
     );
     match (property.violating_states, property.violating_steps, verdict) {
-        (0, 0, CompactVerdict::Holds) => "holds".to_owned(),
-        (0, 0, CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(_)) => "no violation seen".to_owned(),
+        (0, 0, SearchVerdict::Holds) => "holds".to_owned(),
+        (0, 0, SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_)) => "no violation seen".to_owned(),
         (_, 0, _) => format!("violated in {states}"),
         (0, _, _) => format!("violated by {steps}"),
         (_, _, _) => format!("violated in {states}, by {steps}"),
@@ -26,10 +26,10 @@ fn became<A>(property: &Counted, verdict: &CompactVerdict<A>) -> String {
 }
 
 /// Returns the verdict of a property in one word.
-fn word<A>(property: &Counted, verdict: &CompactVerdict<A>) -> &'static str {
+fn word<A>(property: &Counted, verdict: &SearchVerdict<A>) -> &'static str {
     match (property.violating_states + property.violating_steps, verdict) {
-        (0, CompactVerdict::Holds) => "holds",
-        (0, CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(_)) => "inconclusive",
+        (0, SearchVerdict::Holds) => "holds",
+        (0, SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_)) => "inconclusive",
         (_, _) => "violated",
     }
 }
@@ -45,12 +45,12 @@ pub fn wrapped(out: &mut Output, heading: &str, text: &str) {
 }
 
 /// Prints the numbers of states and steps.
-pub fn print_explored<A>(out: &mut Output, report: &CompactReport<A>) {
+pub fn print_explored<A>(out: &mut Output, report: &SearchReport<A>) {
     let frontier = match report.verdict {
-        CompactVerdict::Holds => "frontier empty".to_owned(),
-        CompactVerdict::Violated { .. } if report.frontier == 0 => "frontier empty".to_owned(),
-        CompactVerdict::Violated { .. } => "ended at the first violation".to_owned(),
-        CompactVerdict::Inconclusive(_) => format!("frontier {}", grouped(report.frontier)),
+        SearchVerdict::Holds => "frontier empty".to_owned(),
+        SearchVerdict::Violated { .. } if report.frontier == 0 => "frontier empty".to_owned(),
+        SearchVerdict::Violated { .. } => "ended at the first violation".to_owned(),
+        SearchVerdict::Inconclusive(_) => format!("frontier {}", grouped(report.frontier)),
     };
     let (states, transitions) = (
         counted(report.states, "state"),
@@ -64,7 +64,7 @@ pub fn print_explored<A>(out: &mut Output, report: &CompactReport<A>) {
 }
 
 /// Prints the verdict of each property.
-pub fn print_properties<A>(out: &mut Output, report: &CompactReport<A>) {
+pub fn print_properties<A>(out: &mut Output, report: &SearchReport<A>) {
     let width = report
         .properties
         .iter()
@@ -81,15 +81,15 @@ pub fn print_properties<A>(out: &mut Output, report: &CompactReport<A>) {
     }
 }
 
-pub fn verdict_word<A>(verdict: &CompactVerdict<A>) -> &'static str {
+pub fn verdict_word<A>(verdict: &SearchVerdict<A>) -> &'static str {
     match verdict {
-        CompactVerdict::Holds => "holds",
-        CompactVerdict::Violated { .. } => "violated",
-        CompactVerdict::Inconclusive(_) => "inconclusive",
+        SearchVerdict::Holds => "holds",
+        SearchVerdict::Violated { .. } => "violated",
+        SearchVerdict::Inconclusive(_) => "inconclusive",
     }
 }
 
-pub fn properties_json<A>(report: &CompactReport<A>) -> Value {
+pub fn properties_json<A>(report: &SearchReport<A>) -> Value {
     each(&report.properties, |property| {
         json!({
             "name": property.name,
@@ -100,7 +100,7 @@ pub fn properties_json<A>(report: &CompactReport<A>) -> Value {
     })
 }
 
-pub fn witnesses_json<A>(report: &CompactReport<A>) -> Value {
+pub fn witnesses_json<A>(report: &SearchReport<A>) -> Value {
     each(
         &report.witnesses,
         |(name, depth)| json!({ "name": name, "reached": depth.is_some(), "depth": depth }),

@@ -1,7 +1,7 @@
 //! `sim selfcheck`: repeats the same seeds, also in reverse order and on several threads, and compares the digests.
 
 use checker::explore::{OnViolation, Plan, RunOutcome, Runner, SamplerKind};
-use models::config::Pace;
+use models::config::TimeModel;
 use scenarios::builtin;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -121,7 +121,7 @@ impl Report for Repeated {
 
 /// Runs the seeds of a scenario twice in order, once in reverse order, and once on several threads.
 fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
-    let built = build(scenario, Some(Pace::Free))?;
+    let built = build(scenario, Some(TimeModel::Free))?;
     let plan = Plan {
         sampler: SamplerKind::Swarm,
         runs: seeds,

@@ -3,7 +3,7 @@
 use checker::explore::Found;
 use checker::shrink::{Minimal, Shrinker, Shrunk};
 use checker::watch::Violation;
-use models::config::Pace;
+use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{FailingPlay, Removable};
 use sim_formats::scenario::load::event_to_ron;
@@ -52,7 +52,7 @@ fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
     let replayed = Replay::new(trace, built).finish();
     let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
     let Some((step, violation)) = replayed.violation.filter(|_| opened.violation_of_clients().is_none()) else {
-        let is_play = trace.pace() == Pace::Clock && trace.header.violated.is_some();
+        let is_play = trace.pace() == TimeModel::Clock && trace.header.violated.is_some();
         let failing = is_play
             .then(|| FailingPlay::of(&trace.scenario, trace.header.seed))
             .flatten();

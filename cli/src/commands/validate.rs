@@ -35,7 +35,7 @@ pub fn run(call: &mut Call<'_>, args: &Validate) -> Ended {
     });
     let validated = Validated(judged.collect());
     let all: Vec<&Diagnostic> = validated.0.iter().flat_map(|(.., problems)| errors(problems)).collect();
-    // Returns `Misfit` only if all errors are traces that no longer replay. Those traces are still readable.
+    // Returns `ReplayMismatch` only if all errors are traces that no longer replay. Those traces are still readable.
     let exit = if all.is_empty() {
         Exit::Expected
     } else if all.iter().all(|problem| problem.kind == Kind::Replay) {

@@ -6,9 +6,9 @@ mod apart;
 use std::collections::BTreeMap;
 
 use checker::losses::Acknowledged;
-use checker::narrate::{Diff, Layout, Step, Tale, entry};
+use checker::narrate::{Diff, Layout, ReplayedTrace, Step, entry};
 use checker::watch::Violation;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::{Kafka, World};
 use serde::{Deserialize, Serialize};
 use sim_core::trace::Decision;
@@ -98,7 +98,12 @@ const IMPOSSIBLE: &str = "not possible under these rules";
 ///
 /// # Errors
 /// Fails if the scenario cannot be simulated.
-pub fn follow(name: &str, scenario: &Scenario, pace: Pace, decisions: &[Decision<Kafka>]) -> Result<Side, Refusal> {
+pub fn follow(
+    name: &str,
+    scenario: &Scenario,
+    pace: TimeModel,
+    decisions: &[Decision<Kafka>],
+) -> Result<Side, Refusal> {
     let built = build(scenario, Some(pace))?;
     let mut world = built.initial();
     let initial = world.values().to_vec();
@@ -117,11 +122,11 @@ pub fn follow(name: &str, scenario: &Scenario, pace: Pace, decisions: &[Decision
         fitted.push(Decision::performed(&decision.action, &scratch));
         acknowledged.note(&world, &scratch, &decision.action);
         violation = violation.or_else(|| Some((step, watch.after(&world, &scratch)?)));
-        if pace == Pace::Free {
+        if pace == TimeModel::Free {
             been.push((world.fingerprint(), fitted.len()));
         }
     }
-    if pace == Pace::Free {
+    if pace == TimeModel::Free {
         been.dedup_by_key(|(state, _)| *state);
         let last = been.pop().map(|(state, _)| state);
         let start = been.iter().find(|(state, _)| Some(*state) == last);
@@ -131,7 +136,7 @@ pub fn follow(name: &str, scenario: &Scenario, pace: Pace, decisions: &[Decision
         };
         violation = violation.or_else(|| Some((decisions.len(), missing?)));
     }
-    let tale = Tale::of(&built.config, &initial, &fitted).map_err(|stuck| {
+    let tale = ReplayedTrace::of(&built.config, &initial, &fitted).map_err(|stuck| {
         let problem = Diagnostic::error(Kind::Internal, stuck.to_string());
         Box::new(problem.note("each of these decisions was performed just now"))
     })?;
@@ -161,7 +166,7 @@ pub fn follow(name: &str, scenario: &Scenario, pace: Pace, decisions: &[Decision
 }
 
 /// Returns a step with its changes, without its number.
-fn page(tale: &Tale<'_>, step: &Step) -> String {
+fn page(tale: &ReplayedTrace<'_>, step: &Step) -> String {
     let layout = Layout {
         diff: Diff::Shown,
         ..Layout::default()

@@ -9,9 +9,9 @@ use models::state::slots::Slot;
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition, RecordId, TopicIndex};
 use sim_core::{Action, Instant, Offer, Op, Scratch, Span, Timed};
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::event::Event;
-use sim_formats::scenario::room::Room;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::configs::Given;
 
@@ -100,7 +100,7 @@ pub enum Work {
 
 /// How long an operator waits for the controller.
 #[derive(Clone, Copy, Debug)]
-pub struct Patience {
+pub struct Timeouts {
     /// The timeout of an order.
     pub timeout: Span,
     /// The interval at which an order is sent again while no controller is active. `None` sends it once.
@@ -135,7 +135,7 @@ pub trait Guide<'c>: Sized {
     fn stepped(_cluster: &mut Cluster<'c, Self>, _action: &Action<Kafka>) {}
 
     /// Returns the plan of the cluster, if the cluster can grow.
-    fn plan(&self) -> Option<(&Built, &Scenario)> {
+    fn plan(&self) -> Option<(&ClusterSetup, &Scenario)> {
         None
     }
 
@@ -143,7 +143,7 @@ pub trait Guide<'c>: Sized {
     ///
     /// # Errors
     /// If the cluster cannot have this room.
-    fn grow(&mut self, _timed: &mut Timed<'c, Kafka>, _room: Room) -> Result<(), NotModelled> {
+    fn grow(&mut self, _timed: &mut Timed<'c, Kafka>, _room: Extension) -> Result<(), NotModelled> {
         Err(NotModelled(FIXED.to_owned()))
     }
 

@@ -7,7 +7,7 @@ use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, ClientId, Partition};
 use sim_formats::build::internal_topic;
 use sim_formats::names;
-use sim_formats::scenario::room::Room;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::{NodeId, PartitionIndex, Topic};
 use sim_formats::scenario::validate::PARTITIONS_MAX;
 
@@ -26,7 +26,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     ///
     /// # Errors
     /// If the room is invalid or more than can be simulated, or if the cluster plays a script. The cluster is unchanged then.
-    pub fn grow(&mut self, room: Room) -> Result<(), NotModelled> {
+    pub fn grow(&mut self, room: Extension) -> Result<(), NotModelled> {
         let known = self.timed.world.slots().len();
         self.guide.grow(&mut self.timed, room)?;
         if let Some(stillness) = &mut self.stillness {
@@ -62,7 +62,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// # Errors
     /// If its id is not above those of all other brokers, or as [`Cluster::grow`].
     pub fn add_broker(&mut self, id: NodeId) -> Result<(), NotModelled> {
-        self.grow(Room::Broker(id))?;
+        self.grow(Extension::Broker(id))?;
         self.change(id, ProcessChange::Start);
         self.disturb();
         Ok(())
@@ -80,7 +80,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         }
         let next = ClientId(self.timed.world.config().clients.len() as u16);
         let id = name.to_owned();
-        self.grow(Room::Producer {
+        self.grow(Extension::Producer {
             id,
             idempotent,
             timeouts: None,
@@ -136,7 +136,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         };
         match has_too_many_replicas || names::topic(config, &topic.name).is_some_and(fits) {
             true => Ok(()),
-            false => self.grow(Room::Topic(placed)),
+            false => self.grow(Extension::Topic(placed)),
         }
     }
 
@@ -145,7 +145,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let is_missing = names::topic(self.timed.world.config(), name).is_none();
         let plan = self.guide.plan().filter(|_| is_missing);
         let topic = plan.map(|(built, scenario)| internal_topic(scenario, name, built.config.brokers.len()));
-        topic.map_or(Ok(()), |topic| self.grow(Room::Topic(self.placed(topic))))
+        topic.map_or(Ok(()), |topic| self.grow(Extension::Topic(self.placed(topic))))
     }
 
     /// Makes room for so many partitions of an existing topic.
@@ -159,7 +159,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             .first()
             .and_then(|first| controlled(&self.timed.world).partition(*first));
         match first.filter(|_| planned.len() < partitions as usize) {
-            Some(first) => self.grow(Room::Partitions {
+            Some(first) => self.grow(Extension::Partitions {
                 topic: name.to_owned(),
                 partitions,
                 replication: first.replicas.len() as u32,
@@ -182,7 +182,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         if brokers.is_empty() {
             return Ok(());
         }
-        self.grow(Room::Replicas {
+        self.grow(Extension::Replicas {
             topic: config.topic_of(partition).name.clone(),
             partition: PartitionIndex(placed.number),
             brokers,

@@ -1,10 +1,10 @@
 //! Skips the time in which a cluster does nothing but periodic work, such as heartbeats and empty fetches.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::terms::actions::{Moment, Timer};
 use models::terms::ids::Node;
 use sim_core::{Instant, Span};
-use sim_formats::build::Stillness;
+use sim_formats::build::SettleDetector;
 
 use super::Cluster;
 use super::driver::{Goal, Guide};
@@ -30,7 +30,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         self.idle_check = now + CHECK_INTERVAL;
         let config = self.timed.world.config();
         let has_logs = config.quorum.is_some() || config.ensemble.is_some();
-        if has_logs || config.pace != Pace::Clock || !self.is_reached(&Goal::Settled) {
+        if has_logs || config.pace != TimeModel::Clock || !self.is_reached(&Goal::Settled) {
             return;
         }
         if self.skip_quiet_time(limit) {
@@ -60,7 +60,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// false if something may change before `limit`.
     fn skip_quiet_time(&mut self, limit: Instant) -> bool {
         let now = self.timed.now();
-        let Some(changed) = self.stillness.as_ref().map(Stillness::changed) else {
+        let Some(changed) = self.stillness.as_ref().map(SettleDetector::changed) else {
             return false;
         };
         let quiet = now.saturating_since(changed);

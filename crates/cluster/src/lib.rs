@@ -8,7 +8,7 @@
 //! | `processes` | starts and stops processes, cuts and slows links |
 //! | `execute` | the one match over commands |
 //! | `inspect` | shows containers and the nodes of ZooKeeper |
-//! | `meanwhile` | events that happen while a script goes on |
+//! | `concurrent` | events that happen while a script goes on |
 //! | `operator` | the admin tools |
 //! | `producers`, `consumers`, `jobs` | the tools that write and read records |
 //! | `sending` | a producer with its properties and its partitioner |
@@ -16,7 +16,7 @@
 //! | `clients` | the workload of a scenario, and single requests of clients |
 //! | `lost_records`, [`losses`] | the acknowledged records that consumers cannot read, and the reason in words |
 //! | `files` | the files of the logs, with retention and compaction |
-//! | [`film`], `offer` | a run as plain data over time, and writes in the background, for a page |
+//! | [`timeline`], `offer` | a run as plain data over time, and writes in the background, for a page |
 //! | [`applications`] | consumers in groups, and transactional producers |
 //! | `coordinators` | the coordinators on the leaders of the internal topics, and the requests to them |
 //! | [`outside`], [`admin`] | requests of clients outside the simulation |
@@ -32,12 +32,12 @@ pub mod applications;
 pub mod cause;
 mod clients;
 pub mod compare;
+pub(crate) mod concurrent;
 mod consumers;
 mod coordinators;
 pub mod driver;
 pub mod execute;
 mod files;
-pub mod film;
 mod grow;
 mod idle;
 mod inspect;
@@ -46,7 +46,6 @@ pub(crate) mod journal;
 mod libraries;
 pub mod losses;
 mod lost_records;
-pub(crate) mod meanwhile;
 mod offer;
 pub mod operator;
 pub mod outside;
@@ -58,6 +57,7 @@ mod saved;
 pub mod sending;
 pub(crate) mod session;
 pub mod state;
+pub mod timeline;
 pub mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -68,17 +68,18 @@ use models::terms::ids::{Node, RecordId, TopicIndex};
 use sim_core::{Action, Instant, Span, Timed};
 use sim_formats::scenario::schema::NodeId;
 use sim_tools::tools::configs::Given;
-use sim_tools::tools::{self, Edition};
+use sim_tools::tools::{self, KafkaRelease};
 
 use applications::Applications;
 use clients::{Clients, Workload};
 use coordinators::Coordinators;
-use driver::{Goal, Guide, Patience, Work};
+use driver::{Goal, Guide, Timeouts, Work};
 pub use execute::Origin;
 pub use execute::Reply;
+use sim_formats::build::SettleDetector;
+
 use execute::Ticket;
 use files::Files;
-use sim_formats::build::Stillness;
 
 #[doc(hidden)]
 pub use applications as groups;
@@ -92,6 +93,10 @@ pub use operator::timed_out;
 pub use saved::Saved;
 pub use sim_tools::command::files::LogFile;
 pub use sim_tools::command::process::ProcessChange;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::timeline as film;
 
 /// A simulated cluster under virtual time.
 ///
@@ -129,10 +134,10 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     /// The settings of topics and brokers.
     pub(crate) given: Given,
     /// The release of the tools.
-    pub edition: Edition,
+    pub edition: KafkaRelease,
     /// Returns the log directory of a broker.
     folder: fn(tools::BrokerId) -> String,
-    patience: Patience,
+    patience: Timeouts,
     /// The time of the next event of a script. An operator does not wait longer.
     pub(crate) next_event: Option<Instant>,
     /// The response of the controller to the last order.
@@ -154,7 +159,7 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     /// The response to each request.
     replies: Vec<Option<Reply>>,
     /// Detects a settled cluster. `None` if nothing waits for that.
-    stillness: Option<Stillness>,
+    stillness: Option<SettleDetector>,
     rest: rest::Rest,
     /// The time of the next check whether the cluster is idle.
     idle_check: Instant,
@@ -169,11 +174,11 @@ pub struct Parts {
     /// The settings of topics and brokers.
     pub given: Given,
     /// The release of the tools.
-    pub edition: Edition,
+    pub edition: KafkaRelease,
     /// Returns the log directory of a broker.
     pub folder: fn(tools::BrokerId) -> String,
     /// How long an operator waits for the controller.
-    pub patience: Patience,
+    pub patience: Timeouts,
 }
 
 /// A description of a cluster with its own guide, such as the blueprint of a recording.

@@ -12,8 +12,8 @@ use models::terms::ids::{ClientId, Node, Partition, TopicIndex};
 use sim_core::{Action, Span};
 use sim_formats::build::FRESH;
 use sim_formats::names;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::producer::{Configured, configured};
-use sim_formats::scenario::room::Room;
 use sim_tools::command::ProduceResult;
 use sim_tools::command::client::{Produce, Properties};
 use sim_tools::tools::partitioner::KeyHash;
@@ -162,7 +162,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let known = self.sender_like((&id, name.map(|_| index)), &settings);
         let client = known.unwrap_or(ClientId(self.timed.world.config().clients.len() as u16));
         if known.is_none() {
-            self.grow(Room::KafkaProducer {
+            self.grow(Extension::KafkaProducer {
                 id,
                 properties: properties.clone(),
             })?;

@@ -6,7 +6,7 @@ use models::terms::ids::TopicIndex;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
-use sim_formats::build::{Built, Refusal, SETTLE_MAX, Stillness, build_session};
+use sim_formats::build::{ClusterSetup, Refusal, SETTLE_MAX, SettleDetector, build_session};
 use sim_formats::scenario::schema::{Control, Scenario, Start, Topic};
 use sim_formats::scenario::settings::node_setting;
 use sim_formats::trace::what;
@@ -15,7 +15,7 @@ use sim_tools::tools::configs::Given;
 use sim_tools::tools::{BrokerId, Offset, TopicPartition};
 
 use super::clients::{Clients, PRODUCER_PAUSE, Workload};
-use super::driver::{Goal, Guide, Patience, Settings};
+use super::driver::{Goal, Guide, Settings, Timeouts};
 use super::execute::NotModelled;
 use super::journal::{AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, Watched};
 use super::view::{Seen, View, edition};
@@ -35,7 +35,7 @@ fn folder(id: BrokerId) -> String {
 }
 
 /// Returns the settings at the beginning: the static ones of the brokers, and those of the topics.
-fn given(built: &Built, scenario: &Scenario) -> Given {
+fn given(built: &ClusterSetup, scenario: &Scenario) -> Given {
     let files = scenario.settings.iter().filter_map(|(word, value)| {
         let setting = node_setting(word)?;
         let name = setting.broker_name.unwrap_or(setting.name);
@@ -75,7 +75,7 @@ pub(crate) fn configs(topic: &Topic) -> Vec<(String, String)> {
 }
 
 /// Returns the topics that a cold cluster creates as soon as it can.
-fn first_topics(built: &Built) -> Vec<TopicIndex> {
+fn first_topics(built: &ClusterSetup) -> Vec<TopicIndex> {
     let topics = built.config.topics.iter().enumerate();
     let first = topics.filter(|(_, topic)| built.start == Start::Cold && topic.exists);
     first.map(|(at, _)| TopicIndex(at as u16)).collect()
@@ -84,7 +84,7 @@ fn first_topics(built: &Built) -> Vec<TopicIndex> {
 impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     /// Returns the cluster of a scenario at the beginning of a run.
     pub(crate) fn of_scenario(
-        (built, scenario): (&'c Built, &'c Scenario),
+        (built, scenario): (&'c ClusterSetup, &'c Scenario),
         seed: u64,
         bounds: &Bounds,
         watching: Option<&'w mut dyn FnMut(&Watched)>,
@@ -100,7 +100,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
 
     /// Returns the cluster of a scenario whose world is at the beginning of a run.
     fn starting(
-        plan: (Shared<'c, Built>, Shared<'c, Scenario>),
+        plan: (Shared<'c, ClusterSetup>, Shared<'c, Scenario>),
         mut timed: Timed<'c, Kafka>,
         seed: u64,
         bounds: &Bounds,
@@ -113,7 +113,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
             given: given(built, scenario),
             edition: edition(built),
             folder,
-            patience: Patience {
+            patience: Timeouts {
                 timeout: ORDER_TIMEOUT,
                 retry: Some(ORDER_RETRY),
                 settings: Settings::Sent,
@@ -123,7 +123,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
             workload: Workload::new(built.config.clients.len(), timed.now()),
             first_topics: first_topics(built),
             clients: Clients::numbered_from(built.roster.scripted(built.scripted_records())),
-            stillness: Some(Stillness::of(&timed)),
+            stillness: Some(SettleDetector::of(&timed)),
             has_had_faults: !scenario.state.is_settled(),
             ..Self::assemble(timed, guide, parts)
         };
@@ -151,7 +151,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
 impl<'c> Cluster<'c> {
     /// Opens the cluster of a scenario. `built` is best made by [`build_session`]. The clients of
     /// the scenario work while the time passes; its script is not played.
-    pub fn open(built: &'c Built, scenario: &'c Scenario, seed: u64) -> Self {
+    pub fn open(built: &'c ClusterSetup, scenario: &'c Scenario, seed: u64) -> Self {
         Self::live((built.into(), scenario.into()), built.timed(seed), seed)
     }
 
@@ -164,12 +164,12 @@ impl<'c> Cluster<'c> {
     }
 
     /// Like [`Cluster::owning`], for a caller that has built the scenario, for example to remove properties.
-    pub fn owning_built(built: Built, scenario: Scenario, seed: u64) -> Self {
+    pub fn owning_built(built: ClusterSetup, scenario: Scenario, seed: u64) -> Self {
         let timed = built.start_in(World::sharing(Shared::new(built.config.clone())), seed);
         Self::live((Shared::new(built), Shared::new(scenario)), timed, seed)
     }
 
-    fn live(plan: (Shared<'c, Built>, Shared<'c, Scenario>), timed: Timed<'c, Kafka>, seed: u64) -> Self {
+    fn live(plan: (Shared<'c, ClusterSetup>, Shared<'c, Scenario>), timed: Timed<'c, Kafka>, seed: u64) -> Self {
         let bounds = Bounds {
             steps: usize::MAX,
             ends_as: Ended::TooLong,
@@ -188,7 +188,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the same scenario as a cluster.
-    pub fn built(&self) -> &Built {
+    pub fn built(&self) -> &ClusterSetup {
         &self.guide.built
     }
 

@@ -22,7 +22,7 @@ use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use super::cells::{Kind, Kinds, Thing};
 use super::recorded::{all_rows, outlast_next_step};
 use super::report::{Difference, FileReport};
-use super::simulated::{RecordedCluster, Until};
+use super::simulated::{RecordedCluster, SimulatedCluster, Until};
 use super::tally::{Tally, Touched};
 
 /// The time after which a tool is killed.
@@ -37,11 +37,11 @@ const START_PATIENCE: Span = Span::from_s(1);
 const START_TIMEOUT: Span = Span::from_s(3);
 
 /// Repeats a recording on a new cluster, and compares the cells of these kinds.
-pub fn conform(file: &str, recording: &Recording, only: &Kinds, cluster: &mut RecordedCluster<'_>) -> FileReport {
+pub fn conform(file: &str, recording: &Recording, only: &Kinds, cluster: &mut SimulatedCluster<'_>) -> FileReport {
     let tally = Tally::new(only.clone());
     let mut run = Run {
         recording,
-        cluster,
+        cluster: RecordedCluster(cluster),
         tally,
         late: Span::ZERO,
         pending: None,
@@ -138,7 +138,7 @@ enum Awaited<'a> {
 /// The repetition of a recording.
 struct Run<'a, 'c, 'b> {
     recording: &'a Recording,
-    cluster: &'c mut RecordedCluster<'b>,
+    cluster: RecordedCluster<'c, 'b>,
     tally: Tally,
     /// The current delay of the steps.
     late: Span,

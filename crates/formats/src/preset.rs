@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use sim_tools::tools::{ControlPlane, Edition};
+use sim_tools::tools::{ControlPlane, KafkaRelease};
 
 use crate::recording::{Head, Mode};
 
@@ -10,8 +10,8 @@ use crate::recording::{Head, Mode};
 pub const INTER_BROKER_PROTOCOL: &str = "inter.broker.protocol.version";
 
 /// Returns the edition of the recorded tools.
-pub fn edition(head: &Head) -> Edition {
-    Edition::of(control_plane(head.mode), head.version.line())
+pub fn edition(head: &Head) -> KafkaRelease {
+    KafkaRelease::of(control_plane(head.mode), head.version.line())
 }
 
 fn control_plane(mode: Mode) -> ControlPlane {

@@ -1,7 +1,7 @@
 //! Executes the commands of a shell on the cluster.
 
 use checker::causality::{Causality, why};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use sim_cluster::losses::{Loss, State};
 use sim_cluster::play::event_lines;
 use sim_cluster::view::Seen;
@@ -149,7 +149,7 @@ impl Terminal {
     /// Returns the causes of a value, such as `controller.t-0.leader`.
     fn why(&self, path: &str) -> Result<String, String> {
         let initial = self.cluster.built().initial().into_values();
-        let tale = Tale::of(&self.cluster.built().config, &initial, self.cluster.decisions())
+        let tale = ReplayedTrace::of(&self.cluster.built().config, &initial, self.cluster.decisions())
             .map_err(|why| why.to_string())?;
         let answer = why(&tale, &Causality::of(&tale), path).map_err(|why| why.to_string())?;
         Ok(answer.text(&tale))

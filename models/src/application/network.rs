@@ -13,7 +13,7 @@ use crate::terms::{BrokerId, ClientId, LeaderEpoch, Mark, Node, Partition};
 /// Gives a client the leader in this broker's metadata (`Metadata`, `FindCoordinator`).
 ///
 /// Differs from Kafka: request and response are one action. A late response equals a slow request to the outdated leader.
-pub fn on_lookup(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partition: Partition) {
+pub fn on_leader_lookup(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partition: Partition) {
     if let Some(state) = at.image.0.partition(partition)
         && let Some(leader) = state.leader
     {

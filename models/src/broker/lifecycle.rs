@@ -7,10 +7,10 @@ use sim_core::{Since, Timers};
 
 use super::{BrokerSide, ImageSide, LifeSide, zookeeper};
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::fact::Fact;
 use crate::message::producing::Response;
-use crate::message::{Msg, Standing, Wish};
+use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::{Cluster, Record};
 use crate::state::broker::Stage;
 use crate::terms::{
@@ -24,11 +24,11 @@ pub fn on_start(at: LifeSide<'_>, cx: &mut Context<'_>) {
     at.life.stage = Stage::Registering(previous);
     at.life.gave_up = false;
     match cx.config().pace {
-        Pace::Clock => {
+        TimeModel::Clock => {
             cx.arm(&mut at.life.timers, Timer::Retry, Since::Now);
             cx.arm(&mut at.life.timers, Timer::IsrCheck, Since::Now);
         }
-        Pace::Free => register(at, cx),
+        TimeModel::Free => register(at, cx),
     }
 }
 
@@ -37,8 +37,8 @@ pub fn on_retry(at: LifeSide<'_>, cx: &mut Context<'_>) {
     at.life.timers.cancel(Timer::Retry);
     match at.life.stage {
         Stage::Registering(_) => register(at, cx),
-        Stage::Stopping => beat(at, cx, Wish::ShutDown),
-        Stage::Loaded | Stage::Serving => beat(at, cx, Wish::Serve),
+        Stage::Stopping => beat(at, cx, RequestedState::ShutDown),
+        Stage::Loaded | Stage::Serving => beat(at, cx, RequestedState::Serve),
         Stage::Down | Stage::Leaving(_) => {}
     }
 }
@@ -50,8 +50,8 @@ pub fn on_heartbeat_due(at: LifeSide<'_>, cx: &mut Context<'_>) {
     }
     at.life.timers.cancel(Timer::Heartbeat);
     match at.life.stage {
-        Stage::Serving | Stage::Loaded => beat(at, cx, Wish::Serve),
-        Stage::Stopping | Stage::Leaving(_) => beat(at, cx, Wish::ShutDown),
+        Stage::Serving | Stage::Loaded => beat(at, cx, RequestedState::Serve),
+        Stage::Stopping | Stage::Leaving(_) => beat(at, cx, RequestedState::ShutDown),
         Stage::Down | Stage::Registering(_) => {}
     }
 }
@@ -84,7 +84,7 @@ pub fn on_snapshot(at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) 
     if matches!(life.life.stage, Stage::Registering(_)) {
         life.life.stage = Stage::Loaded;
         life.life.timers.cancel(Timer::Retry);
-        beat(life, cx, Wish::Serve);
+        beat(life, cx, RequestedState::Serve);
     }
 }
 
@@ -102,34 +102,34 @@ pub fn on_metadata(at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record])
     let fenced = own.is_some_and(|own| own.epoch == at.life.epoch && own.is_fenced());
     // With a clock, the next periodic heartbeat requests to be unfenced.
     let wants_to_serve = matches!(at.life.stage, Stage::Loaded | Stage::Serving);
-    if was_active && fenced && wants_to_serve && cx.config().pace == Pace::Free {
+    if was_active && fenced && wants_to_serve && cx.config().pace == TimeModel::Free {
         beat(
             LifeSide {
                 me: at.me,
                 life: at.life,
             },
             cx,
-            Wish::Serve,
+            RequestedState::Serve,
         );
     }
 }
 
 /// Handles a heartbeat response.
-pub fn on_heartbeat_answer(at: LifeSide<'_>, cx: &mut Context<'_>, epoch: BrokerEpoch, standing: Standing) {
+pub fn on_heartbeat_response(at: LifeSide<'_>, cx: &mut Context<'_>, epoch: BrokerEpoch, standing: Standing) {
     if epoch != at.life.epoch || !at.life.is_up() {
         return;
     }
     match (at.life.stage, standing) {
         (Stage::Loaded, Standing::Unfenced) => at.life.stage = Stage::Serving,
         (Stage::Stopping, Standing::ShuttingDown) | (Stage::Loaded | Stage::Serving, Standing::Fenced)
-            if cx.config().pace == Pace::Free =>
+            if cx.config().pace == TimeModel::Free =>
         {
             cx.arm(&mut at.life.timers, Timer::Retry, Since::Now);
         }
         (Stage::Down | Stage::Registering(_) | Stage::Loaded | Stage::Serving, _) => {}
         (Stage::Stopping | Stage::Leaving(_), _) => {}
     }
-    if cx.config().pace == Pace::Clock {
+    if cx.config().pace == TimeModel::Clock {
         cx.arm(&mut at.life.timers, Timer::Heartbeat, Since::Now);
     }
 }
@@ -140,11 +140,11 @@ pub fn on_control_lost(at: LifeSide<'_>, cx: &mut Context<'_>) {
         Stage::Registering(_) | Stage::Loaded | Stage::Stopping => {
             cx.arm(&mut at.life.timers, Timer::Retry, Since::Now);
         }
-        Stage::Serving if cx.config().pace == Pace::Clock => {
+        Stage::Serving if cx.config().pace == TimeModel::Clock => {
             cx.arm(&mut at.life.timers, Timer::Heartbeat, Since::Now);
         }
         // The heartbeat that requests to be unfenced may be lost.
-        Stage::Serving => beat(at, cx, Wish::Serve),
+        Stage::Serving => beat(at, cx, RequestedState::Serve),
         Stage::Down | Stage::Leaving(_) => {}
     }
 }
@@ -159,7 +159,7 @@ pub fn on_stop(at: LifeSide<'_>, cx: &mut Context<'_>) {
         Stage::Serving | Stage::Loaded => {
             at.life.stage = Stage::Stopping;
             at.life.timers.cancel(Timer::Heartbeat);
-            beat(at, cx, Wish::ShutDown);
+            beat(at, cx, RequestedState::ShutDown);
         }
         Stage::Down | Stage::Registering(_) | Stage::Stopping | Stage::Leaving(_) => {}
     }
@@ -207,7 +207,7 @@ pub fn on_wipe(at: LifeSide<'_>, _cx: &mut Context<'_>) {
 
 /// Responds to a metadata request with the leader according to this broker. Kafka:
 /// `KafkaApis.handleTopicMetadataRequest`.
-pub fn on_who(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partition: Partition) {
+pub fn on_metadata_request(at: ImageSide<'_>, cx: &mut Context<'_>, client: ClientId, partition: Partition) {
     let leader = leader_for_clients(&at, cx, partition);
     let topic = at.image.0.topic_id(cx.config().placed(partition).topic);
     let answer = Msg::Leader {
@@ -250,7 +250,7 @@ fn register(at: LifeSide<'_>, cx: &mut Context<'_>) {
     }
 }
 
-fn beat(at: LifeSide<'_>, cx: &mut Context<'_>, wish: Wish) {
+fn beat(at: LifeSide<'_>, cx: &mut Context<'_>, wish: RequestedState) {
     if cx.config().has_zookeeper() {
         return zookeeper::ping(at.life, cx);
     }

@@ -8,15 +8,26 @@ use crate::state::{Slot, Value};
 use crate::terms::BrokerId;
 
 pub use lifecycle::{
-    on_control_lost, on_disk, on_duplicate, on_end, on_heartbeat_answer, on_heartbeat_due, on_isr_check, on_metadata,
-    on_retry, on_snapshot, on_start, on_stop, on_topic_metadata, on_who, on_wipe,
+    on_control_lost, on_disk, on_duplicate, on_end, on_heartbeat_due, on_heartbeat_response, on_isr_check, on_metadata,
+    on_metadata_request, on_retry, on_snapshot, on_start, on_stop, on_topic_metadata, on_wipe,
 };
 pub use zookeeper::{
-    ZkBrokerSide, on_controller_lost, on_leave_due, on_let_go, on_update_metadata, on_zk_answer, on_zk_lost, on_zk_stop,
+    ZkBrokerSide, on_controlled_shutdown_response, on_controller_lost, on_leave_due, on_update_metadata, on_zk_lost,
+    on_zk_response, on_zk_stop,
 };
 
 pub use crate::state::broker::{Life, Stage};
 pub use crate::terms::Disk;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_controlled_shutdown_response as on_let_go;
+#[doc(hidden)]
+pub use self::on_heartbeat_response as on_heartbeat_answer;
+#[doc(hidden)]
+pub use self::on_metadata_request as on_who;
+#[doc(hidden)]
+pub use self::on_zk_response as on_zk_answer;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a broker's process and disk.

@@ -7,13 +7,14 @@ use sim_core::{Arrival, Since};
 
 use super::LifeSide;
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::fact::Fact;
 use crate::message::Msg;
 use crate::message::zk_control::{Occasion, UpdateMetadata};
 use crate::message::zookeeper::{Request, ZkResponse};
 use crate::metadata::{BrokerState, Record, Registration};
-use crate::state::broker::{Allegiance, Image, Life, Stage};
+// A footprint names the slot and the type of its content with one word.
+use crate::state::broker::{ControllerFence as Allegiance, Image, Life, Stage};
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerEpoch, BrokerId, Code, Directory, Node, Timer};
 
@@ -30,7 +31,7 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 }
 
 /// Handles a ZooKeeper response about the session, or a change of topic settings.
-pub fn on_zk_answer(at: ZkBrokerSide<'_>, cx: &mut Context<'_>, answer: &ZkResponse) {
+pub fn on_zk_response(at: ZkBrokerSide<'_>, cx: &mut Context<'_>, answer: &ZkResponse) {
     match answer {
         ZkResponse::Connected(epoch) if *epoch == at.life.epoch && at.life.is_up() => at.registered(cx, *epoch),
         ZkResponse::NodeExists if matches!(at.life.stage, Stage::Registering(_)) => {
@@ -96,7 +97,7 @@ pub fn on_update_metadata(at: ZkBrokerSide<'_>, cx: &mut Context<'_>, request: &
         }
         cluster.apply(&Record::Partition(*partition, state.clone()));
     }
-    let begins = request.occasion == Occasion::Beginning && cx.config().pace == Pace::Free;
+    let begins = request.occasion == Occasion::Beginning && cx.config().pace == TimeModel::Free;
     if begins && matches!(at.life.stage, Stage::Leaving(_)) {
         at.ask_to_leave(cx);
     }
@@ -125,17 +126,17 @@ pub fn on_controller_lost(at: ZkBrokerSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Handles the response to a controlled shutdown request. Without a clock the broker sends only one.
-pub fn on_let_go(at: LifeSide<'_>, cx: &mut Context<'_>, answer: Result<u8, Code>) {
+pub fn on_controlled_shutdown_response(at: LifeSide<'_>, cx: &mut Context<'_>, answer: Result<u8, Code>) {
     let Stage::Leaving(attempts) = at.life.stage else {
         return;
     };
-    let again = attempts > 0 && cx.config().pace == Pace::Clock;
+    let again = attempts > 0 && cx.config().pace == TimeModel::Clock;
     match answer {
         Ok(0) => halt(at.life, cx),
         Ok(_) | Err(_) if again => cx.arm(&mut at.life.timers, Timer::Leave, Since::Now),
         Ok(_) => halt(at.life, cx),
         // The broker was not the controller. The request goes to the next controller.
-        Err(_) if cx.config().pace == Pace::Free => {}
+        Err(_) if cx.config().pace == TimeModel::Free => {}
         Err(_) => halt(at.life, cx),
     }
 }
@@ -162,7 +163,7 @@ pub(super) fn connect(life: &mut Life, cx: &mut Context<'_>) {
 /// Renews the session.
 pub(super) fn ping(life: &mut Life, cx: &mut Context<'_>) {
     cx.send(Node::ZooKeeper, Msg::Zk(life.epoch, Box::new(Request::Ping)));
-    if cx.config().pace == Pace::Clock {
+    if cx.config().pace == TimeModel::Clock {
         cx.arm(&mut life.timers, Timer::Heartbeat, Since::Now);
     }
 }
@@ -191,7 +192,7 @@ impl ZkBrokerSide<'_> {
             directory,
         };
         self.image.0.apply(&Record::Broker(self.me, own));
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             cx.arm(&mut self.life.timers, Timer::Heartbeat, Since::Now);
         }
     }
@@ -206,9 +207,9 @@ impl ZkBrokerSide<'_> {
             cx.send(Node::Broker(controller), Msg::ControlledShutdown(self.life.epoch));
         }
         match cx.config().pace {
-            Pace::Free => {}
-            Pace::Clock if *attempts == 0 => halt(self.life, cx),
-            Pace::Clock => {
+            TimeModel::Free => {}
+            TimeModel::Clock if *attempts == 0 => halt(self.life, cx),
+            TimeModel::Clock => {
                 *attempts -= 1;
                 cx.arm(&mut self.life.timers, Timer::Leave, Since::Now);
             }

@@ -28,7 +28,7 @@ pub fn on_poll(mut at: ClientSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Handles a fetch response.
-pub fn on_read_answer(
+pub fn on_fetch_response(
     mut at: ClientSide<'_>,
     cx: &mut Context<'_>,
     from: BrokerId,
@@ -156,7 +156,7 @@ impl ClientSide<'_> {
 /// `SubscriptionState.maybeCompleteValidation`.
 ///
 /// Differs from Kafka: without a reset policy the consumer also stops, but does not report the error.
-pub fn on_validated(
+pub fn on_validation_response(
     at: ClientSide<'_>,
     cx: &mut Context<'_>,
     from: BrokerId,
@@ -194,7 +194,12 @@ pub fn on_validated(
 }
 
 /// Handles the response to an end offset request. Kafka: `KafkaConsumer.endOffsets`.
-pub fn on_end(at: ClientSide<'_>, cx: &mut Context<'_>, from: BrokerId, result: Result<Offset, Code>) {
+pub fn on_list_offsets_response(
+    at: ClientSide<'_>,
+    cx: &mut Context<'_>,
+    from: BrokerId,
+    result: Result<Offset, Code>,
+) {
     let partition = cx.config().target(at.me);
     let Work::Consumer(consuming) = &mut at.client.work else {
         return;

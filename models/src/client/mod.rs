@@ -6,17 +6,31 @@ mod relay;
 mod response;
 
 use crate::Context;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::message::Msg;
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerId, Brokers, ClientId, Code, LeaderEpoch, Node, Partition, Timer, TopicId};
 
-pub use consumer::{on_end, on_poll, on_read_answer, on_read_replica_expired, on_validated};
-pub use producer::{on_delivery_timeout, on_produced, on_request_timeout, on_retry, on_send, on_send_next};
+pub use consumer::{
+    on_fetch_response, on_list_offsets_response, on_poll, on_read_replica_expired, on_validation_response,
+};
+pub use producer::{on_delivery_timeout, on_produce_response, on_request_timeout, on_retry, on_send, on_send_next};
 pub use relay::on_relay;
 pub use response::on_response;
 
 pub use crate::state::client::{Client, Consuming, InFlight, Relay, Sending, Work};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_fetch_response as on_read_answer;
+#[doc(hidden)]
+pub use self::on_list_offsets_response as on_end;
+#[doc(hidden)]
+pub use self::on_metadata_response as on_leader;
+#[doc(hidden)]
+pub use self::on_produce_response as on_produced;
+#[doc(hidden)]
+pub use self::on_validation_response as on_validated;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a client.
@@ -50,7 +64,7 @@ pub fn on_refresh(mut at: ClientSide<'_>, cx: &mut Context<'_>) {
 
 /// Handles a metadata response. Since 2.2, a client ignores a leader epoch older than the largest it has received for
 /// this topic. Kafka: `Metadata.updateLatestMetadata`.
-pub fn on_leader(
+pub fn on_metadata_response(
     mut at: ClientSide<'_>,
     cx: &mut Context<'_>,
     from: BrokerId,
@@ -94,9 +108,9 @@ pub fn on_connection_lost(mut at: ClientSide<'_>, cx: &mut Context<'_>, from: Br
     at.client.waits_for = None;
     match (at.client.leader.take(), cx.config().pace) {
         (Some(_), _) => at.failed(cx, None),
-        (None, Pace::Free) => at.ask_another(cx, from),
+        (None, TimeModel::Free) => at.ask_another(cx, from),
         // The backoff timer triggers a request to another broker.
-        (None, Pace::Clock) => {}
+        (None, TimeModel::Clock) => {}
     }
 }
 
@@ -105,7 +119,7 @@ pub fn on_connection_lost(mut at: ClientSide<'_>, cx: &mut Context<'_>, from: Br
 /// Kafka: `NetworkClient`. A batch with an unreachable leader stays in the accumulator until `delivery.timeout.ms`.
 pub fn on_refused(mut at: ClientSide<'_>, cx: &mut Context<'_>, by: BrokerId) {
     let sent = at.client.waits_for == Some(by) && at.client.leader.is_some();
-    if !sent || at.reads_from(by) || cx.config().pace == Pace::Free {
+    if !sent || at.reads_from(by) || cx.config().pace == TimeModel::Free {
         return on_connection_lost(at, cx, by);
     }
     at.client.waits_for = None;
@@ -129,7 +143,7 @@ impl ClientSide<'_> {
         if self.remembers(cx) {
             self.client.seen = Some((topic, leader.1));
         }
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             cx.arm(&mut self.client.timers, Timer::MetadataAge, sim_core::Since::Now);
         }
     }
@@ -158,7 +172,7 @@ impl ClientSide<'_> {
     /// send to a replaced leader once more, which acknowledges nothing.
     fn remembers(&self, cx: &Context<'_>) -> bool {
         let reads = matches!(self.client.work, Work::Consumer(_));
-        (reads || cx.config().pace == Pace::Clock) && cx.config().client_rules().consumer_epoch().is_on()
+        (reads || cx.config().pace == TimeModel::Clock) && cx.config().client_rules().consumer_epoch().is_on()
     }
 
     /// Whether this broker is the client's preferred read replica and not the leader.
@@ -171,7 +185,7 @@ impl ClientSide<'_> {
     fn go_on(&mut self, cx: &mut Context<'_>, partition: Partition) {
         match self.client.leader {
             Some((leader, epoch)) => self.request(cx, partition, leader, epoch),
-            None if cx.config().pace == Pace::Clock => self.later(cx),
+            None if cx.config().pace == TimeModel::Clock => self.later(cx),
             // Without a clock every attempt counts as a retry, so that their number is bounded.
             None => self.failed(cx, Some(Code::LeaderNotAvailable)),
         }
@@ -186,7 +200,7 @@ impl ClientSide<'_> {
                 let asked = consuming.asks(&msg, leader);
                 self.client.waits_for = Some(asked);
                 cx.send(Node::Broker(asked), msg);
-                if cx.config().pace == Pace::Clock {
+                if cx.config().pace == TimeModel::Clock {
                     cx.arm(&mut self.client.timers, Timer::Request, sim_core::Since::Now);
                 }
             }
@@ -211,7 +225,7 @@ impl ClientSide<'_> {
         let broker = brokers[chosen as usize];
         self.client.waits_for = Some(broker);
         cx.send(Node::Broker(broker), Msg::Who(partition));
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             // Retries at another broker after the backoff.
             cx.arm(&mut self.client.timers, Timer::ClientRetry, sim_core::Since::Now);
         }

@@ -4,7 +4,7 @@ use sim_core::Since;
 
 use super::ClientSide;
 use crate::Context;
-use crate::config::{ClientKind, Pace};
+use crate::config::{ClientKind, TimeModel};
 use crate::fact::Fact;
 use crate::message::{Knowledge, Msg};
 use crate::state::client::{Sending, Work};
@@ -49,7 +49,7 @@ pub fn on_send(at: ClientSide<'_>, cx: &mut Context<'_>, sending: Sending, knowl
 }
 
 /// Handles a produce response.
-pub fn on_produced(
+pub fn on_produce_response(
     mut at: ClientSide<'_>,
     cx: &mut Context<'_>,
     from: BrokerId,
@@ -130,7 +130,7 @@ fn take(mut at: ClientSide<'_>, cx: &mut Context<'_>, sending: Sending) {
     if let Work::Producer { sending: hand, .. } = &mut at.client.work {
         *hand = Some(sending);
     }
-    if cx.config().pace == Pace::Clock {
+    if cx.config().pace == TimeModel::Clock {
         cx.arm(&mut at.client.timers, Timer::Delivery, Since::Now);
     }
     at.send_to_leader(cx);
@@ -199,10 +199,10 @@ impl ClientSide<'_> {
             self.give_up(cx, code);
             return false;
         }
-        if cx.config().pace == Pace::Free || sending.retries < u8::MAX {
+        if cx.config().pace == TimeModel::Free || sending.retries < u8::MAX {
             sending.retries -= 1;
         }
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             sending.error = code;
         }
         true
@@ -210,7 +210,7 @@ impl ClientSide<'_> {
 
     /// Retries the batch after a backoff. With a clock, the backoff grows. Kafka: `RecordAccumulator.shouldBackoff`.
     fn back_off(&mut self, cx: &mut Context<'_>) {
-        let grows = cx.config().pace == Pace::Clock && cx.config().client_rules().growing_backoff().is_on();
+        let grows = cx.config().pace == TimeModel::Clock && cx.config().client_rules().growing_backoff().is_on();
         match &mut self.client.work {
             Work::Producer {
                 sending: Some(sending), ..

@@ -31,7 +31,7 @@ pub fn on_call(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, from: Node, ca
         (Node::Broker(peer), Call::Verified(question, result)) => offsets::on_verified(own, (peer, *question), *result),
         (Node::Broker(leader), Call::Verify(batch)) => transactions::on_verify(own, leader, *batch),
         (Node::Broker(leader), Call::Marked(marking, result)) => {
-            transactions::on_marked(own, leader, *marking, *result);
+            transactions::on_marker_response(own, leader, *marking, *result);
         }
         (from, call) => panic!("a coordinator has no handler for {call:?} from {from}"),
     }
@@ -69,7 +69,7 @@ pub fn on_timer(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, timer: Coordi
 }
 
 /// Fails the markers in flight to a broker, because the connection is closed or refused.
-pub fn on_unanswered(at: CoordinatorSide<'_>, leader: BrokerId) {
+pub fn on_request_failed(at: CoordinatorSide<'_>, leader: BrokerId) {
     for own in at.coordinator.transactions.values_mut() {
         own.change_deliveries(Delivery::Sent(leader), Delivery::Failed);
     }

@@ -13,13 +13,17 @@ use crate::coordinator::txn::{Response, Version};
 use crate::decisions::producers::{self, ProducerState};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Marking, Verification};
-use crate::replication::{PartitionSide, on_numbered};
+use crate::replication::{PartitionSide, on_idempotent_produce};
 use crate::state::broker::Image;
 use crate::state::coordinator::Purgatory;
 use crate::state::log::Log;
 use crate::state::replica::Replica;
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerId, ClientId, Code, Header, Node, Partition, RecordId, Stamp};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_request_failed as on_unanswered;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition with transactions on one broker, with the requests that wait there.
@@ -37,7 +41,7 @@ pub fn on_batch(mut at: PurgatorySide<'_>, cx: &mut Context<'_>, client: ClientI
     let is_second = coordination.version() == Version::Two;
     let asks = is_second || coordination.rules.txn_verification.is_on();
     let Some(epoch) = at.replicated().leads_in().filter(|_| asks) else {
-        return on_numbered(&mut at.replicated(), cx, client, record, stamp);
+        return on_idempotent_produce(&mut at.replicated(), cx, client, record, stamp);
     };
     let workload = coordination.producers[&client].transactions.as_ref();
     let batch = Verification {
@@ -53,7 +57,7 @@ pub fn on_batch(mut at: PurgatorySide<'_>, cx: &mut Context<'_>, client: ClientI
     let needed = producers::needs_verification(&known, stamp.producer.epoch, coordination.version());
     match (needed, home.and_then(|state| state.leader)) {
         (Err(code), _) => cx.reply(Node::Client(client), refusal(batch, code)),
-        (Ok(false), _) => on_numbered(&mut at.replicated(), cx, client, record, stamp),
+        (Ok(false), _) => on_idempotent_produce(&mut at.replicated(), cx, client, record, stamp),
         (Ok(true), Some(coordinator)) => {
             at.purgatory.batches.push((coordinator, batch));
             cx.send(Node::Broker(coordinator), Msg::Call(Box::new(Call::Verify(batch))));
@@ -77,7 +81,7 @@ pub fn on_verified(
     let version = cx.config().coordination().version();
     let code = match result {
         Ok(_) if has_ended(&at.producer(batch.stamp), batch, version) => Code::InvalidTxnState,
-        Ok(_) => return on_numbered(&mut at.replicated(), cx, batch.client, batch.record, batch.stamp),
+        Ok(_) => return on_idempotent_produce(&mut at.replicated(), cx, batch.client, batch.record, batch.stamp),
         Err(error) => producers::unverified(error, version),
     };
     cx.send(Node::Client(batch.client), refusal(batch, code));
@@ -118,7 +122,7 @@ pub fn on_replica_changed(mut at: PurgatorySide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Refuses the batches that wait for a coordinator on this broker, because the connection is closed or refused.
-pub fn on_unanswered(at: PurgatorySide<'_>, cx: &mut Context<'_>, coordinator: BrokerId) {
+pub fn on_request_failed(at: PurgatorySide<'_>, cx: &mut Context<'_>, coordinator: BrokerId) {
     refuse_batches(at.purgatory, cx, Code::NotEnoughReplicas, |own| own == coordinator);
 }
 

@@ -18,6 +18,10 @@ use crate::message::coordination::{Call, Marking, Turn, Verification};
 use crate::state::coordinator::HeldCommit;
 use crate::terms::{BrokerId, ClientId, Code, GroupIndex, Node, RecordId, Stamp};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_request_failed as on_unanswered;
+
 /// Handles `TxnOffsetCommit`. Without an open transaction in the log, the transaction coordinator is asked first (KIP-890).
 pub(super) fn on_commit(
     own: &mut InSlots<'_, '_>,
@@ -109,7 +113,7 @@ pub fn on_marker(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, from: Broker
 }
 
 /// Refuses the commits that wait for a transaction coordinator on this broker, because the connection is closed or refused.
-pub fn on_unanswered(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, coordinator: BrokerId) {
+pub fn on_request_failed(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, coordinator: BrokerId) {
     refuse_held(&mut at.runtime(cx), CoordinatorError::CoordinatorNotAvailable, |own| {
         own == coordinator
     });

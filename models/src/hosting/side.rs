@@ -8,7 +8,7 @@ use sim_core::{Arrival, Instant};
 
 use super::runtime::{Host, Record, Runtime, Stored};
 use crate::Context;
-use crate::config::Birth;
+use crate::config::Creation;
 use crate::coordinator::{RequestId, TopicPartition, group, txn};
 use crate::decisions::producers::{self, ProducerState};
 use crate::message::Msg;
@@ -220,7 +220,7 @@ impl Host for Step<'_, '_> {
     fn partition_count(&self, topic: &str) -> u32 {
         let config = self.cx.config();
         let exists = |own: &Partition| {
-            config.placed(*own).birth == Birth::WithTopic || self.at.image.0.partition(*own).is_some()
+            config.placed(*own).birth == Creation::WithTopic || self.at.image.0.partition(*own).is_some()
         };
         let own = config
             .all_partitions()

@@ -31,7 +31,12 @@ pub(super) fn on_request(own: &mut InSlots<'_, '_>, id: TransactionIndex, caller
     }
 }
 
-pub(super) fn on_marked(own: &mut InSlots<'_, '_>, leader: BrokerId, marking: Marking, result: Result<(), Code>) {
+pub(super) fn on_marker_response(
+    own: &mut InSlots<'_, '_>,
+    leader: BrokerId,
+    marking: Marking,
+    result: Result<(), Code>,
+) {
     if own.state.epoch == Some(marking.coordinator) {
         let name = own.host.cx.config().topic_partition(marking.partition);
         own.marked(&marking.id, (marking.partition, name), (marking.marker, leader), result);

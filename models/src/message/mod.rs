@@ -23,16 +23,20 @@ use crate::terms::{BrokerEpoch, BrokerId, Directory, LeaderEpoch, Offset, Partit
 use zk_control::{LeaderAndIsr, StopReplica, UpdateMetadata};
 
 pub use command::{Command, Knowledge};
-pub use controller::{AlterPartition, Altered, ProposalId, Standing, Wish};
+pub use controller::{AlterPartition, Altered, ProposalId, RequestedState, Standing};
 pub use relayed::{Relayed, Sequence};
 pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, Visible};
 
 pub use crate::terms::{Acks, Code, Election, Lane, Records};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::RequestedState as Wish;
+
 /// A message between two nodes. Each is cloned into its queue and out of it, so the frequent large ones share their contents.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Msg {
-    /// A broker registers (`BrokerRegistrationRequest`).
+    /// `BrokerRegistrationRequest`: a broker registers.
     Register {
         /// The new broker epoch.
         epoch: BrokerEpoch,
@@ -43,9 +47,9 @@ pub enum Msg {
     },
     /// The broker's previous incarnation still has a session (`DUPLICATE_BROKER_REGISTRATION`).
     DuplicateRegistration,
-    /// A broker's heartbeat.
-    Heartbeat(BrokerEpoch, Wish),
-    /// The response to a heartbeat.
+    /// `BrokerHeartbeatRequest`, with the state that the broker requests.
+    Heartbeat(BrokerEpoch, RequestedState),
+    /// `BrokerHeartbeatResponse`.
     HeartbeatAnswer(BrokerEpoch, Standing),
     /// The full metadata for a newly registered broker, in response to its registration.
     Snapshot(Box<Cluster>),
@@ -58,22 +62,22 @@ pub enum Msg {
         /// The directory id of its disk.
         directory: Directory,
     },
-    /// A leader proposes an ISR (`AlterPartitionRequest`).
+    /// `AlterPartitionRequest`: a leader proposes an ISR.
     AlterPartition(Box<AlterPartition>),
-    /// The response to an ISR proposal.
+    /// `AlterPartitionResponse`: the controller accepts or rejects a proposed ISR.
     Altered(Box<Altered>),
-    /// A follower's fetch.
+    /// `FetchRequest` of a follower.
     Fetch(Arc<Fetch>),
-    /// The response to a fetch.
+    /// `FetchResponse` to a follower.
     Fetched(Arc<Fetched>),
-    /// A producer sends a batch.
+    /// `ProduceRequest`: a producer sends a batch.
     Produce {
         partition: Partition,
         records: Records,
         /// The `acks` setting.
         acks: Acks,
     },
-    /// The response to a produce request.
+    /// `ProduceResponse`.
     Produced {
         partition: Partition,
         /// The first record of the batch.
@@ -83,7 +87,7 @@ pub enum Msg {
         /// The current leader and its epoch, in an error response (KIP-951).
         leader: Option<(BrokerId, LeaderEpoch)>,
     },
-    /// A consumer fetches records.
+    /// `FetchRequest` of a consumer.
     Read {
         partition: Partition,
         /// The consumer's leader epoch.
@@ -91,7 +95,7 @@ pub enum Msg {
         /// The fetch offset.
         from: Offset,
     },
-    /// The response to a consumer's fetch.
+    /// `FetchResponse` to a consumer.
     ReadAnswer {
         partition: Partition,
         /// The fetch offset of the request.
@@ -101,16 +105,16 @@ pub enum Msg {
         /// The current leader and its epoch, in an error response (KIP-951).
         leader: Option<(BrokerId, LeaderEpoch)>,
     },
-    /// A client requests metadata, to find the leader.
+    /// `MetadataRequest`: a client looks for the leader.
     Who(Partition),
-    /// The metadata response: the leader according to this broker.
+    /// `MetadataResponse`: the leader according to this broker.
     Leader {
         partition: Partition,
         /// The leader and its epoch.
         leader: Option<(BrokerId, LeaderEpoch)>,
         topic: TopicId,
     },
-    /// A follower requests the end offset of its last epoch (`OffsetsForLeaderEpoch`; before KIP-595).
+    /// `OffsetsForLeaderEpochRequest`: a follower requests the end offset of its last epoch (before KIP-595).
     AskEpochEnd {
         partition: Partition,
         /// The follower's leader epoch, if such requests carry one.
@@ -118,7 +122,7 @@ pub enum Msg {
         /// The epoch to look up.
         epoch: LeaderEpoch,
     },
-    /// The response to `AskEpochEnd`.
+    /// `OffsetsForLeaderEpochResponse` to a follower.
     EpochEnded {
         partition: Partition,
         /// The leader epoch of the request.
@@ -128,7 +132,7 @@ pub enum Msg {
         /// The end offset, or the error.
         result: Result<EpochEnd, Code>,
     },
-    /// A consumer requests the end offset of the epoch of its last record (`OffsetsForLeaderEpoch`; KIP-320).
+    /// `OffsetsForLeaderEpochRequest`: a consumer requests the end offset of the epoch of its last record (KIP-320).
     Validate {
         partition: Partition,
         /// The consumer's leader epoch.
@@ -136,7 +140,7 @@ pub enum Msg {
         /// The epoch of the record before its position.
         epoch: LeaderEpoch,
     },
-    /// The response to `Validate`.
+    /// `OffsetsForLeaderEpochResponse` to a consumer.
     Validated {
         partition: Partition,
         /// The epoch that the request asked for.
@@ -144,13 +148,13 @@ pub enum Msg {
         /// The end offset, or the error.
         result: Result<EpochEnd, Code>,
     },
-    /// A client requests the end offset (`ListOffsets`, latest).
+    /// `ListOffsetsRequest`: a client requests the latest offset.
     AskEnd {
         partition: Partition,
         /// The client's leader epoch.
         current: LeaderEpoch,
     },
-    /// The response to `AskEnd`.
+    /// `ListOffsetsResponse`.
     End {
         partition: Partition,
         /// The high watermark, or the error.
@@ -168,9 +172,9 @@ pub enum Msg {
     StopReplica(StopReplica),
     /// Drops the controller's unsent requests to this broker. Never travels itself.
     CloseChannel,
-    /// A broker requests a controlled shutdown (`ControlledShutdownRequest`).
+    /// `ControlledShutdownRequest`: a broker asks the controller to move its leaderships.
     ControlledShutdown(BrokerEpoch),
-    /// The number of partitions that the broker still leads, or the error.
+    /// `ControlledShutdownResponse`: the number of partitions that the broker still leads, or the error.
     ControlledShutdownAnswer(Result<u8, Code>),
     /// A message between members of the quorum, or from the metadata log to the controller on the same node.
     Raft(Box<raft::Msg>),

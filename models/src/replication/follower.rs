@@ -18,7 +18,7 @@ use crate::terms::{BrokerId, Node, Offset, Timer, UncleanElection};
 ///
 /// Ignores a response from a former leader, or to a fetch from another offset than the current log end. Since
 /// KAFKA-18991 it also ignores a response to a fetch from another leader epoch.
-pub fn on_fetched(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {
+pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {
     let epoch = at.replica.leader_epoch;
     let Role::Follower(following) = &mut at.replica.role else {
         return;
@@ -96,7 +96,7 @@ pub fn on_fetch_backoff(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Retries a request whose connection closed before the response.
-pub fn on_fetch_answer_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId) {
+pub fn on_fetch_response_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId) {
     if let Role::Follower(following) = &at.replica.role
         && following.leader == Some(from)
     {

@@ -6,7 +6,7 @@ use sim_core::Since;
 
 use super::PartitionSide;
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::decisions::isr::{Candidate, Progress};
 use crate::fact::Fact;
 use crate::message::{AlterPartition, Msg};
@@ -100,7 +100,7 @@ impl PartitionSide<'_> {
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             return;
         }
         let parked: Brokers = leading
@@ -117,7 +117,7 @@ impl PartitionSide<'_> {
     /// Retries a refused expansion. With ZooKeeper and without a clock, a timer triggers the retry, as the next fetch
     /// does in Kafka. Otherwise new metadata triggers it.
     pub(super) fn look_again(&mut self, cx: &mut Context<'_>) {
-        if cx.config().has_zookeeper() && cx.config().pace == Pace::Free {
+        if cx.config().has_zookeeper() && cx.config().pace == TimeModel::Free {
             let later = Timer::LookAgain(self.partition);
             cx.arm(&mut self.replica.timers, later, Since::Now);
         } else {

@@ -8,7 +8,7 @@ use sim_core::{Arrival, Since, SmallVec};
 use super::isr::counts_for_high_watermark;
 use super::{PartitionSide, append, reader};
 use crate::Context;
-use crate::config::{Config, Flush, Pace};
+use crate::config::{Config, Flush, TimeModel};
 use crate::fact::{Fact, Stored};
 use crate::message::{Altered, Fetch, FetchResult, Fetched, Msg, ProposalId};
 use crate::metadata::{PartitionState, Recovery};
@@ -76,7 +76,7 @@ pub(super) fn produce(
     match (acks, cx.arrival()) {
         (Acks::All, Arrival::InOrder) => {
             leading.waiting.push(Waiting::new(client, first, base..until));
-            if cx.config().pace == Pace::Clock {
+            if cx.config().pace == TimeModel::Clock {
                 let timer = Timer::ProduceWait(partition, client);
                 cx.arm(&mut at.replica.timers, timer, Since::Now);
             }
@@ -225,7 +225,7 @@ pub fn on_fetch_wait(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: 
 /// at once. With a clock, the next periodic ISR check does.
 pub fn on_lag(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId) {
     at.replica.timers.cancel(Timer::Lag(at.partition, follower));
-    if cx.config().pace == Pace::Free {
+    if cx.config().pace == TimeModel::Free {
         return at.try_shrink(cx, &[follower]);
     }
     if let Role::Leader(leading) = &mut at.replica.role
@@ -242,7 +242,7 @@ pub fn on_propose(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Retries refused ISR expansions, and removes members without a replica.
-pub fn on_look_again(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
+pub fn on_isr_retry(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     at.replica.timers.cancel(Timer::LookAgain(at.partition));
     let unassigned = at.unassigned();
     at.try_shrink(cx, &unassigned);
@@ -259,7 +259,7 @@ pub fn on_isr_check(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Handles the response to an `AlterPartition` request (KIP-497). Kafka: `Partition.submitAlterPartition`.
-pub fn on_altered(mut at: PartitionSide<'_>, cx: &mut Context<'_>, altered: &Altered) {
+pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, altered: &Altered) {
     let Role::Leader(leading) = &mut at.replica.role else {
         return;
     };
@@ -271,7 +271,7 @@ pub fn on_altered(mut at: PartitionSide<'_>, cx: &mut Context<'_>, altered: &Alt
         return;
     }
     let skips = cx.config().has_zookeeper()
-        && cx.config().pace == Pace::Clock
+        && cx.config().pace == TimeModel::Clock
         && cx.config().rules(at.me).isr_authority() == IsrAuthority::ZkCas;
     leading.asked = false;
     if leading.pending.is_none() {
@@ -480,7 +480,7 @@ impl PartitionSide<'_> {
         peer.epoch = fetch.broker_epoch;
         peer.start = fetch.start;
         let moment = Moment::CaughtUp(partition, follower);
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             if fetch.from >= end {
                 cx.stamp(moment);
             } else if fetch.from >= peer.leader_end {
@@ -515,7 +515,7 @@ impl PartitionSide<'_> {
                 );
             }
         }
-        if cx.config().pace == Pace::Free && !self.unassigned().is_empty() {
+        if cx.config().pace == TimeModel::Free && !self.unassigned().is_empty() {
             let later = Timer::LookAgain(partition);
             cx.arm(&mut self.replica.timers, later, Since::Now);
         }
@@ -583,7 +583,8 @@ impl PartitionSide<'_> {
     /// Arms the timer that writes the high watermark file. Without a clock, the write is decided when the process ends.
     pub(super) fn save_high_watermark(&mut self, cx: &mut Context<'_>) {
         let timer = Timer::Checkpoint(self.partition);
-        if cx.config().pace == Pace::Clock && self.log.checkpoint_is_due() && !self.replica.timers.is_armed(timer) {
+        if cx.config().pace == TimeModel::Clock && self.log.checkpoint_is_due() && !self.replica.timers.is_armed(timer)
+        {
             cx.arm(&mut self.replica.timers, timer, Since::Now);
         }
     }
@@ -633,9 +634,9 @@ impl PartitionSide<'_> {
         for (id, peer) in leading.peers.iter().filter(|(_, peer)| peer.parked.is_some()) {
             let timer = Timer::FetchWait(partition, *id);
             let due = match cx.config().pace {
-                Pace::Clock => !self.replica.timers.is_armed(timer),
+                TimeModel::Clock => !self.replica.timers.is_armed(timer),
                 // An overdue fetch may have changed the leader's view of the follower. The next fetch corrects it.
-                Pace::Free => {
+                TimeModel::Free => {
                     let knows = peer.told.is_some_and(|told| told >= high_watermark) && peer.start >= start;
                     peer.parked != peer.end || !knows
                 }
@@ -661,7 +662,7 @@ impl PartitionSide<'_> {
             return;
         };
         let waits = leading.peer(follower).is_some_and(|peer| peer.parked.is_some());
-        if waits && cx.config().pace == Pace::Free {
+        if waits && cx.config().pace == TimeModel::Free {
             let timer = Timer::FetchWait(self.partition, follower);
             cx.arm(&mut self.replica.timers, timer, Since::Now);
         }

@@ -22,20 +22,46 @@ use crate::state::log::Log;
 use crate::state::{Slot, Value};
 use crate::terms::{Batch, BrokerId, Partition};
 
-pub use follower::{on_fetch_answer_lost, on_fetch_backoff, on_fetched};
+pub use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
 pub use leader::{
-    on_alter_lane_lost, on_altered, on_checkpoint, on_delete_records, on_fetch, on_fetch_lane_lost, on_fetch_wait,
-    on_isr_check, on_lag, on_look_again, on_produce, on_produce_wait, on_propose,
+    on_alter_lane_lost, on_alter_partition_response, on_checkpoint, on_delete_records, on_fetch, on_fetch_lane_lost,
+    on_fetch_wait, on_isr_check, on_isr_retry, on_lag, on_produce, on_produce_wait, on_propose,
 };
-pub use ordered::{OrderedSide, on_ask_again, on_leader_and_isr, on_stop_replica, on_told};
+pub use ordered::{OrderedSide, on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
 pub use reader::Reader;
-pub use reads::{on_ask_end, on_read, on_slice};
+pub use reads::{on_consumer_fetch, on_delayed_read, on_list_offsets};
 pub use relayed::on_relayed;
-pub use stamped::{Leadership, on_numbered};
-pub use truncation::{on_ask_epoch_end, on_epoch_ended, on_validate};
+pub use stamped::{Leadership, on_idempotent_produce};
+pub use truncation::{on_offsets_for_leader_epoch, on_offsets_for_leader_epoch_response, on_validate};
 
 pub use crate::state::replica::{FetchState, Following, Leading, Peer, Proposal, Replica, Role, Slice, Waiting};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_alter_partition_response as on_altered;
+#[doc(hidden)]
+pub use self::on_consumer_fetch as on_read;
+#[doc(hidden)]
+pub use self::on_delayed_read as on_slice;
+#[doc(hidden)]
+pub use self::on_fetch_response as on_fetched;
+#[doc(hidden)]
+pub use self::on_fetch_response_lost as on_fetch_answer_lost;
+#[doc(hidden)]
+pub use self::on_idempotent_produce as on_numbered;
+#[doc(hidden)]
+pub use self::on_isr_retry as on_look_again;
+#[doc(hidden)]
+pub use self::on_list_offsets as on_ask_end;
+#[doc(hidden)]
+pub use self::on_metadata_updated as on_told;
+#[doc(hidden)]
+pub use self::on_offsets_for_leader_epoch as on_ask_epoch_end;
+#[doc(hidden)]
+pub use self::on_offsets_for_leader_epoch_response as on_epoch_ended;
+#[doc(hidden)]
+pub use self::on_resend_isr_change as on_ask_again;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition on one broker, with the metadata that the broker has applied.

@@ -4,10 +4,11 @@
 use super::PartitionSide;
 use super::publish::{is_left_out, wait_for_leader};
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::message::zk_control::{Fate, LeaderAndIsr, StopReplica};
 use crate::metadata::{PartitionState, Record};
-use crate::state::broker::{Allegiance, Image, Life, Stage};
+// A footprint names the slot and the type of its content with one word.
+use crate::state::broker::{ControllerFence as Allegiance, Image, Life, Stage};
 use crate::state::log::Log;
 use crate::state::replica::{Following, Replica, Role};
 use crate::state::{Slot, Value};
@@ -98,7 +99,7 @@ pub fn on_stop_replica(mut at: OrderedSide<'_>, cx: &mut Context<'_>, request: &
     }
     // Kafka before KAFKA-9198: producers that wait here get no response, and run into their request timeout. Without a
     // clock it has expired.
-    if cx.config().pace == Pace::Clock
+    if cx.config().pace == TimeModel::Clock
         && !rules.stop_replica_answers().is_on()
         && let Role::Leader(leading) = &mut at.replica.role
     {
@@ -115,13 +116,13 @@ pub fn on_stop_replica(mut at: OrderedSide<'_>, cx: &mut Context<'_>, request: &
 }
 
 /// Retries ISR expansions after an `UpdateMetadata` request.
-pub fn on_told(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
+pub fn on_metadata_updated(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     at.retry_expansions(cx);
 }
 
 /// Sends an unanswered proposal again, or retries refused expansions, after a new controller or a new ZooKeeper
 /// session.
-pub fn on_ask_again(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
+pub fn on_resend_isr_change(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     match &at.replica.role {
         Role::Leader(leading) if leading.asked && leading.pending.is_some() => at.propose_again(cx),
         Role::Leader(_) | Role::Follower(_) | Role::Offline => at.retry_expansions(cx),

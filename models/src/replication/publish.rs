@@ -5,7 +5,7 @@ use sim_core::{Since, Tear, Trust};
 use super::leader::{dismiss_parked, dismiss_waiting};
 use super::{PartitionSide, ReplicaSide};
 use crate::Context;
-use crate::config::{MessageFormat, Pace};
+use crate::config::{MessageFormat, TimeModel};
 use crate::fact::{Fact, Stored};
 use crate::message::Msg;
 use crate::metadata::PartitionState;
@@ -147,7 +147,7 @@ fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
 
 /// Chooses, without a clock, whether the high watermark file is up to date when the process ends.
 fn save_or_not(log: &mut Log, cx: &mut Context<'_>, down: bool) {
-    let due = !down && cx.config().pace == Pace::Free && log.checkpoint_is_due();
+    let due = !down && cx.config().pace == TimeModel::Free && log.checkpoint_is_due();
     if due && cx.choose("high watermark on disk is old", 2) == 0 {
         log.write_checkpoint();
     }
@@ -232,7 +232,7 @@ impl PartitionSide<'_> {
                     if forgets {
                         (peer.end, peer.epoch) = (None, None);
                     }
-                    if cx.config().pace == Pace::Clock {
+                    if cx.config().pace == TimeModel::Clock {
                         (peer.leader_end, peer.lagging) = (end, false);
                     }
                     if outdated {

@@ -4,7 +4,7 @@ use core::ops::Range;
 
 use super::PartitionSide;
 use super::truncation::end_of;
-use crate::config::{Config, MessageFormat, Pace};
+use crate::config::{Config, MessageFormat, TimeModel};
 use crate::message::{EpochEnd, Visible};
 use crate::metadata::Cluster;
 use crate::rules::RedirectBy;
@@ -157,7 +157,7 @@ pub(super) fn why_not_leader(cluster: &Cluster, partition: Partition) -> Code {
 
 /// Returns true if the errors of a broker name the new leader.
 pub(super) fn names_leaders(config: &Config, me: BrokerId) -> bool {
-    config.pace != Pace::Free && config.rules(me).leader_in_errors().is_on()
+    config.pace != TimeModel::Free && config.rules(me).leader_in_errors().is_on()
 }
 
 impl PartitionSide<'_> {

@@ -16,7 +16,7 @@ use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 /// Serves a consumer's fetch up to the high watermark. Kafka: `ReplicaManager.readFromLog`, `Partition.fetchRecords`.
 ///
 /// Differs from Kafka: the response never waits for new records; the consumer polls again.
-pub fn on_read(
+pub fn on_consumer_fetch(
     mut at: PartitionSide<'_>,
     cx: &mut Context<'_>,
     client: ClientId,
@@ -99,7 +99,7 @@ fn respond(
 
 /// Reads the records of a delayed read. A read that reached the log end when it started now extends to the current log
 /// end. Kafka before KAFKA-9835: `FileRecords.slice`.
-pub fn on_slice(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId) {
+pub fn on_delayed_read(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId) {
     at.replica.timers.cancel(Timer::Slice(at.partition, client));
     let mut reads = at.replica.slices.iter();
     if let Some(place) = reads.position(|read| read.client == client) {
@@ -109,7 +109,7 @@ pub fn on_slice(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId) {
 }
 
 /// Returns the end offset to a client.
-pub fn on_ask_end(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, current: LeaderEpoch) {
+pub fn on_list_offsets(at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, current: LeaderEpoch) {
     let (partition, result) = (at.partition, at.reader(cx).end_offset(Some(current)));
     cx.reply(Node::Client(client), Msg::End { partition, result });
 }

@@ -2,7 +2,7 @@
 
 use super::leader::produce;
 use super::reads::read_at_most;
-use super::{PartitionSide, on_ask_end, on_validate};
+use super::{PartitionSide, on_list_offsets, on_validate};
 use crate::Context;
 use crate::fact::Fact;
 use crate::message::{Msg, Relayed, Sequence};
@@ -45,7 +45,7 @@ pub fn on_relayed(mut at: PartitionSide<'_>, cx: &mut Context<'_>, relay: Client
             from,
             records_max,
         } => read_at_most(&at, cx, relay, (epoch, from), records_max),
-        Relayed::EndOffset(epoch) => on_ask_end(at, cx, relay, epoch.unwrap_or(own)),
+        Relayed::EndOffset(epoch) => on_list_offsets(at, cx, relay, epoch.unwrap_or(own)),
         Relayed::EpochEnd { epoch, asked } => on_validate(at, cx, relay, epoch.unwrap_or(own), asked),
         Relayed::Forget(below) => {
             let below = at.log.forget_below(below);

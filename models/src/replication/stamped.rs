@@ -59,7 +59,13 @@ impl Leadership {
 }
 
 /// Appends a numbered batch, unless the state of its producer refuses it or has it already.
-pub fn on_numbered(at: &mut PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, record: RecordId, stamp: Stamp) {
+pub fn on_idempotent_produce(
+    at: &mut PartitionSide<'_>,
+    cx: &mut Context<'_>,
+    client: ClientId,
+    record: RecordId,
+    stamp: Stamp,
+) {
     let (config, me) = (cx.config(), at.me);
     let stored = |log: &Log| match config.rules(me).producer_state().is_on() {
         true => producers::admit(log.batches(), log.start(), stamp, &config.coordination().rules),

@@ -22,7 +22,7 @@ pub(super) enum Cut {
 }
 
 /// Returns the end offset of an epoch to a follower (`OffsetsForLeaderEpoch`).
-pub fn on_ask_epoch_end(
+pub fn on_offsets_for_leader_epoch(
     at: PartitionSide<'_>,
     cx: &mut Context<'_>,
     follower: BrokerId,
@@ -63,7 +63,7 @@ pub fn on_validate(
 /// Truncates the log by the leader's `OffsetsForLeaderEpoch` response. Ignores a response to a request from an older
 /// leader epoch, because a request for the new epoch is in flight. Kafka:
 /// `AbstractFetcherThread.truncateToEpochEndOffsets`, `onPartitionFenced`.
-pub fn on_epoch_ended(
+pub fn on_offsets_for_leader_epoch_response(
     mut at: PartitionSide<'_>,
     cx: &mut Context<'_>,
     from: BrokerId,

@@ -8,6 +8,10 @@ use crate::metadata::Cluster;
 use crate::rules::Rules;
 use crate::terms::{BrokerEpoch, ControllerEpoch, Directory, Disk, Timer};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ControllerFence as Allegiance;
+
 /// The state of a broker's process and disk, without its logs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Life {
@@ -58,14 +62,14 @@ pub struct Image(pub Cluster);
 
 /// Registration of a broker, and the newest controller epoch that it has seen. Requests from controllers are validated with them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Allegiance {
+pub struct ControllerFence {
     /// Last registration that ZooKeeper has confirmed.
     pub epoch: BrokerEpoch,
     /// Highest controller epoch that the broker has seen (`ReplicaManager.controllerEpoch`).
     pub controller_epoch: ControllerEpoch,
 }
 
-impl Allegiance {
+impl ControllerFence {
     /// Whether the broker accepts requests of this sender. Kafka: `KafkaApis.isBrokerEpochStale`,
     /// `ReplicaManager.controllerEpoch`.
     pub fn accepts(&mut self, rules: Rules<'_>, sender: &Sender) -> bool {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use sim_core::{SmallVec, Timers};
 
-use super::silences::Silences;
+use super::missed_heartbeats::MissedHeartbeats;
 use super::zookeeper::ZooKeeper;
 use crate::config::Config;
 use crate::consensus::net;
@@ -26,7 +26,7 @@ pub struct ZkServer {
     /// Armed timers. Timers of `tree` run only on the leader.
     pub timers: Timers<Timer>,
     /// Without a clock: brokers whose pings do not arrive. Their sessions can end without spending budget.
-    pub silent: Silences,
+    pub silent: MissedHeartbeats,
     /// Without a clock: number of elections that it can still start without spending budget.
     pub(crate) patience: u8,
     /// Without a clock: clients that wait until this server serves requests, with the last zxid that each has seen.
@@ -42,7 +42,7 @@ impl ZkServer {
             log,
             tree,
             timers,
-            silent: Silences::default(),
+            silent: MissedHeartbeats::default(),
             patience: 0,
             early: SmallVec::new(),
         }

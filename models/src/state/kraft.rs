@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
-use super::departures::Departures;
-use super::silences::Silences;
+use super::controlled_shutdowns::ControlledShutdowns;
+use super::missed_heartbeats::MissedHeartbeats;
 use crate::config::Config;
 use crate::metadata::Cluster;
 use crate::terms::Timer;
@@ -19,9 +19,9 @@ pub struct Controller {
     /// Broker sessions and periodic tasks.
     pub timers: Timers<Timer>,
     /// Brokers whose heartbeats do not arrive. Without a clock, their sessions can end without spending budget.
-    pub silent: Silences,
+    pub silent: MissedHeartbeats,
     /// With a clock: controlled shutdowns that other brokers have not confirmed yet.
-    pub departures: Departures,
+    pub departures: ControlledShutdowns,
 }
 
 impl Controller {
@@ -30,8 +30,8 @@ impl Controller {
         Self {
             cluster: Cluster::empty(config),
             timers: Timers::default(),
-            silent: Silences::default(),
-            departures: Departures::default(),
+            silent: MissedHeartbeats::default(),
+            departures: ControlledShutdowns::default(),
         }
     }
 }

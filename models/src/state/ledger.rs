@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
+use super::cluster_ledger::{ClusterLedger, Commits};
 use super::log::Log;
-use super::remarks::{Commits, Remarks};
 use super::sums::{CommittedSum, Derived};
 use crate::config::Config;
 use crate::fact::{Fact, Stored};
@@ -103,7 +103,7 @@ pub struct Ledger {
     partitions: Vec<Promises>,
     /// Brokers that lost data and have not registered again.
     lossy: BTreeSet<BrokerId>,
-    remarks: Remarks,
+    remarks: ClusterLedger,
 }
 
 impl Ledger {

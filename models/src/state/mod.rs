@@ -3,20 +3,28 @@
 pub mod application;
 pub mod broker;
 pub mod client;
+pub mod cluster_ledger;
+pub mod controlled_shutdowns;
 pub mod coordinator;
-pub mod departures;
 pub mod ensemble;
 pub mod kraft;
 pub mod ledger;
 pub mod log;
+pub mod missed_heartbeats;
 pub mod raft_host;
-pub mod remarks;
 pub mod replica;
 pub mod sender;
-pub mod silences;
 pub mod slots;
 mod sums;
 pub mod zk;
 pub mod zookeeper;
 
 pub use slots::{Links, Slot, Value};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::cluster_ledger as remarks;
+#[doc(hidden)]
+pub use self::controlled_shutdowns as departures;
+#[doc(hidden)]
+pub use self::missed_heartbeats as silences;

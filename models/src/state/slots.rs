@@ -8,7 +8,7 @@ use core::ops::Range;
 use serde::{Deserialize, Serialize};
 use sim_core::{Queue, SmallVec};
 
-use super::broker::{Allegiance, Life};
+use super::broker::{ControllerFence, Life};
 use super::client::Client;
 use super::coordinator::{Coordinator, Purgatory};
 use super::ensemble::{Agreed, ZkServer, ZkSession};
@@ -246,7 +246,7 @@ pub enum Value {
     Queue(Queue<Msg>),
     Ledger(Ledger),
     ZooKeeper(Box<ZooKeeper>),
-    Allegiance(Allegiance),
+    Allegiance(ControllerFence),
     KafkaController(Box<KafkaController>),
     RaftManager(Box<RaftManager>),
     QuorumController(Box<QuorumController>),
@@ -278,7 +278,7 @@ pub fn layout(config: &Config) -> Vec<(Slot, Value)> {
         slots.push((Slot::Life(broker), Value::Life(Life::default())));
         slots.push((Slot::Image(broker), Value::Image(Image(Cluster::empty(config)))));
         if config.has_zookeeper() {
-            slots.push((Slot::Allegiance(broker), Value::Allegiance(Allegiance::default())));
+            slots.push((Slot::Allegiance(broker), Value::Allegiance(ControllerFence::default())));
             let controller = Value::KafkaController(Box::default());
             slots.push((Slot::KafkaController(broker), controller));
         }

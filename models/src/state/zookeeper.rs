@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use sim_core::{SmallVec, Timers};
 
-use super::silences::Silences;
+use super::missed_heartbeats::MissedHeartbeats;
 use crate::config::Config;
 use crate::message::zookeeper::Watch;
 use crate::metadata::{Cluster, PartitionState};
@@ -30,7 +30,7 @@ pub struct ZooKeeper {
     /// Number of servers that are down.
     pub servers_down: u8,
     /// Brokers whose pings do not arrive. Without a clock, their sessions can end without spending budget.
-    pub silent: Silences,
+    pub silent: MissedHeartbeats,
     /// Session timeouts, and the timer for ISR change notifications.
     pub timers: Timers<Timer>,
     pub(crate) sessions: SmallVec<[(BrokerId, Session); 3]>,

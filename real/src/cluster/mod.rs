@@ -50,7 +50,7 @@ pub use self::sniff::Position;
 pub(crate) use self::tools::unsupported as unsupported_tool;
 pub use self::transcript::Transcript;
 use self::watch::Watch;
-use crate::{Error, Kafka, Patience};
+use crate::{Error, Kafka, WaitLimit};
 
 /// The time without a change of a partition after which a cluster counts as settled.
 const QUIET: Duration = Duration::from_millis(1_500);
@@ -66,7 +66,7 @@ pub struct Cluster {
     runtime: Runtime,
     metadata: Metadata,
     pub(crate) transcript: Transcript,
-    pub(crate) patience: Patience,
+    pub(crate) patience: WaitLimit,
 }
 
 impl Runtime {
@@ -74,7 +74,7 @@ impl Runtime {
     ///
     /// # Errors
     /// If the JDK is missing, or a broker of this release does not start.
-    pub fn prepare(kafka: &Kafka, patience: Patience, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
+    pub fn prepare(kafka: &Kafka, patience: WaitLimit, progress: &mut dyn FnMut(&str)) -> Result<Self, Error> {
         let mut runtime = Self::compile(kafka)?;
         let archive = runtime.archive();
         if !archive.is_file() && kafka.release() >= (3, 3) {
@@ -127,7 +127,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the release lacks the mode, or this machine has no ports or no temporary folder for it.
-    pub fn new(runtime: &Runtime, head: Head, directories: u8, patience: Patience) -> Result<Self, Error> {
+    pub fn new(runtime: &Runtime, head: Head, directories: u8, patience: WaitLimit) -> Result<Self, Error> {
         if let Some(why) = unsupported_mode(head.mode, head.version.line()) {
             return Err(Error::new(why));
         }

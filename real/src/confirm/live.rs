@@ -12,7 +12,7 @@ use super::Stage;
 use super::plan::{Act, Order, Place, Plan, Step, Subject, Symptom, state};
 use crate::cluster::relay::{Admission, Connection, Lane, Reply};
 use crate::cluster::{Cluster, Listener, Metadata, Position, Runtime, list, requests};
-use crate::{Error, Patience};
+use crate::{Error, WaitLimit};
 
 /// The timeouts that must not end while the relay holds a message.
 const SUSPENDED: [&str; 6] = [
@@ -40,7 +40,7 @@ const STAYS: Duration = Duration::from_secs(10);
 pub struct Timeouts {
     /// `broker.session.timeout.ms`
     pub session: Duration,
-    pub patience: Patience,
+    pub patience: WaitLimit,
 }
 
 /// A batch that was sent.

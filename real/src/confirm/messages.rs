@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::narrate::Step;
 use models::fact::Fact;
-use models::message::{Acks, FetchResult, Msg, Wish};
+use models::message::{Acks, FetchResult, Msg, RequestedState};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
@@ -75,7 +75,7 @@ impl Planner {
                 self.acts
                     .push(Act::Propose(from, delivery.map_or(Reply::Lose, |_| Reply::Hold)));
             }
-            Some((Node::Controller, Node::Broker(from), Msg::Heartbeat(_, Wish::ShutDown))) => {
+            Some((Node::Controller, Node::Broker(from), Msg::Heartbeat(_, RequestedState::ShutDown))) => {
                 self.acts.push(Act::Admit(from, Admission::All));
             }
             _ => {}

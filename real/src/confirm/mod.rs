@@ -17,7 +17,7 @@ use serde::Serialize;
 pub use self::live::{Live, Timeouts};
 pub use self::plan::Plan;
 use self::plan::{Act, Step, Subject, Symptom};
-use crate::{Error, Patience};
+use crate::{Error, WaitLimit};
 
 macro_rules! findings {
     ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!("../../findings/", $name, $kind)))),*] };
@@ -103,7 +103,7 @@ pub trait Stage {
 pub fn drive(
     plan: &Plan,
     stage: &mut dyn Stage,
-    patience: Patience,
+    patience: WaitLimit,
     progress: &mut dyn FnMut(&Step),
 ) -> Result<Confirmation, Error> {
     for step in &plan.steps {
@@ -140,7 +140,7 @@ pub fn drive(
     }
 }
 
-fn wait(stage: &mut dyn Stage, subject: &Subject, expected: &str, patience: Patience) -> Result<(), Error> {
+fn wait(stage: &mut dyn Stage, subject: &Subject, expected: &str, patience: WaitLimit) -> Result<(), Error> {
     let mut observed = String::new();
     patience.holds(|| {
         observed = stage.observe(subject);
@@ -159,7 +159,7 @@ fn failure(
     stage: &mut dyn Stage,
     (step, title): (usize, &str),
     error: Option<Error>,
-    patience: Patience,
+    patience: WaitLimit,
 ) -> Result<Option<Confirmation>, Error> {
     if (patience.is_interrupted)() {
         return Err(Error::new("interrupted"));

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::{self, Tale, metadata_change, short};
+use checker::narrate::{self, ReplayedTrace, metadata_change, short};
 use models::config::{Config, Control, UncleanElection};
 use models::fact::Fact;
 use models::message::{Command as Given, Election};
@@ -60,7 +60,7 @@ pub(super) struct Planner {
 /// The model after a step.
 #[derive(Clone, Copy)]
 pub(super) struct Moment<'t, 'c> {
-    pub tale: &'t Tale<'c>,
+    pub tale: &'t ReplayedTrace<'c>,
     pub number: usize,
 }
 
@@ -69,7 +69,7 @@ impl Plan {
     ///
     /// # Errors
     /// If a step cannot be forced, or the violation cannot be observed.
-    pub fn of(trace: &TraceFile, tale: &Tale<'_>) -> Result<Self, Obstacle> {
+    pub fn of(trace: &TraceFile, tale: &ReplayedTrace<'_>) -> Result<Self, Obstacle> {
         let violated = trace.header.violated.as_ref();
         let violated = violated.ok_or_else(|| Obstacle::before("the trace has no violation"))?;
         let (symptom, needs_all) = supported(tale.config(), &violated.property).map_err(Obstacle::before)?;

@@ -9,7 +9,7 @@ use models::state::slots::Value;
 use models::terms::ids::Node;
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashSet};
-use sim_core::chooser::Odometer;
+use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
 use sim_core::{Offer, Scratch};
 
@@ -54,7 +54,7 @@ impl<'c> Graph<'c> {
         self.world.set_values(values.clone());
         self.world.enabled(&mut offers);
         for offer in &offers {
-            let mut choices = Odometer::default();
+            let mut choices = ChoiceEnumerator::default();
             loop {
                 let is_new = self.take(offer, &mut choices);
                 let step = Decision::performed(&offer.action, &self.scratch);
@@ -76,7 +76,7 @@ impl<'c> Graph<'c> {
     }
 
     /// Returns true if the controller has not had this request with this metadata and this outcome.
-    fn take(&mut self, offer: &Offer<Kafka>, choices: &mut Odometer) -> bool {
+    fn take(&mut self, offer: &Offer<Kafka>, choices: &mut ChoiceEnumerator) -> bool {
         let input = offer.steps.iter().find(|(node, _)| *node == Node::Controller);
         let asked = input.map(|(_, input)| (input, controller(&self.world).clone()));
         self.world.apply(offer, choices, &mut self.scratch);

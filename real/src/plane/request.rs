@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use models::config::{Birth, Config};
-use models::message::{AlterPartition, Command, Msg, Wish};
+use models::config::{Config, Creation};
+use models::message::{AlterPartition, Command, Msg, RequestedState};
 use models::metadata::{Cluster, Recovery};
 use models::state::kraft::Controller;
 use models::terms::actions::Timer;
@@ -27,7 +27,7 @@ pub(super) enum Request {
     Heartbeat {
         broker: u32,
         epoch: u16,
-        wish: Wish,
+        wish: RequestedState,
     },
     SessionEnd {
         broker: u32,
@@ -207,7 +207,7 @@ impl Step<'_> {
                     min_isr: settings.min_isr,
                     unclean: settings.unclean == UncleanElection::Allowed,
                     assignment: self.assignment(*topic, |partition| {
-                        self.config.placed(partition).birth == Birth::WithTopic
+                        self.config.placed(partition).birth == Creation::WithTopic
                     }),
                 }
             }

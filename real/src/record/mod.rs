@@ -14,7 +14,7 @@ use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::tools::ToolOutput;
 
 use crate::cluster::{Cluster, Runtime};
-use crate::{Error, Patience};
+use crate::{Error, WaitLimit};
 
 /// `broker.session.timeout.ms` and `zookeeper.session.timeout.ms` end within this time, unless they are raised.
 const SESSION: Duration = Duration::from_secs(25);
@@ -32,7 +32,7 @@ impl Recorder {
     ///
     /// # Errors
     /// If the cluster does not start.
-    pub fn start(runtime: &Runtime, scenario: &Scenario, pause: Pause, patience: Patience) -> Result<Self, Error> {
+    pub fn start(runtime: &Runtime, scenario: &Scenario, pause: Pause, patience: WaitLimit) -> Result<Self, Error> {
         let head = |mode| runtime.head(&scenario.name, mode, &scenario.brokers);
         let mut head = match &scenario.control {
             Control::Kraft { controllers } => sim_formats::recording::Head {

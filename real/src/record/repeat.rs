@@ -9,7 +9,7 @@ use sim_tools::command::process::{ProcessChange, ProcessCommand};
 
 use super::complete;
 use crate::cluster::{self, Cluster, Runtime};
-use crate::{Error, Patience};
+use crate::{Error, WaitLimit};
 
 /// Returns the name of a recording without its release: `unclean-kraft` for `unclean-kraft-4.3`.
 pub fn experiment(head: &Head) -> &str {
@@ -49,7 +49,7 @@ pub fn obstacle(recording: &Recording, release: (u32, u32)) -> Option<String> {
 ///
 /// # Errors
 /// If a command cannot be repeated, or the user interrupts.
-pub fn run(runtime: &Runtime, recording: &Recording, text: &str, patience: Patience) -> Result<Cluster, Error> {
+pub fn run(runtime: &Runtime, recording: &Recording, text: &str, patience: WaitLimit) -> Result<Cluster, Error> {
     let old = &recording.head;
     let version = runtime.head("", Mode::Kraft, &[]).version;
     let head = Head {

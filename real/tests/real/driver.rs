@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use real::confirm::plan::{Act, Step, Subject, Symptom};
 use real::confirm::{Confirmation, Stage, drive};
-use real::{Error, Patience};
+use real::{Error, WaitLimit};
 
 use crate::plans::finding;
 
@@ -73,7 +73,7 @@ fn run(deviation: Deviation, is_interrupted: fn() -> bool) -> Result<Confirmatio
     });
     let mut plan = finding("missed-deposition");
     plan.steps.retain(|step| [10, 12].contains(&step.number));
-    drive(&plan, &mut stage, Patience { limit, is_interrupted }, &mut |_| {})
+    drive(&plan, &mut stage, WaitLimit { limit, is_interrupted }, &mut |_| {})
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::BuildHasher;
 use std::path::PathBuf;
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::coordinator::group::{
     Client, ConsumerHeartbeat, Join, Metadata, Protocol, Request, Sender, Subscription, SyncGroup,
 };
@@ -21,7 +21,7 @@ use real::plane::{Part, Plane, Processes, assignors, controller, worlds};
 use real::{Error, Kafka};
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
-use sim_formats::build::{Built, build, names};
+use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::load::load;
 use sim_formats::trace::TraceFile;
 
@@ -70,7 +70,7 @@ impl Plane for Recorded {
     }
 }
 
-fn cluster(preset: &str, commands: &str) -> Built {
+fn cluster(preset: &str, commands: &str) -> ClusterSetup {
     let text = format!(
         r#"(name: "three", preset: "{preset}", control: Kraft(controllers: [101]), brokers: [1, 2, 3],
             topics: [(name: "t", assignment: [[1, 2, 3]], config: {{"min.insync.replicas": 3}})],
@@ -78,7 +78,7 @@ fn cluster(preset: &str, commands: &str) -> Built {
     );
     build(
         &load("three", text.as_bytes(), &names()).unwrap().scenario,
-        Some(Pace::Free),
+        Some(TimeModel::Free),
     )
     .unwrap()
 }
@@ -203,7 +203,7 @@ fn since_4_2_a_leader_that_leaves_an_isr_behind_is_the_last_known_one() {
 fn the_controller_agrees_in_each_state_of_a_cluster_with_one_crash() {
     let mut scenario = worlds::small("kraft-4.4").remove(1);
     scenario.faults.expiry = 0;
-    let built = build(&scenario, Some(Pace::Free)).unwrap();
+    let built = build(&scenario, Some(TimeModel::Free)).unwrap();
     let (runs, mut kafka) = (
         controller::Runs::of(&built.config).unwrap(),
         Recorded::named("one-crash"),
@@ -236,7 +236,7 @@ fn the_short_histories_of_small_groups_have_each_kind_of_step() {
 #[test]
 fn all_random_clusters_are_valid() {
     for seed in 0..40 {
-        let built = build(&worlds::world(seed, "kraft-4.4"), Some(Pace::Free)).unwrap();
+        let built = build(&worlds::world(seed, "kraft-4.4"), Some(TimeModel::Free)).unwrap();
         assert!(controller::Runs::of(&built.config).is_ok());
     }
 }

@@ -1,6 +1,6 @@
 //! Tests the plans for traces, and their text.
 
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use real::confirm::plan::{Act, Subject, Symptom};
 use real::confirm::{FINDINGS, Obstacle, Plan};
 use sim_formats::trace::TraceFile;
@@ -13,7 +13,10 @@ fn plan_of(text: &str) -> Result<Plan, Obstacle> {
     let built = trace.built().unwrap();
     let decisions: Vec<_> = trace.steps.iter().map(|step| step.decision.clone()).collect();
     let initial = built.initial().into_values();
-    Plan::of(&trace, &Tale::outline(&built.config, &initial, &decisions).unwrap())
+    Plan::of(
+        &trace,
+        &ReplayedTrace::outline(&built.config, &initial, &decisions).unwrap(),
+    )
 }
 
 pub fn finding(name: &str) -> Plan {

@@ -4,7 +4,7 @@ use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::time::Duration;
 
-use real::Patience;
+use real::WaitLimit;
 use real::cluster::Listener;
 use real::cluster::relay::{Admission, Lane, Relay, Reply};
 use sim_formats::recording::NodeId;
@@ -15,7 +15,7 @@ const ROUTE: (Lane, NodeId, NodeId) = (Lane::Alter, BROKER, CONTROLLER);
 const ALTER_PARTITION: u8 = 56;
 const HEARTBEAT: u8 = 63;
 const RESPONSE: [u8; 5] = [0, 0, 0, 1, 7];
-const PATIENCE: Patience = Patience {
+const PATIENCE: WaitLimit = WaitLimit {
     limit: Duration::from_secs(60),
     is_interrupted: || false,
 };

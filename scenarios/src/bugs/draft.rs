@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 
 use checker::causality::{Causality, Explanation, Finding, explain};
 use checker::explore::Found;
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use checker::properties::applies::Need;
 use checker::properties::find;
 use checker::shrink::Shrinker;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::settle::settled;
 use models::terms::faults::Fault;
 use models::{Kafka, World};
 use sim_cluster::cause::{Causes, causes};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
-use sim_formats::build::{Built, Refusal, build, is_hosted};
+use sim_formats::build::{ClusterSetup, Refusal, build, is_hosted};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::load::to_ron;
@@ -79,7 +79,7 @@ pub fn draft_with(
             "find a trace with sim explore",
         ));
     };
-    if trace.pace() == Pace::Clock || !trace.scenario.script.is_empty() {
+    if trace.pace() == TimeModel::Clock || !trace.scenario.script.is_empty() {
         let help = "find the bug with sim explore, in a scenario without a script";
         return Err(refuse(
             "this trace was played with a clock or a script, and a bug has to be found",
@@ -99,7 +99,7 @@ pub fn draft_with(
         expect: Expectation::Violates(violated.property.clone()),
         ..trace.scenario.clone()
     };
-    let built = build(&scenario, Some(Pace::Free))?;
+    let built = build(&scenario, Some(TimeModel::Free))?;
     let found = again(&built, &trace.decisions(), &violated.property)?;
     let told = told(name, &scenario, &built, (trace.header.seed, &found), tries_max)?;
     let mut guesses = Vec::new();
@@ -194,7 +194,7 @@ fn beyond(spent: &[(Fault, u8)], budget: impl Fn(Fault) -> u8) -> BTreeMap<Strin
 }
 
 /// Replays the violation with the budget of the layer.
-fn again(built: &Built, decisions: &[Decision<Kafka>], property: &str) -> Result<Found, Refusal> {
+fn again(built: &ClusterSetup, decisions: &[Decision<Kafka>], property: &str) -> Result<Found, Refusal> {
     let mut world = settled(&built.config);
     let watch = built.watch(&world);
     let mut scratch = Scratch::watching(built.step_properties.clone());
@@ -233,7 +233,7 @@ struct Told {
 fn told(
     name: &str,
     scenario: &Scenario,
-    built: &Built,
+    built: &ClusterSetup,
     (seed, found): (u64, &Found),
     tries_max: u64,
 ) -> Result<Told, Refusal> {
@@ -245,14 +245,14 @@ fn told(
         .found;
     let run = Run {
         scenario,
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         seed,
         decisions: &small.decisions,
         violation: Some(&small.violation),
     };
     let mut regression = TraceFile::record(&run)?;
     regression.header.why = Some(format!("the bug {name}"));
-    let tale = Tale::of(&built.config, &initial, &small.decisions);
+    let tale = ReplayedTrace::of(&built.config, &initial, &small.decisions);
     let tale = tale.map_err(|stuck| refuse(&stuck.to_string(), "this is a defect: please report it"))?;
     let finding = Finding::from(&small.violation);
     let explanation = explain(&tale, &Causality::of(&tale), &finding, tale.last());
@@ -265,7 +265,7 @@ fn told(
 }
 
 /// Returns the draft of a story, with the explanation of the trace.
-fn story(name: &str, tale: &Tale<'_>, explanation: &Explanation, causes: Option<&Causes>) -> String {
+fn story(name: &str, tale: &ReplayedTrace<'_>, explanation: &Explanation, causes: Option<&Causes>) -> String {
     let causes = causes.map_or_else(String::new, |causes| format!("\n{}", causes.text()));
     let told = explanation.text(tale) + &causes;
     let told: Vec<&str> = told.lines().map(str::trim_end).collect();

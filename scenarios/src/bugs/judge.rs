@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use checker::explore::SAMPLERS;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::consensus::raft;
 use models::rules;
 use models::rules::preset;
@@ -95,7 +95,7 @@ fn property(bug: &Bug) -> Option<Diagnostic> {
     if let Some(unknown) = unknown_name("property", Listing::Command("properties"), property, names().properties) {
         return Some(wrong("property", unknown.message.to_string()).help(unknown.help));
     }
-    let without = not_applicable(&bug.scenario, Pace::Free);
+    let without = not_applicable(&bug.scenario, TimeModel::Free);
     if let Some(none) = without.iter().find(|none| none.name == property) {
         let problem = wrong("property", format!("`{property}` is not applicable: {}", none.reason));
         return Some(problem.help("change the scenario, or name the property that the bug violates there"));

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use checker::explore::SAMPLERS;
 use checker::properties;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::terms::faults::Fault;
 use serde::{Deserialize, Serialize};
 use sim_formats::build::build;
@@ -156,7 +156,7 @@ impl SavedTrial {
                     None => None,
                 },
                 search: saved.search.restored()?,
-                not_applicable: build(&control(bug), Some(Pace::Free)).ok()?.not_applicable,
+                not_applicable: build(&control(bug), Some(TimeModel::Free)).ok()?.not_applicable,
             }),
             None => None,
         };

@@ -2,13 +2,13 @@
 
 use std::ops::ControlFlow;
 
-use checker::at_once::{FirstSteps, Steps, Uncovered, shortened};
 use checker::cluster::{self, at_rest, in_a_circle, interned};
+use checker::reduction::{FirstSteps, Steps, Uncovered, shortened};
 use models::Kafka;
 use models::settle::settled;
 use sim_core::trace::Decision;
-use sim_formats::build::Built;
-use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_formats::build::ClusterSetup;
+use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_search::interned::Graph;
 
 use super::effort::{Effort, Reduction, Unfinished, Watching};
@@ -20,7 +20,7 @@ const TRIES_MAX: u64 = 2_000;
 ///
 /// # Errors
 /// Fails if the rule does not cover this world or one of its properties.
-pub fn first_steps(built: &Built) -> Result<FirstSteps<'_>, Uncovered> {
+pub fn first_steps(built: &ClusterSetup) -> Result<FirstSteps<'_>, Uncovered> {
     let states = built.properties.iter().map(|property| property.name);
     let steps = built.step_properties.iter().map(|property| property.name);
     let ends = built.liveness.iter().map(|property| property.name);
@@ -32,11 +32,11 @@ pub fn first_steps(built: &Built) -> Result<FirstSteps<'_>, Uncovered> {
 /// # Errors
 /// Fails if the watcher interrupts the search, or if it cannot write to disk.
 pub fn search(
-    built: &Built,
+    built: &ClusterSetup,
     effort: &Effort,
     what: &'static str,
     watching: &mut Watching<'_>,
-) -> Result<CompactReport<Decision<Kafka>>, Unfinished> {
+) -> Result<SearchReport<Decision<Kafka>>, Unfinished> {
     let space = interned(&built.config, &built.properties, &built.step_properties);
     let space = space.resting(at_rest(&built.liveness));
     let steps = match effort.check_reduction {
@@ -52,11 +52,11 @@ pub fn search(
         Ok(steps) if effort.check_reduction == Reduction::First => steps.reduce(space),
         Ok(_) | Err(_) => space,
     };
-    let bounds = Compact {
+    let bounds = BfsOptions {
         threads: effort.jobs,
         max_states: Some(effort.check_states),
         max_memory: Some(effort.check_memory),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let mut flow = ControlFlow::Continue(());
     let report = cluster::search(&bounds, &space, &mut |come| {
@@ -64,7 +64,7 @@ pub fn search(
         flow
     });
     let mut report = report.map_err(Unfinished::Trouble)?;
-    if let (CompactVerdict::Violated { trace, .. }, true) = (&mut report.verdict, is_eager) {
+    if let (SearchVerdict::Violated { trace, .. }, true) = (&mut report.verdict, is_eager) {
         let watch = built.watch(&settled(&built.config));
         let found = shortened(&built.config, &watch, trace, TRIES_MAX);
         *trace = found
@@ -73,7 +73,7 @@ pub fn search(
     }
     // Cycles are only in the whole graph.
     let space = space.without_steps_at_once();
-    if flow.is_continue() && matches!(report.verdict, CompactVerdict::Holds) && !built.liveness.is_empty() {
+    if flow.is_continue() && matches!(report.verdict, SearchVerdict::Holds) && !built.liveness.is_empty() {
         let most = Graph::capacity(&space, effort.check_memory);
         let graph = cluster::graph(&space, most, &mut |states| {
             flow = watching(what, states as u64);
@@ -82,7 +82,7 @@ pub fn search(
         // No quiescent state violates a liveness property, but some runs may repeat a cycle forever.
         if let Some((property, lasso)) = graph.ok().and_then(|graph| in_a_circle(&graph, &built.liveness)) {
             let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
-            report.verdict = CompactVerdict::Violated { property, trace };
+            report.verdict = SearchVerdict::Violated { property, trace };
         }
     }
     match flow {

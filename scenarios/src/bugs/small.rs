@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use checker::watch::Violation;
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::message::Command;
 use models::terms::faults::Fault;
 use models::terms::ids::{ClientId, Node};
 use sim_core::trace::perform;
 use sim_core::{Action, Scratch};
-use sim_formats::build::{Built, Refusal, build, commands};
+use sim_formats::build::{ClusterSetup, Refusal, build, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Client, Faults, NodeId, Scenario, Topic};
 use sim_formats::trace::{TraceFile, what_is_spent};
@@ -135,7 +135,7 @@ fn still_violates(scenario: &Scenario, trace: &TraceFile, property: &str) -> boo
     if !scenario.topics.iter().all(has_replicas) {
         return false;
     }
-    let Ok(built) = build(scenario, Some(Pace::Free)) else {
+    let Ok(built) = build(scenario, Some(TimeModel::Free)) else {
         return false;
     };
     let mut world = built.initial();
@@ -157,7 +157,7 @@ fn still_violates(scenario: &Scenario, trace: &TraceFile, property: &str) -> boo
 }
 
 /// Whether an operator gives this command in a trace.
-fn is_used(command: &AdminCommand, trace: &TraceFile, built: &Built) -> bool {
+fn is_used(command: &AdminCommand, trace: &TraceFile, built: &ClusterSetup) -> bool {
     let commands = commands(&built.config, command);
     let given = trace.steps.iter().map(|step| &step.decision.action);
     given
@@ -169,7 +169,7 @@ fn is_used(command: &AdminCommand, trace: &TraceFile, built: &Built) -> bool {
 }
 
 /// Returns the number of records that each producer of a single partition sends in a trace.
-fn sent(trace: &TraceFile, built: &Built, scenario: &Scenario) -> BTreeMap<String, u32> {
+fn sent(trace: &TraceFile, built: &ClusterSetup, scenario: &Scenario) -> BTreeMap<String, u32> {
     let roster = built.config.clients.iter().enumerate();
     let sources: Vec<Option<&str>> = roster.map(|(at, _)| built.roster.source(ClientId(at as u16))).collect();
     let mut batches: BTreeMap<&str, u32> = BTreeMap::new();

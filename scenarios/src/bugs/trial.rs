@@ -6,15 +6,15 @@ use std::time::{Duration, Instant};
 use checker::explore::{Found, OnViolation, Plan, SAMPLERS, SamplerKind, Series, median, series};
 use checker::properties::applies::NotApplicable;
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
-use sim_search::engine::{CompactReport, CompactVerdict};
+use sim_search::engine::{SearchReport, SearchVerdict};
 
 use super::Bug;
 use super::card::Kind;
 pub use super::effort::{Effort, Reduction, Unfinished, Watching};
-use sim_formats::build::{Built, build};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::judge::control;
@@ -163,11 +163,11 @@ pub(super) fn only(property: &str, mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-fn built(scenario: &Scenario) -> Result<Built, Unfinished> {
-    build(scenario, Some(Pace::Free)).map_err(Unfinished::Refused)
+fn built(scenario: &Scenario) -> Result<ClusterSetup, Unfinished> {
+    build(scenario, Some(TimeModel::Free)).map_err(Unfinished::Refused)
 }
 
-fn plan<'b>(built: &'b Built, sampler: SamplerKind, steps: usize, jobs: usize) -> Plan<'b> {
+fn plan<'b>(built: &'b ClusterSetup, sampler: SamplerKind, steps: usize, jobs: usize) -> Plan<'b> {
     Plan {
         config: &built.config,
         properties: &built.properties,
@@ -205,7 +205,7 @@ fn steps(bug: &Bug, effort: &Effort) -> usize {
 }
 
 fn sampled(
-    built: &Built,
+    built: &ClusterSetup,
     sampler: SamplerKind,
     (bug, effort): (&Bug, &Effort),
     (count, events): (u64, u64),
@@ -257,17 +257,17 @@ pub(super) fn checked(mutant: Scenario, effort: &Effort, watching: &mut Watching
     Ok(outcome(&report, &mutant.faults))
 }
 
-fn outcome(report: &CompactReport<Decision<Kafka>>, faults: &Faults) -> Checked {
+fn outcome(report: &SearchReport<Decision<Kafka>>, faults: &Faults) -> Checked {
     let steps = match &report.verdict {
-        CompactVerdict::Violated { trace, .. } => Some(trace.len()),
-        CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+        SearchVerdict::Violated { trace, .. } => Some(trace.len()),
+        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     };
     Checked {
         found: steps.is_some(),
         shortest_steps: steps,
         distinct_states: report.states,
         complete_to: report.complete_to,
-        exhausted: matches!(report.verdict, CompactVerdict::Holds),
+        exhausted: matches!(report.verdict, SearchVerdict::Holds),
         faults: faults.listed().collect(),
     }
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use checker::watch::Violation;
 use sim_cluster::play::ClientLog;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::trace::{Replay, TraceFile, Violated};
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -98,7 +98,7 @@ fn repeat_text(file: &str, text: &str) -> Result<(), Box<Diagnostic>> {
 }
 
 /// Returns all steps of a trace that violate a property. Adds the recorded violation if the final world or the clients have it.
-fn violations(trace: &TraceFile, built: &Built) -> Result<Vec<(usize, Violation)>, Box<Diagnostic>> {
+fn violations(trace: &TraceFile, built: &ClusterSetup) -> Result<Vec<(usize, Violation)>, Box<Diagnostic>> {
     let mut replay = Replay::new(trace, built);
     let mut violations = Vec::new();
     loop {

@@ -5,16 +5,16 @@ use std::ops::{ControlFlow, Range};
 use std::path::{Path, PathBuf};
 
 use checker::explore::{Found, OnViolation, Plan, SamplerKind, explore};
-use checker::narrate::{Layout, Tale, page, violated};
+use checker::narrate::{Layout, ReplayedTrace, page, violated};
 use checker::properties::Liveness;
 use checker::shrink::{Minimal, Shrinker};
 use checker::watch::Watch;
 use checker::witness::Reached;
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
 use sim_core::{Registered, StepProperty};
-use sim_formats::build::{Built, Refusal, build};
+use sim_formats::build::{ClusterSetup, Refusal, build};
 use sim_formats::expect::{Meeting, Verdict, meets};
 use sim_formats::scenario::schema::{Expectation, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
@@ -114,14 +114,14 @@ pub fn try_seeds(subject: &Subject, seeds: Range<u64>, out: &Path) -> Result<Pas
 fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed, Why> {
     let refused = |refusal: Refusal| Why::Unusable(Unusable(vec![*refusal]));
     let pace = if scenario.script.is_empty() && scenario.start == Start::Settled {
-        Pace::Free
+        TimeModel::Free
     } else {
-        Pace::Clock
+        TimeModel::Clock
     };
     let built = build(scenario, Some(pace)).map_err(refused)?;
     let outcome = match pace {
-        Pace::Free => sampled(scenario, &built, seeds),
-        Pace::Clock => played(scenario, seeds),
+        TimeModel::Free => sampled(scenario, &built, seeds),
+        TimeModel::Clock => played(scenario, seeds),
     };
     let outcome = outcome.map_err(refused)?;
     let property = outcome
@@ -154,7 +154,7 @@ fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed,
     })
 }
 
-fn sampled(scenario: &Scenario, built: &Built, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
+fn sampled(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
     let (properties, step_properties, liveness) = watched(scenario, built);
     let plan = Plan {
         config: &built.config,
@@ -183,7 +183,10 @@ fn sampled(scenario: &Scenario, built: &Built, seeds: &Range<u64>) -> Result<See
 
 /// Returns the properties to check. With an expected violation, these are only its own, because others may fail
 /// earlier.
-fn watched(scenario: &Scenario, built: &Built) -> (Vec<Registered<Kafka>>, Vec<StepProperty<Kafka>>, Vec<Liveness>) {
+fn watched(
+    scenario: &Scenario,
+    built: &ClusterSetup,
+) -> (Vec<Registered<Kafka>>, Vec<StepProperty<Kafka>>, Vec<Liveness>) {
     let wanted = |name: &str| match &scenario.expect {
         Expectation::Violates(property) => property == name,
         Expectation::Holds | Expectation::Any => true,
@@ -202,7 +205,7 @@ fn recorded(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, 
     let (decisions, violation) = (&found.decisions, Some(&found.violation));
     TraceFile::record(&Run {
         scenario,
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         seed,
         decisions,
         violation,
@@ -238,7 +241,7 @@ fn played(scenario: &Scenario, seeds: &Range<u64>) -> Result<SeedsResult, Refusa
 /// Saves the trace at once, then shrinks it and saves the result. The trace therefore survives an interrupted test.
 fn keep(
     scenario: &Scenario,
-    built: &Built,
+    built: &ClusterSetup,
     seed: u64,
     mut trace: TraceFile,
     found: Option<Found>,
@@ -274,10 +277,11 @@ fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {
 }
 
 /// Returns the first steps of a trace, one sentence each, and its end.
-fn told(built: &Built, trace: &TraceFile) -> String {
+fn told(built: &ClusterSetup, trace: &TraceFile) -> String {
     let initial = built.initial().into_values();
     let (decisions, layout) = (trace.decisions(), Layout::default());
-    let tale = Tale::of(&built.config, &initial, &decisions).expect("a trace fits right after it was recorded");
+    let tale =
+        ReplayedTrace::of(&built.config, &initial, &decisions).expect("a trace fits right after it was recorded");
     let (last, shown) = (tale.last(), STEPS_SHOWN.min(tale.last()));
     let mut told = page(&tale, 1, shown, layout);
     if last > shown + 1 {

@@ -1,7 +1,7 @@
 //! Settings and scripts at the limits of the simulator.
 
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::terms::actions::{self, Timer};
 use sim_cluster::play::{Ended, Until};
 use sim_core::Action;
@@ -18,7 +18,7 @@ fn a_session_that_ends_before_the_next_heartbeat_is_refused() {
         ("session-shorter-than-heartbeat", 1000, 2000),
         ("session-equals-heartbeat", 1000, 1000),
     ] {
-        for pace in [None, Some(Pace::Clock), Some(Pace::Free)] {
+        for pace in [None, Some(TimeModel::Clock), Some(TimeModel::Free)] {
             let refusal = build(&scenario(name), pace).err().expect("brokers lose their sessions");
             let text = refusal.to_string();
             for value in [

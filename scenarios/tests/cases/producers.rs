@@ -9,7 +9,7 @@ use sim_formats::build::{build, names};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::{Client, Scenario};
-use sim_search::engine::{Compact, CompactVerdict};
+use sim_search::engine::{BfsOptions, SearchVerdict};
 
 use super::coordinators::one_broker;
 use super::{events, line, play_to_end, scenario};
@@ -51,8 +51,8 @@ fn spread(cluster: &Cluster<'_>) -> [usize; 4] {
 fn holds(scenario: &Scenario) -> bool {
     let built = build(scenario, None).expect("it is small");
     let space = interned(&built.config, &built.properties, &built.step_properties);
-    let report = search(&Compact::default(), &space, &mut |_| ControlFlow::Continue(()));
-    report.expect("no files are needed").verdict == CompactVerdict::Holds
+    let report = search(&BfsOptions::default(), &space, &mut |_| ControlFlow::Continue(()));
+    report.expect("no files are needed").verdict == SearchVerdict::Holds
 }
 
 #[test]

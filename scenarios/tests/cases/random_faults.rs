@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use checker::explore::{Plan, SamplerKind, Tried, explore_source};
-use models::config::Pace;
+use models::config::TimeModel;
 use sim_cluster::play::{ClientLog, FailingPlay, Removable, Script};
 use sim_formats::build::build;
 use sim_formats::scenario::event::Event;
@@ -20,7 +20,7 @@ fn script(scenario: &Scenario, sampler: SamplerKind) -> Script<'_> {
 
 /// Returns the result of the first seeds. Each play must settle.
 fn tried(scenario: &Scenario, runs: u64, jobs: usize) -> Tried {
-    let built = build(scenario, Some(Pace::Clock)).map_err(|why| why.to_string());
+    let built = build(scenario, Some(TimeModel::Clock)).map_err(|why| why.to_string());
     let built = built.expect("it can be simulated");
     let plan = Plan {
         runs,

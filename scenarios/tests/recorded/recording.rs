@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use sim_tools::tools::{BrokerId, ControlPlane, Edition};
+use sim_tools::tools::{BrokerId, ControlPlane, KafkaRelease};
 
 /// Folder of the recordings.
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recordings");
@@ -14,7 +14,7 @@ const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recordings");
 pub struct Command {
     /// File and time, for messages.
     pub place: String,
-    pub edition: Edition,
+    pub edition: KafkaRelease,
     pub tool: String,
     pub arguments: String,
     pub stdout: Vec<String>,
@@ -29,7 +29,7 @@ pub struct Command {
 #[derive(Clone, Debug)]
 pub struct Change {
     pub place: String,
-    pub edition: Edition,
+    pub edition: KafkaRelease,
     /// Values of `leader`, `epoch` and `isr`, before and after the arrow.
     pub leader: (String, String),
     pub epoch: (String, String),
@@ -164,18 +164,18 @@ fn broker_ids(list: &str) -> BTreeSet<BrokerId> {
 }
 
 /// `3.9.1 · zk · brokers 1,2,3 · 1 zookeeper`
-fn edition(head: &str) -> Edition {
+fn edition(head: &str) -> KafkaRelease {
     let control_plane = match head.contains(" · zk · ") {
         true => ControlPlane::ZooKeeper,
         false => ControlPlane::Kraft,
     };
     let mut numbers = head.split(['.', ' ']).map(|number| number.parse().expect("a version"));
     let line = (numbers.next().expect("a version"), numbers.next().expect("a version"));
-    Edition::of(control_plane, line)
+    KafkaRelease::of(control_plane, line)
 }
 
 /// `t-0 leader 1->1 epoch 0->0 isr 1,2->1,2,3`
-fn read_change(change: &str, place: &str, edition: Edition) -> Option<Change> {
+fn read_change(change: &str, place: &str, edition: KafkaRelease) -> Option<Change> {
     let words: Vec<&str> = change.split(' ').collect();
     let pair = |label: &str| {
         let at = words.iter().position(|word| *word == label)?;

@@ -6,7 +6,7 @@ use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::java_hash::{IsrChange, propose_isr_order};
 use sim_tools::tools::pasted::{Pasted, parse};
 use sim_tools::tools::view::TopicView;
-use sim_tools::tools::{Dialect, Edition};
+use sim_tools::tools::{Dialect, KafkaRelease};
 
 use super::recording::{Command, commands, recordings};
 
@@ -33,7 +33,7 @@ fn filter(command: &Command) -> Filter {
 
 #[test]
 fn recorded_tables_are_printed_again_from_what_was_read() {
-    let mut tables: BTreeMap<Edition, usize> = BTreeMap::new();
+    let mut tables: BTreeMap<KafkaRelease, usize> = BTreeMap::new();
     for table in commands("kafka-topics")
         .into_iter()
         .filter(is_table)
@@ -50,7 +50,7 @@ fn recorded_tables_are_printed_again_from_what_was_read() {
         assert_eq!(output.stdout, table.stdout, "{}", table.place);
         *tables.entry(table.edition).or_default() += 1;
     }
-    assert_eq!(tables.keys().copied().collect::<Vec<_>>(), Edition::ALL);
+    assert_eq!(tables.keys().copied().collect::<Vec<_>>(), KafkaRelease::ALL);
     assert_eq!(tables.values().sum::<usize>(), 807);
 }
 

@@ -11,7 +11,7 @@ use models::coordinator::txn::{Marker, Metadata};
 use models::terms::ids::BrokerId;
 use sim_cluster::outside::OFFSETS_TOPIC;
 use sim_cluster::view::edition;
-use sim_tools::tools::edition::Release;
+use sim_tools::tools::release::Release;
 
 use super::shard::Shard;
 use super::{Pending, Place};

@@ -40,7 +40,7 @@ struct Work {
 }
 
 /// The replica of a coordinator during one input.
-pub(super) struct Seat<'e> {
+pub(super) struct CoordinatorHost<'e> {
     edge: &'e mut Edge,
     place: Place,
     now: Instant,
@@ -93,14 +93,14 @@ impl Edge {
         &mut self,
         place: Place,
         now: Instant,
-        input: impl FnOnce(&mut Runtime<'_, Seat<'_>>) -> T,
+        input: impl FnOnce(&mut Runtime<'_, CoordinatorHost<'_>>) -> T,
     ) -> T {
         let mut shard = self
             .coordinators
             .shards
             .remove(&place)
             .expect("the partition is loaded");
-        let host = Seat {
+        let host = CoordinatorHost {
             edge: self,
             place,
             now,
@@ -162,7 +162,7 @@ impl Edge {
     }
 }
 
-impl Seat<'_> {
+impl CoordinatorHost<'_> {
     /// Writes a batch. If the store is full, the log does not get the expected end, and the coordinator resigns.
     fn write(&mut self, stored: Stored) -> Ticket {
         self.work.end = self.work.end.plus(stored.count() as usize);
@@ -201,7 +201,7 @@ impl Seat<'_> {
     }
 }
 
-impl Host for Seat<'_> {
+impl Host for CoordinatorHost<'_> {
     type Group = String;
     type Transaction = String;
 

@@ -10,7 +10,7 @@ use std::fs::File;
 use std::io::{BufWriter, Write};
 use std::path::Path;
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::message::Relayed;
 use models::terms::ids::{BrokerId, Partition, RecordId};
 use serde::{Deserialize, Serialize};
@@ -343,7 +343,7 @@ impl Session {
         };
         let run = Run {
             scenario: cluster.scenario(),
-            pace: Pace::Clock,
+            pace: TimeModel::Clock,
             seed: self.seed,
             decisions,
             violation,

@@ -1,6 +1,6 @@
 //! A part of a session as a trace that begins with the state of its time. The steps before it are not kept.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::message::Relayed;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
@@ -278,13 +278,13 @@ impl Session {
         let violation = cluster.violations().get(known);
         let last = violation.filter(|_| to.is_none()).map(|(step, _)| *step);
         let refused = |problem: Box<Diagnostic>| Error(problem.message.to_string());
-        let built = build(cluster.scenario(), Some(Pace::Clock)).map_err(refused)?;
+        let built = build(cluster.scenario(), Some(TimeModel::Clock)).map_err(refused)?;
         let initial = start
             .map_or_else(|| built.initial(), |start| start.moved_to(&built.config))
             .into_values();
         let run = Run {
             scenario: cluster.scenario(),
-            pace: Pace::Clock,
+            pace: TimeModel::Clock,
             seed: self.seed,
             decisions: &cluster.decisions()[..last.unwrap_or(cluster.decisions().len())],
             violation: violation.map(|(_, violation)| violation),

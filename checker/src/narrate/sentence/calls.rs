@@ -9,9 +9,9 @@ use models::terms::actions::{CoordinatorTimer, Mark, Timer};
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Op};
 
-use super::Teller;
+use super::StepFormatter;
 
-impl Teller<'_, '_> {
+impl StepFormatter<'_, '_> {
     pub(super) fn call(&self, to: Node, from: Node, call: &Call) -> String {
         let (me, sender) = (self.node(to), self.node(from));
         let handles = |within: String| format!("{me} handles {call}{within} of {sender}{}", self.result(from));

@@ -3,15 +3,15 @@
 use models::consensus::raft::message::{Msg as RaftMsg, Notice};
 use models::fact::Fact;
 use models::message::{
-    AlterPartition, Altered, Code, EpochEnd, Fetch, FetchResult, Fetched, Msg, Standing, Visible, Wish,
+    AlterPartition, Altered, Code, EpochEnd, Fetch, FetchResult, Fetched, Msg, RequestedState, Standing, Visible,
 };
 use models::state::slots::Value;
 use models::terms::ids::{BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
 
 use super::super::names::records;
-use super::Teller;
+use super::StepFormatter;
 
-impl Teller<'_, '_> {
+impl StepFormatter<'_, '_> {
     pub(super) fn delivery(&self, to: Node, from: Node, msg: &Msg) -> String {
         match msg {
             Msg::Register { epoch, .. } => match self.refused() {
@@ -200,7 +200,7 @@ impl Teller<'_, '_> {
         })
     }
 
-    fn heartbeat(&self, from: Node, wish: Wish) -> String {
+    fn heartbeat(&self, from: Node, wish: RequestedState) -> String {
         let me = self.node(from);
         let granted = self.step.sent().find_map(|(_, msg)| {
             let Msg::HeartbeatAnswer(_, standing) = msg else {
@@ -211,11 +211,11 @@ impl Teller<'_, '_> {
         let unfenced = matches!(granted, Some(Standing::Unfenced));
         match (wish, granted) {
             (_, Some(Standing::Stale)) => format!("controller rejects a heartbeat of {me} with an old broker epoch"),
-            (Wish::Serve, _) if unfenced && !self.step.is_idle() => {
+            (RequestedState::Serve, _) if unfenced && !self.step.is_idle() => {
                 format!("controller unfences {me}{}", self.and_decision())
             }
-            (Wish::ShutDown, _) => format!("{me} requests its controlled shutdown{}", self.and_decision()),
-            (Wish::Serve | Wish::StayFenced, _) => {
+            (RequestedState::ShutDown, _) => format!("{me} requests its controlled shutdown{}", self.and_decision()),
+            (RequestedState::Serve | RequestedState::StayFenced, _) => {
                 format!("controller receives a heartbeat of {me}{}", self.and_decision())
             }
         }

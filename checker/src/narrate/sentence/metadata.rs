@@ -8,9 +8,9 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition};
 
 use super::super::names::{count, log_of, or_none};
-use super::Teller;
+use super::StepFormatter;
 
-impl Teller<'_, '_> {
+impl StepFormatter<'_, '_> {
     /// Describes metadata records that a broker receives. Without `records`, it received several batches at once.
     pub(super) fn metadata(&self, id: BrokerId, records: Option<&[Record]>) -> String {
         match (self.roles(id), records) {

@@ -11,9 +11,9 @@ use models::terms::{BatchTimer, Mark, Timer};
 use sim_core::{Action, Op};
 
 use super::super::names::{log_of, records};
-use super::Teller;
+use super::StepFormatter;
 
-impl Teller<'_, '_> {
+impl StepFormatter<'_, '_> {
     /// Describes a step of such a producer with its results and its next requests. `None` for the steps of other nodes.
     pub(super) fn of_sender(&self) -> Option<String> {
         let (me @ Node::Client(id), _) = *self.step.inputs.first()? else {

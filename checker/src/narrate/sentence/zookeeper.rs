@@ -5,9 +5,9 @@ use models::control::zookeeper::{Request, Watch, Write, ZkResponse};
 use models::message::{Code, Msg};
 use models::terms::ids::{Listed, Node};
 
-use super::Teller;
+use super::StepFormatter;
 
-impl Teller<'_, '_> {
+impl StepFormatter<'_, '_> {
     /// Describes a request to ZooKeeper.
     pub(super) fn request(&self, from: Node, request: &Request) -> String {
         let from = self.node(from);

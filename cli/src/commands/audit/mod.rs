@@ -7,7 +7,7 @@ mod results;
 
 use std::collections::BTreeMap;
 
-use models::config::Pace;
+use models::config::TimeModel;
 use serde_json::Value;
 use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Large, Limits, Question, Release, answers, groups, large,
@@ -76,7 +76,7 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
     match text.as_deref().map(|text| (text, kind(text))) {
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
-            let built = build(&base, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
             let world = built.initial();
             let topics = View::new(&built, &world, Seen::ByController).topics(dialect(&built));
             Ok(Layout {

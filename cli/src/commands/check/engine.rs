@@ -9,8 +9,8 @@ use checker::cluster::{self, answers_a_fetch, at_rest, interned};
 use models::Kafka;
 use models::state::slots::Slot;
 use sim_core::trace::Decision;
-use sim_formats::build::Built;
-use sim_search::engine::{Checkpointing, Compact, CompactReport, CompactVerdict, Stopped, Trouble};
+use sim_formats::build::ClusterSetup;
+use sim_search::engine::{BfsOptions, Checkpointing, SearchReport, SearchVerdict, Stopped, Trouble};
 use sim_search::search::{OnViolation, Progress as Come, Search, Traces};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
@@ -32,7 +32,7 @@ const BETWEEN_CHECKPOINTS: Duration = Duration::from_secs(60);
 
 /// The result of a search in any order.
 pub struct Answer {
-    pub report: CompactReport<Decision<Kafka>>,
+    pub report: SearchReport<Decision<Kafka>>,
     /// Whether the trace of a violation is the shortest.
     pub traces: Traces,
     /// The active reductions.
@@ -58,7 +58,7 @@ impl Answer {
 pub fn search(
     call: &mut Call<'_>,
     args: &Check,
-    built: &Built,
+    built: &ClusterSetup,
     name: &str,
     subject: &str,
 ) -> Result<Answer, CallError> {
@@ -86,7 +86,13 @@ pub fn search(
     Ok(in_order(call, args, built, order))
 }
 
-fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject: &str) -> Result<Answer, CallError> {
+fn on_ids(
+    call: &mut Call<'_>,
+    args: &Check,
+    built: &ClusterSetup,
+    name: &str,
+    subject: &str,
+) -> Result<Answer, CallError> {
     let reductions = Reductions::of(&call.settings, args, built);
     let names = reductions.names();
     let mut search = bounds(call, args);
@@ -153,8 +159,8 @@ fn on_ids(call: &mut Call<'_>, args: &Check, built: &Built, name: &str, subject:
 }
 
 /// Returns the bounds of a search of one process without a checkpoint.
-fn bounds(call: &Call<'_>, args: &Check) -> Compact {
-    Compact {
+fn bounds(call: &Call<'_>, args: &Check) -> BfsOptions {
+    BfsOptions {
         threads: call.settings.jobs(),
         max_states: Some(call.settings.number("max-states")),
         max_depth: args.max_depth,
@@ -167,7 +173,7 @@ fn bounds(call: &Call<'_>, args: &Check) -> Compact {
 }
 
 /// Prints the speed of the search. Then removes its checkpoint, or explains how to resume from it.
-fn finished(call: &mut Call<'_>, search: &Compact, report: &CompactReport<Decision<Kafka>>, took: Duration) {
+fn finished(call: &mut Call<'_>, search: &BfsOptions, report: &SearchReport<Decision<Kafka>>, took: Duration) {
     let millis = (took.as_millis() as u64).max(1);
     call.out.note(format_args!(
         "{} distinct states and {} transitions a second, {} bytes a state, in {}.{:03} s",
@@ -179,7 +185,7 @@ fn finished(call: &mut Call<'_>, search: &Compact, report: &CompactReport<Decisi
     ));
     let Some(kept) = &search.checkpoint else { return };
     match report.verdict {
-        CompactVerdict::Inconclusive(Stopped::MaxStates | Stopped::MaxMemory | Stopped::Interrupted) => {
+        SearchVerdict::Inconclusive(Stopped::MaxStates | Stopped::MaxMemory | Stopped::Interrupted) => {
             if let Some(why) = &report.unsaved {
                 let problem = Diagnostic::warning(Kind::Io, format!("the last checkpoint was not written: {why}"));
                 call.out.problems(&[problem]);
@@ -192,7 +198,7 @@ fn finished(call: &mut Call<'_>, search: &Compact, report: &CompactReport<Decisi
             }
         }
         // The search is complete and does not need its checkpoint.
-        CompactVerdict::Holds | CompactVerdict::Violated { .. } | CompactVerdict::Inconclusive(Stopped::MaxDepth) => {
+        SearchVerdict::Holds | SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(Stopped::MaxDepth) => {
             kept.remove();
         }
     }
@@ -323,7 +329,7 @@ fn told(come: Come, seconds: u64) -> String {
     )
 }
 
-fn in_order(call: &Call<'_>, args: &Check, built: &Built, order: Order) -> Answer {
+fn in_order(call: &Call<'_>, args: &Check, built: &ClusterSetup, order: Order) -> Answer {
     let search = match order {
         Order::Bfs => Search::breadth_first(),
         Order::Dfs => Search::depth_first(),

@@ -6,17 +6,17 @@ mod report;
 mod whole;
 mod workers;
 
-use checker::at_once;
 use checker::explore::Found;
-use models::config::Pace;
+use checker::reduction;
+use models::config::TimeModel;
 use models::settle::settled;
 use scenarios::bugs::Catalogue;
 use scenarios::bugs::small::Small;
 use sim_core::trace::Decision;
-use sim_formats::build::{Built, build};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect;
 use sim_formats::scenario::schema::{Client, Scenario};
-use sim_search::engine::{CompactReport, CompactVerdict};
+use sim_search::engine::{SearchReport, SearchVerdict};
 
 use engine::Answer;
 
@@ -41,7 +41,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
     traces::check_folder(&call.settings)?;
     let (scenario, expected, name) = subject(call, args)?;
     let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let built = build(&scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
     crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
     call.out
         .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
@@ -50,7 +50,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
         return Ok(helped(call, own, &answer));
     }
     let found = match &answer.report.verdict {
-        CompactVerdict::Violated { trace, .. } => {
+        SearchVerdict::Violated { trace, .. } => {
             let found = match answer.has_steps_at_once() {
                 true => shortened(call, &built, trace),
                 false => built.violation_of(trace),
@@ -58,7 +58,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
             let found = found.expect("a search replays its own trace to the violation");
             Some(keep(call, &scenario, found, &name)?)
         }
-        CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     };
     let missing: Vec<String> = built
         .witnesses
@@ -97,17 +97,17 @@ fn helped(call: &mut Call<'_>, own: usize, answer: &Answer) -> Exit {
         "Process {own} has finished: {states} states together. Process 0 prints the result."
     );
     match answer.report.verdict {
-        CompactVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
+        SearchVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
         _ => Exit::Expected,
     }
 }
 
-fn exit<A>(report: &CompactReport<A>, expected: &Expected, missing: &[String]) -> Exit {
+fn exit<A>(report: &SearchReport<A>, expected: &Expected, missing: &[String]) -> Exit {
     let verdict = match &report.verdict {
-        CompactVerdict::Violated { property, .. } => expect::Verdict::Violated(property),
-        CompactVerdict::Holds => expect::Verdict::Holds,
-        CompactVerdict::Inconclusive(_) if interrupt::asked() => return Exit::Interrupted,
-        CompactVerdict::Inconclusive(_) => expect::Verdict::Inconclusive,
+        SearchVerdict::Violated { property, .. } => expect::Verdict::Violated(property),
+        SearchVerdict::Holds => expect::Verdict::Holds,
+        SearchVerdict::Inconclusive(_) if interrupt::asked() => return Exit::Interrupted,
+        SearchVerdict::Inconclusive(_) => expect::Verdict::Inconclusive,
     };
     match expected.judge(verdict) {
         Exit::Expected if verdict == expect::Verdict::Holds && !missing.is_empty() => Exit::Unsettled,
@@ -151,7 +151,7 @@ pub fn world<'a>(
     };
     let scenario = input::scenario(given, &call.settings, change, call.out)?;
     suits_a_search(&scenario, given)?;
-    overrides::applicable(&scenario, properties, Pace::Free)?;
+    overrides::applicable(&scenario, properties, TimeModel::Free)?;
     Ok((scenario, given))
 }
 
@@ -203,8 +203,8 @@ fn keep(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> R
 }
 
 /// Returns the violation without the steps at once that it does not need.
-fn shortened(call: &Call<'_>, built: &Built, decisions: &[Decision<models::Kafka>]) -> Option<Found> {
+fn shortened(call: &Call<'_>, built: &ClusterSetup, decisions: &[Decision<models::Kafka>]) -> Option<Found> {
     let world = settled(&built.config);
     let watch = built.watch(&world);
-    at_once::shortened(&built.config, &watch, decisions, call.settings.number("max-tries"))
+    reduction::shortened(&built.config, &watch, decisions, call.settings.number("max-tries"))
 }

@@ -1,8 +1,8 @@
 //! Selects the reductions of a search, and explains why one of them is off or limited.
 
-use checker::at_once::{FirstSteps, Steps};
+use checker::reduction::{FirstSteps, Steps};
 use scenarios::bugs::search::first_steps;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 
 use crate::args::{Check, Reduce};
 use crate::settings::Settings;
@@ -26,7 +26,7 @@ pub struct Reductions<'c> {
 
 impl<'c> Reductions<'c> {
     /// Returns the reductions that the settings select and that the search supports.
-    pub fn of(settings: &Settings, args: &Check, built: &'c Built) -> Self {
+    pub fn of(settings: &Settings, args: &Check, built: &'c ClusterSetup) -> Self {
         let (coarse, wants_first) = (settings.reduces(Reduce::Coarse), settings.reduces(Reduce::First));
         let (eager, note) = match wants_first || settings.reduces(Reduce::Eager) {
             true => eager(args, built),
@@ -62,7 +62,7 @@ impl<'c> Reductions<'c> {
     }
 }
 
-fn eager<'c>(args: &Check, built: &'c Built) -> (Option<Steps<'c>>, Option<String>) {
+fn eager<'c>(args: &Check, built: &'c ClusterSetup) -> (Option<Steps<'c>>, Option<String>) {
     for (given, flag) in [(args.exact, "--exact"), (args.keep_going, "--keep-going")] {
         if given {
             return (None, Some(format!("eager is off with {flag}")));

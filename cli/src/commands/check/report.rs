@@ -1,6 +1,6 @@
 //! Prints the answer of `sim check`: bounds, explored states, the verdict of each property, and the reached witnesses.
 
-use checker::narrate::{Layout, Tale, page};
+use checker::narrate::{Layout, ReplayedTrace, page};
 use checker::properties::applies::summary;
 use checker::watch::Violation;
 use checker::witness;
@@ -11,10 +11,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use sim_core::Budget;
 use sim_core::trace::Decision;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::build::uncounted_losses;
 use sim_formats::scenario::schema::Scenario;
-use sim_search::engine::{CompactVerdict, Stopped};
+use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
 use sim_text::input::quote::quoted;
 
@@ -56,7 +56,7 @@ impl Report for Searched<'_> {
         let (report, found) = (&self.answer.report, self.found.as_ref());
         let json = json!({
             "verdict": if self.built.checks_nothing() { "not-applicable" } else { verdict_word(&report.verdict) },
-            "hollow": matches!(report.verdict, CompactVerdict::Holds) && !self.missing.is_empty(),
+            "hollow": matches!(report.verdict, SearchVerdict::Holds) && !self.missing.is_empty(),
             "distinct_states": report.states,
             "transitions": report.transitions,
             "depth": report.depth(),
@@ -123,15 +123,15 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
     let report = &searched.answer.report;
     let (tone, text) = match &report.verdict {
         _ if searched.built.checks_nothing() => (Tone::Open, "NOT APPLICABLE: no property was checked".to_owned()),
-        CompactVerdict::Holds if !searched.missing.is_empty() => {
+        SearchVerdict::Holds if !searched.missing.is_empty() => {
             let never = match searched.missing.len() {
                 1 => "1 witness".to_owned(),
                 several => format!("{several} witnesses"),
             };
             (Tone::Open, format!("HOLDS (hollow: {never} never reached)"))
         }
-        CompactVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
-        CompactVerdict::Violated { property, trace } => {
+        SearchVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
+        SearchVerdict::Violated { property, trace } => {
             let shortest = match searched.answer.ends {
                 Ends::Circle(steps) => format!(", the last {steps} in an endless loop"),
                 _ if searched.answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
@@ -142,7 +142,7 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
             let steps = counted(steps, "step");
             (Tone::Bad, format!("VIOLATED: {property}, in {steps}{shortest}"))
         }
-        CompactVerdict::Inconclusive(stopped) => {
+        SearchVerdict::Inconclusive(stopped) => {
             let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
             let (states, frontier) = (grouped(report.states), grouped(report.frontier));
             let why = match stopped {
@@ -158,7 +158,7 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
     };
     let text = out.paint(tone, &text);
     writeln!(out, "verdict    {text}");
-    if matches!(report.verdict, CompactVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
+    if matches!(report.verdict, SearchVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
         out.line("           for one order of the steps that no property observes (--reduce eager covers all)");
     }
     print_properties(out, report);
@@ -201,7 +201,7 @@ fn judgement(out: &mut Output, args: &Check, searched: &Searched<'_>) {
         writeln!(out, "           NOT expected: the expected result is {claim}");
     }
     let rules = models::rules::preset(&searched.scenario.preset).map(|preset| preset.features.truncation);
-    let holds = matches!(searched.answer.report.verdict, CompactVerdict::Holds);
+    let holds = matches!(searched.answer.report.verdict, SearchVerdict::Holds);
     if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
         out.line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
         let preset = &searched.scenario.preset;
@@ -258,7 +258,7 @@ fn coverage(out: &mut Output, searched: &Searched<'_>) {
 fn counterexample(out: &mut Output, searched: &Searched<'_>, found: &Counterexample) {
     let config = &searched.built.config;
     let initial = settled(config).into_values();
-    let tale = Tale::of(config, &initial, &found.decisions).expect("a search replays its own trace");
+    let tale = ReplayedTrace::of(config, &initial, &found.decisions).expect("a search replays its own trace");
     out.line("");
     let from = (tale.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
     if from > 1 {
@@ -330,7 +330,7 @@ pub(super) struct Searched<'b> {
     /// The changes of the command line, each behind a comma.
     pub(super) settings: String,
     pub(super) scenario: Scenario,
-    pub(super) built: &'b Built,
+    pub(super) built: &'b ClusterSetup,
     pub(super) answer: Answer,
     /// The claimed verdict.
     pub(super) expected: Expected,

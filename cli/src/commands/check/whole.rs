@@ -5,9 +5,9 @@ use std::path::Path;
 use checker::cluster::{self, Decided, in_a_circle};
 use models::Kafka;
 use sim_core::trace::Decision;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::trace::write_whole;
-use sim_search::engine::{CompactReport, CompactVerdict};
+use sim_search::engine::{SearchReport, SearchVerdict};
 use sim_search::interned::{Graph, Interned, TooLarge};
 use sim_search::search::drawing::{Drawing, Edge, Node};
 
@@ -49,14 +49,14 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
 /// Judges liveness properties in fair cycles. The search has judged them in quiescent states.
 pub fn ends(
     call: &mut Call<'_>,
-    built: &Built,
+    built: &ClusterSetup,
     space: &Interned<'_, Kafka>,
-    report: &mut CompactReport<Decision<Kafka>>,
+    report: &mut SearchReport<Decision<Kafka>>,
 ) -> Ends {
     if built.liveness.is_empty() {
         return Ends::NotJudged;
     }
-    if !matches!(report.verdict, CompactVerdict::Holds) {
+    if !matches!(report.verdict, SearchVerdict::Holds) {
         return Ends::AtRest;
     }
     let most = Graph::capacity(space, call.settings.memory());
@@ -71,7 +71,7 @@ pub fn ends(
     };
     let circle = lasso.cycle.len();
     let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
-    report.verdict = CompactVerdict::Violated { property, trace };
+    report.verdict = SearchVerdict::Violated { property, trace };
     Ends::Circle(circle)
 }
 

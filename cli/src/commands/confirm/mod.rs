@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use real::cluster::{Cluster, Runtime};
 use real::confirm::{Confirmation, Live, Plan, Timeouts, drive};
-use real::{Kafka, Patience};
+use real::{Kafka, WaitLimit};
 
 use self::report::{Confirmed, Run};
 use super::Call;
@@ -75,15 +75,15 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
 }
 
 /// Returns the limit of waits, which Ctrl-C ends.
-pub fn patience(limit: Duration) -> Patience {
-    Patience {
+pub fn patience(limit: Duration) -> WaitLimit {
+    WaitLimit {
         limit,
         is_interrupted: interrupt::asked,
     }
 }
 
 /// Finds the Kafka of `--kafka`, and prepares it for clusters whose transcripts go to the folder of `--out`.
-pub fn runtime(call: &mut Call<'_>, kafka: &str, patience: Patience) -> Result<Runtime, CallError> {
+pub fn runtime(call: &mut Call<'_>, kafka: &str, patience: WaitLimit) -> Result<Runtime, CallError> {
     traces::check_folder(&call.settings)?;
     let mut hint = |line: &str| call.out.hint(line);
     Ok(Runtime::prepare(&Kafka::find(kafka, &mut hint)?, patience, &mut hint)?)

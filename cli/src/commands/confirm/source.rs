@@ -4,7 +4,7 @@ use std::path::Path;
 
 use checker::explore::{Tried, explore_part};
 use checker::shrink::Shrinker;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::settle::settled;
 use real::confirm::{FINDINGS, Obstacle, Plan};
 use sim_formats::build::build;
@@ -60,7 +60,7 @@ fn search(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
             "explore",
         ));
     }
-    let built = build(&scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
     let plan = checker::explore::Plan {
         runs: call.settings.number("runs"),
         jobs: call.settings.jobs(),

@@ -2,13 +2,13 @@
 
 use checker::causality::{Causality, loss_of};
 use checker::explore::{Found, Run};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use checker::properties::no_acked_loss;
 use checker::shrink::{Minimal, Shrinker};
 use models::settle::settled;
 use sim_cluster::losses::Loss;
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -76,7 +76,7 @@ pub fn is_loss(property: &str) -> bool {
 pub fn run(
     call: &mut Call<'_>,
     args: &Explore,
-    (scenario, built): (&Scenario, &Built),
+    (scenario, built): (&Scenario, &ClusterSetup),
     file: &str,
     seed: Option<u64>,
     found: &Found,
@@ -92,7 +92,8 @@ pub fn run(
     }
     let trace = traces::record(scenario, seed.unwrap_or(0), &small)?;
     let folder = call.settings.out().to_owned();
-    let tale = Tale::of(&built.config, &initial, &small.decisions).map_err(|stuck| internal(&stuck.to_string()))?;
+    let tale =
+        ReplayedTrace::of(&built.config, &initial, &small.decisions).map_err(|stuck| internal(&stuck.to_string()))?;
     Ok(Lost {
         seed,
         property: small.violation.property,
@@ -200,7 +201,7 @@ fn internal(why: &str) -> CallError {
 }
 
 /// Describes a lost record as `m1 at offset 0, acknowledged at step 6`. Returns the reason of any other violation.
-fn what(tale: &Tale<'_>, found: &Found) -> String {
+fn what(tale: &ReplayedTrace<'_>, found: &Found) -> String {
     let failure = &found.violation.failure;
     let story = loss_of(tale, &Causality::of(tale), &failure.about);
     match story.filter(|_| is_loss(found.violation.property)) {

@@ -15,10 +15,10 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use checker::explore::{FromState, OnViolation, Part, Plan, Source, Tried, explore_source};
-use models::config::Pace;
+use models::config::TimeModel;
 use models::settle::settled;
 use sim_cluster::play::Script;
-use sim_formats::build::{Built, build};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_text::input::diagnostic::Diagnostic;
 
@@ -128,7 +128,11 @@ fn row(
     runs: &mut Runs<'_>,
     progress: &mut Progress,
 ) -> Result<Row, CallError> {
-    let pace = if set.has_script() { Pace::Clock } else { Pace::Free };
+    let pace = if set.has_script() {
+        TimeModel::Clock
+    } else {
+        TimeModel::Free
+    };
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     let built = build(&set.scenario, Some(pace)).map_err(|problem| input::placed(*problem, given))?;
     crash::working_on(format!("{}, rules {}", set.scenario.name, set.label));
@@ -229,7 +233,7 @@ fn sample_or_search(
     Ok((part, searched))
 }
 
-fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b Built) -> Plan<'b> {
+fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b ClusterSetup) -> Plan<'b> {
     let steps_max = set.scenario.bounds.steps.unwrap_or(STEPS_MAX);
     Plan {
         sampler: sampler(call),

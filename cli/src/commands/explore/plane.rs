@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use checker::explore::{Plan, Runner};
-use models::config::Pace;
+use models::config::TimeModel;
 use real::plane::graph::Graph;
 use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
 use real::plane::{Compared, Difference, Part, Processes, assignors, controller, worlds};
 use sim_core::trace::Decision;
-use sim_formats::build::{Built, build};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{Run, TraceFile};
 
@@ -19,7 +19,7 @@ use super::rules;
 use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::{CallError, Ended};
-use crate::output::{Talk, grouped};
+use crate::output::{Verbosity, grouped};
 use crate::progress::Progress;
 use crate::{input, interrupt, traces};
 
@@ -66,7 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
             searched: None,
             decisions: BTreeMap::new(),
             differences: Vec::new(),
-            shows_known: call.settings.talk >= Talk::Verbose,
+            shows_known: call.settings.talk >= Verbosity::Verbose,
         },
     };
     let compared = match args.exhaustive {
@@ -185,9 +185,9 @@ impl Comparison<'_> {
         states < STATES_MAX && self.goes_on()
     }
 
-    fn built(&self, scenario: &Scenario) -> Result<Built, CallError> {
+    fn built(&self, scenario: &Scenario) -> Result<ClusterSetup, CallError> {
         let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
-        build(scenario, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))
+        build(scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))
     }
 
     fn note_history(
@@ -249,7 +249,7 @@ impl Comparison<'_> {
             };
             let run = Run {
                 scenario,
-                pace: Pace::Free,
+                pace: TimeModel::Free,
                 seed,
                 decisions: &decisions,
                 violation: None,

@@ -1,6 +1,6 @@
 //! Selects the sets of rules to explore: the scenario's own, or those of the tour.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::rules::Truncation;
 use scenarios::builtin;
 use sim_formats::scenario::schema::{Expectation, Faults, Scenario, Start};
@@ -55,11 +55,11 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
     let pace = match scenario.script.is_empty() {
         true => {
             suits_a_search(&scenario, given)?;
-            Pace::Free
+            TimeModel::Free
         }
         false => {
             allows_faults(&scenario, given)?;
-            Pace::Clock
+            TimeModel::Clock
         }
     };
     overrides::applicable(&scenario, &args.property, pace)?;
@@ -118,7 +118,7 @@ fn stop_of_the_tour(
     of: u32,
 ) -> Result<RuleSet, CallError> {
     let scenario = input::changed(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
-    overrides::applicable(&scenario, &args.property, Pace::Free)?;
+    overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
     let expected = Expected::of(&scenario, args.expect);
     let (label, file) = (stop.name.to_owned(), stop.name.to_owned());
     Ok(RuleSet {

@@ -5,15 +5,15 @@ use std::ops::ControlFlow;
 use std::time::Duration;
 
 use checker::explore::Found;
-use models::config::Pace;
+use models::config::TimeModel;
 use scenarios::bugs::search::search;
 use scenarios::bugs::small::Small;
 use scenarios::bugs::trial::{Effort, Unfinished};
 use scenarios::bugs::{Bug, Catalogue};
-use sim_formats::build::{Built, build};
+use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
-use sim_search::engine::CompactVerdict;
+use sim_search::engine::SearchVerdict;
 
 use super::{Call, RuleSet};
 use crate::args::Explore;
@@ -33,7 +33,7 @@ pub struct Searched {
     /// Whether the search has seen all states.
     pub is_complete: bool,
     /// The violation with its world.
-    pub found: Option<(Scenario, Built, Found)>,
+    pub found: Option<(Scenario, ClusterSetup, Found)>,
 }
 
 /// Prints the result as a sentence.
@@ -74,7 +74,7 @@ pub fn searched(
 ) -> Result<Option<Searched>, CallError> {
     let refused = |problem: sim_formats::build::Refusal| CallError(vec![*problem]);
     let world = Small::of(bug).map_err(refused)?.world(&set.scenario);
-    let built = build(&world, Some(Pace::Free)).map_err(refused)?;
+    let built = build(&world, Some(TimeModel::Free)).map_err(refused)?;
     let effort = Effort {
         check_states: STATES_MAX.min(call.settings.number("max-states")),
         ..effort(call)
@@ -93,12 +93,12 @@ pub fn searched(
         Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
     };
     let found = match &report.verdict {
-        CompactVerdict::Violated { trace, .. } => built.violation_of(trace),
-        CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+        SearchVerdict::Violated { trace, .. } => built.violation_of(trace),
+        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     };
     Ok(Some(Searched {
         states: report.states,
-        is_complete: matches!(report.verdict, CompactVerdict::Holds),
+        is_complete: matches!(report.verdict, SearchVerdict::Holds),
         found: found.map(|found| (world, built, found)),
     }))
 }

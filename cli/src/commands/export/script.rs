@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::{Display, Write};
 
-use checker::narrate::{Step, Tale, metadata_change, short};
+use checker::narrate::{ReplayedTrace, Step, metadata_change, short};
 use models::fact::Fact;
 use models::message::{Acks, Command as Order, Records};
 use models::state::slots::{Slot, Value};
@@ -51,7 +51,7 @@ struct Part {
 
 /// Converts the steps of a trace one after the other.
 struct Script<'t, 'c> {
-    tale: &'t Tale<'c>,
+    tale: &'t ReplayedTrace<'c>,
     parts: &'t mut Vec<Part>,
     /// Brokers that are suspended because their session ends.
     suspended: &'t mut BTreeSet<BrokerId>,
@@ -107,7 +107,7 @@ fn topics(opened: &Opened) -> String {
 }
 
 /// Returns the commands that compare the acknowledged records with those that consumers read.
-fn records(tale: &Tale<'_>) -> String {
+fn records(tale: &ReplayedTrace<'_>) -> String {
     let facts = tale.steps().iter().flat_map(Step::facts);
     let acked = facts.filter_map(|(_, fact)| match fact {
         Fact::Acked { partition, records, .. } => Some((tale.config().topic_of(*partition).name.clone(), records)),

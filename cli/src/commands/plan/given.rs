@@ -1,6 +1,6 @@
 //! Reads the cluster of a plan from a table or a scenario.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use sim_cluster::view::{Seen, View, dialect, quorum};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
@@ -32,7 +32,7 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<Given, CallError>
     match text.as_deref().map(|text| (text, File::of(text))) {
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
-            let built = build(&base, Some(Pace::Free)).map_err(|problem| input::placed(*problem, given))?;
+            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
             let world = built.initial();
             let view = View::new(&built, &world, Seen::ByController);
             let leader = quorum(&world, "", |_| String::new()).map(|quorum| quorum.leader.0.unsigned_abs());

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use real::Patience;
+use real::WaitLimit;
 use real::record::changes::{Comparison, compare};
 use real::record::repeat::{self, experiment};
 use scenarios::builtin::RECORDINGS;
@@ -22,7 +22,7 @@ use crate::report::{Report, each};
 type Read = (Recording, String);
 
 /// Repeats recordings. Without names, it takes the newest built-in recording of each experiment.
-pub fn again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: Patience) -> Ended {
+pub fn again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: WaitLimit) -> Ended {
     let chosen = match given {
         [] => {
             let mut all = built_in();

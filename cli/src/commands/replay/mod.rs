@@ -7,7 +7,7 @@ mod renew;
 mod report;
 pub mod window;
 
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use checker::narrate::{Diff, Glyphs, Layout, Messages};
 use sim_formats::trace::TraceFile;
 use wire::Purpose;
@@ -94,7 +94,7 @@ fn run_window(call: &mut Call<'_>, args: &Replay) -> Ended {
     Ok(opened.end(call))
 }
 
-fn print(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &report::Shown<'_>) {
+fn print(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, shown: &report::Shown<'_>) {
     crate::report::print(call.out, &report::Steps { opened, tale, shown }, Some(opened.exit()));
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use checker::narrate::{Step, Tale, entry};
+use checker::narrate::{ReplayedTrace, Step, entry};
 use models::config::Config;
 use models::message::Lane;
 use models::state::slots::Slot;
@@ -52,7 +52,7 @@ impl Only {
     }
 
     /// Returns true if the filter shows a step.
-    pub fn shows(&self, tale: &Tale<'_>, step: &Step) -> bool {
+    pub fn shows(&self, tale: &ReplayedTrace<'_>, step: &Step) -> bool {
         self.0.is_empty() || self.0.iter().any(|about| about.is_in(tale, step))
     }
 
@@ -101,7 +101,7 @@ impl About {
         }
     }
 
-    fn is_in(&self, tale: &Tale<'_>, step: &Step) -> bool {
+    fn is_in(&self, tale: &ReplayedTrace<'_>, step: &Step) -> bool {
         match self {
             About::Broker(id) => brokers(tale.config(), step).contains(&BrokerId(*id)),
             About::Partition(name) => {
@@ -196,7 +196,7 @@ fn partition_of(slot: Slot) -> Option<Partition> {
 }
 
 /// Returns true if the full description of a step mentions a record.
-fn mentions(tale: &Tale<'_>, step: &Step, record: &str) -> bool {
+fn mentions(tale: &ReplayedTrace<'_>, step: &Step, record: &str) -> bool {
     let told = entry(tale, step);
     let changes = told.changes.iter().map(|line| format!("{} {}", line.what, line.detail));
     let notes = told.notes.iter().map(|note| note.text.clone());

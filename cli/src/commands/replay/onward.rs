@@ -1,9 +1,9 @@
 //! `sim replay --continue`: runs the cluster until it is quiescent, or searches for a further violation from the last step.
 
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use checker::watch::Violation;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::settle::next_harmless;
 use models::state::slots::Value;
 use models::{Kafka, World};
@@ -23,13 +23,14 @@ use crate::{interrupt, traces};
 pub const QUIET_STEPS_MAX: usize = 10_000;
 
 /// Continues after the last shown step until the cluster is quiescent, without further faults.
-pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Ended {
+pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Ended {
     needs_no_clock(opened)?;
     let (mut decisions, broken) = settle(opened, tale, shown.to);
     let added = decisions.len();
     let mut all: Vec<Decision<Kafka>> = tale.decisions()[..shown.to].to_vec();
     all.append(&mut decisions);
-    let longer = Tale::of(tale.config(), tale.initial(), &all).expect("each of these decisions was performed just now");
+    let longer =
+        ReplayedTrace::of(tale.config(), tale.initial(), &all).expect("each of these decisions was performed just now");
     let shown = Shown {
         to: all.len(),
         ..*shown
@@ -49,7 +50,7 @@ pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Show
     Ok(Exit::Expected)
 }
 
-fn settle(opened: &Opened, tale: &Tale<'_>, from: usize) -> (Vec<Decision<Kafka>>, Option<Violation>) {
+fn settle(opened: &Opened, tale: &ReplayedTrace<'_>, from: usize) -> (Vec<Decision<Kafka>>, Option<Violation>) {
     let mut world = tale.world_after(from);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
@@ -81,7 +82,7 @@ pub fn harmless_step(
 }
 
 /// Searches for a violation after the last shown step.
-pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Ended {
+pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Ended {
     needs_no_clock(opened)?;
     let world = tale.world_after(shown.to);
     let initial: Vec<Value> = world.values().to_vec();
@@ -128,8 +129,8 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &Tale<'_>, shown: &Sh
 /// Refuses a trace with a clock, because `--continue` picks every event without one.
 fn needs_no_clock(opened: &Opened) -> Result<(), CallError> {
     match opened.trace.pace() {
-        Pace::Free => Ok(()),
-        Pace::Clock => {
+        TimeModel::Free => Ok(()),
+        TimeModel::Clock => {
             let refusal = CallError::usage("--continue needs a trace without a clock: this one comes from `sim run`");
             let scenario = &opened.trace.scenario.name;
             Err(match builtin::find(scenario) {

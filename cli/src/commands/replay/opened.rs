@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use checker::causality::{Causality, Explanation, Finding, Paragraph, explain};
-use checker::narrate::{Stuck, Tale};
+use checker::narrate::{ReplayedTrace, Stuck};
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
 use sim_cluster::losses::State;
 use sim_cluster::play::ClientLog;
 use sim_core::trace::Decision;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::trace::{Parting, Reach, TraceFile, TraceStep, Violated};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
@@ -27,7 +27,7 @@ pub struct Opened {
     /// The name of the file without folder and ending.
     pub name: String,
     /// The cluster of the trace.
-    pub built: Built,
+    pub built: ClusterSetup,
     /// The state before the first step.
     pub initial: Vec<Value>,
     /// How far this build repeats the trace. Later steps exist only as recorded.
@@ -107,7 +107,7 @@ impl Opened {
     pub fn problem(&self) -> Option<Diagnostic> {
         let parting = self.reach.parting.as_ref()?;
         let mut problem = parting.diagnostic();
-        if matches!(parting, Parting::Step(_)) && self.trace.pace() == Pace::Free && self.given != "-" {
+        if matches!(parting, Parting::Step(_)) && self.trace.pace() == TimeModel::Free && self.given != "-" {
             let (given, last) = (quoted(&self.given), self.reach.steps);
             let command = match self.trace.header.violated {
                 Some(_) => format!("sim replay {given} --renew"),
@@ -149,13 +149,13 @@ impl Opened {
     }
 
     /// Returns the steps that this build repeats.
-    pub fn tale(&self) -> Result<Tale<'_>, CallError> {
-        Tale::of(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
+    pub fn tale(&self) -> Result<ReplayedTrace<'_>, CallError> {
+        ReplayedTrace::of(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
     }
 
-    /// Returns these steps as an [outline](Tale::outline).
-    pub fn outline(&self) -> Result<Tale<'_>, CallError> {
-        Tale::outline(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
+    /// Returns these steps as an [outline](ReplayedTrace::outline).
+    pub fn outline(&self) -> Result<ReplayedTrace<'_>, CallError> {
+        ReplayedTrace::outline(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
     }
 
     fn repeated(&self) -> Vec<Decision<Kafka>> {
@@ -177,7 +177,7 @@ impl Opened {
 
     /// Explains the followed record, or else the violation. Returns `None` if the record was never promised, if there is no
     /// violation, or if this build does not reproduce it.
-    pub fn explanation(&self, tale: &Tale<'_>, causality: &Causality) -> Option<Explanation> {
+    pub fn explanation(&self, tale: &ReplayedTrace<'_>, causality: &Causality) -> Option<Explanation> {
         if let Some((record, _)) = self.followed() {
             let finding = Finding {
                 property: "no-committed-loss".to_owned(),
@@ -202,7 +202,11 @@ impl Opened {
     }
 
     /// Explains that violation with a headline and paragraphs.
-    pub fn story_of_clients(&self, tale: &Tale<'_>, causality: &Causality) -> Option<(String, Vec<Paragraph>)> {
+    pub fn story_of_clients(
+        &self,
+        tale: &ReplayedTrace<'_>,
+        causality: &Causality,
+    ) -> Option<(String, Vec<Paragraph>)> {
         let (violated, log) = self.violation_of_clients()?;
         let Violated {
             property, about, step, ..

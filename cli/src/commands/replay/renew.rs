@@ -2,9 +2,9 @@
 
 use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::state::slots::Value;
-use sim_formats::build::{Built, build, names};
+use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::quote::quoted;
 
@@ -20,7 +20,7 @@ const RUNS: u64 = 2_000;
 /// The cluster of a trace, which checks only the violated property.
 struct Search {
     scenario: Scenario,
-    built: Built,
+    built: ClusterSetup,
 }
 
 /// Searches from the last step that this build repeats, then from earlier ones, and stores a trace with the same
@@ -29,7 +29,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(CallError::usage("--renew needs a trace with a violation"));
     };
-    if opened.trace.pace() == Pace::Clock {
+    if opened.trace.pace() == TimeModel::Clock {
         return Err(CallError::usage(
             "--renew needs a trace without a clock: this one comes from `sim run`",
         ));
@@ -84,7 +84,7 @@ impl Search {
             expect: Expectation::Violates(property.to_owned()),
             ..scenario.clone()
         };
-        let built = build(&scenario, Some(Pace::Free))?;
+        let built = build(&scenario, Some(TimeModel::Free))?;
         Ok(Self { scenario, built })
     }
 

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use checker::narrate::{Layout, Messages, Tale, entry};
+use checker::narrate::{Layout, Messages, ReplayedTrace, entry};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_formats::trace::{Parting, TraceStep};
@@ -29,7 +29,7 @@ pub struct Shown<'s> {
 }
 
 impl Shown<'_> {
-    pub fn history(&self, tale: &Tale<'_>) -> Option<History> {
+    pub fn history(&self, tale: &ReplayedTrace<'_>) -> Option<History> {
         self.history.then(|| History::of(tale, self.to))
     }
 }
@@ -37,7 +37,7 @@ impl Shown<'_> {
 /// The shown part of a trace.
 pub struct Steps<'a> {
     pub opened: &'a Opened,
-    pub tale: &'a Tale<'a>,
+    pub tale: &'a ReplayedTrace<'a>,
     pub shown: &'a Shown<'a>,
 }
 
@@ -116,7 +116,13 @@ pub fn head(out: &mut Output, opened: &Opened) {
 }
 
 /// Prints the shown steps of a range.
-pub fn steps(out: &mut Output, opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>, range: RangeInclusive<usize>) {
+pub fn steps(
+    out: &mut Output,
+    opened: &Opened,
+    tale: &ReplayedTrace<'_>,
+    shown: &Shown<'_>,
+    range: RangeInclusive<usize>,
+) {
     let mut requests = requests(opened, shown);
     tale.walk(range, |tale, step, _| {
         let is_shown = shown.only.shows(tale, step);
@@ -191,7 +197,7 @@ struct JsonStep {
 }
 
 /// Returns the shown steps: first those that this build repeats, then the recorded ones.
-fn all(opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
+fn all(opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
     let as_recorded = |(number, step): (usize, &TraceStep)| JsonStep {
         step: number,
         action: step.decision.action.to_string(),
@@ -208,8 +214,8 @@ fn all(opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
     steps
 }
 
-fn picked(opened: &Opened, tale: &Tale<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
-    let object = |tale: &Tale<'_>, step: &checker::narrate::Step, requests| {
+fn picked(opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
+    let object = |tale: &ReplayedTrace<'_>, step: &checker::narrate::Step, requests| {
         let told = entry(tale, step);
         JsonStep {
             step: step.number,

@@ -1,12 +1,12 @@
 //! Runs the counterfactuals of `sim explain` and keeps their steps, so that the page can show each one as a timeline.
 
 use checker::causality::{Causality, Counterfactual, Explanation, Judge, Outcome, TraceChange, counterfactuals};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use models::config::Config;
 use models::state::slots::Value;
 
 use super::cells::Known;
-use super::course::Teller;
+use super::course::CourseBuilder;
 use super::data::{Branch, Course, LeftOut};
 use crate::commands::explain::{as_rivals, rivals};
 use crate::commands::replay::Opened;
@@ -19,7 +19,11 @@ const BRANCH_STEPS_MAX: usize = 20;
 const BYTES_MAX: usize = 200_000;
 
 /// Returns all counterfactuals of a violation, with what a limit left out.
-pub fn branches(opened: &Opened, teller: &Teller<'_, '_>, explanation: &Explanation) -> (Vec<Branch>, Vec<LeftOut>) {
+pub fn branches(
+    opened: &Opened,
+    teller: &CourseBuilder<'_, '_>,
+    explanation: &Explanation,
+) -> (Vec<Branch>, Vec<LeftOut>) {
     let tale = teller.tale;
     let Some(judge) = Judge::named(&explanation.finding.property) else {
         return (Vec::new(), Vec::new());
@@ -57,7 +61,7 @@ pub fn branches(opened: &Opened, teller: &Teller<'_, '_>, explanation: &Explanat
     (merged(branches), left_out)
 }
 
-fn branch(tale: &Tale<'_>, explanation: &Explanation, row: &Counterfactual) -> Branch {
+fn branch(tale: &ReplayedTrace<'_>, explanation: &Explanation, row: &Counterfactual) -> Branch {
     let at = match &row.change {
         TraceChange::ArrivesBefore(step) | TraceChange::Without(step) => Some(*step),
         TraceChange::Delivered(message) => Some(message.lost),
@@ -84,14 +88,14 @@ fn branch(tale: &Tale<'_>, explanation: &Explanation, row: &Counterfactual) -> B
 }
 
 /// Returns the steps of a counterfactual after its fork. Returns `None` if they do not replay.
-fn course(own: &Teller<'_, '_>, row: &Counterfactual, config: &Config, initial: &[Value]) -> Option<Course> {
-    let tale = Tale::outline(config, initial, &row.decisions).ok()?;
+fn course(own: &CourseBuilder<'_, '_>, row: &Counterfactual, config: &Config, initial: &[Value]) -> Option<Course> {
+    let tale = ReplayedTrace::outline(config, initial, &row.decisions).ok()?;
     let pairs = own.tale.steps().iter().zip(tale.steps());
     let fork = pairs
         .take_while(|(old, new)| old.action == new.action && old.digest == new.digest)
         .count();
     let causality = Causality::of(&tale);
-    let teller = Teller {
+    let teller = CourseBuilder {
         tale: &tale,
         causality: &causality,
         ..*own

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::{PartitionLogs, ReplicaLog, Step, Tale, metadata_change, stage};
+use checker::narrate::{PartitionLogs, ReplayedTrace, ReplicaLog, Step, metadata_change, stage};
 use models::config::Config;
 use models::state::log::{Batch, Log};
 use models::state::slots::{Slot, Value};
@@ -10,7 +10,7 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 use models::{World, authority};
 use serde_json::{Value as Json, json};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_tools::tools::describe::Filter;
 
 use super::data::Cells;
@@ -51,7 +51,7 @@ impl Prefix {
 
 impl Known {
     /// Reads the whole state. Returns the cells that are new or changed.
-    pub fn update(&mut self, built: &Built, world: &World<'_>) -> Cells {
+    pub fn update(&mut self, built: &ClusterSetup, world: &World<'_>) -> Cells {
         let mut cells = Cells::new();
         self.of_metadata(built, world, &mut cells);
         for id in built.config.broker_ids() {
@@ -63,7 +63,7 @@ impl Known {
     }
 
     /// Reads only the parts of the state that a step changed. Returns the cells that are new or changed.
-    pub fn follow(&mut self, built: &Built, tale: &Tale<'_>, step: &Step, world: &World<'_>) -> Cells {
+    pub fn follow(&mut self, built: &ClusterSetup, tale: &ReplayedTrace<'_>, step: &Step, world: &World<'_>) -> Cells {
         let mut cells = Cells::new();
         let mut partitions = BTreeSet::new();
         let mut has_new_metadata = metadata_change(tale, step).is_some();
@@ -99,7 +99,7 @@ impl Known {
     }
 
     /// Adds all cells that depend on the controller's metadata.
-    fn of_metadata(&mut self, built: &Built, world: &World<'_>, cells: &mut Cells) {
+    fn of_metadata(&mut self, built: &ClusterSetup, world: &World<'_>, cells: &mut Cells) {
         let mut names = Vec::new();
         for (partition, _) in authority(world).partitions() {
             names.push(built.config.partition_name(partition));
@@ -137,19 +137,19 @@ fn of_life(world: &World<'_>, id: BrokerId, cells: &mut Cells) {
     }
 }
 
-fn of_view(built: &Built, world: &World<'_>, id: BrokerId, cells: &mut Cells) {
+fn of_view(built: &ClusterSetup, world: &World<'_>, id: BrokerId, cells: &mut Cells) {
     if has_views(&built.config) {
         lines(&format!("view/{id}"), &table(built, world, Seen::ByBroker(id)), cells);
     }
 }
 
-fn of_quorum(built: &Built, world: &World<'_>, cells: &mut Cells) {
+fn of_quorum(built: &ClusterSetup, world: &World<'_>, cells: &mut Cells) {
     if built.config.has_quorum() {
         lines("quorum", &quorum_text(built, world), cells);
     }
 }
 
-fn table(built: &Built, world: &World<'_>, seen: Seen) -> String {
+fn table(built: &ClusterSetup, world: &World<'_>, seen: Seen) -> String {
     let view = View::new(built, world, seen);
     view.describe(Filter::None, dialect(built)).stdout_text()
 }
@@ -216,7 +216,8 @@ mod tests {
             let (seed, until) = (0, Until::Quiet);
             let played = play(&loaded.scenario, &Options { seed, until }, None).expect("the scenario is played");
             let (built, initial) = (&played.built, played.built.initial());
-            let tale = Tale::outline(&built.config, initial.values(), &played.decisions).expect("the steps fit");
+            let tale =
+                ReplayedTrace::outline(&built.config, initial.values(), &played.decisions).expect("the steps fit");
             let mut known = Known::default();
             known.update(built, &initial);
             tale.walk(1..=tale.last(), |tale, step, world| {

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use checker::causality::{Causality, Cause, principal};
-use checker::narrate::{Step, Tale, entry};
+use checker::narrate::{ReplayedTrace, Step, entry};
 use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::ids::Node;
 use sim_core::Action;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 
 use super::cells::Known;
 use super::data::{self, Arrow, Cells};
@@ -21,14 +21,14 @@ use crate::commands::replay::Only;
 const MESSAGE_MAX: usize = 160;
 
 /// A replayed trace, with all inputs of its conversion.
-pub struct Teller<'t, 'c> {
-    pub built: &'t Built,
-    pub tale: &'t Tale<'c>,
+pub struct CourseBuilder<'t, 'c> {
+    pub built: &'t ClusterSetup,
+    pub tale: &'t ReplayedTrace<'c>,
     pub causality: &'t Causality,
     pub lanes: &'t Lanes,
 }
 
-impl Teller<'_, '_> {
+impl CourseBuilder<'_, '_> {
     /// Returns the steps after `from` up to `to`, and the state cells at `from` that differ from the known ones. Without
     /// `known`, there are no cells.
     pub fn steps(&self, mut known: Option<Known>, from: usize, to: usize) -> (Cells, Vec<data::Step>) {
@@ -43,7 +43,7 @@ impl Teller<'_, '_> {
         (start.unwrap_or_default(), steps)
     }
 
-    fn step(&self, tale: &Tale<'_>, step: &Step, set: Cells) -> data::Step {
+    fn step(&self, tale: &ReplayedTrace<'_>, step: &Step, set: Cells) -> data::Step {
         let told = entry(tale, step);
         let marks = marks(tale, step, self.lanes);
         let has_no_text = told.changes.is_empty() && told.notes.is_empty() && told.decision.is_none();

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use models::config::Config;
 use models::state::slots::Slot;
 use models::terms::ids::Node;
@@ -17,7 +17,7 @@ pub struct Lanes {
 
 impl Lanes {
     /// Returns all brokers and clients, and the other nodes that take part in the trace.
-    pub fn of(tale: &Tale<'_>) -> Self {
+    pub fn of(tale: &ReplayedTrace<'_>) -> Self {
         let config = tale.config();
         let brokers = config.broker_ids().map(Node::Broker);
         let clients = config.client_ids().map(Node::Client);

@@ -1,6 +1,6 @@
 //! Finds the moments to see at a glance: acknowledgements, commits, truncations, losses, elections, stopped brokers.
 
-use checker::narrate::{Step, Tale, metadata_change, stage};
+use checker::narrate::{ReplayedTrace, Step, metadata_change, stage};
 use models::fact::{Fact, Stored};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
@@ -11,7 +11,7 @@ use super::data::Mark;
 use super::lanes::Lanes;
 
 /// Returns the marks of a step, in the order of its effects.
-pub fn marks(tale: &Tale<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
+pub fn marks(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
     let mut marks: Vec<Mark> = step
         .facts()
         .filter_map(|(node, fact)| {
@@ -25,7 +25,7 @@ pub fn marks(tale: &Tale<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
     marks
 }
 
-fn of_fact(tale: &Tale<'_>, step: &Step, fact: &Fact) -> Option<(&'static str, String)> {
+fn of_fact(tale: &ReplayedTrace<'_>, step: &Step, fact: &Fact) -> Option<(&'static str, String)> {
     let names = |stored: &[Stored]| listed(stored.iter().map(|stored| stored.record));
     match fact {
         Fact::Acked { records, .. } => Some(("ack", listed(records.iter().copied()))),
@@ -46,7 +46,7 @@ fn of_fact(tale: &Tale<'_>, step: &Step, fact: &Fact) -> Option<(&'static str, S
 }
 
 /// Returns the records that were committed before this step.
-fn promised(tale: &Tale<'_>, step: &Step, partition: Partition, records: &[Stored]) -> Vec<Stored> {
+fn promised(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, records: &[Stored]) -> Vec<Stored> {
     let Some(Value::Ledger(ledger)) = tale.value(Slot::Ledger, step.number - 1) else {
         return Vec::new();
     };
@@ -68,7 +68,7 @@ fn listed(records: impl Iterator<Item = RecordId>) -> String {
 }
 
 /// Marks brokers that stop, halt, pause or start.
-fn processes(tale: &Tale<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
+fn processes(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
     let of_change = |change: (Slot, &Value, &Value)| {
         let (Slot::Life(id), Value::Life(before), Value::Life(after)) = change else {
             return None;
@@ -100,7 +100,7 @@ fn end(action: &Action<models::Kafka>) -> &'static str {
 }
 
 /// Marks each new leader with its epoch. Without a leader, marks the previous one.
-fn elections(tale: &Tale<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
+fn elections(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
     let config = tale.config();
     let Some((before, after)) = metadata_change(tale, step) else {
         return Vec::new();

@@ -1,13 +1,13 @@
 //! Converts a trace to the data of a report: its steps, its story, and its counterfactuals.
 
 use checker::causality::{self, Causality, Explanation, Loss};
-use checker::narrate::Tale;
+use checker::narrate::ReplayedTrace;
 use checker::properties;
 use models::terms::ids::Node;
 
 use super::branches::branches;
 use super::cells::{Known, has_views};
-use super::course::Teller;
+use super::course::CourseBuilder;
 use super::data::{LeftOut, Lost, Paragraph, Step, Story, Text, Trace, Violation};
 use super::lanes::Lanes;
 use crate::commands::replay::Opened;
@@ -43,12 +43,12 @@ pub fn diagram(opened: &Opened) -> Result<Trace, CallError> {
 
 fn converted(
     opened: &Opened,
-    (tale, causality): (&Tale<'_>, &Causality),
+    (tale, causality): (&ReplayedTrace<'_>, &Causality),
     known: Option<Known>,
     explanation: Option<Explanation>,
 ) -> Trace {
     let lanes = Lanes::of(tale);
-    let teller = Teller {
+    let teller = CourseBuilder {
         built: &opened.built,
         tale,
         causality,

@@ -5,7 +5,7 @@ use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use sim_search::engine::{Compact, CompactReport, CompactVerdict};
+use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_text::input::spelling::did_you_mean;
 
 use super::quorum_report::QuorumReport;
@@ -72,10 +72,10 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
         }
     }
     call.out.note(format_args!("searching {}", args.variant));
-    let search = Compact {
+    let search = BfsOptions {
         threads: call.settings.jobs(),
         max_states: Some(bounds.max_states),
-        ..Compact::default()
+        ..BfsOptions::default()
     };
     let mut progress = Progress::new(call.settings.talk);
     let searched = subject.search(args.property.as_deref(), bounds.reduced, &search, &mut |come| {
@@ -104,12 +104,12 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
 }
 
 /// Returns the exit code of `sim check` without a claim: a violation is unexpected.
-fn exit<A>(report: &CompactReport<A>) -> Exit {
+fn exit<A>(report: &SearchReport<A>) -> Exit {
     match report.verdict {
-        CompactVerdict::Holds => Exit::Expected,
-        CompactVerdict::Violated { .. } => Exit::Unexpected,
-        CompactVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
-        CompactVerdict::Inconclusive(_) => Exit::Unsettled,
+        SearchVerdict::Holds => Exit::Expected,
+        SearchVerdict::Violated { .. } => Exit::Unexpected,
+        SearchVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
+        SearchVerdict::Inconclusive(_) => Exit::Unsettled,
     }
 }
 

@@ -7,7 +7,7 @@ use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
 use sim_core::Budget;
-use sim_search::engine::{CompactReport, CompactVerdict, Stopped};
+use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 
 use crate::commands::search_report::{
     print_explored, print_properties, properties_json, verdict_word, witnesses_json, wrapped,
@@ -122,7 +122,7 @@ impl Report for QuorumReport<'_> {
             "reached    ",
             &format!("{some} of {all} witnesses: {}", names.join(", ")),
         );
-        if let CompactVerdict::Violated { property, trace } = &report.verdict {
+        if let SearchVerdict::Violated { property, trace } = &report.verdict {
             counterexample(out, trace, searched.reason.as_deref());
             let claim = properties(variant).iter().find(|(name, _)| name == property);
             if let Some((name, claim)) = claim {
@@ -134,8 +134,8 @@ impl Report for QuorumReport<'_> {
     fn json(&self) -> Value {
         let (bounds, report) = (&self.bounds, &self.searched.report);
         let violated = match &report.verdict {
-            CompactVerdict::Violated { property, trace } => Some((*property, trace)),
-            CompactVerdict::Holds | CompactVerdict::Inconclusive(_) => None,
+            SearchVerdict::Violated { property, trace } => Some((*property, trace)),
+            SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
         };
         let bounds = json!({
             "voters": bounds.voters,
@@ -167,17 +167,17 @@ impl Report for QuorumReport<'_> {
     }
 }
 
-pub(super) fn verdict(out: &mut Output, report: &CompactReport<Step>) {
+pub(super) fn verdict(out: &mut Output, report: &SearchReport<Step>) {
     let (tone, text) = match &report.verdict {
-        CompactVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
-        CompactVerdict::Violated { property, trace } => {
+        SearchVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
+        SearchVerdict::Violated { property, trace } => {
             let steps = counted(trace.len(), "step");
             (
                 Tone::Bad,
                 format!("VIOLATED: {property}, in {steps}, the fewest possible"),
             )
         }
-        CompactVerdict::Inconclusive(stopped) => {
+        SearchVerdict::Inconclusive(stopped) => {
             let why = match stopped {
                 Stopped::MaxStates => " (--max-states)",
                 Stopped::MaxDepth | Stopped::MaxMemory | Stopped::Interrupted => "",

@@ -1,6 +1,6 @@
 //! The rules of a release that decide what a condition means.
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::rules::ReassignmentCompletion;
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::schema::{Control, Scenario};
@@ -29,7 +29,7 @@ impl Release {
         let mut smallest = Scenario::new("audit", control(base, 2), [1]);
         smallest.preset.clone_from(&base.preset);
         smallest.switches.clone_from(&base.switches);
-        let built = build(&smallest, Some(Pace::Clock))?;
+        let built = build(&smallest, Some(TimeModel::Clock))?;
         let rules = built.config.controller_rules();
         let is_kraft = !built.config.has_zookeeper();
         let has_elr = is_kraft && rules.elr().is_on();

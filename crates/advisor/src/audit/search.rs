@@ -7,7 +7,7 @@ use sim_formats::build::Refusal;
 use sim_formats::trace::TraceFile;
 
 use super::faults::{ALL_ORDERS_MAX, Fault, FaultKind, hard, kind_lists, orders, returns, unplanned};
-use super::trial::{Pace, Plan, Stage, Trial, Tried};
+use super::trial::{FaultSpacing, Plan, Stage, Trial, Tried};
 use super::{Answer, Limits, Question, Weakness};
 
 /// Finds the answers for one partition.
@@ -252,7 +252,7 @@ fn is_uniform(kinds: &[FaultKind]) -> bool {
 fn plan(faults: &[Fault], returning: Vec<u32>) -> Plan {
     Plan {
         faults: faults.to_vec(),
-        pace: Pace::Settled,
+        pace: FaultSpacing::Settled,
         returning,
     }
 }

@@ -5,7 +5,7 @@ use models::state::slots::Value;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 
 /// The maximum number of replays. The first ones remove most steps.
 const TRIES_MAX: usize = 600;
@@ -27,7 +27,7 @@ pub(super) struct Shorter {
 
 /// Removes steps. Keeps all faults, because the answer lists them.
 pub(super) struct Shrinker<'s> {
-    pub(super) built: &'s Built,
+    pub(super) built: &'s ClusterSetup,
     pub(super) effect: Effect<'s>,
     initial: Vec<Value>,
     watch: Watch,
@@ -35,7 +35,7 @@ pub(super) struct Shrinker<'s> {
 }
 
 impl<'s> Shrinker<'s> {
-    pub(super) fn new(built: &'s Built, effect: Effect<'s>) -> Self {
+    pub(super) fn new(built: &'s ClusterSetup, effect: Effect<'s>) -> Self {
         let world = built.initial();
         Self {
             built,

@@ -9,7 +9,7 @@ use sim_tools::tools::view::TopicView;
 use super::condition::{Condition, Shape};
 use super::faults::{Fault, FaultKind, returns};
 use super::release::Release;
-use super::trial::{Pace, Plan, Trial};
+use super::trial::{FaultSpacing, Plan, Trial};
 
 /// A broker or a rack.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -199,8 +199,8 @@ impl Tries<'_> {
             .chain(faults.iter().map(|fault| fault.broker))
             .collect();
         let pace = match kind.is_planned() {
-            true => Pace::Settled,
-            false => Pace::Together,
+            true => FaultSpacing::Settled,
+            false => FaultSpacing::Together,
         };
         let mut harms = BTreeSet::new();
         for returning in returns(&returning) {

@@ -33,7 +33,7 @@ pub(super) struct Trial<'t> {
 
 /// Whether the cluster settles between two faults.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Pace {
+pub(super) enum FaultSpacing {
     /// It settles after each fault.
     Settled,
     /// The faults happen at the same time.
@@ -45,7 +45,7 @@ pub(super) enum Pace {
 pub(super) struct Plan {
     /// The faults, in this order.
     pub(super) faults: Vec<Fault>,
-    pub(super) pace: Pace,
+    pub(super) pace: FaultSpacing,
     /// The brokers that return in the end, in this order.
     pub(super) returning: Vec<u32>,
 }
@@ -60,7 +60,7 @@ pub(super) struct Stage {
 /// A plan that was simulated.
 #[derive(Clone)]
 pub(super) struct Tried {
-    /// The state after each fault. With [`Pace::Together`], only the state after all of them.
+    /// The state after each fault. With [`FaultSpacing::Together`], only the state after all of them.
     pub(super) stages: Vec<Stage>,
     /// Whether an acknowledged record is in no log at the end.
     pub(super) is_record_lost: bool,
@@ -184,7 +184,7 @@ impl Trial<'_> {
                 continue;
             }
             script.push(stop(fault.broker, how(fault.kind)));
-            if plan.pace == Pace::Settled || failed == plan.faults.len() {
+            if plan.pace == FaultSpacing::Settled || failed == plan.faults.len() {
                 script.push(settle(Some(format!("after-{failed}"))));
                 script.extend(self.write(in_sync - failed, format!("after-{failed}-faults")));
             }
@@ -264,7 +264,7 @@ fn trace(played: &Played, effect: Effect<'_>) -> Result<TraceFile, Refusal> {
     };
     TraceFile::record(&Run {
         scenario: &played.scenario,
-        pace: models::config::Pace::Clock,
+        pace: models::config::TimeModel::Clock,
         seed: played.seed,
         decisions: &shorter.decisions,
         violation: shorter.violation.as_ref(),

@@ -38,7 +38,7 @@ use sim_text::encoding::plain;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Document;
 use sim_text::input::spelling::listed;
-use sim_tools::tools::edition::Dialect;
+use sim_tools::tools::release::Dialect;
 use sim_tools::tools::view::TopicView;
 use sim_tools::tools::{ControlPlane, pasted};
 

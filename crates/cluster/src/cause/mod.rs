@@ -14,9 +14,9 @@ mod text;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use checker::causality::{Explanation, Judge, Rival, under};
-use checker::narrate::Tale;
-use models::config::Pace;
+use checker::causality::{AlternativeRules, Explanation, Judge, under};
+use checker::narrate::ReplayedTrace;
+use models::config::TimeModel;
 use serde::Serialize;
 use sim_formats::build::build;
 use sim_formats::scenario::changes::changed;
@@ -73,8 +73,8 @@ pub struct Causes {
 /// newest release, then earlier values, and stops at the first group with a cause. Returns `None` if there is no cause
 /// and all rules are the newest ones. Traces with a clock give `None` too: under other rules the same decisions begin
 /// in another state.
-pub fn causes(trace: &TraceFile, tale: &Tale<'_>, explanation: &Explanation) -> Option<Causes> {
-    if trace.pace() == Pace::Clock {
+pub fn causes(trace: &TraceFile, tale: &ReplayedTrace<'_>, explanation: &Explanation) -> Option<Causes> {
+    if trace.pace() == TimeModel::Clock {
         return None;
     }
     let property = &explanation.finding.property;
@@ -129,17 +129,17 @@ impl Causes {
 struct Experiment<'e> {
     scenario: Scenario,
     judge: Judge,
-    tale: &'e Tale<'e>,
+    tale: &'e ReplayedTrace<'e>,
     explanation: &'e Explanation,
 }
 
 impl Experiment<'_> {
     /// Whether the same steps, and the run that follows them, violate no property under these rules.
     fn removes(&self, changes: &BTreeMap<String, ConfigValue>) -> bool {
-        let Ok(built) = build(&changed(&self.scenario, changes), Some(Pace::Free)) else {
+        let Ok(built) = build(&changed(&self.scenario, changes), Some(TimeModel::Free)) else {
             return false;
         };
-        let rival = Rival::settled("otherwise", &built.config);
+        let rival = AlternativeRules::settled("otherwise", &built.config);
         let row = under(self.tale, self.explanation, &rival, &self.judge);
         !row.outcome.is_failure()
     }
@@ -180,6 +180,6 @@ impl Experiment<'_> {
 
     fn side(&self, changes: &BTreeMap<String, ConfigValue>) -> Option<Side> {
         let scenario = changed(&self.scenario, changes);
-        follow("", &scenario, Pace::Free, self.tale.decisions()).ok()
+        follow("", &scenario, TimeModel::Free, self.tale.decisions()).ok()
     }
 }

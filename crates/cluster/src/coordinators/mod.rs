@@ -5,7 +5,7 @@
 //! | module | job |
 //! |---|---|
 //! | `topics` | the internal topics, and the clients of the model that carry their batches |
-//! | `seat` | a broker as the host of a runtime |
+//! | `host` | a broker as the host of a runtime |
 //! | `groups` | the groups at their current coordinators, and the retention of offsets |
 //! | `calls` | the senders, the contents and the results of requests |
 //! | `requests` | requests in flight, with lookups, timeouts and retries |
@@ -19,9 +19,9 @@ mod batches;
 mod calls;
 mod exchanges;
 mod groups;
+mod host;
 mod reads;
 mod requests;
-mod seat;
 mod serve;
 mod topics;
 
@@ -45,9 +45,9 @@ use super::view::controlled;
 pub(crate) use batches::Mark;
 pub(super) use calls::{Call, Produce, Reply, Sender};
 pub use exchanges::{Exchange, RequestKind, Responded};
+use host::{CoordinatorHost, ProducerIds};
 use requests::Requests;
 pub(super) use requests::{Number, Tries};
-use seat::{ProducerIds, Seat};
 
 /// A broker, and a partition that it has a replica of.
 pub(super) type Place = (BrokerId, Partition);
@@ -153,12 +153,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(super) fn coordinate<T>(
         &mut self,
         place: Place,
-        input: impl FnOnce(&mut Runtime<'_, Seat<'_, 'c, G>>) -> T,
+        input: impl FnOnce(&mut Runtime<'_, CoordinatorHost<'_, 'c, G>>) -> T,
     ) -> T {
         let mut state = self.coordinators.shards.remove(&place).unwrap_or_default();
         let mut runtime = Runtime {
             state: &mut state,
-            host: Seat::new(self, place),
+            host: CoordinatorHost::new(self, place),
         };
         let result = input(&mut runtime);
         let effects = runtime.host.effects;

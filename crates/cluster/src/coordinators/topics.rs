@@ -7,7 +7,7 @@ use sim_formats::build::{MIN_ISR, NEVER};
 use sim_formats::internal_topics::{COORDINATOR, GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::names::{partition, topic};
 use sim_tools::tools::java_hash::string_hash;
-use sim_tools::tools::{Edition, TopicPartition};
+use sim_tools::tools::{KafkaRelease, TopicPartition};
 
 use crate::Cluster;
 use crate::driver::Guide;
@@ -33,7 +33,7 @@ const STATE_SETTINGS: [(&str, &str); 4] = [
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the major and the minor number of the cluster's release.
     pub(crate) fn version(&self) -> (u32, u32) {
-        let preset = self.guide.preset().and_then(Edition::version_of_preset);
+        let preset = self.guide.preset().and_then(KafkaRelease::version_of_preset);
         preset.unwrap_or(self.edition.release().version())
     }
 

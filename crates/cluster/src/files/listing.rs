@@ -8,8 +8,8 @@ use sim_tools::command::files::{Directory, Ls, SegmentPath};
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::tools::nodes::DumpLog;
 use sim_tools::tools::dump_log::{dump, dump_index, without_horizons};
-use sim_tools::tools::edition::Release;
 use sim_tools::tools::files::{File, Listed, list};
+use sim_tools::tools::release::Release;
 use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 
 use crate::Cluster;

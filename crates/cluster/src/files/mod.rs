@@ -21,7 +21,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::replication::segments::{BATCH_BYTES, LogFiles, LogSettings, Needs, Segment, Upkeep, record_bytes};
+use models::replication::segments::{BATCH_BYTES, LogFiles, LogScheduler, LogSettings, Needs, Segment, record_bytes};
 use models::state::log::Batch;
 use models::state::slots::Value;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
@@ -79,7 +79,7 @@ pub(crate) struct Files {
     /// The number of batches in each log at the last step, by the place of its slot.
     counts: Vec<usize>,
     /// The timers of retention and compaction of each process that runs.
-    timers: BTreeMap<BrokerId, Upkeep>,
+    timers: BTreeMap<BrokerId, LogScheduler>,
     /// The earliest of these timers, after clients have written so many bytes. `None` after a change of the timers.
     next: Cell<Option<(u64, Option<Instant>)>>,
     /// The needs of all topics for these timers.
@@ -105,7 +105,7 @@ impl Files {
         }
     }
 
-    fn timers_mut(&mut self) -> &mut BTreeMap<BrokerId, Upkeep> {
+    fn timers_mut(&mut self) -> &mut BTreeMap<BrokerId, LogScheduler> {
         self.next.set(None);
         &mut self.timers
     }

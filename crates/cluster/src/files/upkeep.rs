@@ -1,7 +1,7 @@
-//! Fires the timers of [`models::replication::segments::Upkeep`] on each broker, and performs the effects of their tasks.
+//! Fires the timers of [`models::replication::segments::LogScheduler`] on each broker, and performs the effects of their tasks.
 
 use models::message::Command;
-use models::replication::segments::{Bounds, Cleaned, Intervals, LogSettings, Needs, Standing, Task, Upkeep};
+use models::replication::segments::{Bounds, Cleaned, Intervals, LogScheduler, LogSettings, Needs, Standing, Task};
 use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Action, Instant};
@@ -44,7 +44,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             if has_ended(&self.timed.world, id) {
                 self.files.timers_mut().remove(&id);
             } else if !self.files.timers.contains_key(&id) {
-                self.files.timers_mut().insert(id, Upkeep::new(self.timed.now()));
+                self.files.timers_mut().insert(id, LogScheduler::new(self.timed.now()));
                 self.arm_upkeep(self.files.needs);
             }
         }
@@ -57,7 +57,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let needs = topics.map(|topic| Needs::of(&self.log_settings(&topic.name), self.files.begin));
         self.files.needs = needs.fold(Needs::default(), Needs::and);
         for id in world.config().broker_ids().filter(|id| !has_ended(world, *id)) {
-            let upkeep = Upkeep::new(self.files.begin);
+            let upkeep = LogScheduler::new(self.files.begin);
             self.files.timers_mut().entry(id).or_insert(upkeep);
         }
         self.arm_upkeep(self.files.needs);

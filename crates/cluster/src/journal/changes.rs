@@ -7,7 +7,7 @@ use models::metadata::{BrokerState, Cluster, LogRecord, PartitionState};
 use models::terms::ids::{BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op, Scratch};
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 
 use super::{About, Values};
 use crate::state::tree;
@@ -67,7 +67,7 @@ impl Changes {
     }
 
     /// Returns true if a fact is about the disk of a topic without lines.
-    fn is_hidden(&self, built: &Built, fact: &Fact) -> bool {
+    fn is_hidden(&self, built: &ClusterSetup, fact: &Fact) -> bool {
         match fact {
             Fact::Lost { partition, .. } => self.hidden.contains(&built.config.placed(*partition).topic),
             _ => false,
@@ -77,7 +77,7 @@ impl Changes {
     /// Returns the sentences about the last action, in order.
     pub(super) fn after(
         &mut self,
-        (built, values): (&Built, &Values),
+        (built, values): (&ClusterSetup, &Values),
         world: &World<'_>,
         scratch: &Scratch<Kafka>,
         action: &Action<Kafka>,
@@ -156,7 +156,12 @@ fn names(values: &Values, list: &[RecordId]) -> String {
 }
 
 /// Returns a sentence about a fact. Changes of partitions have their own sentences.
-fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action: &Action<Kafka>) -> Option<String> {
+fn sentence(
+    (built, values): (&ClusterSetup, &Values),
+    node: Node,
+    fact: &Fact,
+    action: &Action<Kafka>,
+) -> Option<String> {
     let partition = |partition: &Partition| built.config.partition_name(*partition);
     let records = |list: &[RecordId]| names(values, list);
     let who = match node {
@@ -228,7 +233,7 @@ fn sentence((built, values): (&Built, &Values), node: Node, fact: &Fact, action:
 }
 
 /// Describes the position of a consumer, and the end of the log.
-fn of_position(built: &Built, who: &str, fact: &Fact) -> Option<String> {
+fn of_position(built: &ClusterSetup, who: &str, fact: &Fact) -> Option<String> {
     let name = |partition: &Partition| built.config.partition_name(*partition);
     match fact {
         Fact::Skipped {
@@ -267,7 +272,7 @@ fn given_up(code: Option<Code>, last: Option<Code>, unasked: bool) -> String {
 
 /// Returns the errors of the writes that failed in the last action.
 pub(super) fn failed_writes<'s>(
-    built: &'s Built,
+    built: &'s ClusterSetup,
     scratch: &'s Scratch<Kafka>,
     action: &'s Action<Kafka>,
 ) -> impl Iterator<Item = String> + 's {
@@ -281,7 +286,7 @@ pub(super) fn failed_writes<'s>(
 }
 
 /// Returns true if a producer drops a batch because `acks` is 0.
-fn sent_without_answer(built: &Built, node: Node, action: &Action<Kafka>) -> bool {
+fn sent_without_answer(built: &ClusterSetup, node: Node, action: &Action<Kafka>) -> bool {
     use models::message::Command;
     use models::terms::{BatchTimer, Timer};
     match (node, action) {
@@ -298,7 +303,7 @@ fn sent_without_answer(built: &Built, node: Node, action: &Action<Kafka>) -> boo
     }
 }
 
-fn metadata(built: &Built, record: &LogRecord) -> Option<String> {
+fn metadata(built: &ClusterSetup, record: &LogRecord) -> Option<String> {
     match record {
         LogRecord::RegisterBroker(id, epoch) => Some(format!("controller: broker {id} registers ({epoch})")),
         LogRecord::BrokerChange(id, _, state) => Some(match state {

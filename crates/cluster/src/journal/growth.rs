@@ -4,7 +4,7 @@ use checker::watch::Checked;
 use models::Kafka;
 use sim_core::{Shared, Timed};
 use sim_formats::build::properties;
-use sim_formats::scenario::room::Room;
+use sim_formats::scenario::extension::Extension;
 
 use super::Journal;
 use crate::driver::FIXED;
@@ -12,7 +12,7 @@ use crate::execute::NotModelled;
 
 impl<'c> Journal<'c, '_> {
     /// Appends room to the scenario, and moves the world to the larger configuration.
-    pub(super) fn append(&mut self, timed: &mut Timed<'c, Kafka>, room: Room) -> Result<(), NotModelled> {
+    pub(super) fn append(&mut self, timed: &mut Timed<'c, Kafka>, room: Extension) -> Result<(), NotModelled> {
         if !self.grows {
             return Err(NotModelled(FIXED.to_owned()));
         }
@@ -24,7 +24,7 @@ impl<'c> Journal<'c, '_> {
         let applied = scenario.grown.is_empty().then(|| properties(scenario));
         let has_other_instances = matches!(
             room,
-            Room::Broker(_) | Room::Producer { idempotent: true, .. } | Room::KafkaProducer { .. }
+            Extension::Broker(_) | Extension::Producer { idempotent: true, .. } | Extension::KafkaProducer { .. }
         );
         scenario.grown.push(room);
         // Some properties apply only to a cluster that grows. Those that a caller has removed stay off.

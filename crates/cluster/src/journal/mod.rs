@@ -19,10 +19,10 @@ use models::world::clock;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Chooser, Instant, Offer, Purpose, Seeded, Shared, Span, Stream, Timed};
-use sim_formats::build::{Built, NEVER};
+use sim_formats::build::{ClusterSetup, NEVER};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::scenario::event::Event;
-use sim_formats::scenario::room::Room;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::what;
 use sim_tools::tools::ToolOutput;
@@ -31,7 +31,7 @@ use sim_tools::tools::groups::GroupView;
 
 use super::driver::{Goal, Guide, Moment};
 use super::execute::NotModelled;
-use super::film::Recorder;
+use super::timeline::Recorder;
 use super::{Cluster, Exchange};
 use changes::{Changes, failed_writes};
 use effects::Told;
@@ -183,7 +183,7 @@ impl Clone for Observer<'_> {
 /// The random choices of a seed, and everything that was observed.
 #[derive(Clone)]
 pub struct Journal<'c, 'w> {
-    pub(crate) built: Shared<'c, Built>,
+    pub(crate) built: Shared<'c, ClusterSetup>,
     pub(crate) scenario: Shared<'c, Scenario>,
     /// Whether the cluster can grow. A play keeps its size, because its caller shows the result with its own configuration.
     pub(crate) grows: bool,
@@ -228,7 +228,7 @@ pub struct Journal<'c, 'w> {
 }
 
 /// Returns the topics of coordinators that the scenario does not name.
-fn hidden_topics(built: &Built, scenario: &Scenario) -> Vec<TopicIndex> {
+fn hidden_topics(built: &ClusterSetup, scenario: &Scenario) -> Vec<TopicIndex> {
     let created = scenario.script.iter().filter_map(|event| match event {
         Event::CreateTopic { topic, .. } => Some(topic),
         _ => None,
@@ -248,7 +248,7 @@ fn hidden_topics(built: &Built, scenario: &Scenario) -> Vec<TopicIndex> {
 impl<'c, 'w> Journal<'c, 'w> {
     /// Returns an empty journal of this cluster. `watching` is called after each step.
     pub(crate) fn new(
-        (built, scenario): (Shared<'c, Built>, Shared<'c, Scenario>),
+        (built, scenario): (Shared<'c, ClusterSetup>, Shared<'c, Scenario>),
         timed: &Timed<'c, Kafka>,
         seed: u64,
         bounds: &Bounds,
@@ -416,11 +416,11 @@ impl<'c> Guide<'c> for Journal<'c, '_> {
         cluster.record_step(action);
     }
 
-    fn plan(&self) -> Option<(&Built, &Scenario)> {
+    fn plan(&self) -> Option<(&ClusterSetup, &Scenario)> {
         self.grows.then_some((&self.built, &self.scenario))
     }
 
-    fn grow(&mut self, timed: &mut Timed<'c, Kafka>, room: Room) -> Result<(), NotModelled> {
+    fn grow(&mut self, timed: &mut Timed<'c, Kafka>, room: Extension) -> Result<(), NotModelled> {
         self.append(timed, room)
     }
 

@@ -9,8 +9,8 @@ use sim_tools::command::tools::admin::Configs;
 use sim_tools::tools;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::configs::{self, ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
-use sim_tools::tools::edition::Release;
 use sim_tools::tools::java_hash::{InitialTable, hash_map_order, string_hash};
+use sim_tools::tools::release::Release;
 
 use crate::Cluster;
 use crate::driver::Guide;

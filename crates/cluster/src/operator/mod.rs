@@ -17,7 +17,7 @@ use sim_core::{Action, Span};
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::ids::{NodeId, TopicPartition};
 use sim_tools::tools::topics::{AdminCall, Failure, Timeout, Waited, failed};
-use sim_tools::tools::{Edition, ToolOutput};
+use sim_tools::tools::{KafkaRelease, ToolOutput};
 
 use super::Cluster;
 use super::driver::{Guide, Settings, Work};
@@ -207,7 +207,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 }
 
 /// Returns the output of a tool that reaches no broker.
-pub(super) fn unanswered(edition: Edition, call: &ToolCall) -> ToolOutput {
+pub(super) fn unanswered(edition: KafkaRelease, call: &ToolCall) -> ToolOutput {
     match &call.tool {
         Tool::Topics(flags) if flags.create => timed_out(edition, AdminCall::CreateTopics, Waited::ForNode),
         // Kafka: all other verbs list the topics first.
@@ -221,7 +221,7 @@ pub(super) fn unanswered(edition: Edition, call: &ToolCall) -> ToolOutput {
 }
 
 /// Returns the output of `kafka-topics` for a call without a response.
-pub fn timed_out(edition: Edition, call: AdminCall, waited: Waited) -> ToolOutput {
+pub fn timed_out(edition: KafkaRelease, call: AdminCall, waited: Waited) -> ToolOutput {
     let timeout = Timeout {
         call,
         waited,

@@ -18,7 +18,7 @@ use crate::Cluster;
 use crate::driver::Guide;
 use crate::execute::Origin;
 use crate::state::image;
-use crate::view::proposal::{Wish, answering, proposal, usable};
+use crate::view::proposal::{ProposalRequest, answering, proposal, usable};
 use crate::view::{brokers, controlled, live, moving, unmoved, unreverted};
 
 impl<'c, G: Guide<'c>> Cluster<'c, G> {
@@ -86,7 +86,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             wanted.push(partitions.map(|id| (id, name(config, id))).collect());
             choices.extend(self.guide.placement_choices(line, topic_name, &usable));
         }
-        let wish = Wish {
+        let wish = ProposalRequest {
             edition: self.edition,
             topics: &wanted,
             among,

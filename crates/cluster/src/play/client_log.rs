@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::causality::{Causality, Finding, Paragraph, explain};
 use checker::losses::{Fate, Missing};
-use checker::narrate::{Tale, short};
+use checker::narrate::{ReplayedTrace, short};
 use checker::watch::Violation;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::terms::ids::RecordId;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::trace::{TraceFile, Violated};
 
@@ -38,10 +38,10 @@ pub struct ClientLog {
 
 impl ClientLog {
     /// Plays the scenario of a trace. Returns `None` without groups and transactions, or if the play has other steps.
-    pub fn of(trace: &TraceFile, built: &Built) -> Option<Self> {
+    pub fn of(trace: &TraceFile, built: &ClusterSetup) -> Option<Self> {
         let (scenario, steps, seed) = (&trace.scenario, trace.steps.len(), trace.header.seed);
         let has_coordinators = built.topic(GROUP_OFFSETS).or(built.topic(TRANSACTION_STATE)).is_some();
-        if trace.pace() == Pace::Free || !scenario.grown.is_empty() || !has_coordinators {
+        if trace.pace() == TimeModel::Free || !scenario.grown.is_empty() || !has_coordinators {
             return None;
         }
         let until = Until::Quiet;
@@ -127,7 +127,7 @@ impl ClientLog {
     }
 
     /// Explains a violation: the promises to its clients, the faults, and the responses after them. Adds the history of a lost record.
-    pub fn explain(&self, violated: &Violated, tale: &Tale<'_>, causality: &Causality) -> Vec<Paragraph> {
+    pub fn explain(&self, violated: &Violated, tale: &ReplayedTrace<'_>, causality: &Causality) -> Vec<Paragraph> {
         let subject = self.subject(violated).unwrap_or(&violated.about);
         let config = tale.config();
         let mut names = config.all_partitions().map(|one| config.partition_name(one));

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::watch::Violation;
 use checker::witness::Reached;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::decisions::partition_change::Choice;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{ClientId, Partition, RecordId};
@@ -22,7 +22,7 @@ use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Shared, Span};
 use sim_formats::build::span;
-use sim_formats::build::{Built, NEVER, Refusal, build};
+use sim_formats::build::{ClusterSetup, NEVER, Refusal, build};
 use sim_formats::names::name;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{NodeId, Scenario};
@@ -74,7 +74,7 @@ pub enum Until {
 /// A scenario that was played.
 pub struct Played {
     /// The cluster.
-    pub built: Built,
+    pub built: ClusterSetup,
     pub scenario: Scenario,
     pub seed: u64,
     /// The journal.
@@ -144,7 +144,7 @@ impl Played {
     pub fn trace(&self) -> Result<TraceFile, Refusal> {
         let mut trace = TraceFile::record(&Run {
             scenario: &self.scenario,
-            pace: Pace::Clock,
+            pace: TimeModel::Clock,
             seed: self.seed,
             decisions: &self.decisions,
             violation: self.violation.as_ref(),
@@ -198,7 +198,7 @@ fn played(
     watching: Option<&mut dyn FnMut(&Watched)>,
 ) -> Result<Played, Refusal> {
     let scenario = &*applications::scripted(scenario);
-    let built = build(scenario, Some(Pace::Clock))?;
+    let built = build(scenario, Some(TimeModel::Clock))?;
     let bounds = Bounds {
         after_violation,
         power_loss,
@@ -213,7 +213,7 @@ fn played(
 /// A script that is played on a cluster.
 struct Player<'p, 'w> {
     cluster: Cluster<'p, Journal<'p, 'w>>,
-    built: Shared<'p, Built>,
+    built: Shared<'p, ClusterSetup>,
     scenario: Shared<'p, Scenario>,
     until: Until,
     /// Nodes whose process runs on a disk of another cluster.
@@ -316,7 +316,7 @@ impl<'p, 'w> Player<'p, 'w> {
         let is_asked_for = ended == Ended::Violated || ended == Ended::Bound && self.until != Until::Quiet;
         let left = self.scenario.script.len().saturating_sub(self.begun);
         Played {
-            built: Built::clone(&self.built),
+            built: ClusterSetup::clone(&self.built),
             scenario: Scenario::clone(&self.scenario),
             seed,
             violation: guide.violations.first().map(|(_, violation)| violation.clone()),
@@ -356,7 +356,7 @@ impl<'c> Cluster<'c> {
 }
 
 /// Returns the bounds of a play: those of the caller, or else those of the scenario.
-fn bounds(built: &Built, scenario: &Scenario, options: &Options) -> Bounds {
+fn bounds(built: &ClusterSetup, scenario: &Scenario, options: &Options) -> Bounds {
     let time = scenario.bounds.time.map(|time| Span::from_us(time.micros()));
     let (steps, time) = match options.until {
         Until::Quiet => (None, time),
@@ -381,7 +381,7 @@ fn bounds(built: &Built, scenario: &Scenario, options: &Options) -> Bounds {
 }
 
 /// Returns the step limit of a play without a bound.
-fn steps_max(built: &Built) -> usize {
+fn steps_max(built: &ClusterSetup) -> usize {
     let replicas: usize = built.config.partitions.iter().map(|placed| placed.hosts.len()).sum();
     // Records of the workload have the first numbers.
     let records = built.roster.scripted(0).0 as usize;

@@ -4,7 +4,7 @@ use checker::explore::{Found, RunOutcome, SamplerKind, SeedRunner, Source};
 use checker::sample::strategy::plan_in_time;
 use checker::shrink::{Experiment, Shrunk, shrink};
 use checker::watch::Violation;
-use models::config::{Config, Pace};
+use models::config::{Config, TimeModel};
 use sim_core::Span;
 use sim_formats::build::{Refusal, build, names};
 use sim_formats::scenario::event::Event;
@@ -17,7 +17,7 @@ use super::offers::{Offered, WITHOUT_CLOCK, offers, timed, undoes};
 use super::{AfterViolation, Ended, Options, Played, Until, play_and};
 use crate::losses::gone;
 
-/// A scenario with a script and a fault budget. Each seed plays it with other faults in `meanwhile`.
+/// A scenario with a script and a fault budget. Each seed plays it with other faults in `concurrent`.
 pub struct Script<'s> {
     scenario: &'s Scenario,
     sampler: SamplerKind,
@@ -43,7 +43,7 @@ impl<'s> Script<'s> {
         let (offers, mut whole) = (offers(scenario), scenario.clone());
         let allowed = offers.iter().filter(|(budget, _)| *budget > 0);
         whole.meanwhile.extend(allowed.flat_map(|(_, faults)| faults.concat()));
-        build(&whole, Some(Pace::Clock))?;
+        build(&whole, Some(TimeModel::Clock))?;
         let alone = play_to_violation(scenario, first_seed)?;
         Ok(Self {
             scenario,
@@ -112,7 +112,7 @@ fn play_to_violation(scenario: &Scenario, seed: u64) -> Result<Played, Refusal> 
 /// The events that shrinking may remove.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Removable {
-    /// Those in `meanwhile`.
+    /// Those in `concurrent`.
     Faults,
     /// Also those of the script.
     All,

@@ -17,15 +17,15 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Brokers, Node, Partition, RecordId, TopicIndex};
 use models::{World, authority, authority_slot};
-use sim_formats::build::{Built, MIN_ISR, UNCLEAN};
+use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN};
 use sim_formats::names;
 use sim_tools::tools;
 use sim_tools::tools::configs::Given;
 use sim_tools::tools::describe::{Filter, describe};
-use sim_tools::tools::edition::{Dialect, Edition};
 use sim_tools::tools::logs::{LogRecord, PartitionLogs, ReplicaLog, Role as ToolRole};
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::quorum::{Quorum, Unchanged};
+use sim_tools::tools::release::{Dialect, KafkaRelease};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 use sim_tools::tools::{DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
 
@@ -55,7 +55,7 @@ pub(crate) const CLUSTER_ID: &str = "AAAAAAAAAAAAAAAAAAAAAQ";
 const CONTROLLER_PORT: i32 = 30092;
 
 /// Returns the output of `kafka-metadata-quorum describe`: the status, then the replication table.
-pub fn quorum_text(built: &Built, world: &World<'_>) -> String {
+pub fn quorum_text(built: &ClusterSetup, world: &World<'_>) -> String {
     let status = quorum_status(built, world);
     match quorum_of(world, Hosts::Localhost) {
         Some(quorum) => format!("{status}\n{}", quorum.replication().stdout_text()),
@@ -66,7 +66,7 @@ pub fn quorum_text(built: &Built, world: &World<'_>) -> String {
 /// Returns only the status.
 ///
 /// Differs from Kafka: without a leader, returns a message, while the tool of a real cluster waits.
-pub fn quorum_status(built: &Built, world: &World<'_>) -> String {
+pub fn quorum_status(built: &ClusterSetup, world: &World<'_>) -> String {
     quorum_of(world, Hosts::Localhost).map_or("no controller leads a quorum\n".to_owned(), |quorum| {
         quorum.status(edition(built)).stdout_text()
     })
@@ -198,7 +198,7 @@ pub struct View<'v, 'm> {
 
 impl<'v, 'm> View<'v, 'm> {
     /// Shows this state with the metadata of `seen`. A stopped broker has no metadata.
-    pub fn new(built: &'v Built, world: &'v World<'m>, seen: Seen) -> Self {
+    pub fn new(built: &'v ClusterSetup, world: &'v World<'m>, seen: Seen) -> Self {
         Self {
             config: &built.config,
             world,
@@ -425,16 +425,16 @@ impl<'v, 'm> View<'v, 'm> {
 /// Returns the release whose tools print the tables. This is the release of the preset, or 3.9 if the preset is not a
 /// release.
 /// Also returns 3.9 if eligible leader replicas are turned off in a release that has them on.
-pub fn edition(built: &Built) -> Edition {
-    let own = Edition::of_preset(&built.preset).unwrap_or(Edition::Kraft3_9);
+pub fn edition(built: &ClusterSetup) -> KafkaRelease {
+    let own = KafkaRelease::of_preset(&built.preset).unwrap_or(KafkaRelease::Kraft3_9);
     match built.config.controller.elr {
-        Switch::Off if own.dialect() == Dialect::Kraft4_3 => Edition::Kraft3_9,
+        Switch::Off if own.dialect() == Dialect::Kraft4_3 => KafkaRelease::Kraft3_9,
         Switch::On | Switch::Off => own,
     }
 }
 
 /// Returns the table format of this cluster.
-pub fn dialect(built: &Built) -> Dialect {
+pub fn dialect(built: &ClusterSetup) -> Dialect {
     edition(built).dialect()
 }
 
@@ -452,7 +452,7 @@ pub fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> &'w 
 }
 
 /// Returns Kafka's name of a partition.
-pub fn name(built: &Built, partition: Partition) -> TopicPartition {
+pub fn name(built: &ClusterSetup, partition: Partition) -> TopicPartition {
     names::name(&built.config, partition)
 }
 

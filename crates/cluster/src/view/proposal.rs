@@ -3,18 +3,22 @@
 use models::decisions::placement::{Choose, shifted, striped};
 use models::metadata::Cluster;
 use models::terms::ids::{BrokerId, Brokers, Partition};
-use sim_tools::tools::edition::{Edition, Release};
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::reassign::{Row, generate, too_few_brokers};
+use sim_tools::tools::release::{KafkaRelease, Release};
 use sim_tools::tools::{self, TopicPartition};
 
 use super::{brokers, live};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ProposalRequest as Wish;
+
 /// A request to the tool: partitions by topic, in the order of their numbers, and the brokers that may get them.
 #[derive(Clone, Copy, Debug)]
-pub struct Wish<'w> {
+pub struct ProposalRequest<'w> {
     /// The release of the tool.
-    pub edition: Edition,
+    pub edition: KafkaRelease,
     /// The partitions of each topic.
     pub topics: &'w [Vec<(Partition, TopicPartition)>],
     /// `--broker-list`
@@ -27,7 +31,7 @@ pub struct Wish<'w> {
 /// Kafka: `ReassignPartitionsCommand.generateAssignment`. Ignores listed brokers that do not exist in the cluster.
 pub fn proposal(
     cluster: &Cluster,
-    wish: &Wish<'_>,
+    wish: &ProposalRequest<'_>,
     choose: Choose<'_>,
     folder: fn(tools::BrokerId) -> String,
 ) -> ToolOutput {
@@ -68,7 +72,7 @@ pub fn usable(cluster: &Cluster, among: &[BrokerId]) -> Vec<BrokerId> {
 }
 
 /// Places replicas like the tool: up to 4.0 as a controller with ZooKeeper, later as a KRaft controller (KAFKA-18798).
-fn place(edition: Edition, usable: &[BrokerId], count: usize, copies: usize, choose: Choose<'_>) -> Vec<Brokers> {
+fn place(edition: KafkaRelease, usable: &[BrokerId], count: usize, copies: usize, choose: Choose<'_>) -> Vec<Brokers> {
     if edition.release() >= Release::V4_1 {
         striped(usable, count, copies, choose)
     } else {

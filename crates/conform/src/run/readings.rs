@@ -22,7 +22,7 @@ impl Run<'_, '_, '_> {
             Disk::Read { member, .. } => self.reads(member),
             _ => Vec::new(),
         };
-        let cluster = &mut *self.cluster;
+        let cluster = &mut self.cluster;
         let got = match disk {
             Disk::Checkpoint { .. } => return,
             Disk::Committed(_) => {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use models::config::Config;
 use models::terms::ids::{Partition, TopicIndex};
 use sim_cluster::execute::NotModelled;
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::names;
 use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording, TopicPartition};
 use sim_formats::scenario::schema::Scenario;
@@ -20,7 +20,7 @@ use crate::{Hints, request};
 #[derive(Clone)]
 pub struct Blueprint {
     pub(super) scenario: Scenario,
-    pub(super) built: Built,
+    pub(super) built: ClusterSetup,
     pub(super) head: Head,
     /// The random choices of the recording.
     pub(super) hints: Hints,

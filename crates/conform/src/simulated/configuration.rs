@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::rules::{Features, Switch, Truncation};
 use sim_cluster::execute::NotModelled;
-use sim_formats::build::{Built, build_session};
+use sim_formats::build::{ClusterSetup, build_session};
 use sim_formats::preset::{INTER_BROKER_PROTOCOL, Preset, TurnedBack};
 use sim_formats::recording::{Content, Head, Mode, NodeId, Recording};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -47,7 +47,7 @@ pub(super) fn scenario(recording: &Recording) -> Result<Scenario, NotModelled> {
 }
 
 /// Builds a scenario, with the rules of the release in this head.
-pub(super) fn built(scenario: &Scenario, head: &Head) -> Result<Built, NotModelled> {
+pub(super) fn built(scenario: &Scenario, head: &Head) -> Result<ClusterSetup, NotModelled> {
     let mut built = build_session(scenario).map_err(|problem| NotModelled(problem.message.to_string()))?;
     let (config, preset) = (&mut built.config, preset(head)?);
     let brokers = config.brokers.iter_mut().map(|broker| &mut broker.features);

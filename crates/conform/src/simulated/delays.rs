@@ -11,7 +11,7 @@ use models::consensus::raft::member::Role as RaftRole;
 use models::consensus::raft::rules::PreVote;
 use models::control::kraft::Controller;
 use models::control::zookeeper::{Request, Write};
-use models::message::{Lane, Msg, Wish};
+use models::message::{Lane, Msg, RequestedState};
 use models::metadata::{BrokerState, LogRecord};
 use models::replication::{Leading, Role};
 use models::state::slots::{Slot, Value};
@@ -295,7 +295,7 @@ impl Delays {
 
     /// Returns true if another broker that waits too is unfenced first in the recording.
     fn is_unfenced_later(&self, at: &Moment<'_, '_>, id: BrokerId, lane: Slot) -> bool {
-        let asks = |msg: &Msg| matches!(msg, Msg::Heartbeat(_, Wish::Serve));
+        let asks = |msg: &Msg| matches!(msg, Msg::Heartbeat(_, RequestedState::Serve));
         let asks = |msg: &Msg| asks(msg) || matches!(msg, Msg::Forwarded(request) if asks(request));
         if !head(at.world(), lane).is_some_and(asks) || !waits_for_unfencing(at.world(), id) {
             return false;

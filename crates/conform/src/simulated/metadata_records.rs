@@ -4,14 +4,14 @@ use models::metadata::{BrokerState, LogRecord, PartitionChange, PartitionState, 
 use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
 use sim_formats::recording::{Fields, MetadataRecord, Offset};
-use sim_tools::tools::Edition;
+use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::features::bootstrap_levels;
 
 use super::build::Blueprint;
 use crate::recorded::{CLEAR_ELR_RECORD, CONFIG_RECORD};
 
 /// Returns the feature records of a new cluster of this release.
-pub(super) fn features(edition: Edition) -> Vec<MetadataRecord> {
+pub(super) fn features(edition: KafkaRelease) -> Vec<MetadataRecord> {
     let all = bootstrap_levels(edition.release()).into_iter();
     all.map(|(name, level)| record("FEATURE_LEVEL_RECORD", json!({"name": name, "featureLevel": level})))
         .collect()

@@ -22,14 +22,14 @@ use models::terms::ids::{BrokerId, ClientId, Node};
 use models::world::clock;
 use models::{Kafka, World, latency};
 use sim_cluster::ClusterTemplate;
-use sim_cluster::driver::{Goal, Guide, Patience, Settings};
+use sim_cluster::driver::{Goal, Guide, Settings, Timeouts};
 use sim_cluster::execute::{NotModelled, Ticket};
 use sim_cluster::{Cluster, Parts};
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
-use sim_formats::build::Built;
+use sim_formats::build::ClusterSetup;
 use sim_formats::preset::edition;
 use sim_formats::recording::{NodeId, PartitionState, Process, TopicPartition};
-use sim_formats::scenario::room::Room;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::configs::Given;
 
@@ -47,19 +47,19 @@ const COMMIT_TIMEOUT: Span = Span::from_s(5);
 pub type SimulatedCluster<'b> = Cluster<'b, RecordingGuide>;
 
 /// A [`SimulatedCluster`] with the methods that perform the steps of a recording, and read what is compared with it.
-pub(crate) struct RecordedCluster<'b>(pub(crate) SimulatedCluster<'b>);
+pub(crate) struct RecordedCluster<'c, 'b>(pub(crate) &'c mut SimulatedCluster<'b>);
 
-impl<'b> Deref for RecordedCluster<'b> {
+impl<'b> Deref for RecordedCluster<'_, 'b> {
     type Target = SimulatedCluster<'b>;
 
     fn deref(&self) -> &Self::Target {
-        &self.0
+        self.0
     }
 }
 
-impl DerefMut for RecordedCluster<'_> {
+impl DerefMut for RecordedCluster<'_, '_> {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.0
+        self.0
     }
 }
 
@@ -155,11 +155,11 @@ impl<'b> Guide<'b> for RecordingGuide {
         }
     }
 
-    fn plan(&self) -> Option<(&Built, &Scenario)> {
+    fn plan(&self) -> Option<(&ClusterSetup, &Scenario)> {
         Some((&self.blueprint.built, &self.blueprint.scenario))
     }
 
-    fn grow(&mut self, timed: &mut Timed<'b, Kafka>, room: Room) -> Result<(), NotModelled> {
+    fn grow(&mut self, timed: &mut Timed<'b, Kafka>, room: Extension) -> Result<(), NotModelled> {
         self.append(timed, room)
     }
 
@@ -262,7 +262,7 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
             ),
             edition,
             folder,
-            patience: Patience {
+            patience: Timeouts {
                 timeout: match blueprint.config().has_quorum() {
                     true => COMMIT_TIMEOUT,
                     false => Span::ZERO,
@@ -281,7 +281,7 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
     }
 }
 
-impl RecordedCluster<'_> {
+impl RecordedCluster<'_, '_> {
     /// Returns the virtual time, 0 at the beginning of the experiment.
     pub(super) fn time(&self) -> Span {
         Span::from_us(self.now().as_us())

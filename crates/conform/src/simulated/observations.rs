@@ -11,7 +11,7 @@ use models::{Kafka, World};
 use sim_core::Timed;
 use sim_formats::build::MIN_ISR;
 use sim_formats::recording::{self, Leader, LeaderEpoch, MetadataRecord, NodeId, Offset, TopicPartition};
-use sim_tools::tools::{ControlPlane, Edition};
+use sim_tools::tools::{ControlPlane, KafkaRelease};
 
 use super::StateChange;
 use super::build::Blueprint;
@@ -44,7 +44,8 @@ pub(super) struct Observations {
 impl Observations {
     /// Returns the observations of a new cluster.
     pub(super) fn new(blueprint: &Blueprint) -> Self {
-        let mut metadata = metadata_records::features(Edition::of(ControlPlane::Kraft, blueprint.head.version.line()));
+        let mut metadata =
+            metadata_records::features(KafkaRelease::of(ControlPlane::Kraft, blueprint.head.version.line()));
         if blueprint.config().controller_rules().elr().is_on() {
             // Kafka: a new cluster with ELR has a cluster-wide value, which overrides the files of the brokers.
             metadata.push(metadata_records::config(None, MIN_ISR, "1"));

@@ -9,14 +9,14 @@ use sim_cluster::view::controlled;
 use sim_core::{Shared, Timed};
 use sim_formats::names;
 use sim_formats::recording::NodeId;
-use sim_formats::scenario::room::Room;
+use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::validate::PARTITIONS_MAX;
-use sim_tools::tools::edition::{Edition, Release};
+use sim_tools::tools::release::{KafkaRelease, Release};
 
 use super::{Blueprint, RecordedCluster, RecordingGuide};
 
-impl RecordedCluster<'_> {
+impl RecordedCluster<'_, '_> {
     /// Returns the placement of a topic of the recorded size, with the recorded start and order of the brokers.
     pub(crate) fn placement(&mut self, topic: &str) -> Result<Vec<Vec<NodeId>>, NotModelled> {
         let hint = self.guide.delays.hints.placement(topic);
@@ -39,17 +39,19 @@ impl RecordedCluster<'_> {
 
 impl RecordingGuide {
     /// Appends room to the cluster. New partitions get the replicas that the recording shows; without those the controller chooses.
-    pub(super) fn append(&mut self, timed: &mut Timed<'_, Kafka>, mut room: Room) -> Result<(), NotModelled> {
+    pub(super) fn append(&mut self, timed: &mut Timed<'_, Kafka>, mut room: Extension) -> Result<(), NotModelled> {
         let known = self.blueprint.config().partitions.len();
         let mut added = Vec::new();
         match &mut room {
-            Room::Topic(topic) if topic.assignment.is_none() => {
+            Extension::Topic(topic) if topic.assignment.is_none() => {
                 let rows = self.first_replicas(topic);
                 if !rows.is_empty() && rows.iter().flatten().all(|id| self.blueprint.head.brokers.contains(id)) {
                     (topic.assignment, topic.partitions, topic.replication) = (Some(rows), None, None);
                 }
             }
-            Room::Partitions { topic, partitions, .. } => added = self.later_replicas(&timed.world, topic, *partitions),
+            Extension::Partitions { topic, partitions, .. } => {
+                added = self.later_replicas(&timed.world, topic, *partitions)
+            }
             _ => {}
         }
         let Blueprint { built, scenario, .. } = &mut self.blueprint;
@@ -160,7 +162,7 @@ fn start_of(order: &[BrokerId], recorded: &[Vec<BrokerId>], copies: usize) -> Op
 }
 
 /// Returns the random choices of `--generate` for one topic that lead to the recorded first round.
-pub(super) fn proposed_as(edition: Edition, usable: &[BrokerId], recorded: &[Vec<BrokerId>]) -> Vec<usize> {
+pub(super) fn proposed_as(edition: KafkaRelease, usable: &[BrokerId], recorded: &[Vec<BrokerId>]) -> Vec<usize> {
     if edition.release() >= Release::V4_1 {
         return answers(usable, recorded);
     }

@@ -8,7 +8,7 @@ use sim_formats::recording::{
 
 use super::{RecordedCluster, StateChange, quorum, zookeeper};
 
-impl RecordedCluster<'_> {
+impl RecordedCluster<'_, '_> {
     /// Returns all states of partitions that brokers have reported, in order, including the first one of each partition.
     pub(crate) fn changes(&self) -> &[StateChange] {
         &self.guide.observations.changes

@@ -19,7 +19,7 @@ use super::RecordedCluster;
 use super::metadata_requests::{Asking, leaders_differ};
 use crate::ToolOutcome;
 
-impl RecordedCluster<'_> {
+impl RecordedCluster<'_, '_> {
     /// Starts a producer. `line` is its line in the recording, and `answer` its recorded result.
     pub(crate) fn send(
         &mut self,

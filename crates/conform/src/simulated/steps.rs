@@ -9,7 +9,7 @@ use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
 use super::{RecordedCluster, RecordingGuide, zookeeper};
 
-impl RecordedCluster<'_> {
+impl RecordedCluster<'_, '_> {
     /// Returns the events that change these processes.
     fn events(&self, change: ProcessChange, processes: &[Process]) -> Result<Vec<Event>, NotModelled> {
         let command = ProcessCommand::Change(change, processes.to_vec(), Vec::new());

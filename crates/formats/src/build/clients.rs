@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::{
-    ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Reset, SenderConfig, Wants,
+    ClientConfig, ClientKind, ConsumerConfig, Coordination, ProducerConfig, Reset, SenderConfig, TimeModel, Wants,
 };
 use models::message::Acks;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
@@ -133,7 +133,7 @@ const MEMBERS_MAX: usize = 1 << 16;
 fn named(
     scenario: &Scenario,
     placed: &Placed,
-    pace: Pace,
+    pace: TimeModel,
     mut hosted: Option<&mut Applications<'_>>,
 ) -> Result<Vec<Member>, Refusal> {
     let mut members = Vec::new();
@@ -141,12 +141,12 @@ fn named(
         let path = format!("clients[{at}]");
         if let Some(properties) = client
             .properties()
-            .filter(|_| pace == Pace::Clock || !client.is_pipelined())
+            .filter(|_| pace == TimeModel::Clock || !client.is_pipelined())
         {
             members.push(with_library(scenario, placed, (client, &properties), &path)?);
             continue;
         }
-        let is_in_slots = pace == Pace::Free && (is_hosted(scenario) || client.is_pipelined());
+        let is_in_slots = pace == TimeModel::Free && (is_hosted(scenario) || client.is_pipelined());
         if let Some(hosted) = hosted.as_mut().filter(|_| is_in_slots) {
             let id = Some(client.id().to_owned());
             let added = hosted.add(client, members.len(), &path)?;
@@ -222,10 +222,10 @@ fn with_library(
 pub(super) fn enlist(
     scenario: &Scenario,
     placed: &Placed,
-    pace: Pace,
+    pace: TimeModel,
 ) -> Result<(Roster, Option<Coordination>), Refusal> {
-    let is_hosted = pace == Pace::Free && is_hosted(scenario);
-    let has_slots = is_hosted || pace == Pace::Free && scenario.clients.iter().any(Client::is_pipelined);
+    let is_hosted = pace == TimeModel::Free && is_hosted(scenario);
+    let has_slots = is_hosted || pace == TimeModel::Free && scenario.clients.iter().any(Client::is_pipelined);
     let mut hosted = has_slots.then(|| Applications::new(scenario, placed)).transpose()?;
     let mut members = named(scenario, placed, pace, hosted.as_mut())?;
     let first_scripted = 1 + members.iter().map(|member| workload(&member.config)).sum::<u32>();
@@ -282,7 +282,7 @@ fn kind(
     client: &Client,
     partition: Partition,
     (turn, share): (u32, u32),
-    pace: Pace,
+    pace: TimeModel,
     path: &str,
 ) -> Result<ClientKind, Refusal> {
     match client {
@@ -337,10 +337,10 @@ fn nearby(scenario: &Scenario, rack: &str) -> Brokers {
 }
 
 /// Kafka tries until the delivery timeout, as the model does with `u8::MAX`; without a clock there is none.
-fn retries_default(pace: Pace) -> u8 {
+fn retries_default(pace: TimeModel) -> u8 {
     match pace {
-        Pace::Clock => u8::MAX,
-        Pace::Free => RETRIES_FREE,
+        TimeModel::Clock => u8::MAX,
+        TimeModel::Free => RETRIES_FREE,
     }
 }
 

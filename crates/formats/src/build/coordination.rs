@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Stop, Workload};
-use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, Pace, ProducerConfig, Wants};
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, ProducerConfig, TimeModel, Wants};
 use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
@@ -40,9 +40,9 @@ pub fn is_hosted(scenario: &Scenario) -> bool {
 ///
 /// # Errors
 /// If a client needs slots, and the run has a clock.
-pub(super) fn with_internal_topics(scenario: &Scenario, pace: Pace) -> Result<Cow<'_, Scenario>, Refusal> {
+pub(super) fn with_internal_topics(scenario: &Scenario, pace: TimeModel) -> Result<Cow<'_, Scenario>, Refusal> {
     let mut whole = Cow::Borrowed(scenario);
-    if pace == Pace::Clock || !is_hosted(scenario) {
+    if pace == TimeModel::Clock || !is_hosted(scenario) {
         let Some(at) = scenario.clients.iter().position(Client::needs_slots) else {
             return Ok(whole);
         };

@@ -3,12 +3,12 @@
 mod clients;
 mod coordination;
 mod ensemble;
+mod extension;
 mod in_force;
 mod names;
 mod prelude;
 mod quorum;
 mod refusal;
-mod room;
 mod script;
 mod start_state;
 mod switches;
@@ -22,7 +22,7 @@ use checker::explore::{Found, Plan};
 use checker::properties::Liveness;
 use checker::properties::applies::NotApplicable;
 use checker::watch::{Violation, Watch};
-use models::config::{BrokerConfig, Config, Pace};
+use models::config::{BrokerConfig, Config, TimeModel};
 use models::rules::Reads;
 use models::settle::settled;
 use models::state::slots::{Slot, Value};
@@ -37,8 +37,8 @@ use crate::scenario::event::{AdminCommand, Moves};
 use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
 
 pub use crate::scenario::CONSUMER_FAULTS;
-pub use checker::stillness::NEVER;
-pub use checker::stillness::Stillness;
+pub use checker::settling::NEVER;
+pub use checker::settling::SettleDetector;
 pub use clients::model_acks;
 pub use clients::{FRESH, Roster};
 pub use coordination::is_hosted;
@@ -54,9 +54,15 @@ pub use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
 };
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ClusterSetup as Built;
+#[doc(hidden)]
+pub use self::SettleDetector as Stillness;
+
 /// A scenario as a cluster.
 #[derive(Clone)]
-pub struct Built {
+pub struct ClusterSetup {
     /// The configuration of the model.
     pub config: Config,
     /// The preset that the cluster runs.
@@ -90,7 +96,7 @@ pub struct Built {
 /// # Errors
 /// When the scenario asks for more than the model can hold: broker ids above 254, for example. A scenario that was
 /// judged by `load` names only what exists.
-pub fn build(scenario: &Scenario, pace: Option<Pace>) -> Result<Built, Refusal> {
+pub fn build(scenario: &Scenario, pace: Option<TimeModel>) -> Result<ClusterSetup, Refusal> {
     let pace = pace.unwrap_or_else(|| own_pace(scenario));
     let mut built = without_room(scenario, pace)?;
     for room in &scenario.grown {
@@ -103,11 +109,11 @@ pub fn build(scenario: &Scenario, pace: Option<Pace>) -> Result<Built, Refusal> 
 ///
 /// # Errors
 /// As [`build`].
-pub fn build_session(scenario: &Scenario) -> Result<Built, Refusal> {
-    build(scenario, Some(Pace::Clock))
+pub fn build_session(scenario: &Scenario) -> Result<ClusterSetup, Refusal> {
+    build(scenario, Some(TimeModel::Clock))
 }
 
-fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
+fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Refusal> {
     let scenario = &*coordination::with_internal_topics(scenario, pace)?;
     script::check(scenario)?;
     let times = times::of(scenario, pace);
@@ -153,7 +159,7 @@ fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
     let not_applicable = not_applicable(scenario, pace);
     let mut values = roster.values(scenario);
     values.extend(start_state::earlier_records(&config));
-    Ok(Built {
+    Ok(ClusterSetup {
         first: (config.brokers.len(), config.clients.len()),
         config: Config { admin, ..config },
         preset: scenario.preset.clone(),
@@ -176,13 +182,13 @@ fn without_room(scenario: &Scenario, pace: Pace) -> Result<Built, Refusal> {
 /// Batches in one answer to a fetch: enough that a small log arrives at once (Kafka: `replica.fetch.max.bytes`).
 const FETCH_BATCHES: u8 = 8;
 
-impl Built {
+impl ClusterSetup {
     /// Returns the world at step 1: settled, or with all processes down.
     pub fn initial(&self) -> World<'_> {
         match (self.start, self.config.pace) {
-            (Start::Settled, Pace::Free) => settled(&self.config),
-            (Start::Settled, Pace::Clock) => self.timed(0).world,
-            (Start::Cold, Pace::Free | Pace::Clock) => World::new(&self.config),
+            (Start::Settled, TimeModel::Free) => settled(&self.config),
+            (Start::Settled, TimeModel::Clock) => self.timed(0).world,
+            (Start::Cold, TimeModel::Free | TimeModel::Clock) => World::new(&self.config),
         }
     }
 
@@ -287,20 +293,20 @@ impl Built {
     }
 }
 
-fn own_pace(scenario: &Scenario) -> Pace {
+fn own_pace(scenario: &Scenario) -> TimeModel {
     match scenario.clock {
-        Some(Clock::On) => Pace::Clock,
-        Some(Clock::Off) => Pace::Free,
-        None if scenario.script.is_empty() => Pace::Free,
-        None => Pace::Clock,
+        Some(Clock::On) => TimeModel::Clock,
+        Some(Clock::Off) => TimeModel::Free,
+        None if scenario.script.is_empty() => TimeModel::Free,
+        None => TimeModel::Clock,
     }
 }
 
 /// With a clock the script decides what goes wrong; without one the budget of the scenario.
-fn budget(scenario: &Scenario, pace: Pace) -> Faults {
+fn budget(scenario: &Scenario, pace: TimeModel) -> Faults {
     match pace {
-        Pace::Clock => Faults::unlimited(),
-        Pace::Free => {
+        TimeModel::Clock => Faults::unlimited(),
+        TimeModel::Free => {
             let mut faults = Faults::default();
             for fault in Fault::ALL {
                 faults.set(*fault, Budget::Left(scenario.faults.number(*fault)));

@@ -8,7 +8,7 @@ use checker::properties::applies::{self, Need, NotApplicable};
 use checker::properties::{Checked, Entry, Liveness, PROPERTIES};
 use checker::witness;
 use models::Kafka;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::consensus::{raft, zab};
 use models::rules::{Features, PRESETS, coordination};
 use sim_core::{Registered, StepProperty};
@@ -80,17 +80,17 @@ pub fn liveness(scenario: &Scenario) -> Vec<Liveness> {
 }
 
 /// Returns the properties of groups and transactions that a scenario checks at this pace.
-pub fn client_properties(scenario: &Scenario, pace: Pace) -> Vec<ClientProperty> {
+pub fn client_properties(scenario: &Scenario, pace: TimeModel) -> Vec<ClientProperty> {
     let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
     let applies = requested.filter(|property| lacking(scenario, pace, property.about.name).is_none());
     applies
-        .filter_map(|property| property.clients.filter(|_| pace == Pace::Clock))
+        .filter_map(|property| property.clients.filter(|_| pace == TimeModel::Clock))
         .collect()
 }
 
 /// Returns the properties that a scenario requests and that do not apply to it, in the order of the table. Those of groups and
 /// transactions are listed only if the scenario names them.
-pub fn not_applicable(scenario: &Scenario, pace: Pace) -> Vec<NotApplicable> {
+pub fn not_applicable(scenario: &Scenario, pace: TimeModel) -> Vec<NotApplicable> {
     let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
     requested
         .filter(|property| property.clients.is_none() || !scenario.properties.is_empty())
@@ -100,7 +100,7 @@ pub fn not_applicable(scenario: &Scenario, pace: Pace) -> Vec<NotApplicable> {
 
 /// Returns the requested properties that apply to a scenario. `build` removes those that do not apply with a clock.
 fn checked(scenario: &Scenario) -> impl Iterator<Item = &'static Entry> {
-    let applies = |property: &&Entry| lacking(scenario, Pace::Free, property.about.name).is_none();
+    let applies = |property: &&Entry| lacking(scenario, TimeModel::Free, property.about.name).is_none();
     let requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
     requested.filter(applies)
 }
@@ -115,12 +115,12 @@ pub(super) fn is_requested(scenario: &Scenario, property: &Entry) -> bool {
 }
 
 /// Returns the reason why a property does not apply to this scenario, if there is one.
-fn lacking(scenario: &Scenario, pace: Pace, name: &str) -> Option<NotApplicable> {
+fn lacking(scenario: &Scenario, pace: TimeModel, name: &str) -> Option<NotApplicable> {
     applies::not_applicable(name, |need| has(scenario, pace, need))
 }
 
 /// Returns true if the cluster, clients, script or faults of a scenario meet a requirement of a property.
-fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
+fn has(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
     let zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
     let has_client = |is_one: fn(&Client) -> bool| scenario.clients.iter().any(is_one);
     match need {
@@ -159,13 +159,13 @@ fn has(scenario: &Scenario, pace: Pace, need: Need) -> bool {
         }
         Need::Idempotent => scenario.clients.iter().any(is_idempotent) || has_numbering(scenario),
         Need::Order => has_client(is_idempotent) || has_client(|client| client.properties().is_some()),
-        Need::NoClock => pace == Pace::Free,
-        Need::Clock => pace == Pace::Clock,
+        Need::NoClock => pace == TimeModel::Free,
+        Need::Clock => pace == TimeModel::Clock,
         Need::Groups => has_groups(scenario),
         Need::Transactions => {
             uses_transactions(scenario) || has_client(|client| matches!(client, Client::Transactional { .. }))
         }
-        Need::Coordinators => pace == Pace::Clock || is_hosted(scenario),
+        Need::Coordinators => pace == TimeModel::Clock || is_hosted(scenario),
         Need::Numbering => has_numbering(scenario),
     }
 }

@@ -3,8 +3,8 @@
 //! Handlers start the brokers, create the replicas and send their first fetches. The empty fetches until step 1 are not simulated:
 //! the time of the last one is computed. The result equals a simulated start, with the phases of all timers.
 
-use checker::stillness::{Stillness, window};
-use models::config::Pace;
+use checker::settling::{SettleDetector, window};
+use models::config::TimeModel;
 use models::control::kraft::quorum::Roster;
 use models::message::Command;
 use models::state::slots::Value;
@@ -15,7 +15,7 @@ use models::world::start_state::{self, Preparation};
 use models::{Kafka, World, latency};
 use sim_core::{Action, Harmless, Instant, Latency, Offer, Span, Timed};
 
-use super::Built;
+use super::ClusterSetup;
 use super::times::SETTLE_MAX;
 use crate::scenario::schema::Start;
 
@@ -25,7 +25,7 @@ const ROUND_TRIPS_MIN: u64 = 10;
 /// Returns the time by which an action is postponed in a cluster whose partitions stay empty and idle until the given time.
 pub(super) type Skip = fn(&Timed<'_, Kafka>, &Action<Kafka>, Instant) -> Option<Span>;
 
-impl Built {
+impl ClusterSetup {
     /// The cluster with a clock at step 1, at the time at which it has settled.
     ///
     /// The seed decides the latency of messages. A script has a fixed latency, so that its first state does not depend
@@ -34,7 +34,7 @@ impl Built {
         self.start_in(World::new(&self.config), seed)
     }
 
-    /// Like [`Built::timed`], with a new world of this configuration.
+    /// Like [`ClusterSetup::timed`], with a new world of this configuration.
     pub fn start_in<'c>(&self, world: World<'c>, seed: u64) -> Timed<'c, Kafka> {
         self.start_with(world, seed, empty_fetches)
     }
@@ -111,7 +111,7 @@ pub(super) fn nothing(_: &Timed<'_, Kafka>, _: &Action<Kafka>, _: Instant) -> Op
 pub(super) fn empty_fetches(timed: &Timed<'_, Kafka>, action: &Action<Kafka>, idle_until: Instant) -> Option<Span> {
     let times = &timed.world.config().times;
     let is_periodic =
-        times.latency == Latency::fixed(times.latency.base_us) && timed.world.config().pace == Pace::Clock;
+        times.latency == Latency::fixed(times.latency.base_us) && timed.world.config().pace == TimeModel::Clock;
     if !matches!(action, Action::Fire(_, Timer::FetchWait(..))) || !is_periodic {
         return None;
     }
@@ -127,7 +127,7 @@ pub(super) fn empty_fetches(timed: &Timed<'_, Kafka>, action: &Action<Kafka>, id
 
 /// Runs the cluster until it has settled. Afterwards it will settle `again` times before step 1.
 fn settle(timed: &mut Timed<'_, Kafka>, again: u64, skip: Skip) {
-    let mut stillness = Stillness::of(timed);
+    let mut stillness = SettleDetector::of(timed);
     let end = timed.now() + SETTLE_MAX;
     while !stillness.is_settled(timed) {
         assert!(

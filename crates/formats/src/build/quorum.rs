@@ -1,6 +1,6 @@
 //! Builds the KRaft quorum of a scenario: its controllers, whether they are brokers as well, and the rules of its release.
 
-use models::config::{Config, Pace};
+use models::config::{Config, TimeModel};
 use models::consensus::raft::Rules;
 use models::control::kraft::quorum::Roster;
 use models::control::kraft::quorum::roster::MEMBERS_MAX;
@@ -37,12 +37,12 @@ pub(super) fn of(scenario: &Scenario, brokers: &[(BrokerId, Features)]) -> Resul
 }
 
 /// Whether the quorum writes idle records: with a clock, under a rule for which they are something.
-pub(super) fn idle(roster: Roster, pace: Pace, controller: &Features) -> Roster {
+pub(super) fn idle(roster: Roster, pace: TimeModel, controller: &Features) -> Roster {
     let asks_for_the_end =
         controller.unfence_at == UnfenceAt::LogEnd || controller.shutdown_target == ShutdownTarget::Moving;
     match pace {
-        Pace::Clock if asks_for_the_end => roster.with_idle_records(),
-        Pace::Clock | Pace::Free => roster,
+        TimeModel::Clock if asks_for_the_end => roster.with_idle_records(),
+        TimeModel::Clock | TimeModel::Free => roster,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use models::config::Pace;
+use models::config::TimeModel;
 use models::rules::{IsrOrder, Switch};
 use models::terms::actions::Timer;
 use models::terms::faults::Fault;
@@ -11,11 +11,11 @@ use models::world::clock;
 use models::{Kafka, World};
 use sim_core::{Action, Budget, Harmless, Span, Timed};
 
-use super::{Built, build, names, prelude};
+use super::{ClusterSetup, build, names, prelude};
 use crate::scenario::load::load;
 use crate::scenario::schema::NodeId;
 
-fn built(text: &str, pace: Option<Pace>) -> Built {
+fn built(text: &str, pace: Option<TimeModel>) -> ClusterSetup {
     let loaded = load("test.ron", text.as_bytes(), &names()).expect("the sample is valid");
     build(&loaded.scenario, pace)
         .map_err(|why| why.to_string())
@@ -75,7 +75,7 @@ fn records_go_round_and_those_of_the_script_have_their_names() {
 #[test]
 fn a_clock_has_no_budget_and_a_search_has_the_scenarios() {
     assert_eq!(built(SAMPLE, None).config.faults.left(Fault::Kill), Budget::Unlimited);
-    let free = built(SAMPLE, Some(Pace::Free));
+    let free = built(SAMPLE, Some(TimeModel::Free));
     assert_eq!(free.config.faults.left(Fault::Kill), Budget::Left(2));
     assert_eq!(free.config.faults.left(Fault::Power), Budget::Left(0));
     assert!(free.config.is_finite());
@@ -122,7 +122,7 @@ fn a_built_start_equals_a_simulated_one() {
                 topics: [(name: "a", partitions: 3, replication: 3), (name: "b", assignment: [[3, 1]])],
                 clients: [Producer(id: "p", topic: "a", records: 2), Consumer(id: "c", topic: "b")])"#
         );
-        let built = built(&text, Some(Pace::Clock));
+        let built = built(&text, Some(TimeModel::Clock));
         let mut computed = built.timed(7);
         let mut simulated = built.start_with(World::new(&built.config), 7, prelude::nothing);
         assert_eq!(computed.now(), simulated.now(), "{text}");
@@ -137,7 +137,7 @@ fn a_built_start_equals_a_simulated_one() {
 #[test]
 fn a_start_skips_all_empty_fetches_but_the_last() {
     static FETCHES: AtomicUsize = AtomicUsize::new(0);
-    let built = built(SAMPLE, Some(Pace::Clock));
+    let built = built(SAMPLE, Some(TimeModel::Clock));
     built.start_with(World::new(&built.config), 0, |timed, action, idle_until| {
         let delay = prelude::empty_fetches(timed, action, idle_until);
         let is_fetch = matches!(action, Action::Fire(_, Timer::FetchWait(..)));

@@ -1,6 +1,6 @@
 //! Builds the times of a cluster from the defaults of the preset's release and the settings of the scenario.
 
-use models::config::{Balance, Pace, Times};
+use models::config::{Balance, TimeModel, Times};
 use sim_core::{Latency, Ratio, Span};
 use sim_text::input::path::Path;
 use sim_text::input::time_span::TimeSpan;
@@ -31,7 +31,7 @@ pub fn span(time: TimeSpan) -> Span {
 }
 
 /// Refuses times with which a cluster cannot settle.
-pub(super) fn check(scenario: &Scenario, pace: Pace, times: &Times) -> Result<(), Refusal> {
+pub(super) fn check(scenario: &Scenario, pace: TimeModel, times: &Times) -> Result<(), Refusal> {
     let ms = |span: Span| span.as_us() / 1_000;
     let (session, heartbeat) = (ms(times.session), ms(times.heartbeat));
     let has_zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
@@ -42,7 +42,7 @@ pub(super) fn check(scenario: &Scenario, pace: Pace, times: &Times) -> Result<()
     // Session requests pass all members of an ensemble.
     let answer = Span::from_us(8 * u64::from(LATENCY_US));
     let has_ensemble = matches!(scenario.control, Control::ZooKeeper { protocol: Some(_), .. });
-    if has_ensemble && pace == Pace::Clock && times.session < answer {
+    if has_ensemble && pace == TimeModel::Clock && times.session < answer {
         let sentence = format!(
             "the cluster does not settle: a session with ZooKeeper lasts {session} ms, and the ensemble responds within {} ms",
             ms(answer)
@@ -62,7 +62,7 @@ pub(super) fn check(scenario: &Scenario, pace: Pace, times: &Times) -> Result<()
     // The cluster has settled if nothing changes for two periods.
     let is_slow = |period: Span| 2 * period.as_us() >= SETTLE_MAX.as_us();
     let period = match (is_slow(times.heartbeat), is_slow(times.fetch_wait)) {
-        _ if pace == Pace::Free => return Ok(()),
+        _ if pace == TimeModel::Free => return Ok(()),
         (false, false) => return Ok(()),
         (true, _) if has_zookeeper => format!("a session with ZooKeeper lasts {session} ms"),
         (true, _) => format!("`{HEARTBEAT}` is {heartbeat}"),
@@ -84,7 +84,7 @@ fn path_of(scenario: &Scenario, names: &[&str]) -> String {
 }
 
 /// Returns all times. Times without a setting keep the model's default.
-pub(super) fn of(scenario: &Scenario, pace: Pace) -> Times {
+pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
     let ms = |name: &str, default: Span| millis(scenario, name).map_or(default, |ms| long(ms, 1_000));
     let own = Times::default();
     let (session, heartbeat) = match &scenario.control {
@@ -114,9 +114,9 @@ pub(super) fn of(scenario: &Scenario, pace: Pace) -> Times {
         isr_notice: own.isr_notice,
         boot: own.boot,
         latency: match pace {
-            Pace::Clock => Latency::fixed(LATENCY_US),
+            TimeModel::Clock => Latency::fixed(LATENCY_US),
             // A sampler with a clock wants messages to overtake each other now and then.
-            Pace::Free => Latency {
+            TimeModel::Free => Latency {
                 base_us: 300,
                 jitter_us: 700,
                 tail: one_in_fifty(),

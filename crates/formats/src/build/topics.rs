@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::config::{
-    Birth, Config, Flush, MessageFormat, PartitionConfig, TopicConfig, TopicSettings, UncleanElection,
+    Config, Creation, Flush, MessageFormat, PartitionConfig, TopicConfig, TopicSettings, UncleanElection,
 };
 use models::message::{Command, Election};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
@@ -258,7 +258,7 @@ fn grow(
             return Err(refuse("script", sentence));
         }
         let mut partition = PartitionConfig::new(index, number, assignment);
-        partition.birth = Birth::Added;
+        partition.birth = Creation::Added;
         if rows.is_none() {
             partition = partition.placed_later(brokers);
         }

@@ -40,6 +40,7 @@ mod defaults;
 pub mod event;
 pub mod event_list;
 pub mod explain;
+pub mod extension;
 mod faults;
 pub mod gaps;
 mod layout;
@@ -48,7 +49,6 @@ pub mod names;
 pub mod nodes;
 pub mod producer;
 pub(crate) mod resolved;
-pub mod room;
 pub mod schema;
 pub mod settings;
 pub mod start_state;
@@ -57,6 +57,10 @@ mod topic;
 pub mod validate;
 
 pub use faults::CONSUMER_FAULTS;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::extension as room;
 /// The paths of these modules in earlier releases. They are in [`input`](sim_text::input).
 pub use sim_text::input::{diagnostic, messages, path, quote as shell, render, source, text, time_span};
 pub use syntax::{PROBLEMS_MAX, ron_options};

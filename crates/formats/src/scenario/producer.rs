@@ -3,8 +3,8 @@
 use models::config::sender::{Library, Settings, Stickiness};
 use models::terms::Acks;
 use sim_core::Span;
-use sim_tools::tools::edition::Edition;
 use sim_tools::tools::partitioner::KeyHash;
+use sim_tools::tools::release::KafkaRelease;
 
 /// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
 pub const IN_FLIGHT_MAX: u32 = 5;
@@ -27,7 +27,7 @@ pub struct Configured {
 /// # Errors
 /// If the library refuses a value, or if the value is not modelled.
 pub fn configured(preset: &str, properties: &[(String, String)]) -> Result<Configured, String> {
-    let release = Edition::version_of_preset(preset).unwrap_or((3, 9));
+    let release = KafkaRelease::version_of_preset(preset).unwrap_or((3, 9));
     let given = |names: &[&str]| {
         let found = properties.iter().rfind(|(name, _)| names.contains(&name.as_str()));
         found.map(|(_, value)| value.trim().to_lowercase())

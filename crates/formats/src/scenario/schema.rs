@@ -12,7 +12,7 @@ use sim_text::input::time_span::TimeSpan;
 
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::Event;
-use crate::scenario::room::Room;
+use crate::scenario::extension::Extension;
 use crate::scenario::start_state::StartState;
 
 /// The newest release preset, which is the default of a scenario.
@@ -60,7 +60,7 @@ pub struct Scenario {
     pub meanwhile: Vec<Event>,
     /// Room that the cluster of a session got while it ran, in this order. It is numbered behind everything else.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub grown: Vec<Room>,
+    pub grown: Vec<Extension>,
     /// How many faults of each kind `explore` and `check` may add to the script.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Faults,

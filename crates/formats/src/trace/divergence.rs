@@ -3,7 +3,7 @@
 use std::fmt;
 
 use sim_core::Digest;
-use sim_core::trace::Misfit;
+use sim_core::trace::ReplayMismatch;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::{BUILD, Header, RULES_REVISION};
@@ -102,12 +102,12 @@ fn short(digest: Digest) -> String {
     format!("{}..", &digest.to_string()[..4])
 }
 
-impl From<Misfit> for Difference {
-    fn from(misfit: Misfit) -> Self {
+impl From<ReplayMismatch> for Difference {
+    fn from(misfit: ReplayMismatch) -> Self {
         match misfit {
-            Misfit::NotEnabled { instead, .. } => Self::NotPossible { instead },
-            Misfit::OtherChoices { asked } => Self::OtherChoices { asked },
-            Misfit::OtherDigest { now, effects, .. } => Self::OtherEffects { digest: now, effects },
+            ReplayMismatch::NotEnabled { instead, .. } => Self::NotPossible { instead },
+            ReplayMismatch::OtherChoices { asked } => Self::OtherChoices { asked },
+            ReplayMismatch::OtherDigest { now, effects, .. } => Self::OtherEffects { digest: now, effects },
         }
     }
 }

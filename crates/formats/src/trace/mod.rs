@@ -12,7 +12,7 @@ mod write;
 use std::collections::BTreeMap;
 
 use checker::watch::Violation;
-use models::config::Pace;
+use models::config::TimeModel;
 use models::state::slots::Value;
 use models::terms::faults::Fault;
 use models::{Kafka, World};
@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use sim_core::trace::{Decision, deed, perform};
 use sim_core::{Digest, Scratch};
 
-use crate::build::{Built, Refusal, build};
+use crate::build::{ClusterSetup, Refusal, build};
 use crate::scenario::schema::{Clock, Scenario};
 
 pub use crate::action_text::what;
@@ -112,7 +112,7 @@ pub struct Run<'r> {
     /// The scenario with all changes by command-line flags.
     pub scenario: &'r Scenario,
     /// Whether the run had a clock.
-    pub pace: Pace,
+    pub pace: TimeModel,
     pub seed: u64,
     /// All decisions.
     pub decisions: &'r [Decision<Kafka>],
@@ -172,15 +172,15 @@ impl TraceFile {
     ///
     /// # Errors
     /// Fails if this build cannot simulate its scenario.
-    pub fn built(&self) -> Result<Built, Refusal> {
+    pub fn built(&self) -> Result<ClusterSetup, Refusal> {
         build(&self.scenario, Some(self.pace()))
     }
 
     /// Returns whether the run had a clock.
-    pub fn pace(&self) -> Pace {
+    pub fn pace(&self) -> TimeModel {
         match self.header.clock {
-            Clock::On => Pace::Clock,
-            Clock::Off => Pace::Free,
+            Clock::On => TimeModel::Clock,
+            Clock::Off => TimeModel::Free,
         }
     }
 
@@ -190,10 +190,10 @@ impl TraceFile {
     }
 }
 
-fn clock(pace: Pace) -> Clock {
+fn clock(pace: TimeModel) -> Clock {
     match pace {
-        Pace::Clock => Clock::On,
-        Pace::Free => Clock::Off,
+        TimeModel::Clock => Clock::On,
+        TimeModel::Free => Clock::Off,
     }
 }
 

@@ -4,7 +4,7 @@ use models::World;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::{Divergence, Replay, Replayed, TraceFile, Violated};
-use crate::build::Built;
+use crate::build::ClusterSetup;
 
 /// Result of a replay that stops at the first difference.
 #[derive(Clone, Debug)]
@@ -64,7 +64,7 @@ impl Parting {
 
 impl TraceFile {
     /// Replays the trace as far as it fits this build.
-    pub fn reach(&self, built: &Built) -> Reach {
+    pub fn reach(&self, built: &ClusterSetup) -> Reach {
         let replayed = match Replay::new(self, built).finish() {
             Ok(replayed) => replayed,
             Err(divergence) => {
@@ -90,7 +90,7 @@ impl TraceFile {
 }
 
 /// Whether the recorded violation of a liveness property occurs at the end.
-fn confirmed_at_end(built: &Built, recorded: &Violated, replayed: &Replayed) -> bool {
+fn confirmed_at_end(built: &ClusterSetup, recorded: &Violated, replayed: &Replayed) -> bool {
     let mut world = World::new(&built.config);
     world.set_values(replayed.values.clone());
     let again = recorded.in_the_end(built, &world);

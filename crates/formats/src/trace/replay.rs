@@ -1,7 +1,7 @@
 //! Replays a trace decision by decision, until one no longer fits.
 
 use checker::watch::{Violation, Watch};
-use models::config::{Config, Pace};
+use models::config::{Config, TimeModel};
 use models::control::kraft::quorum::Roster;
 use models::message::Command;
 use models::message::producing::{Record, Target, Write};
@@ -9,11 +9,11 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{Node, Partition, TopicIndex};
 use models::{Kafka, World};
-use sim_core::trace::{Misfit, deed, perform};
+use sim_core::trace::{ReplayMismatch, deed, perform};
 use sim_core::{Action, Model, Scratch};
 
 use super::{Difference, Divergence, TraceFile, TraceStep, Violated, what};
-use crate::build::Built;
+use crate::build::ClusterSetup;
 
 /// A replay in progress. The caller performs its steps one by one.
 pub struct Replay<'t> {
@@ -49,7 +49,7 @@ pub struct Replayed {
 
 impl Violated {
     /// Returns the recorded violation if its property is a liveness property and fails in this world.
-    pub fn in_the_end(&self, built: &Built, world: &World<'_>) -> Option<Violation> {
+    pub fn in_the_end(&self, built: &ClusterSetup, world: &World<'_>) -> Option<Violation> {
         let mut ends = built.liveness.iter();
         let property = ends.find(|property| property.name == self.property)?;
         let failure = (property.check)(world).err()?;
@@ -71,7 +71,7 @@ impl Replayed {
 
 impl<'t> Replay<'t> {
     /// Creates a replay that is before its first step.
-    pub fn new(trace: &'t TraceFile, built: &'t Built) -> Self {
+    pub fn new(trace: &'t TraceFile, built: &'t ClusterSetup) -> Self {
         let world = built.initial();
         let watch = built.watch(&world);
         let scratch = Scratch::watching(built.step_properties.clone());
@@ -127,7 +127,7 @@ impl<'t> Replay<'t> {
 
     /// Returns the first step that differs. If an earlier step without a digest delivered another message, it is that
     /// step.
-    fn divergence(&self, number: usize, misfit: Misfit) -> Divergence {
+    fn divergence(&self, number: usize, misfit: ReplayMismatch) -> Divergence {
         let (number, now) = match &self.reworded {
             Some((earlier, what)) => (*earlier, Difference::OtherMessage { what: what.clone() }),
             None => (number, misfit.into()),
@@ -135,10 +135,10 @@ impl<'t> Replay<'t> {
         Divergence::new(number, &self.trace.steps[number - 1], &self.trace.header, now)
     }
 
-    fn perform(&mut self, recorded: &TraceStep) -> Result<(), Misfit> {
+    fn perform(&mut self, recorded: &TraceStep) -> Result<(), ReplayMismatch> {
         let action = &recorded.decision.action;
         if !exists(&self.world, action) {
-            return Err(Misfit::NotEnabled {
+            return Err(ReplayMismatch::NotEnabled {
                 action: action.to_string(),
                 instead: Vec::new(),
             });
@@ -149,7 +149,7 @@ impl<'t> Replay<'t> {
         if deed.digest == digest {
             return Ok(());
         }
-        Err(Misfit::OtherDigest {
+        Err(ReplayMismatch::OtherDigest {
             recorded: digest,
             now: deed.digest,
             effects: deed.effects,
@@ -168,7 +168,7 @@ impl<'t> Replay<'t> {
             }
         }
         // Liveness is checked only in quiescent worlds, and a world with a clock is never quiescent.
-        if first.is_none() && self.trace.pace() == Pace::Free {
+        if first.is_none() && self.trace.pace() == TimeModel::Free {
             first = self.watch.for_good(&self.world).map(|violation| (self.done, violation));
         }
         Ok(Replayed {
@@ -293,7 +293,7 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
 
 impl TraceFile {
     /// Whether its cluster has everything that the steps name. Traces can be edited by hand.
-    pub fn names_only_what_exists(&self, built: &Built) -> bool {
+    pub fn names_only_what_exists(&self, built: &ClusterSetup) -> bool {
         let world = built.initial();
         self.steps.iter().all(|step| exists(&world, &step.decision.action))
     }

@@ -1,7 +1,7 @@
 //! Traces of sampled runs can be written, read and replayed. Traces that do not fit are refused.
 
 use checker::explore::{OnViolation, Plan, Runner, SamplerKind};
-use models::config::Pace;
+use models::config::TimeModel;
 use sim_core::trace::Decision;
 
 use super::{Run, TraceFile};
@@ -27,7 +27,7 @@ fn scenario() -> Scenario {
 /// Returns a uniform run from the settled cluster until a broker registers again.
 fn sampled(seed: u64) -> Vec<Decision<models::Kafka>> {
     let scenario = scenario();
-    let built = build(&scenario, Some(Pace::Free)).unwrap_or_else(|_| panic!("the sample can be simulated"));
+    let built = build(&scenario, Some(TimeModel::Free)).unwrap_or_else(|_| panic!("the sample can be simulated"));
     let never: sim_core::StepProperty<models::Kafka> = sim_core::StepProperty {
         name: "nobody-registers-again",
         claim: "No broker registers a second life.",
@@ -61,7 +61,7 @@ fn recorded(seed: u64) -> TraceFile {
     let decisions = sampled(seed);
     let run = Run {
         scenario: &scenario,
-        pace: Pace::Free,
+        pace: TimeModel::Free,
         seed,
         decisions: &decisions,
         violation: None,
@@ -100,7 +100,8 @@ fn what_happens_in_a_world_can_be_repeated() {
             continue;
         }
         worlds += 1;
-        let built = build(&scenario, Some(Pace::Free)).unwrap_or_else(|_| panic!("{} can be explored", path.display()));
+        let built =
+            build(&scenario, Some(TimeModel::Free)).unwrap_or_else(|_| panic!("{} can be explored", path.display()));
         let plan = Plan {
             config: &built.config,
             properties: &[],
@@ -117,7 +118,7 @@ fn what_happens_in_a_world_can_be_repeated() {
         for seed in 0..3 {
             let run = Run {
                 scenario: &scenario,
-                pace: Pace::Free,
+                pace: TimeModel::Free,
                 seed,
                 decisions: &Runner::new(&built.config, &plan).decisions(seed),
                 violation: None,

@@ -4,12 +4,12 @@ use std::ops::ControlFlow;
 use std::time::Duration;
 
 use super::checkpoint::{Checkpointing, Trouble};
-use super::report::CompactReport;
+use super::report::SearchReport;
 use crate::search::{OnViolation, Progress};
 
 /// A breadth-first search with its bounds.
 #[derive(Clone, Debug)]
-pub struct Compact {
+pub struct BfsOptions {
     /// Number of threads. Results are the same for any number.
     pub threads: usize,
     /// The search stops after the first round with this many states.
@@ -47,7 +47,7 @@ pub struct Processes {
     pub shared_min: u64,
 }
 
-impl Default for Compact {
+impl Default for BfsOptions {
     fn default() -> Self {
         Self {
             threads: 1,
@@ -62,7 +62,7 @@ impl Default for Compact {
     }
 }
 
-/// A world that [`Compact::run`] can search.
+/// A world that [`BfsOptions::run`] can search.
 pub trait Space {
     /// A step of a trace.
     type Action;
@@ -70,15 +70,15 @@ pub trait Space {
     /// Searches the world within these bounds, and reports progress to `watch`.
     ///
     /// # Errors
-    /// Same as [`Compact::run`].
+    /// Same as [`BfsOptions::run`].
     fn search(
         &self,
-        bounds: &Compact,
+        bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<CompactReport<Self::Action>, Trouble>;
+    ) -> Result<SearchReport<Self::Action>, Trouble>;
 }
 
-impl Compact {
+impl BfsOptions {
     /// Searches a world, and reports progress to `watch`. If `watch` breaks, the search ends and reports what it has found.
     ///
     /// # Errors
@@ -87,7 +87,7 @@ impl Compact {
         &self,
         space: &S,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<CompactReport<S::Action>, Trouble> {
+    ) -> Result<SearchReport<S::Action>, Trouble> {
         space.search(self, watch)
     }
 }

@@ -24,7 +24,7 @@
 //! | `thread`, `shared` | the work of each phase, and the data of all threads |
 //! | `walk` | rounds and memory |
 //! | `checkpoint` | a search in a file |
-//! | `together` | a search of several processes |
+//! | `distributed` | a search of several processes |
 //!
 //! A *move* is one offer on certain values of all slots that it reads. A successor of a state is the sum of its fingerprint and the
 //! gain of a move. Only a new state is created. It inherits the moves of its parent, except those that read a changed slot.
@@ -35,6 +35,7 @@ mod block;
 mod bounds;
 mod chain;
 mod checkpoint;
+mod distributed;
 mod fingerprints;
 mod known;
 mod learning;
@@ -53,42 +54,49 @@ pub(crate) mod source;
 pub mod systems;
 mod tally;
 mod thread;
-mod together;
 mod walk;
 
 use std::ops::ControlFlow;
 
 use sim_core::trace::Decision;
 
-pub use bounds::{Compact, Processes, Space};
+pub use bounds::{BfsOptions, Processes, Space};
 pub use checkpoint::{Checkpointing, Trouble};
-pub use report::{CompactReport, CompactVerdict, Counted, Stopped};
+pub use report::{Counted, SearchReport, SearchVerdict, Stopped};
 pub use source::{Change, Marks};
 
 use crate::interned::{Interned, KINDS, Shareable};
 use crate::search::Progress;
 use tally::Names;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::BfsOptions as Compact;
+#[doc(hidden)]
+pub use self::SearchReport as CompactReport;
+#[doc(hidden)]
+pub use self::SearchVerdict as CompactVerdict;
+
 /// Searches a world within these bounds, and reports progress to `watch`.
 ///
 /// # Errors
-/// Same as [`Compact::run`].
+/// Same as [`BfsOptions::run`].
 pub fn search<M: Shareable>(
-    bounds: &Compact,
+    bounds: &BfsOptions,
     space: &Interned<'_, M>,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<CompactReport<Decision<M>>, Trouble> {
+) -> Result<SearchReport<Decision<M>>, Trouble> {
     let at_rest = |state: &[u32]| space.violated_at_rest(state);
     search_world(bounds, space, space.searched(&at_rest), watch)
 }
 
 /// Searches `world`, which `space` has returned.
 pub(crate) fn search_world<M: Shareable>(
-    bounds: &Compact,
+    bounds: &BfsOptions,
     space: &Interned<'_, M>,
     world: source::World<'_>,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<CompactReport<Decision<M>>, Trouble> {
+) -> Result<SearchReport<Decision<M>>, Trouble> {
     let names = space.properties().len().max(space.witnesses().len());
     assert!(names <= 32, "a set of properties or witnesses has 32 bits");
     let (found, steps) = walk::search(bounds, world, watch)?;
@@ -97,7 +105,7 @@ pub(crate) fn search_world<M: Shareable>(
         witnesses: space.witnesses(),
         kinds: &KINDS,
     };
-    Ok(CompactReport::new(found, &names, bounds.exact, || {
+    Ok(SearchReport::new(found, &names, bounds.exact, || {
         space.single_steps(&steps)
     }))
 }

@@ -8,8 +8,8 @@ use crate::system::System;
 
 /// Verdict and counts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct CompactReport<A> {
-    pub verdict: CompactVerdict<A>,
+pub struct SearchReport<A> {
+    pub verdict: SearchVerdict<A>,
     /// Number of distinct states.
     pub states: u64,
     /// Number of steps from them.
@@ -38,8 +38,8 @@ pub struct CompactReport<A> {
 
 /// The verdict within the bounds of the world and of the search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum CompactVerdict<A> {
-    /// No reachable state or step violates a property. [`expected_omissions_ppt`](CompactReport::expected_omissions_ppt) estimates the
+pub enum SearchVerdict<A> {
+    /// No reachable state or step violates a property. [`expected_omissions_ppt`](SearchReport::expected_omissions_ppt) estimates the
     /// error of fingerprints.
     Holds,
     /// A property is violated. No violation has fewer steps.
@@ -76,7 +76,7 @@ pub struct Counted {
     pub violating_steps: u64,
 }
 
-impl<A> CompactReport<A> {
+impl<A> SearchReport<A> {
     /// Names the results of a search. `trace` returns the steps to its first violation.
     pub(super) fn new(found: Found, names: &Names<'_>, exact: bool, trace: impl FnOnce() -> Vec<A>) -> Self {
         let (tally, counts) = (&found.tally, &found.tally.counts);
@@ -85,14 +85,14 @@ impl<A> CompactReport<A> {
             violating_states: counts.states[at],
             violating_steps: counts.steps[at],
         };
-        CompactReport {
+        SearchReport {
             verdict: match (tally.violation, found.stopped) {
-                (Some(violation), _) => CompactVerdict::Violated {
+                (Some(violation), _) => SearchVerdict::Violated {
                     property: names.properties[violation.property as usize],
                     trace: trace(),
                 },
-                (None, Some(stopped)) => CompactVerdict::Inconclusive(stopped),
-                (None, None) => CompactVerdict::Holds,
+                (None, Some(stopped)) => SearchVerdict::Inconclusive(stopped),
+                (None, None) => SearchVerdict::Holds,
             },
             states: tally.states,
             transitions: counts.transitions,
@@ -123,7 +123,7 @@ impl<A> CompactReport<A> {
             violating_steps: property.violating_steps,
         });
         let witnesses = report.witnesses.iter().map(|witness| (witness.name, witness.depth));
-        CompactReport {
+        SearchReport {
             states: report.states as u64,
             transitions: report.transitions,
             complete_to: unfinished.map_or(Some(depth), |unfinished| unfinished.complete_to),
@@ -137,12 +137,12 @@ impl<A> CompactReport<A> {
             unsaved: None,
             levels: report.levels,
             verdict: match report.verdict {
-                Verdict::Holds => CompactVerdict::Holds,
-                Verdict::Violated { property, trace } => CompactVerdict::Violated {
+                Verdict::Holds => SearchVerdict::Holds,
+                Verdict::Violated { property, trace } => SearchVerdict::Violated {
                     property,
                     trace: actions(&trace),
                 },
-                Verdict::Inconclusive(unfinished) => CompactVerdict::Inconclusive(match unfinished.why {
+                Verdict::Inconclusive(unfinished) => SearchVerdict::Inconclusive(match unfinished.why {
                     Why::MaxStates => Stopped::MaxStates,
                     Why::MaxDepth => Stopped::MaxDepth,
                     Why::Interrupted => Stopped::Interrupted,

@@ -47,7 +47,7 @@ impl Chains {
 }
 
 /// A block with its successors.
-pub(super) struct Desk {
+pub(super) struct ExpandedBlock {
     pub(super) block: Block,
     /// The number of its first state.
     pub(super) first: u64,
@@ -89,7 +89,7 @@ pub(super) struct Shared<'w> {
     pub(super) at_rest: Option<JudgeAtRest<'w>>,
     pub(super) source: NewSource<'w>,
     pub(super) register: Apart<Mutex<Register>>,
-    pub(super) desks: Vec<Mutex<Desk>>,
+    pub(super) desks: Vec<Mutex<ExpandedBlock>>,
     /// By block and partition: fingerprints with the numbers of their candidates.
     pub(super) sorted: Vec<Mutex<Vec<(u64, u32)>>>,
     pub(super) seen: Vec<Mutex<Known>>,
@@ -104,7 +104,7 @@ impl<'w> Shared<'w> {
     /// Prepares a search with at most this many blocks in a round. `exact` compares whole states.
     pub(super) fn new(world: World<'w>, threads: usize, exact: bool, blocks: usize) -> Self {
         let desk = |_| {
-            Mutex::new(Desk {
+            Mutex::new(ExpandedBlock {
                 block: Block::default(),
                 first: 0,
                 candidates: Vec::new(),

@@ -11,7 +11,7 @@ use super::listing::SLEEPERS;
 use super::moves::{MoveOutcome, Moves};
 use super::parents::Siblings;
 use super::phases::{BLOCK, Phase, lock};
-use super::shared::{Asked, Candidate, Chains, Desk, Shared};
+use super::shared::{Asked, Candidate, Chains, ExpandedBlock, Shared};
 use super::source::{Renumbered, Source, Sums};
 use super::tally::Counts;
 
@@ -83,7 +83,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     #[inline(never)]
     fn expand<const CHAINS: bool>(&mut self, at: usize) {
         let mut desk = lock(&self.shared.desks[at]);
-        let Desk {
+        let ExpandedBlock {
             block,
             first,
             candidates,
@@ -208,7 +208,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     #[inline(never)]
     fn create(&mut self, at: usize) {
         let mut desk = lock(&self.shared.desks[at]);
-        let Desk {
+        let ExpandedBlock {
             block,
             first,
             candidates,

@@ -4,8 +4,9 @@ use std::io;
 use std::sync::atomic::Ordering;
 use std::time::Instant;
 
-use super::bounds::Compact;
+use super::bounds::BfsOptions;
 use super::checkpoint::{self, Checkpointing, Reader, Schedule, Trouble, Writer};
+use super::distributed::{Mesh, STRIP_BLOCKS, Strips, share};
 use super::level::Level;
 use super::levels::{self, Frontier, Watch};
 use super::parents::{self, Parents};
@@ -15,14 +16,17 @@ use super::shared::Shared;
 use super::source::World;
 use super::tally::{Counts, Found, Tally};
 use super::thread::Thread;
-use super::together::{Mesh, STRIP_BLOCKS, Strips, share};
 use crate::search::Progress;
 
 /// Memory of a state to expand without its values, in bytes.
 const BYTES_OF_MOVES: usize = 64;
 
 /// Searches a world. Returns the result, and the numbers of the steps to its first violation. Any number of threads finds the same.
-pub(super) fn search(bounds: &Compact, world: World<'_>, watch: &mut Watch<'_>) -> Result<(Found, Vec<u16>), Trouble> {
+pub(super) fn search(
+    bounds: &BfsOptions,
+    world: World<'_>,
+    watch: &mut Watch<'_>,
+) -> Result<(Found, Vec<u16>), Trouble> {
     let tally = Tally::new(Counts::new(world.kinds, world.properties), bounds.on_violation);
     let mesh = bounds.processes.as_ref().map(Mesh::connect).transpose()?;
     let blocks = if mesh.is_some() { STRIP_BLOCKS } else { ROUND };
@@ -105,7 +109,7 @@ impl Frontier for Process<'_, '_, '_> {
 
 /// A search with its state.
 pub(super) struct Walk<'x, 's, 'w> {
-    pub(super) bounds: &'x Compact,
+    pub(super) bounds: &'x BfsOptions,
     pub(super) shared: &'s Shared<'w>,
     pub(super) thread: Thread<'s, 'w>,
     pub(super) now: Level,
@@ -120,7 +124,7 @@ pub(super) struct Walk<'x, 's, 'w> {
 }
 
 impl<'x, 's, 'w> Walk<'x, 's, 'w> {
-    fn new(bounds: &'x Compact, shared: &'s Shared<'w>, tally: Tally) -> Self {
+    fn new(bounds: &'x BfsOptions, shared: &'s Shared<'w>, tally: Tally) -> Self {
         Walk {
             bounds,
             shared,
@@ -164,7 +168,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
 
     /// Returns the name of this search: its world and the bounds that cannot change between two parts of it.
     pub(super) fn name(&self, checkpointing: &Checkpointing) -> String {
-        let Compact {
+        let BfsOptions {
             max_depth,
             on_violation,
             exact,

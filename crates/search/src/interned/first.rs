@@ -1,6 +1,6 @@
 //! Steps that go first: a search takes such a step alone, and all other steps of the state wait for it.
 //!
-//! Unlike a step that is [taken at once](super::at_once), it need not commute with the other steps. The search then omits states. The
+//! Unlike a step that is [taken at once](super::reduction), it need not commute with the other steps. The search then omits states. The
 //! claim is only that properties see the same values, which [`Interned::observe`](super::Interned::observe) tests on whole graphs.
 //!
 //! The search derives these conditions from the footprint and the effects of a step, for any model:

@@ -3,7 +3,7 @@
 //! | file | job |
 //! |---|---|
 //! | `arena` | the IDs of values, operations and steps |
-//! | [`at_once`] | steps that a search takes at once |
+//! | [`reduction`] | steps that a search takes at once |
 //! | [`first`] | steps for which all others wait |
 //! | [`dead`] | parts of values that nothing reads again |
 //! | `observed` | the values that properties see in a search |
@@ -19,13 +19,13 @@
 //! slot alone determines its offers, and a property reads at most three slots.
 
 mod arena;
-pub mod at_once;
 pub mod dead;
 pub mod first;
 mod graph;
 mod memory;
 mod observed;
 mod plan;
+pub mod reduction;
 mod successors;
 mod system;
 mod worker;
@@ -36,17 +36,21 @@ use serde::de::DeserializeOwned;
 use sim_core::trace::Decision;
 use sim_core::{Action, Failure, Instance, Model, Offer, Op, Registered, StepProperty, World};
 
-use crate::engine::{self, Compact, CompactReport, Space, Trouble};
+use crate::engine::{self, BfsOptions, SearchReport, Space, Trouble};
 use crate::search::Progress;
 use arena::Arena;
-pub use at_once::AtOnce;
 pub use dead::DeadParts;
 pub use first::GoFirst;
 pub use graph::{Graph, Lasso, Told, TooLarge};
 pub use observed::{Missed, Observed};
+pub use reduction::AtOnce;
 pub use successors::Successors;
 pub use system::{Ids, InternedSystem, Numbered};
 pub use worker::Worker;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::reduction as at_once;
 
 /// Names of the kinds of actions, in the order of [`Action`].
 pub(crate) const KINDS: [&str; 5] = ["deliver", "deliver late", "fire", "command", "environment"];
@@ -223,7 +227,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         }
     }
 
-    /// Returns the same world without the states before these steps. [`at_once`] has the conditions.
+    /// Returns the same world without the states before these steps. [`reduction`] has the conditions.
     #[must_use]
     pub fn with_steps_at_once(mut self, steps: Box<dyn AtOnce<M> + 'c>) -> Self {
         let slots = (0..).zip(self.initial.slots());
@@ -424,9 +428,9 @@ impl<M: Shareable> Space for Interned<'_, M> {
 
     fn search(
         &self,
-        bounds: &Compact,
+        bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<CompactReport<Decision<M>>, Trouble> {
+    ) -> Result<SearchReport<Decision<M>>, Trouble> {
         engine::search(bounds, self, watch)
     }
 }

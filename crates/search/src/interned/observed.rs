@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use sim_core::Op;
 
 use super::{Interned, Shareable, Successors};
-use crate::engine::{self, Compact, CompactVerdict};
+use crate::engine::{self, BfsOptions, SearchVerdict};
 use crate::search::OnViolation;
 
 /// The inputs of all properties in one search. IDs of values are comparable between searches of the same [`Interned`].
@@ -54,10 +54,10 @@ impl<M: Shareable> Interned<'_, M> {
     /// Searches this world to the end, also beyond violations, and returns the inputs of its properties. Facts count if `is_judged`
     /// accepts them. `None` if the search stores more than `max_states` states.
     pub fn observe(&self, max_states: u64, is_judged: fn(&M::Fact) -> bool) -> Option<Observed> {
-        let bounds = Compact {
+        let bounds = BfsOptions {
             max_states: Some(max_states),
             on_violation: OnViolation::CountAll,
-            ..Compact::default()
+            ..BfsOptions::default()
         };
         // This worker sees only stored states and their steps. Its tables are the result.
         let memory = Mutex::new((self.plain_worker(), Successors::default(), BTreeSet::new()));
@@ -75,7 +75,7 @@ impl<M: Shareable> Interned<'_, M> {
         let mut world = self.searched(&at_rest);
         world.visit = Some(&visit);
         let report = engine::search_world(&bounds, self, world, &mut |_| ControlFlow::Continue(())).ok()?;
-        if report.frontier > 0 || matches!(report.verdict, CompactVerdict::Inconclusive(_)) {
+        if report.frontier > 0 || matches!(report.verdict, SearchVerdict::Inconclusive(_)) {
             return None;
         }
         let (worker, _, quiescent) = &mut *locked();

@@ -10,9 +10,9 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Offer, Op, outcome};
 
 use super::arena::Code;
-use super::at_once::READS_MAX;
 use super::memory::{FOOTPRINT_MAX, Key, Run, Steps, entry, pooled};
 use super::plan::{self, Plan};
+use super::reduction::READS_MAX;
 use super::{Interned, Shareable, Successors};
 use crate::engine::{Change, Marks};
 

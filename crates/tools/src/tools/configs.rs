@@ -7,8 +7,8 @@ mod names;
 mod topics;
 
 use crate::ids::BrokerId;
-use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{KafkaRelease, Release};
 
 pub use described::broker_default;
 pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
@@ -105,7 +105,7 @@ fn exception(class: &str, message: &str, arguments: &str) -> Vec<String> {
 }
 
 /// Returns the output of `--describe` for a broker that does not exist. Up to 4.2, the tool waits one minute for the broker.
-pub fn unknown_broker(edition: Edition, id: BrokerId, arguments: &str) -> ToolOutput {
+pub fn unknown_broker(edition: KafkaRelease, id: BrokerId, arguments: &str) -> ToolOutput {
     if edition.release() >= Release::V4_3 {
         let line = format!("The broker '{id}' doesn't exist and doesn't have dynamic config.");
         return ToolOutput::success(vec![line]);

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 pub use super::view::config_order;
 use crate::ids::{BrokerId, TopicId};
-use crate::tools::edition::Dialect;
 use crate::tools::java_hash::{InitialTable, hash_map_order, string_hash};
 use crate::tools::output::{ToolOutput, comma_list};
+use crate::tools::release::Dialect;
 use crate::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 /// Selects the partitions to print. The tool prints topic lines only without a filter.

@@ -3,9 +3,9 @@
 use std::fmt;
 
 use crate::ids::TopicPartition;
-use crate::tools::edition::{ControlPlane, Edition, Release};
 use crate::tools::java_hash::{InitialTable, hash_map_order, topic_partition_hash};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 
 /// `--election-type`; displayed as the tool prints it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -56,7 +56,7 @@ impl fmt::Display for ElectionType {
 
 /// Returns the output of the tool for these responses.
 pub fn leader_election(
-    edition: Edition,
+    edition: KafkaRelease,
     election_type: ElectionType,
     scope: Scope,
     answers: &[(TopicPartition, ElectionResult)],
@@ -112,7 +112,7 @@ pub fn leader_election(
 /// Returns the output of the tool if the controller does not respond within 30 s.
 ///
 /// From Kafka's source, not recorded. `cause` is the message of the client's exception.
-pub fn timed_out(edition: Edition, cause: &str) -> ToolOutput {
+pub fn timed_out(edition: KafkaRelease, cause: &str) -> ToolOutput {
     let message = "Timeout waiting for election results";
     let cause = format!("Caused by: org.apache.kafka.common.errors.TimeoutException: {cause}");
     ToolOutput::failure(vec![message.to_owned()], thrown(edition, message, [cause].into_iter()))
@@ -141,7 +141,7 @@ fn hash_order(answers: Vec<(&TopicPartition, ElectionResult)>) -> Vec<(&TopicPar
 ///
 /// Recorded for the preferred replica; the rest is from Kafka's source.
 fn exception(
-    edition: Edition,
+    edition: KafkaRelease,
     election_type: ElectionType,
     partition: &TopicPartition,
     answer: ElectionResult,
@@ -185,7 +185,7 @@ fn no_leader_under(partition: &TopicPartition, strategy: &str) -> String {
 }
 
 /// Returns the lines of an exception. Up to 3.6 the tool does not catch the exception, later releases print it.
-fn thrown(edition: Edition, message: &str, details: impl Iterator<Item = String>) -> Vec<String> {
+fn thrown(edition: KafkaRelease, message: &str, details: impl Iterator<Item = String>) -> Vec<String> {
     let exception = format!(
         "{}.AdminCommandFailedException: {message}",
         edition.command_exceptions()
@@ -202,7 +202,7 @@ fn thrown(edition: Edition, message: &str, details: impl Iterator<Item = String>
 mod tests {
     use super::{ElectionResult, ElectionType, Scope, leader_election};
     use crate::ids::TopicPartition;
-    use crate::tools::edition::Edition;
+    use crate::tools::release::KafkaRelease;
 
     fn answers(list: &[(u32, ElectionResult)]) -> Vec<(TopicPartition, ElectionResult)> {
         list.iter()
@@ -213,7 +213,7 @@ mod tests {
     #[test]
     fn all_topic_partitions_is_silent_about_what_needs_no_election() {
         let all_well = answers(&[(0, ElectionResult::NotNeeded), (1, ElectionResult::NotNeeded)]);
-        for edition in Edition::ALL {
+        for edition in KafkaRelease::ALL {
             let output = leader_election(edition, ElectionType::Preferred, Scope::AllTopicPartitions, &all_well);
             assert_eq!((output.stdout.len(), output.exit_code), (0, 0));
         }
@@ -226,7 +226,7 @@ mod tests {
             (1, ElectionResult::NotNeeded),
             (2, ElectionResult::Elected),
         ]);
-        let output = leader_election(Edition::Kraft4_3, ElectionType::Unclean, Scope::Named, &mixed);
+        let output = leader_election(KafkaRelease::Kraft4_3, ElectionType::Unclean, Scope::Named, &mixed);
         assert_eq!(
             output.stdout,
             [
@@ -243,7 +243,7 @@ mod tests {
     #[test]
     fn release_2_5_names_the_successes_twice() {
         let mixed = answers(&[(1, ElectionResult::NotNeeded), (2, ElectionResult::Elected)]);
-        let output = leader_election(Edition::Zk2_5, ElectionType::Preferred, Scope::Named, &mixed);
+        let output = leader_election(KafkaRelease::Zk2_5, ElectionType::Preferred, Scope::Named, &mixed);
         assert_eq!(output.stdout[1], "Valid replica already elected for partitions t-2");
     }
 }

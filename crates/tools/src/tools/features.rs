@@ -1,7 +1,7 @@
 //! The features of each release: the output of `kafka-features describe`, and the first records of a new metadata log.
 
-use crate::tools::edition::{ControlPlane, Edition, Release};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 
 /// The feature for the format of the metadata.
 pub const METADATA_VERSION: &str = "metadata.version";
@@ -135,7 +135,7 @@ pub fn metadata_version_name(level: u16) -> String {
 
 /// Returns the output of `kafka-features describe` for a new cluster. `epoch` is the metadata offset of the responding
 /// broker.
-pub fn describe(edition: Edition, epoch: i64) -> ToolOutput {
+pub fn describe(edition: KafkaRelease, epoch: i64) -> ToolOutput {
     match (edition.control_plane(), edition.release()) {
         (ControlPlane::ZooKeeper, Release::V2_5) => ToolOutput::no_such_script("kafka-features.sh"),
         // Kafka: a broker with ZooKeeper reports no features. From Kafka's source, not recorded.
@@ -178,11 +178,11 @@ fn describe_line(release: Release, feature: &Feature, epoch: i64) -> String {
 #[cfg(test)]
 mod tests {
     use super::{METADATA_VERSION, bootstrap_levels, describe, metadata_version_name, supported_features};
-    use crate::tools::edition::Edition;
+    use crate::tools::release::KafkaRelease;
 
     #[test]
     fn features_are_listed_by_name_and_metadata_version_is_known_by_name() {
-        for edition in Edition::ALL {
+        for edition in KafkaRelease::ALL {
             let features = supported_features(edition.release());
             assert!(features.is_sorted_by_key(|feature| feature.name));
             let versions = features.iter().filter(|feature| feature.name == METADATA_VERSION);
@@ -195,7 +195,7 @@ mod tests {
     #[test]
     fn formatting_writes_the_metadata_version_first_and_no_zeros() {
         assert_eq!(
-            bootstrap_levels(Edition::Kraft4_0.release()),
+            bootstrap_levels(KafkaRelease::Kraft4_0.release()),
             [
                 ("metadata.version", 25),
                 ("group.version", 1),
@@ -207,7 +207,7 @@ mod tests {
     #[test]
     fn releases_before_4_3_part_the_columns_by_tabs() {
         assert_eq!(
-            describe(Edition::Kraft3_9, 7).stdout[1],
+            describe(KafkaRelease::Kraft3_9, 7).stdout[1],
             "Feature: metadata.version\tSupportedMinVersion: 3.0-IV1\tSupportedMaxVersion: 3.9-IV0\t\
              FinalizedVersionLevel: 3.9-IV0\tEpoch: 7"
         );

@@ -6,7 +6,7 @@ use super::groups::{GroupState, cells, hashed, table, timed_out};
 use super::java_hash::{InitialTable, hash_map_order, string_hash};
 use super::output::comma_list;
 use super::usage::{CONSUMER_GROUPS, misused};
-use super::{Edition, PartitionIndex, Release, ToolOutput, TopicPartition};
+use super::{KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
 
 /// The offsets of each group.
 pub type GroupOffsets = BTreeMap<String, BTreeMap<TopicPartition, i64>>;
@@ -16,7 +16,7 @@ const EXECUTION: &str = "java.util.concurrent.ExecutionException";
 const UNKNOWN_PARTITION: &str = "This server does not host this topic-partition.";
 
 /// Returns partitions in the order in which the tool handles them.
-pub fn in_tool_order(edition: Edition, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
+pub fn in_tool_order(edition: KafkaRelease, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
     hashed(edition, partitions)
 }
 
@@ -27,7 +27,7 @@ pub fn in_admin_order(groups: &[String]) -> Vec<&String> {
 }
 
 /// Returns group, topic, partition and offset of each new offset.
-fn rows(edition: Edition, new: &GroupOffsets) -> Vec<Vec<String>> {
+fn rows(edition: KafkaRelease, new: &GroupOffsets) -> Vec<Vec<String>> {
     let groups = hash_map_order(new.iter().collect(), InitialTable::Default, |(name, _)| {
         string_hash(name)
     });
@@ -47,7 +47,7 @@ fn rows(edition: Edition, new: &GroupOffsets) -> Vec<Vec<String>> {
 }
 
 /// Returns a table behind an empty line. Its last column has at least 15 characters.
-fn padded(edition: Edition, widths: &[usize], mut rows: Vec<Vec<String>>) -> Vec<String> {
+fn padded(edition: KafkaRelease, widths: &[usize], mut rows: Vec<Vec<String>>) -> Vec<String> {
     for cell in rows.iter_mut().filter_map(|row| row.last_mut()) {
         *cell = format!("{cell:<15}");
     }
@@ -60,7 +60,7 @@ fn padded(edition: Edition, widths: &[usize], mut rows: Vec<Vec<String>>) -> Vec
 }
 
 /// Returns the table of `--reset-offsets`.
-pub fn reset(edition: Edition, new: &GroupOffsets) -> Vec<String> {
+pub fn reset(edition: KafkaRelease, new: &GroupOffsets) -> Vec<String> {
     if new.is_empty() {
         return vec![String::new()];
     }
@@ -73,7 +73,7 @@ pub fn reset(edition: Edition, new: &GroupOffsets) -> Vec<String> {
 }
 
 /// Returns the lines of `--export`. They have no group if the command names a single one.
-pub fn export(edition: Edition, new: &GroupOffsets, is_single: bool) -> Vec<String> {
+pub fn export(edition: KafkaRelease, new: &GroupOffsets, is_single: bool) -> Vec<String> {
     let line = |row: Vec<String>| row[usize::from(is_single)..].join(",");
     rows(edition, new).into_iter().map(line).collect()
 }
@@ -126,7 +126,7 @@ pub enum Unreset {
 }
 
 /// Returns the output of a reset that fails.
-pub fn not_reset(edition: Edition, why: &Unreset) -> ToolOutput {
+pub fn not_reset(edition: KafkaRelease, why: &Unreset) -> ToolOutput {
     let usage = |sentence: String| misused(edition, CONSUMER_GROUPS, sentence);
     let unknown = format!("{ERRORS}.UnknownTopicOrPartitionException");
     let is_unwrapped = edition.release() >= Release::V4_2;
@@ -196,7 +196,12 @@ pub enum Undeletable {
 pub type DeletedOffset = (String, Option<PartitionIndex>, Option<Undeletable>);
 
 /// Returns the output of `--delete-offsets`.
-pub fn offsets_deleted(edition: Edition, group: &str, topics: &[&str], mut results: Vec<DeletedOffset>) -> ToolOutput {
+pub fn offsets_deleted(
+    edition: KafkaRelease,
+    group: &str,
+    topics: &[&str],
+    mut results: Vec<DeletedOffset>,
+) -> ToolOutput {
     let is_new = edition.release() >= Release::V4_1;
     let either = |old: &str, new: &str| if is_new { new.to_owned() } else { old.to_owned() };
     let error = results.iter().find_map(|(_, number, error)| number.and(*error));
@@ -269,7 +274,7 @@ impl Undeleted {
 }
 
 /// Returns the output of `--delete`: the failures come first.
-pub fn groups_deleted(edition: Edition, results: Vec<(String, Option<Undeleted>)>) -> ToolOutput {
+pub fn groups_deleted(edition: KafkaRelease, results: Vec<(String, Option<Undeleted>)>) -> ToolOutput {
     let results = hash_map_order(results, InitialTable::Default, |(name, _)| string_hash(name));
     let (deleted, failed): (Vec<_>, Vec<_>) = results.iter().partition(|(_, error)| error.is_none());
     let names: Vec<&str> = deleted.iter().map(|(name, _)| name.as_str()).collect();
@@ -309,7 +314,7 @@ pub fn groups_deleted(edition: Edition, results: Vec<(String, Option<Undeleted>)
 }
 
 /// Returns the warning for an offset outside the log, which the tool replaces.
-pub fn adjusted(edition: Edition, partition: &TopicPartition, asked: i64, set: i64) -> String {
+pub fn adjusted(edition: KafkaRelease, partition: &TopicPartition, asked: i64, set: i64) -> String {
     let (relation, end) = match asked > set {
         true => ("higher", "latest"),
         false => ("lower", "earliest"),
@@ -328,7 +333,7 @@ pub fn adjusted(edition: Edition, partition: &TopicPartition, asked: i64, set: i
 }
 
 /// Returns the warning for `--reset-offsets` without `--execute` and `--dry-run`.
-pub fn reset_unsaid(edition: Edition) -> String {
+pub fn reset_unsaid(edition: KafkaRelease) -> String {
     let future = match edition.release() >= Release::V4_0 {
         true => " In version 5.0, this command will require either --dry-run or --execute to be specified.",
         false => {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::java_hash::{InitialTable, hash_map_order, scala_map_order, string_hash, topic_partition_hash};
 use super::output::comma_list;
-use super::{Edition, Release, ToolOutput, TopicPartition};
+use super::{KafkaRelease, Release, ToolOutput, TopicPartition};
 
 #[doc(hidden)]
 pub use super::group_offsets::{Undeleted, adjusted, reset_unsaid};
@@ -101,12 +101,12 @@ pub enum GroupTable {
 const HOST: &str = "/127.0.0.1";
 
 /// Returns true if the tool has the tables of 4.0, which have room for the consumer protocol (KIP-848).
-fn is_new(edition: Edition) -> bool {
+fn is_new(edition: KafkaRelease) -> bool {
     edition.release() >= Release::V4_0
 }
 
 /// Returns the partitions in the order of their rows.
-fn in_rows(edition: Edition, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
+fn in_rows(edition: KafkaRelease, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
     match edition.release() >= Release::V4_2 {
         true => partitions,
         false => hashed(edition, partitions),
@@ -114,7 +114,7 @@ fn in_rows(edition: Edition, partitions: Vec<TopicPartition>) -> Vec<TopicPartit
 }
 
 /// Returns the partitions in the order of a hash map, of Scala up to 3.7, and of Java from 3.8 on.
-pub(super) fn hashed(edition: Edition, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
+pub(super) fn hashed(edition: KafkaRelease, partitions: Vec<TopicPartition>) -> Vec<TopicPartition> {
     let hash = |partition: &TopicPartition| topic_partition_hash(&partition.topic, partition.partition.0);
     match edition.release() < Release::V3_8 {
         true => scala_map_order(partitions, hash),
@@ -151,7 +151,11 @@ fn or_dash(number: Option<i64>) -> String {
 }
 
 /// Returns the output of `--describe` for several groups. From 4.0 on, an unknown one ends the tool before its first table.
-pub fn describe_all(edition: Edition, groups: &BTreeMap<&str, Option<GroupView>>, wanted: GroupTable) -> ToolOutput {
+pub fn describe_all(
+    edition: KafkaRelease,
+    groups: &BTreeMap<&str, Option<GroupView>>,
+    wanted: GroupTable,
+) -> ToolOutput {
     if let Some((name, _)) = groups.iter().find(|(_, group)| group.is_none() && is_new(edition)) {
         return unknown(edition, name, wanted);
     }
@@ -172,7 +176,7 @@ pub fn describe_all(edition: Edition, groups: &BTreeMap<&str, Option<GroupView>>
 }
 
 /// Returns the output of `--describe --group`. `None` is a group that does not exist.
-pub fn describe(edition: Edition, name: &str, group: Option<&GroupView>, wanted: GroupTable) -> ToolOutput {
+pub fn describe(edition: KafkaRelease, name: &str, group: Option<&GroupView>, wanted: GroupTable) -> ToolOutput {
     let Some(group) = group else {
         return unknown(edition, name, wanted);
     };
@@ -203,11 +207,11 @@ pub fn describe(edition: Edition, name: &str, group: Option<&GroupView>, wanted:
 }
 
 /// From 3.8 on, a table of no members has a head. Kafka: `ConsumerGroupCommand.printMembers`.
-fn prints_empty_table(edition: Edition, wanted: GroupTable) -> bool {
+fn prints_empty_table(edition: KafkaRelease, wanted: GroupTable) -> bool {
     matches!(wanted, GroupTable::Members | GroupTable::Assignments) && edition.release() >= Release::V3_8
 }
 
-fn unknown(edition: Edition, name: &str, wanted: GroupTable) -> ToolOutput {
+fn unknown(edition: KafkaRelease, name: &str, wanted: GroupTable) -> ToolOutput {
     if !is_new(edition) {
         let sentence = format!("Error: Consumer group '{name}' does not exist.");
         let mut lines = vec![String::new(), sentence];
@@ -250,7 +254,7 @@ pub(super) fn timed_out(call: &str) -> String {
     )
 }
 
-fn offsets(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<String> {
+fn offsets(edition: KafkaRelease, group: &GroupView, wanted: GroupTable) -> Vec<String> {
     let has_epochs = wanted == GroupTable::OffsetsWithEpochs && is_new(edition);
     let head = [
         "GROUP",
@@ -300,7 +304,7 @@ fn offsets(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<Strin
 }
 
 fn members(
-    edition: Edition,
+    edition: KafkaRelease,
     (name, target_epoch): (&str, u32),
     members: &[MemberView],
     wanted: GroupTable,
@@ -357,7 +361,7 @@ fn members(
 }
 
 /// Returns `t:0,1,2`, in 3.8 and 3.9 `(0,1,2)`, and before that `t(0,1,2)`.
-fn assignment(edition: Edition, partitions: &BTreeSet<TopicPartition>) -> String {
+fn assignment(edition: KafkaRelease, partitions: &BTreeSet<TopicPartition>) -> String {
     let mut topics: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     for partition in partitions {
         let numbers = topics.entry(&partition.topic).or_default();
@@ -394,7 +398,7 @@ impl GroupState {
     }
 }
 
-fn state(edition: Edition, group: &GroupView, wanted: GroupTable) -> Vec<String> {
+fn state(edition: KafkaRelease, group: &GroupView, wanted: GroupTable) -> Vec<String> {
     let (width, missing) = match is_new(edition) {
         true => ((15, 20), "-"),
         false => ((25, 15), ""),

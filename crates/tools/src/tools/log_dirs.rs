@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use super::edition::{Edition, Release};
 use super::output::comma_list;
+use super::release::{KafkaRelease, Release};
 use super::{BrokerId, ToolOutput, TopicPartition};
 
 /// A replica with the size of its log in bytes.
@@ -64,7 +64,7 @@ pub fn unknown_brokers(unknown: &[BrokerId], known: &[BrokerId]) -> ToolOutput {
 }
 
 /// Returns the line of `kafka-reassign-partitions --execute` about a replica that moves to another directory.
-pub fn moved(edition: Edition, partition: &TopicPartition, broker: BrokerId, path: &str) -> String {
+pub fn moved(edition: KafkaRelease, partition: &TopicPartition, broker: BrokerId, path: &str) -> String {
     match edition.release() >= Release::V4_0 {
         true => {
             format!("Successfully started moving log directory to {path} for replica {partition} with broker {broker} ")
@@ -74,7 +74,7 @@ pub fn moved(edition: Edition, partition: &TopicPartition, broker: BrokerId, pat
 }
 
 /// Returns the lines about a replica whose new directory does not exist.
-pub fn not_moved(edition: Edition, partition: &TopicPartition, broker: BrokerId) -> [String; 4] {
+pub fn not_moved(edition: KafkaRelease, partition: &TopicPartition, broker: BrokerId) -> [String; 4] {
     let package = edition.command_exceptions();
     let cause = "org.apache.kafka.common.errors.LogDirNotFoundException: The user-specified log directory is not found in the \
                  broker config.";

@@ -8,7 +8,6 @@ pub mod configs;
 pub mod containers;
 pub mod describe;
 pub mod dump_log;
-pub mod edition;
 pub mod election;
 pub mod features;
 pub mod files;
@@ -24,6 +23,7 @@ pub(crate) mod produced;
 pub mod quorum;
 pub mod reassign;
 pub mod records;
+pub mod release;
 pub mod storage;
 pub mod topics;
 pub mod transactions;
@@ -31,10 +31,16 @@ pub mod usage;
 pub mod verifiable;
 pub mod view;
 
-pub use edition::{ControlPlane, Dialect, Edition, Release};
+pub use release::{ControlPlane, Dialect, KafkaRelease, Release};
 
 pub use crate::ids;
 #[doc(hidden)]
 pub use ids::PartitionIndex as PartitionId;
 pub use ids::{BrokerId, DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
 pub use output::ToolOutput;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::KafkaRelease as Edition;
+#[doc(hidden)]
+pub use self::release as edition;

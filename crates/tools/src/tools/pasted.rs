@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_text::encoding;
 
-use crate::tools::edition::Dialect;
+use crate::tools::release::Dialect;
 use crate::tools::view::{MIN_INSYNC_REPLICAS, PartitionView, TopicView};
 use around::damage;
 pub(crate) use around::is_prompt;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::ids::DirectoryId;
-use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{KafkaRelease, Release};
 
 /// Printed for a number that the leader does not have.
 const UNKNOWN: i64 = -1;
@@ -48,7 +48,7 @@ impl Quorum {
     }
 
     /// Returns the output of `kafka-metadata-quorum describe --status` for a state without a clock.
-    pub fn status(&self, edition: Edition) -> ToolOutput {
+    pub fn status(&self, edition: KafkaRelease) -> ToolOutput {
         self.status_at(edition, &FetchTimes::new())
     }
 
@@ -64,7 +64,7 @@ impl Quorum {
     }
 
     /// Like [`Self::status`], with the times of a run.
-    pub fn status_at(&self, edition: Edition, times: &FetchTimes) -> ToolOutput {
+    pub fn status_at(&self, edition: KafkaRelease, times: &FetchTimes) -> ToolOutput {
         let followers = self.voters.iter().filter(|voter| voter.id != self.leader.0);
         let lag = followers.map(|voter| self.lag(voter)).max().unwrap_or(0);
         let rows = [
@@ -205,7 +205,7 @@ impl Member {
 }
 
 /// Formats voters with their addresses. 3.8 prints only their ids. 3.9 prints a `null` directory for listed voters.
-fn voters(edition: Edition, members: &[Member]) -> String {
+fn voters(edition: KafkaRelease, members: &[Member]) -> String {
     let one = |member: &Member| {
         if edition.release() < Release::V3_9 {
             return member.id.to_string();
@@ -223,7 +223,7 @@ fn voters(edition: Edition, members: &[Member]) -> String {
     listed(edition, members, one)
 }
 
-fn observers(edition: Edition, members: &[Member]) -> String {
+fn observers(edition: KafkaRelease, members: &[Member]) -> String {
     let one = |member: &Member| {
         if edition.release() < Release::V3_9 {
             return member.id.to_string();
@@ -233,7 +233,7 @@ fn observers(edition: Edition, members: &[Member]) -> String {
     listed(edition, members, one)
 }
 
-fn listed(edition: Edition, members: &[Member], one: impl Fn(&Member) -> String) -> String {
+fn listed(edition: KafkaRelease, members: &[Member], one: impl Fn(&Member) -> String) -> String {
     let between = if edition.release() <= Release::V3_8 { "," } else { ", " };
     let all: Vec<String> = members.iter().map(one).collect();
     format!("[{}]", all.join(between))
@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn status_is_printed_as_recorded_from_4_3() {
-        let printed = quorum().status(Edition::Kraft4_3).stdout;
+        let printed = quorum().status(KafkaRelease::Kraft4_3).stdout;
         assert_eq!(printed[1], "LeaderId:               3");
         assert_eq!(printed[4], "MaxFollowerLag:         37");
         assert_eq!(printed[5], "MaxFollowerLagTimeMs:   -1");
@@ -272,7 +272,7 @@ mod tests {
 
     #[test]
     fn a_voter_of_3_9_has_a_directory_that_is_null() {
-        let printed = quorum().status(Edition::Kraft3_9).stdout;
+        let printed = quorum().status(KafkaRelease::Kraft3_9).stdout;
         assert!(printed[6].contains(r#"{"id": 2, "directoryId": null, "endpoints": ["#));
     }
 
@@ -289,7 +289,7 @@ mod tests {
         assert!(
             refused.stderr[0].starts_with("org.apache.kafka.common.errors.DuplicateVoterException: The voter id for ")
         );
-        let printed = quorum.status(Edition::Kraft4_3).stdout;
+        let printed = quorum.status(KafkaRelease::Kraft4_3).stdout;
         assert!(printed[6].contains(r#"{"id": 9, "directoryId": "AAAAAAAAAAkAAAAAAAAAAQ", "endpoints": ["#));
     }
 

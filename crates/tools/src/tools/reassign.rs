@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use crate::ids::{BrokerId, TopicPartition};
-use crate::tools::edition::{Edition, Release};
 use crate::tools::output::{ToolOutput, comma_list};
+use crate::tools::release::{KafkaRelease, Release};
 use crate::tools::view::Reassignment;
 
 /// A partition with its replicas, the preferred leader first.
@@ -72,7 +72,7 @@ fn json(rows: &[Row], folder: &dyn Fn(&TopicPartition, BrokerId) -> String) -> S
 
 /// Returns the log directory of a replica in the current assignment. From 4.2 on, the tool asks the brokers.
 /// The directory is `any` in earlier releases, and for a broker that does not respond.
-fn folder_of(edition: Edition, real: &FolderOf<'_>) -> impl Fn(&TopicPartition, BrokerId) -> String {
+fn folder_of(edition: KafkaRelease, real: &FolderOf<'_>) -> impl Fn(&TopicPartition, BrokerId) -> String {
     let asks = edition.release() >= Release::V4_2;
     move |partition, id| real(partition, id).filter(|_| asks).unwrap_or_else(|| "any".to_owned())
 }
@@ -93,7 +93,7 @@ fn plural(count: usize) -> &'static str {
 }
 
 /// Returns the output of `--generate`: the current and the proposed assignment.
-pub fn generate(edition: Edition, current: Vec<Row>, proposed: Vec<Row>, folder: &FolderOf<'_>) -> ToolOutput {
+pub fn generate(edition: KafkaRelease, current: Vec<Row>, proposed: Vec<Row>, folder: &FolderOf<'_>) -> ToolOutput {
     ToolOutput::success(vec![
         "Current partition replica assignment".to_owned(),
         json(&sorted(current), &folder_of(edition, folder)),
@@ -116,7 +116,7 @@ pub fn unknown_topic(topic: &str) -> ToolOutput {
 
 /// Returns the output of `--generate` for more replicas than listed brokers. The message from 4.1 on is from Kafka's source,
 /// not recorded.
-pub fn too_few_brokers(edition: Edition, replicas: usize, brokers: usize) -> ToolOutput {
+pub fn too_few_brokers(edition: KafkaRelease, replicas: usize, brokers: usize) -> ToolOutput {
     let message = if edition.release() >= Release::V4_1 {
         format!(
             "The target replication factor of {replicas} cannot be reached because only {brokers} broker(s) are registered."
@@ -134,7 +134,7 @@ pub fn too_few_brokers(edition: Edition, replicas: usize, brokers: usize) -> Too
 /// Returns the output of `--execute`: the rollback assignment, then the started reassignments. `refused` has the
 /// controller's messages for other partitions.
 pub fn execute(
-    edition: Edition,
+    edition: KafkaRelease,
     current: Vec<Row>,
     refused: &[(TopicPartition, String)],
     folder: &FolderOf<'_>,
@@ -171,7 +171,7 @@ pub fn existing() -> ToolOutput {
 
 /// Returns the output of `--execute` for a broker that does not exist or is down. The message of 2.5 is from Kafka's source,
 /// not recorded.
-pub fn unknown_broker(edition: Edition, id: BrokerId) -> ToolOutput {
+pub fn unknown_broker(edition: KafkaRelease, id: BrokerId) -> ToolOutput {
     if edition.release() <= Release::V2_5 {
         let message = format!("The proposed assignment contains non-existent brokerIDs: {id}");
         let lines = vec![
@@ -191,7 +191,7 @@ pub fn unknown_broker(edition: Edition, id: BrokerId) -> ToolOutput {
 /// Returns the output of `--verify`. `brokers` are all brokers of the cluster. `anything_moves` is true if any reassignment
 /// is in progress.
 pub fn verify(
-    edition: Edition,
+    edition: KafkaRelease,
     progress: &[Progress],
     anything_moves: bool,
     brokers: &[BrokerId],
@@ -262,7 +262,7 @@ pub fn limited(mut output: ToolOutput, limits: &Limits) -> ToolOutput {
     output
 }
 
-fn status(edition: Edition, row: &Progress) -> String {
+fn status(edition: KafkaRelease, row: &Progress) -> String {
     let partition = &row.partition;
     match (edition.release(), row.moves, &row.found) {
         (_, true, _) => format!("Reassignment of partition {partition} is still in progress."),
@@ -350,7 +350,7 @@ mod tests {
     fn the_way_back_is_printed_first_and_names_folders_from_4_2_on() {
         let current = || vec![(name(1), ids(&[2, 3])), (name(0), ids(&[1, 2]))];
         let folder = |_: &TopicPartition, id: BrokerId| Some(format!("n{id}/data"));
-        let old = execute(Edition::Kraft3_9, current(), &[], &folder);
+        let old = execute(KafkaRelease::Kraft3_9, current(), &[], &folder);
         assert_eq!(
             old.stdout[2],
             "{\"version\":1,\"partitions\":[{\"topic\":\"move\",\"partition\":0,\"replicas\":[1,2],\"log_dirs\":[\"any\",\"any\"]},\
@@ -360,18 +360,18 @@ mod tests {
             old.stdout[5],
             "Successfully started partition reassignments for move-0,move-1"
         );
-        let new = execute(Edition::Kraft4_3, vec![(name(0), ids(&[1, 2]))], &[], &folder);
+        let new = execute(KafkaRelease::Kraft4_3, vec![(name(0), ids(&[1, 2]))], &[], &folder);
         assert!(new.stdout[2].contains("\"log_dirs\":[\"n1/data\",\"n2/data\"]"));
         assert_eq!(new.stdout[5], "Successfully started partition reassignment for move-0");
         let one_is_down = |of: &TopicPartition, id: BrokerId| folder(of, id).filter(|_| id != BrokerId(2));
-        let partly = execute(Edition::Kraft4_3, vec![(name(0), ids(&[1, 2]))], &[], &one_is_down);
+        let partly = execute(KafkaRelease::Kraft4_3, vec![(name(0), ids(&[1, 2]))], &[], &one_is_down);
         assert!(partly.stdout[2].contains("\"log_dirs\":[\"n1/data\",\"any\"]"));
     }
 
     #[test]
     fn generate_prints_where_the_partitions_are_and_where_they_would_go() {
         let rows = |list: &[u32]| vec![(name(0), ids(list))];
-        let printed = generate(Edition::Kraft3_8, rows(&[2, 3, 1]), rows(&[3, 1, 2]), &|_, _| {
+        let printed = generate(KafkaRelease::Kraft3_8, rows(&[2, 3, 1]), rows(&[3, 1, 2]), &|_, _| {
             Some("x".to_owned())
         });
         let of = |list: &str| {
@@ -403,7 +403,7 @@ mod tests {
             row(0, &[4, 3, 1, 2], true),
             row(2, &[1, 2], false),
         ];
-        let midway = verify(Edition::Kraft3_9, &rows, true, &ids(&[2, 1]), Throttles::Clear);
+        let midway = verify(KafkaRelease::Kraft3_9, &rows, true, &ids(&[2, 1]), Throttles::Clear);
         assert_eq!(
             midway.stdout,
             [
@@ -413,7 +413,13 @@ mod tests {
                 "There is no active reassignment of partition move-2, but replica set is 1,2 rather than 4,3.",
             ]
         );
-        let done = verify(Edition::Kraft3_9, &rows[..1], false, &ids(&[2, 1]), Throttles::Clear);
+        let done = verify(
+            KafkaRelease::Kraft3_9,
+            &rows[..1],
+            false,
+            &ids(&[2, 1]),
+            Throttles::Clear,
+        );
         assert_eq!(
             done.stdout[2..],
             [

@@ -2,7 +2,7 @@
 
 use models::message::Code;
 
-use super::{ControlPlane, Edition, PartitionIndex, Release, ToolOutput, TopicPartition};
+use super::{ControlPlane, KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
 use crate::tools::produced::ProduceResult;
 
 /// The result for one partition.
@@ -53,14 +53,14 @@ const POLICY_VIOLATION: &str =
     "org.apache.kafka.common.errors.PolicyViolationException: Request parameters do not satisfy the configured policy.";
 
 /// Returns the line that `kafka-console-consumer` prints first. Seen on 4.4.0, and not on 4.2.0.
-pub fn protocol_notice(edition: Edition) -> Option<String> {
+pub fn protocol_notice(edition: KafkaRelease) -> Option<String> {
     let notice = "The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it \
                   out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol";
     (edition.release() >= Release::V4_4).then(|| notice.to_owned())
 }
 
 /// Returns the lines with which `kafka-console-consumer` ends after its `--timeout-ms`.
-pub fn consumer_timeout(edition: Edition) -> [String; 2] {
+pub fn consumer_timeout(edition: KafkaRelease) -> [String; 2] {
     let class = match edition.release() >= Release::V3_8 {
         true => "org.apache.kafka.tools.consumer.ConsoleConsumer",
         false => "kafka.tools.ConsoleConsumer$",
@@ -77,7 +77,7 @@ pub fn consumer_timeout(edition: Edition) -> [String; 2] {
 }
 
 /// Returns the lines that a console client prints first about the flags that KIP-1147 has renamed in 4.2.
-pub fn renamed_flags(edition: Edition, program: &str, is_given: impl Fn(&str) -> bool) -> Vec<String> {
+pub fn renamed_flags(edition: KafkaRelease, program: &str, is_given: impl Fn(&str) -> bool) -> Vec<String> {
     let (start, client, property) = match program {
         "kafka-console-producer" => ("Warning:", "producer", "--reader-property"),
         "kafka-console-consumer" => ("Option", "consumer", "--formatter-property"),
@@ -244,7 +244,7 @@ fn exception(code: Code) -> String {
 }
 
 /// Returns the warning of a client whose request creates a topic.
-pub fn unknown_topic(edition: Edition, client: &str, topic: &str) -> String {
+pub fn unknown_topic(edition: KafkaRelease, client: &str, topic: &str) -> String {
     let code = match edition.control_plane() {
         ControlPlane::ZooKeeper => "LEADER_NOT_AVAILABLE",
         ControlPlane::Kraft => "UNKNOWN_TOPIC_OR_PARTITION",

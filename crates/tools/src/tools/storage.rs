@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use crate::tools::edition::{ControlPlane, Edition, Release};
 use crate::tools::features::{METADATA_VERSION, bootstrap_levels, metadata_version_name};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 
 /// The purpose of a directory. Displayed as `kafka-storage` prints it from 3.9 on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -73,7 +73,7 @@ impl fmt::Display for DirectoryKind {
 /// Returns the output of `kafka-storage format` for these directories.
 ///
 /// Recorded for one empty metadata directory; the rest is from Kafka's source.
-pub fn format(edition: Edition, directories: &[LogDirectory], already: AlreadyFormatted) -> ToolOutput {
+pub fn format(edition: KafkaRelease, directories: &[LogDirectory], already: AlreadyFormatted) -> ToolOutput {
     let levels = match (edition.control_plane(), edition.release()) {
         (ControlPlane::Kraft, release) => bootstrap_levels(release),
         (ControlPlane::ZooKeeper, Release::V2_5) => return ToolOutput::no_such_script("kafka-storage.sh"),
@@ -116,7 +116,7 @@ pub fn format(edition: Edition, directories: &[LogDirectory], already: AlreadyFo
 /// A controller logs this for a vote response, a broker for a fetch response.
 ///
 /// Recorded: `other-cluster-*`, `broker-failure-combined-3.8`. The message of 2.5 is from Kafka's source.
-pub fn inconsistent_cluster_id(edition: Edition, node: u32, votes: bool, (cluster, disk): (&str, &str)) -> String {
+pub fn inconsistent_cluster_id(edition: KafkaRelease, node: u32, votes: bool, (cluster, disk): (&str, &str)) -> String {
     match (edition.control_plane(), edition.release()) {
         (ControlPlane::Kraft, _) => {
             let request = if votes { "VOTE" } else { "FETCH" };
@@ -158,7 +158,7 @@ fn bootstrap_metadata(levels: &[(&str, u16)], metadata_version: u16) -> String {
 #[cfg(test)]
 mod tests {
     use super::{AlreadyFormatted, DirectoryKind, DirectoryState, LogDirectory, format};
-    use crate::tools::edition::Edition;
+    use crate::tools::release::KafkaRelease;
 
     fn formatted(path: &str) -> LogDirectory {
         LogDirectory {
@@ -170,10 +170,10 @@ mod tests {
     #[test]
     fn a_formatted_directory_is_refused_unless_it_is_ignored() {
         let directories = [formatted("n1/data")];
-        let refused = format(Edition::Kraft3_8, &directories, AlreadyFormatted::Refuse);
+        let refused = format(KafkaRelease::Kraft3_8, &directories, AlreadyFormatted::Refuse);
         assert_eq!((refused.stdout.len(), refused.exit_code), (0, 1));
         assert!(refused.stderr[0].starts_with("Log directory n1/data is already formatted."));
-        let ignored = format(Edition::Kraft3_8, &directories, AlreadyFormatted::Ignore);
+        let ignored = format(KafkaRelease::Kraft3_8, &directories, AlreadyFormatted::Ignore);
         assert_eq!(ignored.stdout, ["All of the log directories are already formatted."]);
     }
 
@@ -185,11 +185,11 @@ mod tests {
         };
         let lines = |edition| format(edition, &[formatted("d1"), data.clone()], AlreadyFormatted::Ignore).stdout;
         assert_eq!(
-            lines(Edition::Kraft3_8),
+            lines(KafkaRelease::Kraft3_8),
             ["Formatting d2 with metadata.version 3.8-IV0."]
         );
         assert_eq!(
-            lines(Edition::Kraft4_1),
+            lines(KafkaRelease::Kraft4_1),
             ["Formatting data directory d2 with metadata.version 4.1-IV1."]
         );
     }
@@ -198,11 +198,11 @@ mod tests {
     fn clusters_with_zookeeper_have_nothing_to_format() {
         let directories = [LogDirectory::empty("n1/data")];
         assert_eq!(
-            format(Edition::Zk2_5, &directories, AlreadyFormatted::Refuse).exit_code,
+            format(KafkaRelease::Zk2_5, &directories, AlreadyFormatted::Refuse).exit_code,
             127
         );
         assert_eq!(
-            format(Edition::Zk3_9, &directories, AlreadyFormatted::Refuse).exit_code,
+            format(KafkaRelease::Zk3_9, &directories, AlreadyFormatted::Refuse).exit_code,
             1
         );
     }

@@ -2,8 +2,8 @@
 
 mod timeout;
 
-use crate::tools::edition::{ControlPlane, Edition, Release};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 use timeout::timed_out;
 pub use timeout::{AdminCall, Timeout, Waited, connection_warning};
 use timeout::{EXECUTION, logged};
@@ -85,13 +85,13 @@ pub enum TopicRefusal {
 
 impl TopicRefusal {
     /// Returns the message of its exception.
-    pub fn message(&self, edition: Edition) -> String {
+    pub fn message(&self, edition: KafkaRelease) -> String {
         exception(edition, self).2
     }
 }
 
 /// Returns the output of `--create`.
-pub fn create(edition: Edition, topic: &str, result: Result<(), Failure>) -> ToolOutput {
+pub fn create(edition: KafkaRelease, topic: &str, result: Result<(), Failure>) -> ToolOutput {
     let mut output = match result {
         Ok(()) => ToolOutput::success(vec![format!("Created topic {topic}.")]),
         Err(failure) => failed(edition, &failure),
@@ -103,7 +103,7 @@ pub fn create(edition: Edition, topic: &str, result: Result<(), Failure>) -> Too
 }
 
 /// Returns the output of `--alter --partitions` and of `--delete`. The output is empty on success.
-pub fn change(edition: Edition, result: Result<(), Failure>) -> ToolOutput {
+pub fn change(edition: KafkaRelease, result: Result<(), Failure>) -> ToolOutput {
     match result {
         Ok(()) => ToolOutput::default(),
         Err(failure) => failed(edition, &failure),
@@ -121,7 +121,7 @@ pub fn list(names: &[String]) -> ToolOutput {
 }
 
 /// Returns the output of `--describe --topic` for a topic that does not exist. 2.5 prints nothing (from Kafka's source).
-pub fn describe_unknown(edition: Edition, topic: &str) -> ToolOutput {
+pub fn describe_unknown(edition: KafkaRelease, topic: &str) -> ToolOutput {
     if edition.release() == Release::V2_5 {
         return ToolOutput::default();
     }
@@ -130,7 +130,7 @@ pub fn describe_unknown(edition: Edition, topic: &str) -> ToolOutput {
 }
 
 /// Returns the output of any command of `kafka-topics` that fails.
-pub fn failed(edition: Edition, failure: &Failure) -> ToolOutput {
+pub fn failed(edition: KafkaRelease, failure: &Failure) -> ToolOutput {
     match failure {
         Failure::Refused(refusal) => refused(edition, refusal),
         Failure::TimedOut(timeout) => timed_out(edition, timeout),
@@ -147,7 +147,7 @@ enum FoundBy {
     Cluster,
 }
 
-fn refused(edition: Edition, refusal: &TopicRefusal) -> ToolOutput {
+fn refused(edition: KafkaRelease, refusal: &TopicRefusal) -> ToolOutput {
     let (found_by, class, message) = exception(edition, refusal);
     match (edition.release(), found_by) {
         // Kafka: the tool of 2.5 prints the exception that its client wraps around errors of the cluster. From Kafka's
@@ -161,7 +161,7 @@ fn refused(edition: Edition, refusal: &TopicRefusal) -> ToolOutput {
     }
 }
 
-fn exception(edition: Edition, refusal: &TopicRefusal) -> (FoundBy, String, String) {
+fn exception(edition: KafkaRelease, refusal: &TopicRefusal) -> (FoundBy, String, String) {
     let by_tool = |message: String| (FoundBy::Tool, "java.lang.IllegalArgumentException".to_owned(), message);
     let by_cluster = |class: &str, message| {
         (
@@ -231,7 +231,7 @@ fn exception(edition: Edition, refusal: &TopicRefusal) -> (FoundBy, String, Stri
     }
 }
 
-fn too_few_brokers(edition: Edition, replication_factor: u32, brokers: u32) -> String {
+fn too_few_brokers(edition: KafkaRelease, replication_factor: u32, brokers: u32) -> String {
     let cordoned = match (edition.control_plane(), edition.release()) {
         (ControlPlane::ZooKeeper, _) => {
             return format!("Replication factor: {replication_factor} larger than available brokers: {brokers}.");
@@ -248,7 +248,7 @@ fn too_few_brokers(edition: Edition, replication_factor: u32, brokers: u32) -> S
 }
 
 /// Returns the error for a number of partitions that does not increase.
-pub fn not_an_increase(edition: Edition, topic: &str, current: u32, requested: u32) -> String {
+pub fn not_an_increase(edition: KafkaRelease, topic: &str, current: u32, requested: u32) -> String {
     match (edition.control_plane(), current == requested) {
         (ControlPlane::Kraft, true) => format!("Topic already has {current} partition(s)."),
         (ControlPlane::Kraft, false) => {
@@ -262,7 +262,7 @@ pub fn not_an_increase(edition: Edition, topic: &str, current: u32, requested: u
 }
 
 /// Returns the error for a topic that does not exist. The tools of 3.8 to 4.0 print `Optional[...]` around the name.
-fn does_not_exist(edition: Edition, topic: &str) -> String {
+fn does_not_exist(edition: KafkaRelease, topic: &str) -> String {
     if (Release::V3_8..=Release::V4_0).contains(&edition.release()) {
         format!("Topic 'Optional[{topic}]' does not exist as expected")
     } else {
@@ -273,7 +273,7 @@ fn does_not_exist(edition: Edition, topic: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::{Failure, TopicRefusal, change, create, describe_unknown, list};
-    use crate::tools::edition::Edition;
+    use crate::tools::release::KafkaRelease;
 
     fn refuse(refusal: TopicRefusal) -> Result<(), Failure> {
         Err(Failure::Refused(refusal))
@@ -287,11 +287,11 @@ mod tests {
     #[test]
     fn the_wrapper_around_an_unknown_name_is_seen_in_3_8_to_4_0_only() {
         let stdout = |edition| describe_unknown(edition, "t").stdout_text();
-        assert_eq!(stdout(Edition::Zk2_5), "");
+        assert_eq!(stdout(KafkaRelease::Zk2_5), "");
         let wrapped = "Error while executing topic command : Topic 'Optional[t]' does not exist as expected\n";
-        assert_eq!(stdout(Edition::Kraft4_0), wrapped);
+        assert_eq!(stdout(KafkaRelease::Kraft4_0), wrapped);
         let plain = "Error while executing topic command : Topic 't' does not exist as expected\n";
-        assert_eq!(stdout(Edition::Kraft4_1), plain);
+        assert_eq!(stdout(KafkaRelease::Kraft4_1), plain);
     }
 
     #[test]
@@ -300,7 +300,7 @@ mod tests {
             replication_factor: 4,
             brokers: 3,
         });
-        let output = create(Edition::Zk2_5, "t", too_few);
+        let output = create(KafkaRelease::Zk2_5, "t", too_few);
         let error = "org.apache.kafka.common.errors.InvalidReplicationFactorException: Replication factor: 4 larger \
                      than available brokers: 3.";
         assert_eq!(
@@ -323,7 +323,7 @@ mod tests {
             topic: "a.b".to_owned(),
             existing: "a_b".to_owned(),
         };
-        let output = create(Edition::Kraft4_3, "a.b", refuse(taken));
+        let output = create(KafkaRelease::Kraft4_3, "a.b", refuse(taken));
         assert!(output.stdout[0].starts_with("WARNING: Due to limitations"));
         assert_eq!(
             output.stdout[1],
@@ -339,7 +339,7 @@ mod tests {
             requested: 3,
         };
         let stdout = |edition| change(edition, refuse(same.clone())).stdout_text();
-        assert!(stdout(Edition::Kraft3_9).ends_with(": Topic already has 3 partition(s).\n"));
-        assert!(stdout(Edition::Zk3_9).ends_with(": Topic already has 3 partitions.\n"));
+        assert!(stdout(KafkaRelease::Kraft3_9).ends_with(": Topic already has 3 partition(s).\n"));
+        assert!(stdout(KafkaRelease::Zk3_9).ends_with(": Topic already has 3 partitions.\n"));
     }
 }

@@ -1,6 +1,6 @@
 //! The table of flags that a tool prints after an error of usage. Kafka: `CommandLineUtils.printUsageAndExit`, with JOpt Simple.
 
-use super::{Edition, Release, ToolOutput};
+use super::{KafkaRelease, Release, ToolOutput};
 
 /// The flags of `kafka-consumer-groups`.
 pub const CONSUMER_GROUPS: &str = include_str!("usage/consumer-groups.txt");
@@ -9,7 +9,7 @@ pub const CONSUMER_GROUPS: &str = include_str!("usage/consumer-groups.txt");
 const WIDTH: usize = 39;
 
 /// Returns the output of a tool that refuses its flags. Releases before 3.9 have the descriptions of 3.9.
-pub fn misused(edition: Edition, flags: &str, sentence: String) -> ToolOutput {
+pub fn misused(edition: KafkaRelease, flags: &str, sentence: String) -> ToolOutput {
     let (major, minor) = edition.release().max(Release::V3_9).version();
     let release = format!("{major}.{minor}");
     let of_release = flags.lines().filter(|line| !line.starts_with('#')).filter_map(|line| {

@@ -1,8 +1,8 @@
 //! The input of `kafka-topics --describe`: topics as the metadata of one broker shows them.
 
 use crate::ids::{BrokerId, PartitionIndex, TopicId};
-use crate::tools::edition::Dialect;
 use crate::tools::java_hash::{bucket, string_hash};
+use crate::tools::release::Dialect;
 
 /// The setting that two of the filters compare with the ISR.
 pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";

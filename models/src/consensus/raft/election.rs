@@ -344,7 +344,7 @@ fn grants(at: &Side<'_>, cx: &Context<'_>, vote: &Vote) -> bool {
 }
 
 /// Handles the response to a vote or pre-vote request.
-pub fn on_voted(
+pub fn on_vote_response(
     mut at: Side<'_>,
     cx: &mut Context<'_>,
     from: NodeId,
@@ -411,7 +411,7 @@ pub fn on_end_epoch(at: Side<'_>, from: NodeId, epoch: Epoch, successor: NodeId)
 }
 
 /// Handles a response with the current epoch and leader.
-pub fn on_current(mut at: Side<'_>, cx: &mut Context<'_>, epoch: Epoch, leader: Option<NodeId>) {
+pub fn on_epoch_response(mut at: Side<'_>, cx: &mut Context<'_>, epoch: Epoch, leader: Option<NodeId>) {
     at.learn(cx, epoch, leader);
 }
 

@@ -231,7 +231,7 @@ mod tests {
     use alloc::vec::Vec;
 
     use sim_core::Scratch;
-    use sim_core::chooser::Odometer;
+    use sim_core::chooser::ChoiceEnumerator;
 
     use super::*;
     use crate::consensus::net::Faults;
@@ -248,7 +248,7 @@ mod tests {
         let (mut all, mut offers, mut scratch) = (Vec::new(), Vec::new(), Scratch::default());
         world.enabled(&mut offers);
         for offer in &offers {
-            let mut odometer = Odometer::default();
+            let mut odometer = ChoiceEnumerator::default();
             loop {
                 let mut after = world.clone();
                 after.apply(offer, &mut odometer, &mut scratch);

@@ -173,7 +173,7 @@ fn parting(at: &Side<'_>, cx: &Context<'_>, from: Tip) -> Option<Tip> {
 }
 
 /// Handles a fetch response. Kafka: `handleFetchResponse`.
-pub fn on_fetched(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, fetched: &Fetched) {
+pub fn on_fetch_response(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, fetched: &Fetched) {
     // Ignores a response to an earlier fetch on another connection; the current fetch stays in flight. Kafka:
     // `RequestManager.isResponseExpected`.
     if matches!(fetched, Fetched::Entries { from: base, .. } if *base != at.log.end()) {

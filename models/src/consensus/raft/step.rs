@@ -64,7 +64,7 @@ fn received(config: &Config, me: NodeId, from: NodeId, msg: &Msg, stage: &mut St
             leader,
             granted,
         } => at_member(config, me, stage, |at, cx| {
-            election::on_voted(at, cx, from, (*ballot, *epoch, *leader), *granted)
+            election::on_vote_response(at, cx, from, (*ballot, *epoch, *leader), *granted)
         }),
         Msg::Begin(epoch) => at_member(config, me, stage, |at, cx| election::on_begin(at, cx, from, *epoch)),
         Msg::End(epoch, successor) => {
@@ -74,13 +74,13 @@ fn received(config: &Config, me: NodeId, from: NodeId, msg: &Msg, stage: &mut St
         }
         Msg::Current(epoch, leader) => {
             at_member(config, me, stage, |at, cx| {
-                election::on_current(at, cx, *epoch, *leader)
+                election::on_epoch_response(at, cx, *epoch, *leader)
             });
         }
         Msg::Fetch(fetch) => at_member(config, me, stage, |at, cx| replication::on_fetch(at, cx, from, fetch)),
         Msg::Fetched(epoch, fetched) => {
             at_member(config, me, stage, |at, cx| {
-                replication::on_fetched(at, cx, from, *epoch, fetched)
+                replication::on_fetch_response(at, cx, from, *epoch, fetched)
             });
         }
         Msg::FetchSnapshot(epoch, tip) => {

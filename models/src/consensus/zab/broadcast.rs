@@ -7,6 +7,10 @@ use super::{Context, Fact, Side};
 use crate::message::zab::{Content, Msg, Txn, Zxid};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_new_leader_ack as on_synced;
+
 impl Side<'_> {
     /// Returns the end of the log that this server acknowledges.
     fn acknowledged(&self, cx: &Context<'_>) -> u16 {
@@ -84,7 +88,7 @@ pub fn on_write(mut at: Side<'_>, cx: &mut Context<'_>, content: Content) {
 }
 
 /// Handles the acknowledgement of the leader's history.
-pub fn on_synced(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u16) {
+pub fn on_new_leader_ack(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch, end: u16) {
     let committed = at.log.committed();
     let Role::Leading(leading) = &mut at.member.role else {
         return;

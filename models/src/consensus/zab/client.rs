@@ -12,6 +12,12 @@ use crate::terms::members::{Lane, NodeId};
 pub use super::Client;
 pub use super::session::Place;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_connect_to as on_go;
+#[doc(hidden)]
+pub use self::on_read_response as on_shown;
+
 /// Offers the actions of the client. It can write while an earlier write is in flight. Moving to another server drops all requests in
 /// flight, except those that the previous server has already forwarded.
 pub(super) fn of_client(config: &Config, client: &Client, out: &mut Offers<'_, Zab>) {
@@ -40,7 +46,7 @@ pub(super) fn of_client(config: &Config, client: &Client, out: &mut Offers<'_, Z
 }
 
 /// Connects to a server, and sends the last zxid that it has seen.
-pub fn on_go(at: ClientSide<'_>, cx: &mut Context<'_>, server: NodeId) {
+pub fn on_connect_to(at: ClientSide<'_>, cx: &mut Context<'_>, server: NodeId) {
     at.client.place = Place::Asking(server);
     cx.send(server, Msg::Connect(at.client.seen));
 }
@@ -59,7 +65,7 @@ pub fn on_write(at: ClientSide<'_>, cx: &mut Context<'_>, content: Content) {
 }
 
 /// Handles a response with the tree.
-pub fn on_shown(at: ClientSide<'_>, cx: &mut Context<'_>, from: NodeId, tree: &[Txn]) {
+pub fn on_read_response(at: ClientSide<'_>, cx: &mut Context<'_>, from: NodeId, tree: &[Txn]) {
     at.client.place = Place::Served(from);
     at.client.see(tree);
     cx.announce(Fact::Shown(tree.to_vec()));

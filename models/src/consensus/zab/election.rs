@@ -13,6 +13,14 @@ use crate::consensus::net::{Mark, Slot};
 use crate::message::zab::{Msg, Tip, Txn};
 use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_follower_info as on_info;
+#[doc(hidden)]
+pub use self::on_leader_found as on_lead;
+#[doc(hidden)]
+pub use self::on_peer_closed as on_bye;
+
 impl Side<'_> {
     /// Returns the position of this server's history.
     pub(super) fn tip(&self) -> Tip {
@@ -163,14 +171,14 @@ pub fn on_vote(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, tip: Tip) {
 }
 
 /// Handles a response that names the current leader.
-pub fn on_lead(mut at: Side<'_>, cx: &mut Context<'_>, leader: NodeId) {
+pub fn on_leader_found(mut at: Side<'_>, cx: &mut Context<'_>, leader: NodeId) {
     if leader != at.me && matches!(at.member.role, Role::Looking { .. }) {
         at.follow(cx, leader);
     }
 }
 
 /// Registers a follower. ZooKeeper: `LearnerHandler`, FOLLOWERINFO.
-pub fn on_info(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, accepted: Epoch) {
+pub fn on_follower_info(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, accepted: Epoch) {
     match &mut at.member.role {
         Role::Looking { infos } => {
             infos.insert(from, accepted);
@@ -272,7 +280,7 @@ impl Side<'_> {
 }
 
 /// Handles a connection that the other server closed.
-pub fn on_bye(at: Side<'_>, from: NodeId) {
+pub fn on_peer_closed(at: Side<'_>, from: NodeId) {
     match &mut at.member.role {
         Role::Leading(leading) => leading.forget(from),
         Role::Looking { infos } => {

@@ -8,6 +8,10 @@ use crate::terms::members::NodeId;
 
 pub use super::connections::{Connection, Service};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_validation_response as on_validated;
+
 /// Handles a connection request. ZooKeeper: `ZooKeeperServer.processConnectRequest`, `LearnerZooKeeperServer.revalidateSession`.
 pub fn on_connect(at: Side<'_>, cx: &mut Context<'_>, client: NodeId, seen: Zxid) {
     let is_behind = seen > last(at.log.tree());
@@ -46,7 +50,7 @@ pub fn on_revalidate(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, client: N
 }
 
 /// Opens the connection after the leader has confirmed the session.
-pub fn on_validated(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, client: NodeId) {
+pub fn on_validation_response(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, client: NodeId) {
     let follows = matches!(at.member.role, Role::Following { leader, .. } if leader == from);
     if follows && at.member.service.connection(client) == Some(Connection::Asked) {
         at.member.service.connect(client, Connection::Open);

@@ -14,11 +14,15 @@ pub fn step(me: NodeId, input: &Input<Zab>, stage: &mut Stages<'_>) {
         Input::Disconnected(Slot::Queue(NodeId::CLIENT, server, _)) => {
             stage.run::<ClientSide>((), |at, _| client::on_closed(at, *server));
         }
-        Input::Disconnected(Slot::Queue(peer, ..)) => stage.run::<Side>((me,), |at, _| election::on_bye(at, *peer)),
+        Input::Disconnected(Slot::Queue(peer, ..)) => {
+            stage.run::<Side>((me,), |at, _| election::on_peer_closed(at, *peer))
+        }
         Input::Disconnected(slot) => panic!("{slot} is no connection"),
         Input::Fired(Timer::Election) => stage.run::<Side>((me,), election::on_election),
         Input::Fired(Timer::Flush) => stage.run::<Side>((me,), broadcast::on_flush),
-        Input::Commanded(Command::Go(server)) => stage.run::<ClientSide>((), |at, cx| client::on_go(at, cx, *server)),
+        Input::Commanded(Command::Go(server)) => {
+            stage.run::<ClientSide>((), |at, cx| client::on_connect_to(at, cx, *server))
+        }
         Input::Commanded(Command::Read) => stage.run::<ClientSide>((), client::on_read),
         Input::Commanded(Command::Write(number)) if me == NodeId::CLIENT => {
             stage.run::<ClientSide>((), |at, cx| client::on_write(at, cx, Content::Number(*number)));
@@ -37,7 +41,7 @@ pub fn step(me: NodeId, input: &Input<Zab>, stage: &mut Stages<'_>) {
 
 fn received(me: NodeId, from: NodeId, msg: &Msg, stage: &mut Stages<'_>) {
     match msg {
-        Msg::Tree(tree) => stage.run::<ClientSide>((), |at, cx| client::on_shown(at, cx, from, tree)),
+        Msg::Tree(tree) => stage.run::<ClientSide>((), |at, cx| client::on_read_response(at, cx, from, tree)),
         Msg::Written(content, tree) => {
             stage.run::<ClientSide>((), |at, cx| client::on_written(at, cx, content, tree));
         }
@@ -50,22 +54,22 @@ fn received(me: NodeId, from: NodeId, msg: &Msg, stage: &mut Stages<'_>) {
 pub fn at_server(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, msg: &Msg) {
     match msg {
         Msg::Vote(tip) => election::on_vote(at, cx, from, *tip),
-        Msg::Lead(leader) => election::on_lead(at, cx, *leader),
-        Msg::Info(accepted) => election::on_info(at, cx, from, *accepted),
+        Msg::Lead(leader) => election::on_leader_found(at, cx, *leader),
+        Msg::Info(accepted) => election::on_follower_info(at, cx, from, *accepted),
         Msg::NewEpoch(epoch) => election::on_new_epoch(at, cx, from, *epoch),
         Msg::AckEpoch(epoch, tip) => election::on_ack_epoch(at, cx, from, *epoch, *tip),
         Msg::Sync(epoch, history) => election::on_sync(at, cx, from, *epoch, history),
-        Msg::Synced(epoch, end) => broadcast::on_synced(at, cx, from, *epoch, *end),
+        Msg::Synced(epoch, end) => broadcast::on_new_leader_ack(at, cx, from, *epoch, *end),
         Msg::Proposal(position, txn) => broadcast::on_proposal(at, cx, from, *position, txn),
         Msg::Ack(epoch, end) => broadcast::on_ack(at, cx, from, *epoch, *end),
         Msg::Commit(epoch, end) => broadcast::on_commit(at, cx, from, *epoch, *end),
-        Msg::Bye => election::on_bye(at, from),
+        Msg::Bye => election::on_peer_closed(at, from),
         Msg::Connect(seen) => service::on_connect(at, cx, from, *seen),
         Msg::Read => service::on_read(at, cx, from),
         Msg::Write(content) => service::on_request(at, cx, from, content),
         Msg::Request(client, content) => service::on_forwarded(at, cx, from, *client, content),
         Msg::Revalidate(client) => service::on_revalidate(at, cx, from, *client),
-        Msg::Validated(client) => service::on_validated(at, cx, from, *client),
+        Msg::Validated(client) => service::on_validation_response(at, cx, from, *client),
         Msg::Moved(_) | Msg::Tree(_) | Msg::Written(..) | Msg::Closed => panic!("a server is not told: {msg}"),
     }
 }

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use sim_core::{Arrival, Since, Span};
 
-use crate::config::{Balance, Config, Pace};
+use crate::config::{Balance, Config, TimeModel};
 use crate::decisions::isr::Candidate;
 use crate::decisions::partition_change::{PartitionChangeBuilder, default_election, without};
 use crate::decisions::reassignment::difference;
@@ -162,11 +162,11 @@ pub fn on_assign(
     else {
         return;
     };
-    let aim = Aim {
+    let aim = PartitionTarget {
         election: Some(Election::Online),
         // Kafka up to 4.2 does not enable the ELR feature in this `PartitionChangeBuilder`.
         forgets_elr: !cx.config().controller_rules().elr_kept_by_report().is_on(),
-        ..Aim::default()
+        ..PartitionTarget::default()
     };
     let mut batch = Batch::new();
     let change = at.change(cx, &mut batch, partition, aim);
@@ -193,9 +193,9 @@ pub fn on_balance(mut at: ControllerSide<'_>, cx: &mut Context<'_>) {
             cx,
             &mut batch,
             partition,
-            Aim {
+            PartitionTarget {
                 election: Some(Election::Preferred),
-                ..Aim::default()
+                ..PartitionTarget::default()
             },
         );
     }
@@ -212,7 +212,7 @@ pub(super) enum Leaving {
 
 /// Targets of a partition change. Absent ones keep their value, or follow the default rules.
 #[derive(Default)]
-pub(super) struct Aim {
+pub(super) struct PartitionTarget {
     pub(super) isr: Option<Brokers>,
     /// Broker that cannot become leader, regardless of its registration.
     pub(super) gone: Option<BrokerId>,
@@ -248,7 +248,7 @@ impl ControllerSide<'_> {
         let remembered = match standing {
             Standing::Unfenced | Standing::ShuttingDown => true,
             Standing::Fenced | Standing::ShutDownNow => {
-                cx.config().controller_rules().fenced_sessions().is_on() && cx.config().pace == Pace::Clock
+                cx.config().controller_rules().fenced_sessions().is_on() && cx.config().pace == TimeModel::Clock
             }
             Standing::Stale => false,
         };
@@ -278,7 +278,7 @@ impl ControllerSide<'_> {
     pub(super) fn unfence(&mut self, cx: &mut Context<'_>, batch: &mut Batch, id: BrokerId) {
         self.set_state(batch, id, BrokerState::Unfenced);
         for partition in self.partitions_where(|state| state.leader.is_none()) {
-            self.change(cx, batch, partition, Aim::default());
+            self.change(cx, batch, partition, PartitionTarget::default());
         }
     }
 
@@ -302,11 +302,11 @@ impl ControllerSide<'_> {
                 cx,
                 batch,
                 partition,
-                Aim {
+                PartitionTarget {
                     isr,
                     gone: Some(id),
                     unclean_shutdown,
-                    ..Aim::default()
+                    ..PartitionTarget::default()
                 },
             );
         }
@@ -382,7 +382,7 @@ impl ControllerSide<'_> {
         cx: &mut Context<'_>,
         batch: &mut Batch,
         partition: Partition,
-        aim: Aim,
+        aim: PartitionTarget,
     ) -> PartitionChange {
         let Some(state) = self.controller.cluster.partition(partition).cloned() else {
             return PartitionChange::default();
@@ -460,7 +460,7 @@ impl ControllerSide<'_> {
     pub(crate) fn watch_balance(&mut self, cx: &mut Context<'_>) {
         let cluster = &self.controller.cluster;
         let is_imbalanced = |(_, state): (_, &PartitionState)| state.leader != state.replicas.first().copied();
-        let balances = cx.config().balance == Balance::Automatic && cx.config().pace == Pace::Clock;
+        let balances = cx.config().balance == Balance::Automatic && cx.config().pace == TimeModel::Clock;
         if balances && cluster.partitions().any(is_imbalanced) {
             if !self.controller.timers.is_armed(Timer::Balance) {
                 let since = match cx.config().controller_rules().periodic_tasks() {
@@ -511,10 +511,10 @@ impl ControllerSide<'_> {
                 return Err(Code::IneligibleReplica);
             }
         }
-        let aim = Aim {
+        let aim = PartitionTarget {
             isr: Some(isr),
             recovery: Some(alter.recovery),
-            ..Aim::default()
+            ..PartitionTarget::default()
         };
         let mut batch = Batch::new();
         let change = self.change(cx, &mut batch, alter.partition, aim);
@@ -539,7 +539,7 @@ impl ControllerSide<'_> {
 ///
 /// Differs from Kafka: the broker can register again only after this check. In Kafka it can do so as soon as the timeout has expired.
 pub(crate) fn until_looked_for(config: &Config) -> Since<Kafka> {
-    if config.pace == Pace::Clock && config.controller_rules().periodic_tasks().is_on() {
+    if config.pace == TimeModel::Clock && config.controller_rules().periodic_tasks().is_on() {
         Since::Beat(Moment::Active, Span::from_us(config.times.session.as_us() / 8))
     } else {
         Since::Now

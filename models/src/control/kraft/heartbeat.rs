@@ -3,11 +3,11 @@
 use super::ControllerSide;
 use super::controller::{Batch, Leaving};
 use crate::Context;
-use crate::config::Pace;
-use crate::message::{Msg, Standing, Wish};
+use crate::config::TimeModel;
+use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::BrokerState;
 use crate::rules::{ShutdownTarget, UnfenceAt};
-use crate::state::departures::Read;
+use crate::state::controlled_shutdowns::Read;
 use crate::terms::{BrokerEpoch, BrokerId, Brokers, Node, Offset};
 
 /// Handles a heartbeat: fences, unfences or shuts down the broker (KIP-631).
@@ -18,7 +18,7 @@ pub fn on_heartbeat(
     cx: &mut Context<'_>,
     id: BrokerId,
     epoch: BrokerEpoch,
-    wish: Wish,
+    wish: RequestedState,
     read: Read,
 ) {
     let Some(known) = at
@@ -39,7 +39,7 @@ pub fn on_heartbeat(
         (BrokerState::Unfenced, Standing::ShuttingDown) => {
             at.set_state(&mut batch, id, BrokerState::ShuttingDown);
             at.leave_all(cx, &mut batch, id, Leaving::ShuttingDown);
-            if cx.config().pace == Pace::Clock {
+            if cx.config().pace == TimeModel::Clock {
                 let others = at.other_active_brokers(id);
                 at.controller.departures.begin(id, &others);
             }
@@ -61,19 +61,25 @@ pub fn on_heartbeat(
 }
 
 impl ControllerSide<'_> {
-    fn next_standing(&mut self, cx: &mut Context<'_>, id: BrokerId, what: (BrokerState, Wish), read: Read) -> Standing {
+    fn next_standing(
+        &mut self,
+        cx: &mut Context<'_>,
+        id: BrokerId,
+        what: (BrokerState, RequestedState),
+        read: Read,
+    ) -> Standing {
         assert_ne!(what.0, BrokerState::Controlling, "a KRaft controller is no broker");
         let cluster = &self.controller.cluster;
-        let is_leaving = what.0 == BrokerState::ShuttingDown || what.1 == Wish::ShutDown;
+        let is_leaving = what.0 == BrokerState::ShuttingDown || what.1 == RequestedState::ShutDown;
         let leads = is_leaving && cluster.partitions().any(|(_, state)| state.leader == Some(id));
         match what {
-            (BrokerState::Fenced, Wish::ShutDown) => Standing::ShutDownNow,
-            (BrokerState::Fenced, Wish::Serve) if lacks_the_end(cx, read) => Standing::Fenced,
-            (BrokerState::Fenced, Wish::Serve) => Standing::Unfenced,
-            (BrokerState::Fenced | BrokerState::Unfenced, Wish::StayFenced) => Standing::Fenced,
-            (BrokerState::Unfenced, Wish::ShutDown) if leads => Standing::ShuttingDown,
-            (BrokerState::Unfenced, Wish::ShutDown) => Standing::ShutDownNow,
-            (BrokerState::Unfenced, Wish::Serve) => Standing::Unfenced,
+            (BrokerState::Fenced, RequestedState::ShutDown) => Standing::ShutDownNow,
+            (BrokerState::Fenced, RequestedState::Serve) if lacks_the_end(cx, read) => Standing::Fenced,
+            (BrokerState::Fenced, RequestedState::Serve) => Standing::Unfenced,
+            (BrokerState::Fenced | BrokerState::Unfenced, RequestedState::StayFenced) => Standing::Fenced,
+            (BrokerState::Unfenced, RequestedState::ShutDown) if leads => Standing::ShuttingDown,
+            (BrokerState::Unfenced, RequestedState::ShutDown) => Standing::ShutDownNow,
+            (BrokerState::Unfenced, RequestedState::Serve) => Standing::Unfenced,
             (BrokerState::ShuttingDown, _) if leads || self.awaits_others(cx, id, read.end) => Standing::ShuttingDown,
             (BrokerState::ShuttingDown | BrokerState::Controlling, _) => Standing::ShutDownNow,
         }
@@ -86,7 +92,7 @@ impl ControllerSide<'_> {
     fn awaits_others(&mut self, cx: &mut Context<'_>, id: BrokerId, end: Offset) -> bool {
         let moves = cx.config().controller_rules().shutdown_target() == ShutdownTarget::Moving;
         let others = self.other_active_brokers(id);
-        if cx.config().pace == Pace::Free {
+        if cx.config().pace == TimeModel::Free {
             // Each heartbeat moves the target to the end of the log, where another idle record can be by then.
             return moves && !others.is_empty() && cx.choose("another broker has not named the end of the log", 2) == 1;
         }
@@ -111,7 +117,7 @@ impl ControllerSide<'_> {
 fn lacks_the_end(cx: &mut Context<'_>, read: Read) -> bool {
     match (cx.config().controller_rules().unfence_at(), cx.config().pace) {
         (UnfenceAt::Registration, _) => false,
-        (UnfenceAt::LogEnd, Pace::Clock) => read.up_to < read.end,
-        (UnfenceAt::LogEnd, Pace::Free) => cx.choose("an idle record stands at the end of the log", 2) == 1,
+        (UnfenceAt::LogEnd, TimeModel::Clock) => read.up_to < read.end,
+        (UnfenceAt::LogEnd, TimeModel::Free) => cx.choose("an idle record stands at the end of the log", 2) == 1,
     }
 }

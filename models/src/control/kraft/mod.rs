@@ -10,6 +10,12 @@ pub use heartbeat::on_heartbeat;
 pub use operator::on_command;
 
 pub use super::raft_host as quorum;
-pub use crate::state::departures::{Departures, Read};
+pub use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
 pub use crate::state::kraft::Controller;
-pub use crate::state::silences::Silences;
+pub use crate::state::missed_heartbeats::MissedHeartbeats;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ControlledShutdowns as Departures;
+#[doc(hidden)]
+pub use self::MissedHeartbeats as Silences;

@@ -4,9 +4,9 @@
 use alloc::vec::Vec;
 
 use super::ControllerSide;
-use super::controller::{Aim, Batch, Decision, announce_decision};
+use super::controller::{Batch, Decision, PartitionTarget, announce_decision};
 use crate::Context;
-use crate::config::{Birth, Placement};
+use crate::config::{Creation, Placement};
 use crate::decisions::partition_change::default_election;
 use crate::decisions::placement;
 use crate::fact::Fact;
@@ -64,7 +64,7 @@ impl ControllerSide<'_> {
         let first: Vec<Partition> = cx
             .config()
             .partitions_of(topic)
-            .filter(|partition| cx.config().placed(*partition).birth == Birth::WithTopic)
+            .filter(|partition| cx.config().placed(*partition).birth == Creation::WithTopic)
             .collect();
         let rows = self.replicas_of_new(cx, &first)?;
         let mut batch = Batch::new();
@@ -195,10 +195,10 @@ impl ControllerSide<'_> {
         if self.looks_for_a_missing_directory(cx, partition, &assignment.replicas) {
             return Err(Code::UnknownServerError);
         }
-        let aim = Aim {
+        let aim = PartitionTarget {
             assignment: Some(assignment),
             election: Some(Election::Online),
-            ..Aim::default()
+            ..PartitionTarget::default()
         };
         let mut batch = Batch::new();
         self.change(cx, &mut batch, partition, aim);
@@ -232,7 +232,7 @@ impl ControllerSide<'_> {
         if revert.choice == Choice::Unclean && unclean == UncleanElection::Refused {
             return Err(Code::InvalidReplicaAssignment);
         }
-        let aim = Aim {
+        let aim = PartitionTarget {
             isr: Some(revert.isr),
             assignment: Some(Assignment {
                 replicas: revert.replicas,
@@ -241,7 +241,7 @@ impl ControllerSide<'_> {
             }),
             election: Some(default_election(unclean)),
             choice: revert.choice,
-            ..Aim::default()
+            ..PartitionTarget::default()
         };
         let mut batch = Batch::new();
         self.change(cx, &mut batch, partition, aim);
@@ -265,7 +265,7 @@ impl ControllerSide<'_> {
         if known.unclean != settings.unclean {
             // Differs from Kafka: in Kafka, a periodic scan finds these partitions within five minutes (3.9 and later).
             for partition in self.partitions_where(|state| state.leader.is_none()) {
-                self.change(cx, &mut batch, partition, Aim::default());
+                self.change(cx, &mut batch, partition, PartitionTarget::default());
             }
         }
         self.commit(cx, batch, None);
@@ -360,9 +360,9 @@ impl ControllerSide<'_> {
             cx,
             &mut batch,
             partition,
-            Aim {
+            PartitionTarget {
                 election: Some(election),
-                ..Aim::default()
+                ..PartitionTarget::default()
             },
         );
         self.commit(cx, batch, None);

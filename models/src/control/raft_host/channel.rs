@@ -5,7 +5,7 @@ use alloc::boxed::Box;
 use sim_core::{Hold, Model, Op, Since};
 
 use super::Part;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::message::Msg;
 use crate::state::slots;
 use crate::terms::{BrokerId, Node, Timer};
@@ -23,8 +23,8 @@ pub fn on_forward(at: Part<'_>, cx: &mut Context<'_>, broker: BrokerId, msg: &Ms
 /// after a backoff. Without one, it waits for the leader of a newer epoch.
 pub fn on_refused(at: Part<'_>, cx: &mut Context<'_>, broker: BrokerId) {
     match cx.config().pace {
-        Pace::Clock => cx.arm(&mut at.manager.timers, Timer::Channel, Since::Now),
-        Pace::Free => at.manager.refused = at.manager.member.epoch(),
+        TimeModel::Clock => cx.arm(&mut at.manager.timers, Timer::Channel, Since::Now),
+        TimeModel::Free => at.manager.refused = at.manager.member.epoch(),
     }
     for slot in slots::outbound(cx.config(), broker) {
         cx.order(slot, Op::Hold(Hold::Stall));

@@ -6,7 +6,7 @@ use sim_core::{Since, Span};
 use super::Part;
 use super::manager::{Kind, Standing};
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::consensus::raft::rules::PreVote;
 use crate::consensus::raft::{election, replication};
 use crate::message::raft::VoterKey;
@@ -152,14 +152,14 @@ impl Part<'_> {
 
     /// Restarts the fetch timeout after a response from the leader.
     pub(super) fn contacted(&mut self, cx: &mut Context<'_>) {
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             cx.arm(&mut self.manager.timers, Timer::FetchTimeout, Since::Now);
         }
     }
 
     /// Counts a voter that fetched from this leader. Kafka: `LeaderState.updateCheckQuorumForFollowingVoter`.
     pub(super) fn heard_of(&mut self, cx: &mut Context<'_>, from: NodeId) {
-        if cx.config().pace != Pace::Clock {
+        if cx.config().pace != TimeModel::Clock {
             return;
         }
         let voters = cx.config().roster().voters(&self.manager.log);

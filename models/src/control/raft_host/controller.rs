@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use sim_core::{Arrival, Op, Since};
 
 use super::Part;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::consensus::raft;
 use crate::consensus::raft::member::Role;
 use crate::control::kraft::{self, ControllerSide};
@@ -16,7 +16,7 @@ use crate::fact::Fact;
 use crate::message::raft::{Content, Decision, Entry, Notice};
 use crate::message::{Command, Msg};
 use crate::rules::Switch;
-use crate::state::departures::{Departures, Read};
+use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
 use crate::state::raft_host::{Committed, Pending, RaftManager};
 use crate::state::{Slot, Value};
 use crate::terms::members::{Epoch, NodeId};
@@ -24,6 +24,10 @@ use crate::terms::{BrokerId, Mark, Moment, Node, Offset, Partition, Timer};
 use crate::{Context, Kafka};
 
 pub use crate::state::raft_host::QuorumController;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_queued_requests as on_early;
 
 sim_core::footprint! { Kafka, Slot, Value;
     /// A controller with its raft member, for requests and timers.
@@ -140,7 +144,7 @@ pub fn on_notice(at: QuorumControllerSide<'_>, cx: &mut Context<'_>, notice: &No
 }
 
 /// Handles the requests that arrived before the controller was active.
-pub fn on_early(mut at: ActiveSide<'_>, cx: &mut Context<'_>) {
+pub fn on_queued_requests(mut at: ActiveSide<'_>, cx: &mut Context<'_>) {
     if !at.is_current() {
         return;
     }
@@ -222,7 +226,7 @@ impl QuorumController {
         {
             self.controller.cluster = *stable;
         }
-        self.controller.departures = Departures::default();
+        self.controller.departures = ControlledShutdowns::default();
         let silent = &mut self.controller.timers;
         silent.cancel_where(|timer| matches!(timer, Timer::Session(_) | Timer::Balance | Timer::Idle));
         for pending in core::mem::take(&mut self.pending) {
@@ -267,7 +271,7 @@ impl ActiveSide<'_> {
     /// Without a clock: marks a broker as reachable on all other controllers. Its registration is committed, since brokers send no
     /// heartbeats before.
     fn tell_others(&self, cx: &mut Context<'_>, broker: BrokerId) {
-        if cx.config().pace == Pace::Free && cx.arrival() == Arrival::InOrder {
+        if cx.config().pace == TimeModel::Free && cx.arrival() == Arrival::InOrder {
             for (other, _) in cx.config().roster().controllers().filter(|(id, _)| *id != self.me) {
                 cx.mark(Slot::QuorumController(other), Mark::Heard(broker));
             }

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use sim_core::{Arrival, Effects, Hold, Op, Since, Timers};
 
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::config::roster::Voters;
 use crate::consensus::net;
 use crate::consensus::raft::member::Role;
@@ -142,12 +142,12 @@ fn received(side: raft::Side<'_>, cx: &mut raft::Context<'_>, from: NodeId, msg:
             epoch,
             leader,
             granted,
-        } => election::on_voted(side, cx, from, (*ballot, *epoch, *leader), *granted),
+        } => election::on_vote_response(side, cx, from, (*ballot, *epoch, *leader), *granted),
         RaftMsg::Begin(epoch) => election::on_begin(side, cx, from, *epoch),
         RaftMsg::End(epoch, successor) => election::on_end_epoch(side, from, *epoch, *successor),
-        RaftMsg::Current(epoch, leader) => election::on_current(side, cx, *epoch, *leader),
+        RaftMsg::Current(epoch, leader) => election::on_epoch_response(side, cx, *epoch, *leader),
         RaftMsg::Fetch(fetch) => replication::on_fetch(side, cx, from, fetch),
-        RaftMsg::Fetched(epoch, fetched) => replication::on_fetched(side, cx, from, *epoch, fetched),
+        RaftMsg::Fetched(epoch, fetched) => replication::on_fetch_response(side, cx, from, *epoch, fetched),
         RaftMsg::FetchSnapshot(epoch, tip) => replication::on_fetch_snapshot(side, cx, from, *epoch, *tip),
         RaftMsg::Snapshot(epoch, entries) => replication::on_snapshot(side, cx, from, *epoch, entries),
         RaftMsg::Notice(notice) => panic!("a notice stays on its node: {notice:?}"),
@@ -234,7 +234,7 @@ impl Part<'_> {
         if let Some(broker) = cx.config().roster().broker(self.me) {
             self.turn_channel(cx, broker, (before, after));
         }
-        if cx.config().pace == Pace::Clock {
+        if cx.config().pace == TimeModel::Clock {
             self.keep_time(cx, before, after);
         }
     }
@@ -246,7 +246,7 @@ impl Part<'_> {
         }
         let mut answer = Ok(());
         self.run(cx, |side, inner| answer = reconfig::on_change(side, inner, change));
-        if cx.config().pace == Pace::Clock && self.manager.member.leads() {
+        if cx.config().pace == TimeModel::Clock && self.manager.member.leads() {
             self.watch_majority(cx);
         }
         answer
@@ -283,7 +283,7 @@ impl Part<'_> {
                 (net::Slot::Queue(_, to, _), Op::Push(msg)) => cx.send(roster.node(to), Msg::Raft(Box::new(msg))),
                 // Needed only by searches, where equivalent states must compare equal. With a clock, ignored responses have no effect.
                 (net::Slot::Queue(from, to, _), Op::Mark(net::Mark::Outdated(epoch, waiting))) => {
-                    if cx.config().pace == Pace::Free && (roster.is_controller(from) || roster.is_controller(to)) {
+                    if cx.config().pace == TimeModel::Free && (roster.is_controller(from) || roster.is_controller(to)) {
                         let answers = Slot::Queue(roster.node(from), roster.node(to), Lane::Answer);
                         cx.mark(answers, Mark::Outdated(epoch, waiting));
                     }

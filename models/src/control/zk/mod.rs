@@ -20,10 +20,14 @@ use crate::state::{Slot, Value};
 use crate::terms::{BrokerEpoch, BrokerId, Code, Node, Timer};
 
 pub use crate::message::zk_control::{Fate, LeaderAndIsr, Occasion, Sender, StopReplica, UpdateMetadata};
-pub use crate::state::broker::Allegiance;
+pub use crate::state::broker::ControllerFence;
 pub use crate::state::zk::{
     Active, ControllerEvent, Doing, KafkaController, Leaving, Phase, Plan, Planned, Resume, Session, Stop, Then,
 };
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ControllerFence as Allegiance;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The controller on a broker.
@@ -41,7 +45,7 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 
 /// Clears the state in memory when the process ends.
 pub fn on_end(at: ControllerEndSide<'_>, _cx: &mut Context<'_>) {
-    *at.allegiance = Allegiance::default();
+    *at.allegiance = ControllerFence::default();
     *at.controller = KafkaController::default();
 }
 

@@ -7,7 +7,7 @@ use sim_core::Since;
 use super::brokers::{alive_replicas, live};
 use super::{KafkaControllerSide, reject};
 use crate::Context;
-use crate::config::{Balance, Birth, Pace};
+use crate::config::{Balance, Creation, TimeModel};
 use crate::decisions::isr::Candidate;
 use crate::decisions::placement;
 use crate::decisions::zk_election::{self, Outcome};
@@ -130,7 +130,7 @@ impl KafkaControllerSide<'_> {
             return Err(Code::InvalidRequest);
         }
         let of_topic = cx.config().partitions_of(topic);
-        let new = of_topic.filter(|partition| cx.config().placed(*partition).birth == Birth::WithTopic);
+        let new = of_topic.filter(|partition| cx.config().placed(*partition).birth == Creation::WithTopic);
         begun(cx, &active.cluster, &new.collect::<Vec<_>>())
     }
 
@@ -289,7 +289,7 @@ impl KafkaControllerSide<'_> {
 
     /// Schedules the periodic preferred leader election. Kafka: `KafkaController.scheduleAutoLeaderRebalanceTask`.
     pub(super) fn schedule_balance(&mut self, cx: &mut Context<'_>) {
-        if cx.config().balance == Balance::Automatic && cx.config().pace == Pace::Clock {
+        if cx.config().balance == Balance::Automatic && cx.config().pace == TimeModel::Clock {
             self.controller.timers.cancel(Timer::Balance);
             cx.arm(&mut self.controller.timers, Timer::FirstBalance, Since::Now);
         }

@@ -7,11 +7,15 @@ mod writes;
 
 use crate::state::{Slot, Value};
 
-pub use tree::{on_isr_notice, on_majority_back, on_request, on_server, on_session_end};
+pub use tree::{on_isr_notice, on_quorum_restored, on_request, on_server, on_session_end};
 pub use writes::on_isr_write;
 
 pub use crate::message::zookeeper::{Changed, Order, Request, Stored, Watch, Write, ZkResponse};
 pub use crate::state::zookeeper::{Path, Znode, ZooKeeper};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_quorum_restored as on_majority_back;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     pub struct ZooKeeperSide() {

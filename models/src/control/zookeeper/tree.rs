@@ -8,7 +8,7 @@ use sim_core::{Arrival, Since, SmallVec};
 use super::ZooKeeperSide;
 use super::writes::multi;
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::decisions::zk_election;
 use crate::fact::Fact;
 use crate::message::Msg;
@@ -37,7 +37,7 @@ pub fn on_request(
     if !at.tree.is_session(from, epoch) {
         return reply(cx, from, ZkResponse::Expired(epoch));
     }
-    if cx.config().pace == Pace::Clock {
+    if cx.config().pace == TimeModel::Clock {
         cx.arm(&mut at.tree.timers, Timer::Session(from), Since::Now);
     }
     match request {
@@ -92,7 +92,7 @@ pub fn on_server(at: ZooKeeperSide<'_>, _cx: &mut Context<'_>, down: u8) {
 }
 
 /// Restarts all session timeouts after the majority is back.
-pub fn on_majority_back(at: ZooKeeperSide<'_>, cx: &mut Context<'_>) {
+pub fn on_quorum_restored(at: ZooKeeperSide<'_>, cx: &mut Context<'_>) {
     let ids: SmallVec<[BrokerId; 4]> = at.tree.sessions.iter().map(|(id, _)| *id).collect();
     for id in ids {
         cx.arm(&mut at.tree.timers, Timer::Session(id), Since::Now);
@@ -122,12 +122,12 @@ impl ZooKeeperSide<'_> {
             // With a clock, the broker fails to start and has to be restarted. Without one, the request waits for the end of the old
             // session. An ensemble instead ends the old session now, which models a later start of the new process.
             match cx.config().pace {
-                Pace::Clock => answer(cx, id, ZkResponse::NodeExists),
-                Pace::Free if cx.config().ensemble.is_some() => {
+                TimeModel::Clock => answer(cx, id, ZkResponse::NodeExists),
+                TimeModel::Free if cx.config().ensemble.is_some() => {
                     self.end_session(cx, id);
                     self.connect(cx, id, epoch);
                 }
-                Pace::Free => {
+                TimeModel::Free => {
                     self.tree.waiting.retain(|(other, _)| *other != id);
                     self.tree.waiting.push((id, epoch));
                     self.tree.waiting.sort_unstable();

@@ -7,7 +7,7 @@ use sim_core::Since;
 
 use super::ZooKeeperSide;
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::decisions::zk_election;
 use crate::fact::Fact;
 use crate::message::zookeeper::{Changed, Stored, Write, ZkResponse};
@@ -160,7 +160,7 @@ fn notify(at: &mut ZooKeeperSide<'_>, cx: &mut Context<'_>, partition: Partition
         at.tree.isr_changes.insert(place, partition);
     }
     let armed = at.tree.timers.is_armed(Timer::IsrNotice);
-    if !armed || cx.config().pace == Pace::Clock {
+    if !armed || cx.config().pace == TimeModel::Clock {
         cx.arm(&mut at.tree.timers, Timer::IsrNotice, Since::Now);
     }
 }

@@ -22,7 +22,7 @@ use alloc::vec::Vec;
 
 use sim_core::{Input, Timers};
 
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::message::producing::{Record, Response, Target, Then, Write};
 use crate::message::{Command, Msg};
 use crate::state::Slot;
@@ -55,7 +55,7 @@ pub fn on_input(
             msg: Msg::Response(response),
             ..
         } => match &**response {
-            Response::Produced(results) => turn.on_produced(*from, results),
+            Response::Produced(results) => turn.on_produce_response(*from, results),
             Response::Metadata(topic, id, partitions) => turn.on_metadata((*topic, *id), partitions),
         },
         Input::Disconnected(Slot::Queue(Node::Broker(broker), ..)) => turn.on_disconnect(*broker),
@@ -70,9 +70,9 @@ pub fn on_input(
 
 /// Returns true if an armed timer can be the next one to fire. The delivery timeouts of batches expire in the order of their records,
 /// and so do the timeouts of the requests on a connection. A clock keeps this order by itself.
-pub fn is_next(own: &Sender, pace: Pace, timer: Timer) -> bool {
+pub fn is_next(own: &Sender, pace: TimeModel, timer: Timer) -> bool {
     match timer {
-        _ if pace == Pace::Clock => true,
+        _ if pace == TimeModel::Clock => true,
         Timer::Batch(BatchTimer::Delivery, first) => own.batches().all(|batch| batch.first() >= first),
         Timer::Batch(BatchTimer::Request, first) => own.requests.values().any(|sent| sent[0][0].first() == first),
         _ => true,

@@ -61,7 +61,7 @@ impl Turn<'_, '_> {
     }
 
     /// Handles the response to the oldest request of a connection. Kafka: `Sender.completeBatch`.
-    pub(super) fn on_produced(&mut self, from: BrokerId, results: &[PartitionResult]) {
+    pub(super) fn on_produce_response(&mut self, from: BrokerId, results: &[PartitionResult]) {
         let batches = self
             .end_request(from)
             .expect("a closed connection delivers no response");

@@ -5,7 +5,7 @@ use alloc::collections::BTreeSet;
 use sim_core::{Since, Timers};
 
 use crate::Context;
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::config::sender::{SenderConfig, Settings};
 use crate::state::sender::Sender;
 use crate::terms::{ClientId, Partition, Timer};
@@ -45,6 +45,6 @@ impl<'t, 'c> Turn<'t, 'c> {
     }
 
     pub(super) fn has_clock(&self) -> bool {
-        self.cx.config().pace == Pace::Clock
+        self.cx.config().pace == TimeModel::Clock
     }
 }

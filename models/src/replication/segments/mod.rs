@@ -7,16 +7,16 @@
 //! | `settings` | the settings of a topic that concern files |
 //! | `retention` | deletes old segments |
 //! | `compaction` | keeps the newest record of each key |
-//! | `upkeep` | the timers that start both, and their handler |
+//! | `scheduler` | the timers that start both, and their handler |
 //!
 //! The files are no part of a slot, because searches have no keys, sizes or times of records. Times of records are in milliseconds.
 
 mod batch;
 mod compaction;
 mod retention;
+mod scheduler;
 mod segment;
 mod settings;
-mod upkeep;
 
 use alloc::collections::BTreeSet;
 use alloc::string::String;
@@ -25,11 +25,15 @@ use alloc::vec::Vec;
 
 pub use batch::{BATCH_BYTES, MARKER, StoredBatch, StoredRecord, record_bytes};
 pub use retention::{Bounds, NewStart};
+pub use scheduler::{Cleaned, Intervals, LogScheduler, Needs, Standing, Task};
 pub use segment::Segment;
 pub use settings::{LogSettings, WHOLE};
-pub use upkeep::{Cleaned, Intervals, Needs, Standing, Task, Upkeep};
 
 use segment::Indexes;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::LogScheduler as Upkeep;
 
 /// A file to delete, with its size.
 #[derive(Clone, Debug, PartialEq, Eq)]

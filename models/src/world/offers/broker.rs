@@ -5,7 +5,7 @@ use sim_core::{Action, Hold, Input, Offer, Op};
 use super::parts::{Offers, cost, environment, firing, to_keepers};
 use super::{hosting, raft_host, zookeeper};
 use crate::Kafka;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::message::Command;
 use crate::state::Slot;
 use crate::state::broker::{Life, Stage};
@@ -149,7 +149,7 @@ pub(super) fn end(config: &Config, offer: Offer<Kafka>, id: BrokerId, how: End) 
     for lane in lanes_at(config, me) {
         close(config, me, lane, &mut |slot, op| offer.ops.push((slot, op)));
     }
-    if config.pace == Pace::Free {
+    if config.pace == TimeModel::Free {
         offer = to_keepers(config, offer, Mark::Silence(id, Silence::Missed));
     }
     // A clean shutdown closes the ZooKeeper session.
@@ -206,8 +206,8 @@ fn close(config: &Config, me: Node, (from, to, lane): (Node, Node, Lane), add: &
 fn pause(config: &Config, id: BrokerId) -> Offer<Kafka> {
     let offer = suspended(config, id, Event::Pause(id), Mark::Freeze, &Op::Hold(Hold::Pause));
     match config.pace {
-        Pace::Free => to_keepers(config, offer, Mark::Silence(id, Silence::Pause)),
-        Pace::Clock => offer,
+        TimeModel::Free => to_keepers(config, offer, Mark::Silence(id, Silence::Pause)),
+        TimeModel::Clock => offer,
     }
 }
 
@@ -215,9 +215,9 @@ fn pause(config: &Config, id: BrokerId) -> Offer<Kafka> {
 fn resume(config: &Config, id: BrokerId) -> Offer<Kafka> {
     let offer = suspended(config, id, Event::Resume(id), Mark::Thaw, &Op::Release(Hold::Pause));
     match config.pace {
-        Pace::Free => to_keepers(config, offer, Mark::Unsilence(id, Silence::Pause))
+        TimeModel::Free => to_keepers(config, offer, Mark::Unsilence(id, Silence::Pause))
             .step(Node::Broker(id), Input::Fired(Timer::Heartbeat)),
-        Pace::Clock => offer,
+        TimeModel::Clock => offer,
     }
 }
 

@@ -7,7 +7,7 @@ use sim_core::{Action, Hold, Input, Offer, Op, SmallVec};
 use super::parts::{Offers, environment};
 use super::raft_host;
 use crate::Kafka;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::state::slots::lanes_between;
 use crate::state::{Links, Slot};
 use crate::terms::{BrokerId, Control, Event, Fault, Mark, Node, Silence, Timer};
@@ -64,7 +64,7 @@ pub(super) fn cut(config: &Config, offer: Offer<Kafka>, directions: &[(Node, Nod
     for (from, to) in &all.collect::<Vec<_>>() {
         offer = offer.op(Slot::Links, Op::Mark(Mark::Close(*from, *to)));
         offer = on_lanes(config, offer, *from, *to, &Op::Hold(Hold::Cut));
-        if let (Some((id, keeper)), Pace::Free) = (session_over(config, *from, *to), config.pace) {
+        if let (Some((id, keeper)), TimeModel::Free) = (session_over(config, *from, *to), config.pace) {
             offer = offer.op(keeper, Op::Mark(Mark::Silence(id, Silence::Cut)));
         }
         offer = raft_host::apart(config, offer, *from, *to);
@@ -78,7 +78,7 @@ fn heal(config: &Config, a: Node, b: Node) -> Offer<Kafka> {
     for (from, to) in all.flat_map(|(from, to)| between(config, from, to)) {
         offer = offer.op(Slot::Links, Op::Mark(Mark::Heal(from, to)));
         offer = on_lanes(config, offer, from, to, &Op::Release(Hold::Cut));
-        if let (Some((id, keeper)), Pace::Free) = (session_over(config, from, to), config.pace) {
+        if let (Some((id, keeper)), TimeModel::Free) = (session_over(config, from, to), config.pace) {
             offer = offer
                 .op(keeper, Op::Mark(Mark::Unsilence(id, Silence::Cut)))
                 .step(Node::Broker(id), Input::Fired(Timer::Heartbeat));

@@ -3,10 +3,10 @@
 use sim_core::{Action, Input, Offer, Op, SmallVec};
 
 use crate::Kafka;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::message::Command;
 use crate::state::Slot;
-use crate::state::silences::Silences;
+use crate::state::missed_heartbeats::MissedHeartbeats;
 use crate::terms::{BatchTimer, Control, Event, Fault, Mark, Node, Timer};
 
 pub(super) type Offers<'a> = sim_core::Offers<'a, Kafka>;
@@ -91,10 +91,16 @@ pub(super) fn cost(timer: Timer) -> Option<Fault> {
 
 /// Session timeouts. Without a clock they are free for an unreachable broker. For any other broker they spend an
 /// `expiry` fault.
-pub(super) fn fire_sessions(config: &Config, keeper: Node, timers: &[Timer], silent: &Silences, out: &mut Offers<'_>) {
+pub(super) fn fire_sessions(
+    config: &Config,
+    keeper: Node,
+    timers: &[Timer],
+    silent: &MissedHeartbeats,
+    out: &mut Offers<'_>,
+) {
     for timer in timers {
         let spends = match timer {
-            Timer::Session(id) if config.pace == Pace::Free && !silent.concern(*id) => Some(Fault::Expiry),
+            Timer::Session(id) if config.pace == TimeModel::Free && !silent.concern(*id) => Some(Fault::Expiry),
             timer => cost(*timer),
         };
         add_timer(keeper, *timer, spends, out);

@@ -6,7 +6,7 @@ use super::broker::end;
 use super::parts::{Offers, to_keepers};
 use super::{hosting, raft_host, senders, zookeeper};
 use crate::Kafka;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::message::{Msg, Standing};
 use crate::metadata::{BrokerState, Record};
 use crate::state::Slot;
@@ -202,7 +202,7 @@ fn merged(
 /// With a clock: records which shutdowns of other brokers this broker has applied. Its next heartbeat reports it to the
 /// controller.
 fn note_departures(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, records: &[Record]) {
-    if config.pace == Pace::Free {
+    if config.pace == TimeModel::Free {
         return;
     }
     let leaving = records.iter().filter_map(|record| match record {
@@ -221,7 +221,7 @@ fn publish_changed(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, reco
     for record in records {
         match record {
             // Kafka: `ReplicaManager.applyDelta` gets only the topics that have changed.
-            Record::Topic(topic, ..) if config.pace == Pace::Clock => changed.extend(config.partitions_of(*topic)),
+            Record::Topic(topic, ..) if config.pace == TimeModel::Clock => changed.extend(config.partitions_of(*topic)),
             Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) => {
                 return publish(offer, id, config.hosted(id));
             }

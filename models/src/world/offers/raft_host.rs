@@ -4,7 +4,7 @@ use sim_core::{Action, Hold, Input, Offer, Op};
 
 use super::parts::{Offers, environment, fire_sessions, firing, ordered};
 use crate::Kafka;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::consensus::raft::member::{Contact, Following, Role};
 use crate::message::Msg;
 use crate::message::raft::{Msg as RaftMsg, Notice};
@@ -26,7 +26,7 @@ pub(super) fn of_manager(config: &Config, id: NodeId, manager: &RaftManager, out
             timer => firing(node, *timer),
         });
     }
-    if config.pace == Pace::Free && !manager.timers.is_frozen() {
+    if config.pace == TimeModel::Free && !manager.timers.is_frozen() {
         of_elections(config, id, manager, out);
     }
     of_log(config, id, manager, out);
@@ -96,7 +96,7 @@ fn of_process(config: &Config, id: ControllerId, manager: &RaftManager, out: &mu
         });
     }
     let resigns =
-        config.pace == Pace::Clock && manager.member.leads() && config.roster().voters(&manager.log).len() > 1;
+        config.pace == TimeModel::Clock && manager.member.leads() && config.roster().voters(&manager.log).len() > 1;
     let stop = Action::Environment(Event::StopController(id));
     out.add(stop, Some(Fault::Stop), |offer| match resigns {
         true => offer.step(Node::Voter(id), Input::Local(Local::Stop)),
@@ -196,7 +196,7 @@ pub(super) fn suspend_member(
 /// Without a clock: marks two members as unreachable for each other after a link cut, so that a follower may look for
 /// another leader.
 pub(super) fn apart(config: &Config, offer: Offer<Kafka>, from: Node, to: Node) -> Offer<Kafka> {
-    let Some(roster) = config.quorum.as_ref().filter(|_| config.pace == Pace::Free) else {
+    let Some(roster) = config.quorum.as_ref().filter(|_| config.pace == TimeModel::Free) else {
         return offer;
     };
     let (Some(a), Some(b)) = (roster.member(from), roster.member(to)) else {

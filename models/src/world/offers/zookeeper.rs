@@ -4,7 +4,7 @@ use sim_core::{Action, Hold, Input, Offer, Op};
 
 use super::parts::{Offers, environment, fire, fire_sessions, firing, ordered};
 use crate::Kafka;
-use crate::config::{Config, Pace};
+use crate::config::{Config, TimeModel};
 use crate::control::zookeeper::ensemble;
 use crate::message::zk_control::{Occasion, UpdateMetadata};
 use crate::message::zookeeper::ZkResponse;
@@ -63,8 +63,8 @@ pub(super) fn of_server(config: &Config, id: ServerId, server: &ZkServer, out: &
         return out.add(start, None, |_| start_server(config, id));
     }
     match config.pace {
-        Pace::Clock => fire(me, server.timers.ready(), out),
-        Pace::Free => {
+        TimeModel::Clock => fire(me, server.timers.ready(), out),
+        TimeModel::Free => {
             out.extend(election(config, id, server));
             if server.timers.is_armed(Timer::Flush) {
                 out.push(firing(me, Timer::Flush));
@@ -205,7 +205,7 @@ pub(super) fn told(config: &Config, offer: Offer<Kafka>, id: BrokerId, request: 
         Occasion::Beginning => Local::AskAgain(partition),
         Occasion::Change => Local::Told(partition),
     };
-    if config.pace == Pace::Clock && request.occasion == Occasion::Change {
+    if config.pace == TimeModel::Clock && request.occasion == Occasion::Change {
         return offer;
     }
     config

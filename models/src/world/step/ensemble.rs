@@ -18,7 +18,7 @@ pub(super) fn at_server(me: ServerId, input: &Input<Kafka>, stage: &mut Stage<'_
         Input::Received { from, msg, .. } => match msg {
             Msg::Zab(msg) => stage.run::<ServerSide>((me,), |at, cx| server::on_message(at, cx, *from, msg)),
             Msg::ZkTouch(id, epoch) => {
-                stage.run::<ServerSide>((me,), |at, cx| server::on_touch(at, cx, *id, *epoch));
+                stage.run::<ServerSide>((me,), |at, cx| server::on_session_touch(at, cx, *id, *epoch));
             }
             to_controller!() | from_controller!() | Msg::AlterPartition(_) | Msg::Altered(_) | between_replicas!() => {
                 unexpected(*from, msg)
@@ -72,7 +72,7 @@ pub(super) fn lost(me: BrokerId, server: ServerId, stage: &mut Stage<'_>) {
 
 /// Handles a disconnect that the broker has received from its ZooKeeper client.
 pub(super) fn loss_noticed(me: BrokerId, lane: Lane, stage: &mut Stage<'_>) {
-    stage.run::<SessionSide>((me,), |at, cx| session::on_loss_noticed(at, cx, lane));
+    stage.run::<SessionSide>((me,), |at, cx| session::on_disconnect_received(at, cx, lane));
 }
 
 /// Connects to the next server.

@@ -67,7 +67,7 @@ fn called(config: &Config, me: BrokerId, from: Node, call: &Call, stage: &mut St
         }
         (Node::Client(client), Call::Produce(partition, record, stamp)) => {
             return stage.run::<PartitionSide>((me, *partition), |mut at, cx| {
-                replication::on_numbered(&mut at, cx, client, *record, *stamp);
+                replication::on_idempotent_produce(&mut at, cx, client, *record, *stamp);
             });
         }
         (Node::Broker(peer), Call::Verified(batch, result)) => {
@@ -90,7 +90,7 @@ fn local(config: &Config, me: BrokerId, what: Local, stage: &mut Stage<'_>) -> b
     let has_offsets = |partition| is_home(partition) && config.coordination().has_transactions(partition);
     match what {
         Local::Unanswered(partition, peer) if has_offsets(partition) => {
-            stage.run::<CoordinatorSide>((me, partition), |at, cx| offsets::on_unanswered(at, cx, peer));
+            stage.run::<CoordinatorSide>((me, partition), |at, cx| offsets::on_request_failed(at, cx, peer));
         }
         Local::Abandoned(partition, peer) if has_offsets(partition) => {
             stage.run::<CoordinatorSide>((me, partition), |at, _| offsets::on_abandoned(at, peer));
@@ -99,7 +99,7 @@ fn local(config: &Config, me: BrokerId, what: Local, stage: &mut Stage<'_>) -> b
             stage.run::<CoordinatorSide>((me, partition), |at, cx| hosting::on_storage_failed(at, cx, peer));
         }
         Local::Lookup(client, partition) => {
-            stage.run::<ImageSide>((me,), |at, cx| application::on_lookup(at, cx, client, partition));
+            stage.run::<ImageSide>((me,), |at, cx| application::on_leader_lookup(at, cx, client, partition));
         }
         Local::Follow(partition) if unloading::reads_zookeeper(config, partition) => {
             stage.run::<UnloadSide>((me, partition), unloading::on_replica_changed);
@@ -109,10 +109,10 @@ fn local(config: &Config, me: BrokerId, what: Local, stage: &mut Stage<'_>) -> b
         }
         Local::Follow(partition) => stage.run::<PurgatorySide>((me, partition), leader::on_replica_changed),
         Local::Unanswered(partition, peer) if is_home(partition) => {
-            stage.run::<CoordinatorSide>((me, partition), |at, _| hosting::on_unanswered(at, peer));
+            stage.run::<CoordinatorSide>((me, partition), |at, _| hosting::on_request_failed(at, peer));
         }
         Local::Unanswered(partition, peer) => {
-            stage.run::<PurgatorySide>((me, partition), |at, cx| leader::on_unanswered(at, cx, peer));
+            stage.run::<PurgatorySide>((me, partition), |at, cx| leader::on_request_failed(at, cx, peer));
         }
         Local::Abandoned(partition, peer) => {
             stage.run::<PurgatorySide>((me, partition), |at, _| leader::on_abandoned(at, peer));

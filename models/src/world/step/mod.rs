@@ -20,7 +20,7 @@ use crate::message::{Command, Msg};
 use crate::replication::{self, OrderedSide, PartitionSide, ReplicaSide, StoppingSide};
 use crate::state::Slot;
 use crate::state::client::Sending;
-use crate::state::departures::Read;
+use crate::state::controlled_shutdowns::Read;
 use crate::terms::{BrokerId, ClientId, Lane, Local, Node, Timer};
 use crate::{Kafka, Stage};
 use groups::{
@@ -138,12 +138,12 @@ fn at_broker(me: BrokerId, from: Node, msg: &Msg, stage: &mut Stage<'_>) {
     match (from, msg) {
         (_, Msg::DuplicateRegistration) => stage.run::<LifeSide>((me,), broker::on_duplicate),
         (_, Msg::HeartbeatAnswer(epoch, standing)) => {
-            stage.run::<LifeSide>((me,), |at, cx| broker::on_heartbeat_answer(at, cx, *epoch, *standing));
+            stage.run::<LifeSide>((me,), |at, cx| broker::on_heartbeat_response(at, cx, *epoch, *standing));
         }
         (_, Msg::Snapshot(cluster)) => stage.run::<BrokerSide>((me,), |at, cx| broker::on_snapshot(at, cx, cluster)),
         (_, Msg::Metadata(records)) => stage.run::<BrokerSide>((me,), |at, cx| broker::on_metadata(at, cx, records)),
         (_, Msg::Altered(altered)) => stage.run::<PartitionSide>((me, altered.partition), |at, cx| {
-            replication::on_altered(at, cx, altered);
+            replication::on_alter_partition_response(at, cx, altered);
         }),
         (_, Msg::ZkAnswer(answer)) => zookeeper_answered(me, answer, stage),
         (Node::Broker(peer), between_replicas!()) => from_replica(me, peer, msg, stage),
@@ -163,14 +163,14 @@ fn from_replica(me: BrokerId, peer: BrokerId, msg: &Msg, stage: &mut Stage<'_>) 
             replication::on_fetch(at, cx, peer, fetch);
         }),
         Msg::Fetched(fetched) => stage.run::<PartitionSide>((me, fetched.partition), |at, cx| {
-            replication::on_fetched(at, cx, peer, fetched);
+            replication::on_fetch_response(at, cx, peer, fetched);
         }),
         Msg::AskEpochEnd {
             partition,
             current,
             epoch,
         } => stage.run::<PartitionSide>((me, *partition), |at, cx| {
-            replication::on_ask_epoch_end(at, cx, peer, *current, *epoch);
+            replication::on_offsets_for_leader_epoch(at, cx, peer, *current, *epoch);
         }),
         Msg::EpochEnded {
             partition,
@@ -178,7 +178,7 @@ fn from_replica(me: BrokerId, peer: BrokerId, msg: &Msg, stage: &mut Stage<'_>) 
             asked,
             result,
         } => stage.run::<PartitionSide>((me, *partition), |at, cx| {
-            replication::on_epoch_ended(at, cx, peer, *current, *asked, *result);
+            replication::on_offsets_for_leader_epoch_response(at, cx, peer, *current, *asked, *result);
         }),
         to_controller!() | from_controller!() | Msg::AlterPartition(_) | Msg::Altered(_) | from_client!() => {
             unexpected(Node::Broker(peer), msg);
@@ -206,11 +206,11 @@ fn asked_by_client(me: BrokerId, client: ClientId, msg: &Msg, stage: &mut Stage<
             replication::on_produce(at, cx, client, records, *acks);
         }),
         Msg::Read { partition, epoch, from } => stage.run::<PartitionSide>((me, *partition), |at, cx| {
-            replication::on_read(at, cx, client, *epoch, *from);
+            replication::on_consumer_fetch(at, cx, client, *epoch, *from);
         }),
         Msg::Request(request) => senders::requested(me, client, request, stage),
         Msg::Who(partition) => {
-            stage.run::<ImageSide>((me,), |at, cx| broker::on_who(at, cx, client, *partition));
+            stage.run::<ImageSide>((me,), |at, cx| broker::on_metadata_request(at, cx, client, *partition));
         }
         Msg::Validate {
             partition,
@@ -220,7 +220,7 @@ fn asked_by_client(me: BrokerId, client: ClientId, msg: &Msg, stage: &mut Stage<
             replication::on_validate(at, cx, client, *current, *epoch);
         }),
         Msg::AskEnd { partition, current } => stage.run::<PartitionSide>((me, *partition), |at, cx| {
-            replication::on_ask_end(at, cx, client, *current);
+            replication::on_list_offsets(at, cx, client, *current);
         }),
         to_controller!() | from_controller!() | Msg::AlterPartition(_) | Msg::Altered(_) | between_replicas!() => {
             unexpected(Node::Client(client), msg);
@@ -256,7 +256,7 @@ fn from_broker(me: BrokerId, peer: BrokerId, msg: &Msg, stage: &mut Stage<'_>) {
             stage.run::<KafkaControllerSide>((me,), |at, cx| zk::on_controlled_shutdown(at, cx, peer, *epoch));
         }
         Msg::ControlledShutdownAnswer(answer) => {
-            stage.run::<LifeSide>((me,), |at, cx| broker::on_let_go(at, cx, *answer));
+            stage.run::<LifeSide>((me,), |at, cx| broker::on_controlled_shutdown_response(at, cx, *answer));
         }
         to_controller!() | from_controller!() | Msg::Altered(_) | between_replicas!() | from_client!() => {
             unexpected(Node::Broker(peer), msg);
@@ -277,7 +277,7 @@ fn from_broker(me: BrokerId, peer: BrokerId, msg: &Msg, stage: &mut Stage<'_>) {
 fn zookeeper_answered(me: BrokerId, answer: &ZkResponse, stage: &mut Stage<'_>) {
     match answer {
         ZkResponse::Connected(_) | ZkResponse::NodeExists | ZkResponse::Expired(_) | ZkResponse::Config(..) => {
-            stage.run::<ZkBrokerSide>((me,), |at, cx| broker::on_zk_answer(at, cx, answer));
+            stage.run::<ZkBrokerSide>((me,), |at, cx| broker::on_zk_response(at, cx, answer));
         }
         ZkResponse::Elected(..)
         | ZkResponse::NotElected
@@ -304,7 +304,7 @@ fn at_zookeeper(input: &Input<Kafka>, stage: &mut Stage<'_>) {
         Input::Local(Local::Servers(down)) => {
             stage.run::<ZooKeeperSide>((), |at, cx| zookeeper::on_server(at, cx, *down));
         }
-        Input::Local(Local::Majority) => stage.run::<ZooKeeperSide>((), zookeeper::on_majority_back),
+        Input::Local(Local::Majority) => stage.run::<ZooKeeperSide>((), zookeeper::on_quorum_restored),
         Input::Local(local) => unexpected(Node::ZooKeeper, local),
         Input::Commanded(command) => unexpected(Node::ZooKeeper, command),
         // Sessions end by timeout.
@@ -348,9 +348,9 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
             stage.run::<PartitionSide>((me, partition), replication::on_fetch_backoff);
         }
         Timer::Propose(partition) => stage.run::<PartitionSide>((me, partition), replication::on_propose),
-        Timer::LookAgain(partition) => stage.run::<PartitionSide>((me, partition), replication::on_look_again),
+        Timer::LookAgain(partition) => stage.run::<PartitionSide>((me, partition), replication::on_isr_retry),
         Timer::Slice(partition, client) => {
-            stage.run::<PartitionSide>((me, partition), |at, cx| replication::on_slice(at, cx, client));
+            stage.run::<PartitionSide>((me, partition), |at, cx| replication::on_delayed_read(at, cx, client));
         }
         Timer::Checkpoint(partition) => stage.run::<PartitionSide>((me, partition), replication::on_checkpoint),
         Timer::ProduceWait(partition, client) => {
@@ -399,11 +399,11 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
         Local::Wipe => stage.run::<LifeSide>((me,), broker::on_wipe),
         Local::WipeReplica(partition) => stage.run::<ReplicaSide>((me, partition), replication::on_wipe),
         Local::CheckIsr(partition) => stage.run::<PartitionSide>((me, partition), replication::on_isr_check),
-        Local::Told(partition) => stage.run::<PartitionSide>((me, partition), replication::on_told),
+        Local::Told(partition) => stage.run::<PartitionSide>((me, partition), replication::on_metadata_updated),
         Local::AskAgain(partition) if config.has_quorum() => {
             stage.run::<PartitionSide>((me, partition), replication::on_alter_lane_lost);
         }
-        Local::AskAgain(partition) => stage.run::<PartitionSide>((me, partition), replication::on_ask_again),
+        Local::AskAgain(partition) => stage.run::<PartitionSide>((me, partition), replication::on_resend_isr_change),
         Local::Session => stage.run::<KafkaControllerSide>((me,), zk::on_session),
         Local::Expired(epoch) => {
             stage.run::<KafkaControllerSide>((me,), |at, cx| zk::on_expired(at, cx, epoch));
@@ -455,13 +455,13 @@ fn disconnected(config: &Config, me: BrokerId, lane: Slot, stage: &mut Stage<'_>
         // The leader was down when this broker fetched. It is up again.
         Slot::Queue(Node::Broker(asked), Node::Broker(leader), Lane::Fetch(partition)) if asked == me => {
             stage.run::<PartitionSide>((me, partition), |at, cx| {
-                replication::on_fetch_answer_lost(at, cx, leader);
+                replication::on_fetch_response_lost(at, cx, leader);
             });
         }
         Slot::Queue(Node::Broker(peer), _, Lane::Fetch(partition)) => {
             stage.run::<PartitionSide>((me, partition), |mut at, cx| {
                 replication::on_fetch_lane_lost(&mut at, cx, peer);
-                replication::on_fetch_answer_lost(at, cx, peer);
+                replication::on_fetch_response_lost(at, cx, peer);
             });
         }
         // Brokers ignore disconnects from clients. Responses to them are lost.

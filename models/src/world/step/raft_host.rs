@@ -10,7 +10,7 @@ use crate::control::raft_host::{
 };
 use crate::message::Msg;
 use crate::message::raft::Msg as RaftMsg;
-use crate::replication::{PartitionSide, on_alter_lane_lost, on_altered};
+use crate::replication::{PartitionSide, on_alter_lane_lost, on_alter_partition_response};
 use crate::state::Slot;
 use crate::terms::members::NodeId;
 use crate::terms::{BrokerId, Lane, Local, Node, Timer};
@@ -81,14 +81,14 @@ pub(super) fn at_broker(config: &Config, me: BrokerId, from: Node, msg: &Msg, st
         }
         Msg::DuplicateRegistration => stage.run::<LifeSide>((me,), broker::on_duplicate),
         Msg::HeartbeatAnswer(epoch, standing) => {
-            stage.run::<LifeSide>((me,), |at, cx| broker::on_heartbeat_answer(at, cx, *epoch, *standing));
+            stage.run::<LifeSide>((me,), |at, cx| broker::on_heartbeat_response(at, cx, *epoch, *standing));
         }
         Msg::NewController | Msg::NotController(None) => stage.run::<LifeSide>((me,), broker::on_control_lost),
         Msg::NotController(Some(partition)) => {
             stage.run::<PartitionSide>((me, *partition), on_alter_lane_lost);
         }
         Msg::Altered(altered) => stage.run::<PartitionSide>((me, altered.partition), |at, cx| {
-            on_altered(at, cx, altered);
+            on_alter_partition_response(at, cx, altered);
         }),
         _ => return false,
     }
@@ -113,7 +113,7 @@ pub(super) fn local(config: &Config, me: NodeId, local: Local, stage: &mut Stage
         (Local::Snapshot, _) => at_member(config, me, stage, manager::on_snapshot_due),
         (Local::Refused, Some(id)) => at_member(config, me, stage, |at, cx| raft_host::on_refused(at, cx, id)),
         (Local::EndController, _) => stage.run::<QuorumControllerSide>((me,), controller::on_end),
-        (Local::Claimed, _) => stage.run::<ActiveSide>((me,), controller::on_early),
+        (Local::Claimed, _) => stage.run::<ActiveSide>((me,), controller::on_queued_requests),
         (local, _) => unexpected(config.roster().node(me), &local),
     }
 }

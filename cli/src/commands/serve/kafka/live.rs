@@ -4,7 +4,7 @@ use std::sync::{Mutex, PoisonError};
 
 use page::Show;
 use page::document::Page;
-use sim_cluster::film::{Group, Track};
+use sim_cluster::timeline::{Group, Track};
 use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Error};
 

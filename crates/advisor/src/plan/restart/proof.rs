@@ -10,7 +10,7 @@ use sim_cluster::view::Seen;
 use sim_cluster::{Cluster, ProcessChange};
 use sim_core::trace::perform;
 use sim_core::{Op, Scratch, Span};
-use sim_formats::build::{Built, Refusal, build_session};
+use sim_formats::build::{ClusterSetup, Refusal, build_session};
 use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario, Topic};
 use sim_formats::scenario::settings::without_short_periods;
 
@@ -307,7 +307,7 @@ impl Operator<'_> {
 }
 
 /// Repeats the run, counts the writes from a step on, and looks for partitions below their minimum.
-fn checked(built: &Built, operator: &Operator<'_>, begin: usize) -> Proof {
+fn checked(built: &ClusterSetup, operator: &Operator<'_>, begin: usize) -> Proof {
     let mut proof = Proof {
         partitions: operator.partitions.len(),
         ..Proof::default()

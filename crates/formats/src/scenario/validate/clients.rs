@@ -3,7 +3,7 @@
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_tools::groups::Protocol;
-use sim_tools::tools::edition::Edition;
+use sim_tools::tools::release::KafkaRelease;
 
 use super::{Finding, Judge, error, meant, name_list, topics, warning};
 use crate::scenario::producer::configured;
@@ -116,7 +116,7 @@ fn too_new(preset: &str, client: &Client, path: &Path) -> Option<Finding> {
     };
     let since = format!("{major}.{minor}");
     let message = say::CLIENT_TOO_NEW.with(&[("feature", &feature), ("since", &since), ("preset", &preset)]);
-    (Edition::version_of_preset(preset)? < (major, minor)).then(|| warning(path.clone(), message))
+    (KafkaRelease::version_of_preset(preset)? < (major, minor)).then(|| warning(path.clone(), message))
 }
 
 /// Reports the values of members and numbering producers that Kafka's clients refuse.

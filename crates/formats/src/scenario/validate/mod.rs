@@ -3,11 +3,11 @@
 mod claims;
 mod clients;
 mod cluster;
+mod concurrent;
 mod consumers;
 mod finding;
 mod judge;
 mod limits;
-mod meanwhile;
 mod script;
 mod settings;
 mod start_state;
@@ -50,7 +50,7 @@ pub fn validate(scenario: &Scenario, names: &Names<'_>, gaps: &Gaps) -> Vec<Find
     start_state::check(&judge, &mut findings);
     clients::check(&judge, &mut findings);
     script::check(&judge, &mut findings);
-    meanwhile::check(&judge, &mut findings);
+    concurrent::check(&judge, &mut findings);
     claims::check(&judge, &mut findings);
     findings
 }

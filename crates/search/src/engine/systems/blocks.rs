@@ -44,7 +44,7 @@ pub(super) struct Note {
 
 /// A block with its results.
 #[derive(Default)]
-pub(super) struct Desk {
+pub(super) struct ExpandedBlock {
     pub(super) block: Vec<Stored>,
     pub(super) kinds: Kinds,
     /// The new states in their order.
@@ -78,7 +78,7 @@ pub(super) struct Blocks<'s, S: System> {
     pub(super) system: &'s S,
     pub(super) search: &'s Search,
     pub(super) phases: Phases,
-    pub(super) desks: Vec<Mutex<Desk>>,
+    pub(super) desks: Vec<Mutex<ExpandedBlock>>,
     /// By block and partition.
     sorted: Vec<Mutex<Sorted<S::State>>>,
     /// By partition. One thread has one partition, so that it reads and writes the states in the order of the search.
@@ -140,7 +140,7 @@ impl<'s, S: System> Blocks<'s, S> {
     /// Calculates all successors of a block, sorted by partition.
     #[inline(never)]
     fn expand(&self, at: usize) {
-        let Desk {
+        let ExpandedBlock {
             block, kinds, notes, ..
         } = &mut *lock(&self.desks[at]);
         let mut sorted: Vec<_> = self.sorted(at).iter().map(lock).collect();
@@ -208,7 +208,7 @@ impl<'s, S: System> Blocks<'s, S> {
 
     /// Judges the new successors of a block, in their order.
     fn judge(&self, at: usize) {
-        let Desk { new, notes, .. } = &mut *lock(&self.desks[at]);
+        let ExpandedBlock { new, notes, .. } = &mut *lock(&self.desks[at]);
         new.clear();
         for sorted in self.sorted(at) {
             new.append(&mut lock(sorted).new);

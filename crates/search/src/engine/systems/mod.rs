@@ -15,7 +15,7 @@ mod notes;
 mod rounds;
 
 use super::levels::Watch;
-use super::report::{CompactReport, Stopped};
+use super::report::{SearchReport, Stopped};
 use super::tally::{Found, Names, Tally};
 use crate::search::{Extent, Judged, Order, Reached, Report, Search, Trace, Traces, Unfinished, Verdict, Why};
 use crate::system::{Step, Steps, System};
@@ -123,14 +123,14 @@ impl<S: System> Searched<S> {
     }
 
     /// Returns the report that worlds of slots have, too. `actions` returns the steps of a trace.
-    pub fn summary<A>(self, actions: impl Fn(&Trace<S>) -> Vec<A>) -> CompactReport<A> {
+    pub fn summary<A>(self, actions: impl Fn(&Trace<S>) -> Vec<A>) -> SearchReport<A> {
         let steps = self.violation().map(|(_, trace)| actions(&trace));
         let names = Names {
             properties: &self.notes.properties,
             witnesses: &self.notes.witnesses,
             kinds: &self.notes.kinds.names,
         };
-        CompactReport::new(self.found, &names, true, || steps.unwrap_or_default())
+        SearchReport::new(self.found, &names, true, || steps.unwrap_or_default())
     }
 
     fn extent(&self) -> Extent {

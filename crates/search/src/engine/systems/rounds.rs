@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::convert::Infallible;
 
 use super::Searched;
-use super::blocks::{Blocks, Desk, Note, Stored, Turn};
+use super::blocks::{Blocks, ExpandedBlock, Note, Stored, Turn};
 use super::notes::{About, Notes, Place, judged};
 use crate::engine::levels::{self, Frontier, Watch};
 use crate::engine::parents::{self, Siblings};
@@ -120,7 +120,7 @@ impl<S: System> Rounds<'_, '_, S> {
     }
 
     /// Returns the first step of a block at which the search ends.
-    fn cut(&self, desk: &Desk) -> Option<Cut> {
+    fn cut(&self, desk: &ExpandedBlock) -> Option<Cut> {
         let ends = |note: &&Note| self.tally.on_violation == OnViolation::Stop && !note.found.violations().is_empty();
         let full = desk.new.get(self.room()).map(|new| Cut {
             turn: new.turn,
@@ -130,7 +130,7 @@ impl<S: System> Rounds<'_, '_, S> {
     }
 
     /// Adds the results of a block up to its cut.
-    fn collect(&mut self, desk: &mut Desk, cut: Option<Cut>) {
+    fn collect(&mut self, desk: &mut ExpandedBlock, cut: Option<Cut>) {
         let is_reached = |place: Cut| cut.is_none_or(|cut| place <= cut);
         let (first, first_new) = (self.tally.expanded, self.tally.states);
         for note in desk.notes.iter().take_while(|note| is_reached(Cut::at(note))) {
@@ -165,7 +165,7 @@ impl<S: System> Rounds<'_, '_, S> {
     }
 
     /// Counts only the steps of a block up to `last`.
-    fn count_again(&self, desk: &mut Desk, last: Turn) {
+    fn count_again(&self, desk: &mut ExpandedBlock, last: Turn) {
         let (system, states, mut steps) = (self.blocks.system, self.blocks.states(), Steps::default());
         desk.kinds.clear();
         for (source, stored) in (0..=last.source).zip(&desk.block) {

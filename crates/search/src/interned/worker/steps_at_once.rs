@@ -3,8 +3,8 @@
 use sim_core::Offer;
 use sim_core::trace::Decision;
 
-use super::super::at_once::READS_MAX;
 use super::super::memory::{Run, pooled};
+use super::super::reduction::READS_MAX;
 use super::super::{Interned, Shareable, Successors};
 use super::{Follow, Taken, Worker};
 

@@ -5,7 +5,7 @@ use super::names::on_brokers;
 use super::topics::of_release;
 use super::{ConfigSource, DescribedConfig, Entity, Synonym};
 use crate::ids::BrokerId;
-use crate::tools::edition::Release;
+use crate::tools::release::Release;
 
 /// The settings of brokers, recorded for 3.7, 4.0, 4.2 and 4.4. Each line has a name, two releases, and the default.
 const BROKERS: &str = include_str!("brokers.txt");
@@ -182,9 +182,9 @@ fn config(name: &str, default: &str, synonyms: Vec<Synonym>) -> DescribedConfig 
 mod tests {
     use super::*;
     use crate::tools::configs::{Listing, Settings, describe};
-    use crate::tools::edition::Edition;
+    use crate::tools::release::KafkaRelease;
 
-    fn listed(edition: Edition, entity: &Entity) -> Vec<String> {
+    fn listed(edition: KafkaRelease, entity: &Entity) -> Vec<String> {
         let files = [("min.insync.replicas".to_owned(), "2".to_owned())];
         let given = Given::new(edition, Settings::from(files));
         describe(entity, Listing::All, &given.all(entity, BrokerId(1))).stdout
@@ -194,14 +194,17 @@ mod tests {
     fn topics_have_the_settings_of_their_release() {
         let topic = Entity::Topic("t".to_owned());
         for (edition, count) in [
-            (Edition::Kraft3_7, 31),
-            (Edition::Kraft4_0, 33),
-            (Edition::Kraft4_2, 33),
-            (Edition::Kraft4_4, 37),
+            (KafkaRelease::Kraft3_7, 31),
+            (KafkaRelease::Kraft4_0, 33),
+            (KafkaRelease::Kraft4_2, 33),
+            (KafkaRelease::Kraft4_4, 37),
         ] {
             assert_eq!(listed(edition, &topic).len(), 1 + count);
         }
-        let (old, new) = (listed(Edition::Kraft3_7, &topic), listed(Edition::Kraft4_4, &topic));
+        let (old, new) = (
+            listed(KafkaRelease::Kraft3_7, &topic),
+            listed(KafkaRelease::Kraft4_4, &topic),
+        );
         assert_eq!(old[0], "All configs for topic t are:");
         assert_eq!(
             new[1],
@@ -216,30 +219,32 @@ mod tests {
 
     #[test]
     fn brokers_have_the_protocol_and_the_settings_of_their_release() {
-        let has = |edition: Edition, start: &str| {
+        let has = |edition: KafkaRelease, start: &str| {
             let listed = listed(edition, &Entity::Broker(BrokerId(1)));
             listed.iter().any(|line| line.starts_with(&format!("  {start}")))
         };
-        assert!(has(Edition::Zk2_5, "inter.broker.protocol.version=2.5-IV0 "));
-        assert!(has(Edition::Zk2_5, "log.message.format.version=2.5-IV0 "));
-        assert!(has(Edition::Kraft3_9, "inter.broker.protocol.version=3.9-IV0 "));
-        assert!(has(Edition::Kraft3_9, "log.message.format.version=3.0-IV1 "));
-        assert!(has(Edition::Zk3_9, "process.roles=") && !has(Edition::Zk2_5, "process.roles="));
-        assert!(!has(Edition::Zk2_8, "remote.log.") && !has(Edition::Kraft4_0, "inter.broker.protocol.version"));
+        assert!(has(KafkaRelease::Zk2_5, "inter.broker.protocol.version=2.5-IV0 "));
+        assert!(has(KafkaRelease::Zk2_5, "log.message.format.version=2.5-IV0 "));
+        assert!(has(KafkaRelease::Kraft3_9, "inter.broker.protocol.version=3.9-IV0 "));
+        assert!(has(KafkaRelease::Kraft3_9, "log.message.format.version=3.0-IV1 "));
+        assert!(has(KafkaRelease::Zk3_9, "process.roles=") && !has(KafkaRelease::Zk2_5, "process.roles="));
+        assert!(
+            !has(KafkaRelease::Zk2_8, "remote.log.") && !has(KafkaRelease::Kraft4_0, "inter.broker.protocol.version")
+        );
     }
 
     #[test]
     fn brokers_have_as_many_settings_as_recorded() {
         let broker = Entity::Broker(BrokerId(1));
         for (edition, count) in [
-            (Edition::Kraft3_7, 285),
-            (Edition::Kraft4_0, 290),
-            (Edition::Kraft4_2, 321),
-            (Edition::Kraft4_4, 351),
+            (KafkaRelease::Kraft3_7, 285),
+            (KafkaRelease::Kraft4_0, 290),
+            (KafkaRelease::Kraft4_2, 321),
+            (KafkaRelease::Kraft4_4, 351),
         ] {
             assert_eq!(listed(edition, &broker).len(), 1 + count);
         }
-        let listed = listed(Edition::Kraft4_4, &broker);
+        let listed = listed(KafkaRelease::Kraft4_4, &broker);
         let line =
             "  broker.id=1 sensitive=false synonyms={STATIC_BROKER_CONFIG:broker.id=1, DEFAULT_CONFIG:broker.id=-1}";
         assert!(listed.iter().any(|other| other == line));

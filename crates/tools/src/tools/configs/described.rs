@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::names;
 use crate::ids::BrokerId;
-use crate::tools::edition::{Dialect, Edition};
+use crate::tools::release::{Dialect, KafkaRelease};
 use crate::tools::view::MIN_INSYNC_REPLICAS;
 
 /// The entity whose settings a command describes or changes.
@@ -113,7 +113,7 @@ impl DescribedConfig {
 
     /// Returns the same for a cluster of this edition. With eligible leader replicas, the cluster has a dynamic
     /// `min.insync.replicas` of 1.
-    pub fn of_topic_in(edition: Edition, name: &str, value: &str) -> DescribedConfig {
+    pub fn of_topic_in(edition: KafkaRelease, name: &str, value: &str) -> DescribedConfig {
         let mut config = DescribedConfig::of_topic(name, value);
         if edition.dialect() == Dialect::Kraft4_3 && name == MIN_INSYNC_REPLICAS {
             let cluster = Synonym {

@@ -7,7 +7,7 @@ use super::names::{LIMITS, default, is_dynamic, on_brokers, on_topics};
 use super::topics::problem;
 use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 use crate::ids::{BrokerId, TopicPartition};
-use crate::tools::edition::{ControlPlane, Dialect, Edition, Release};
+use crate::tools::release::{ControlPlane, Dialect, KafkaRelease, Release};
 use crate::tools::view::MIN_INSYNC_REPLICAS;
 
 /// Settings by name.
@@ -32,7 +32,7 @@ const FETCHING: &str = "follower.replication.throttled.replicas";
 /// All dynamic settings of a cluster, and the static settings of its brokers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Given {
-    edition: Edition,
+    edition: KafkaRelease,
     files: Settings,
     topics: BTreeMap<String, Settings>,
     brokers: BTreeMap<BrokerId, Settings>,
@@ -42,7 +42,7 @@ pub struct Given {
 impl Given {
     /// Returns the settings of a new cluster. `files` has the static settings of its brokers. With eligible leader replicas,
     /// a new cluster has a dynamic `min.insync.replicas`.
-    pub fn new(edition: Edition, files: Settings) -> Self {
+    pub fn new(edition: KafkaRelease, files: Settings) -> Self {
         let has_elr = edition.dialect() == Dialect::Kraft4_3;
         let first = has_elr.then(|| (MIN_INSYNC_REPLICAS.to_owned(), "1".to_owned()));
         Self {
@@ -55,7 +55,7 @@ impl Given {
     }
 
     /// Returns the release and the control plane of the cluster.
-    pub(super) fn edition(&self) -> Edition {
+    pub(super) fn edition(&self) -> KafkaRelease {
         self.edition
     }
 
@@ -331,7 +331,7 @@ mod tests {
 
     #[test]
     fn a_topic_has_its_own_value_before_that_of_all_brokers() {
-        let mut given = Given::new(Edition::Kraft3_9, Settings::new());
+        let mut given = Given::new(KafkaRelease::Kraft3_9, Settings::new());
         let min = |value| [pair(MIN_INSYNC_REPLICAS, value)];
         given.create("own", min("1").into_iter().collect());
         let all = given.alter(&Entity::BrokerDefault, &min("2"), &[], "");
@@ -343,7 +343,7 @@ mod tests {
 
     #[test]
     fn what_only_a_restart_can_change_is_refused() {
-        let mut given = Given::new(Edition::Kraft4_3, Settings::new());
+        let mut given = Given::new(KafkaRelease::Kraft4_3, Settings::new());
         let set = [pair("replica.lag.time.max.ms", "1")];
         let refused = given.alter(&Entity::Broker(BrokerId(1)), &set, &[], "ARGS");
         let Err(ConfigRefusal::Rejected { message, arguments, .. }) = refused else {

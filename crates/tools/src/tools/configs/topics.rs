@@ -1,6 +1,6 @@
 //! All settings of topics: names, defaults, the broker settings behind them, and their allowed values.
 
-use crate::tools::edition::Release;
+use crate::tools::release::Release;
 
 /// The allowed values of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! The output of `kafka-topics` if the cluster does not respond.
 
 use crate::ids::BrokerId;
-use crate::tools::edition::{Edition, Release};
 use crate::tools::output::ToolOutput;
+use crate::tools::release::{KafkaRelease, Release};
 
 /// A call to the cluster that got no response within 60 s.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -66,7 +66,7 @@ const TIMEOUT: &str = "org.apache.kafka.common.errors.TimeoutException";
 const DISCONNECT: &str = "org.apache.kafka.common.errors.DisconnectException";
 
 /// Returns the output of the tool after a timeout.
-pub(super) fn timed_out(edition: Edition, timeout: &Timeout) -> ToolOutput {
+pub(super) fn timed_out(edition: KafkaRelease, timeout: &Timeout) -> ToolOutput {
     let message = timeout_message(edition, timeout);
     let thrown = format!("{TIMEOUT}: {message}");
     let cause = timeout_cause(edition, timeout).map(|cause| format!("Caused by: {cause}"));
@@ -105,7 +105,7 @@ pub(super) fn timed_out(edition: Edition, timeout: &Timeout) -> ToolOutput {
     }
 }
 
-fn timeout_message(edition: Edition, timeout: &Timeout) -> String {
+fn timeout_message(edition: KafkaRelease, timeout: &Timeout) -> String {
     let Timeout {
         call,
         waited,
@@ -134,7 +134,7 @@ fn timeout_message(edition: Edition, timeout: &Timeout) -> String {
 const WAITING_TO_SEND: &str = "Timed out waiting to send the call.";
 const WAITING_FOR_NODE: &str = "Timed out waiting for a node assignment.";
 
-fn timeout_cause(edition: Edition, timeout: &Timeout) -> Option<String> {
+fn timeout_cause(edition: KafkaRelease, timeout: &Timeout) -> Option<String> {
     match (edition.release(), timeout.waited) {
         (
             _,
@@ -179,7 +179,7 @@ impl AdminCall {
 }
 
 /// Returns the output of a failure: a message on stdout, and the exception with its causes in the log on stderr.
-pub(super) fn logged(edition: Edition, message: &str, exception: &str, causes: Vec<String>) -> ToolOutput {
+pub(super) fn logged(edition: KafkaRelease, message: &str, exception: &str, causes: Vec<String>) -> ToolOutput {
     let logger = if edition.release() < Release::V3_7 {
         "kafka.admin.TopicCommand$"
     } else {

@@ -6,12 +6,12 @@ use alloc::vec::Vec;
 use sim_core::{Arrival, Effects, Op, Since, SmallVec};
 
 use super::{client, node};
-use crate::config::Pace;
+use crate::config::TimeModel;
 use crate::consensus::net;
 use crate::consensus::zab::connections::Connection;
 use crate::consensus::zab::member::{Phase, Role};
 use crate::consensus::zab::{self, Zab, broadcast, election, process, service, step};
-use crate::control::zookeeper::{ZooKeeperSide, on_majority_back};
+use crate::control::zookeeper::{ZooKeeperSide, on_quorum_restored};
 use crate::message::Msg;
 use crate::message::zab::{Content, Msg as ZabMsg, Txn, Zxid, last};
 use crate::message::zookeeper::{Order, Request};
@@ -23,6 +23,10 @@ use crate::terms::{BrokerEpoch, BrokerId, End, Mark, Node, ServerId, Timer};
 use crate::{Context, Kafka};
 
 pub use crate::state::ensemble::ZkServer;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_session_touch as on_touch;
 
 /// Number of elections that a server without a leader can start without spending budget. The limit keeps searches finite.
 const PATIENCE: u8 = 3;
@@ -63,7 +67,7 @@ pub fn on_message(mut at: ServerSide<'_>, cx: &mut Context<'_>, from: Node, msg:
     match msg {
         // Differs from ZooKeeper: without a clock, a client waits here until the server is ready. ZooKeeper refuses it, and it tries the
         // next server.
-        ZabMsg::Connect(seen) if cx.config().pace == Pace::Free && !at.server.serves() => {
+        ZabMsg::Connect(seen) if cx.config().pace == TimeModel::Free && !at.server.serves() => {
             return at.server.early.push((from, *seen));
         }
         // This server has closed the connection, and the client receives that or has received it.
@@ -98,7 +102,7 @@ pub fn on_message(mut at: ServerSide<'_>, cx: &mut Context<'_>, from: Node, msg:
 /// Extends the session of a broker that another server serves. ZooKeeper: `Learner.ping`, `SessionTracker.touchSession`.
 ///
 /// Differs from ZooKeeper: in ZooKeeper a follower collects active sessions, and reports them when the leader pings it.
-pub fn on_touch(mut at: ServerSide<'_>, cx: &mut Context<'_>, id: BrokerId, epoch: BrokerEpoch) {
+pub fn on_session_touch(mut at: ServerSide<'_>, cx: &mut Context<'_>, id: BrokerId, epoch: BrokerEpoch) {
     if at.server.leads() {
         at.carry_out(cx, &Order::Request(id, epoch, Request::Ping), Arrival::Overdue);
     }
@@ -106,7 +110,7 @@ pub fn on_touch(mut at: ServerSide<'_>, cx: &mut Context<'_>, id: BrokerId, epoc
 
 /// Handles the loss of the connection to another server.
 pub fn on_lost(mut at: ServerSide<'_>, cx: &mut Context<'_>, peer: ServerId) {
-    at.run(cx, |side, _| election::on_bye(side, NodeId(peer.0)));
+    at.run(cx, |side, _| election::on_peer_closed(side, NodeId(peer.0)));
 }
 
 /// Handles an expired timer: an election timeout, a flush, a session timeout, or an ISR notification.
@@ -145,7 +149,7 @@ impl ServerSide<'_> {
         let (Order::Request(id, ..) | Order::Isr(id, _)) = order else {
             return;
         };
-        if cx.config().pace == Pace::Free {
+        if cx.config().pace == TimeModel::Free {
             self.server.silent.heard(*id);
             for other in cx.config().servers().filter(|other| *other != self.me) {
                 cx.mark(Slot::ZkServer(other), Mark::Heard(*id));
@@ -200,7 +204,7 @@ impl ServerSide<'_> {
             if !tree.isr_changes.is_empty() {
                 inner.arm(&mut tree.timers, Timer::IsrNotice, Since::Now);
             }
-            on_majority_back(ZooKeeperSide { tree }, inner);
+            on_quorum_restored(ZooKeeperSide { tree }, inner);
         });
         cx.adopt(effects.armed);
     }

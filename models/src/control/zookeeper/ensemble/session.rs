@@ -20,6 +20,10 @@ use crate::{Context, Kafka};
 
 pub use crate::state::ensemble::ZkSession;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::on_disconnect_received as on_loss_noticed;
+
 sim_core::footprint! { crate::Kafka, Slot, Value;
     pub struct SessionSide(me: BrokerId) {
         session: write ZkSession(me),
@@ -56,7 +60,7 @@ pub fn on_message(mut at: SessionSide<'_>, cx: &mut Context<'_>, from: ServerId,
     match msg {
         ZabMsg::Tree(tree) => {
             at.run(cx, |side, inner| {
-                zab::client::on_shown(side, inner, NodeId(from.0), tree)
+                zab::client::on_read_response(side, inner, NodeId(from.0), tree)
             });
             at.served(cx);
         }
@@ -90,7 +94,7 @@ pub fn on_closed(at: SessionSide<'_>, cx: &mut Context<'_>, from: ServerId) {
 }
 
 /// The broker has received the disconnect of this lane, and resends its requests.
-pub fn on_loss_noticed(at: SessionSide<'_>, _: &mut Context<'_>, lane: Lane) {
+pub fn on_disconnect_received(at: SessionSide<'_>, _: &mut Context<'_>, lane: Lane) {
     at.session.unnoticed.retain(|other| *other != lane);
 }
 
@@ -110,7 +114,7 @@ impl SessionSide<'_> {
         };
         self.session.last = last % servers + 1;
         let next = NodeId(self.session.last);
-        self.run(cx, |side, inner| zab::client::on_go(side, inner, next));
+        self.run(cx, |side, inner| zab::client::on_connect_to(side, inner, next));
     }
 
     fn write(&mut self, cx: &mut Context<'_>, order: Order) {

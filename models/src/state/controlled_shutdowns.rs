@@ -5,6 +5,10 @@ use sim_core::SmallVec;
 
 use crate::terms::{BrokerId, Brokers, Offset};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ControlledShutdowns as Departures;
+
 /// Outstanding confirmations of controlled shutdowns.
 ///
 /// Kafka compares offsets of the metadata log: the offset of the shutdown (`BrokerHeartbeatState.controlledShutdownOffset`), and the last
@@ -12,7 +16,7 @@ use crate::terms::{BrokerId, Brokers, Offset};
 ///
 /// Differs from Kafka: heartbeats contain no offsets. One that is in flight while its broker applies the records also counts.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Departures(SmallVec<[Debt; 2]>);
+pub struct ControlledShutdowns(SmallVec<[Debt; 2]>);
 
 /// A broker that has not confirmed the shutdown of another broker yet.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -41,7 +45,7 @@ pub struct Read {
     pub end: Offset,
 }
 
-impl Departures {
+impl ControlledShutdowns {
     /// Starts a shutdown, which all `others` have to confirm.
     pub fn begin(&mut self, leaving: BrokerId, others: &[BrokerId]) {
         others.iter().for_each(|id| self.owe(*id, leaving, Awaits::Records));
@@ -108,14 +112,14 @@ mod tests {
 
     #[test]
     fn who_has_not_heard_of_a_shutdown_says_nothing_of_it() {
-        let mut departures = Departures::default();
+        let mut departures = ControlledShutdowns::default();
         departures.begin(LEAVING, &[A]);
         departures.heard(A, Read::default());
         assert!(departures.await_others(LEAVING));
         departures.applied(A, LEAVING);
         assert!(departures.await_others(LEAVING), "it knows, and nobody has heard that");
         departures.heard(A, Read::default());
-        assert_eq!(departures, Departures::default());
+        assert_eq!(departures, ControlledShutdowns::default());
     }
 
     #[test]
@@ -124,7 +128,7 @@ mod tests {
             up_to: Offset(up_to),
             end: Offset(5),
         });
-        let mut departures = Departures::default();
+        let mut departures = ControlledShutdowns::default();
         departures.put_off(LEAVING, &[A], level.end);
         departures.heard(A, behind);
         assert!(departures.await_others(LEAVING));
@@ -134,7 +138,7 @@ mod tests {
 
     #[test]
     fn nobody_waits_for_who_is_fenced() {
-        let mut departures = Departures::default();
+        let mut departures = ControlledShutdowns::default();
         departures.begin(LEAVING, &[A, B]);
         departures.applied(A, LEAVING);
         departures.heard(A, Read::default());

@@ -20,7 +20,7 @@ const HAND: u64 = 16;
 
 /// States in a row that go to one strip.
 #[derive(Serialize, Deserialize)]
-struct Parcel {
+struct StateBatch {
     strip: u64,
     /// The place of the first state in the level.
     start: u64,
@@ -135,7 +135,7 @@ impl Walk<'_, '_, '_> {
         for first in (0..cut.strips).step_by(hand as usize) {
             let end = (first + hand).min(cut.strips);
             let mut kept: BTreeMap<(u64, u64), Block> = BTreeMap::new();
-            let mut sent: Vec<Vec<Parcel>> = (0..count).map(|_| Vec::new()).collect();
+            let mut sent: Vec<Vec<StateBatch>> = (0..count).map(|_| Vec::new()).collect();
             for (strip, start, block) in stock.parcels(&cut, cut.start(end))? {
                 let to = strip as usize % count;
                 if to == own {
@@ -143,7 +143,7 @@ impl Walk<'_, '_, '_> {
                 } else {
                     let mut bytes = Vec::new();
                     block.save(&mut bytes);
-                    sent[to].push(Parcel {
+                    sent[to].push(StateBatch {
                         strip,
                         start,
                         block: bytes,
@@ -155,7 +155,7 @@ impl Walk<'_, '_, '_> {
                 .map(|parcels| postcard::to_allocvec(parcels).expect("parcels fit into memory"));
             let received = mesh.exchange(frames.collect())?;
             for (frame, ids) in received.iter().zip(&ids) {
-                let parcels: Vec<Parcel> =
+                let parcels: Vec<StateBatch> =
                     postcard::from_bytes(frame).map_err(|error| Trouble::Process(error.to_string()))?;
                 for parcel in parcels {
                     let block = self.thread.renew(&Block::restore(&parcel.block), ids);

@@ -25,14 +25,14 @@ pub use dead::Leftovers;
 pub(crate) use first::is_judged;
 pub use first::{FirstSteps, Uncovered};
 use models::Kafka;
-use models::config::{Config, Control, Pace};
+use models::config::{Config, Control, TimeModel};
 use models::message::{Lane, Msg, Standing};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::Node;
 use sim_core::{Action, Input, Offer, Registered};
-use sim_search::interned::at_once::{AtOnce, READS_MAX};
+use sim_search::interned::reduction::{AtOnce, READS_MAX};
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.
@@ -71,8 +71,8 @@ impl<'c> Steps<'c> {
     /// If the world has another control plane than a single KRaft controller, or a clock.
     pub fn new(config: &'c Config, properties: &[Registered<Kafka>]) -> Result<Self, Unsupported> {
         match (config.control, config.pace) {
-            (Control::Kraft, Pace::Free) => {}
-            (Control::Kraft, Pace::Clock) => return Err(Unsupported::Clock),
+            (Control::Kraft, TimeModel::Free) => {}
+            (Control::Kraft, TimeModel::Clock) => return Err(Unsupported::Clock),
             (Control::ZooKeeper { .. }, _) => return Err(Unsupported::ZooKeeper),
             (Control::Quorum, _) => return Err(Unsupported::Quorum),
         }

@@ -1,7 +1,7 @@
 //! Appends room to the configuration of a cluster. Everything in the configuration keeps its number.
 
 use models::config::{
-    Birth, BrokerConfig, ClientConfig, ClientKind, Config, Flush, PartitionConfig, Placement, ProducerConfig,
+    BrokerConfig, ClientConfig, ClientKind, Config, Creation, Flush, PartitionConfig, Placement, ProducerConfig,
     ProducerTimes,
 };
 use models::control::kraft::quorum::roster::MEMBERS_MAX;
@@ -11,36 +11,36 @@ use sim_text::input::diagnostic::Severity;
 
 use super::times::span;
 use super::topics::{self, Placed};
-use super::{Built, Refusal, clients, names, refuse};
+use super::{ClusterSetup, Refusal, clients, names, refuse};
 use crate::scenario::event::Event;
+use crate::scenario::extension::Extension;
 use crate::scenario::load::check;
-use crate::scenario::room::Room;
 use crate::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
 use crate::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 
 /// The field of a scenario that lists the room.
 const FIELD: &str = "grown";
 
-impl Built {
+impl ClusterSetup {
     /// Appends room to the configuration.
     ///
     /// # Errors
     /// If the room is invalid, or more than can be simulated. The configuration is unchanged then.
-    pub fn grow(&mut self, scenario: &Scenario, room: &Room) -> Result<(), Refusal> {
+    pub fn grow(&mut self, scenario: &Scenario, room: &Extension) -> Result<(), Refusal> {
         match room {
-            Room::Topic(topic) => self.add_topic(scenario, topic),
-            Room::Partitions {
+            Extension::Topic(topic) => self.add_topic(scenario, topic),
+            Extension::Partitions {
                 topic,
                 partitions,
                 replication,
                 assignment,
             } => self.add_partitions(topic, (*partitions, *replication), assignment.as_deref()),
-            Room::Replicas {
+            Extension::Replicas {
                 topic,
                 partition,
                 brokers,
             } => self.add_hosts(topic, *partition, brokers),
-            Room::Producer {
+            Extension::Producer {
                 id,
                 idempotent,
                 timeouts,
@@ -53,13 +53,13 @@ impl Built {
                 self.config.times.producers.extend(times.map(|times| (client, times)));
                 Ok(())
             }
-            Room::KafkaProducer { id, properties } => {
+            Extension::KafkaProducer { id, properties } => {
                 let sender = clients::sender(scenario, properties, FIELD)?;
                 let client = self.add_producer(id, sender.settings.idempotent)?;
                 self.config.senders.insert(client, sender);
                 Ok(())
             }
-            Room::Broker(id) => self.add_broker(scenario, *id),
+            Extension::Broker(id) => self.add_broker(scenario, *id),
         }
     }
 
@@ -73,7 +73,7 @@ impl Built {
             return false;
         };
         let planned = self.config.partitions_of(index).map(|id| self.config.placed(id));
-        let planned: Vec<&PartitionConfig> = planned.filter(|placed| placed.birth == Birth::WithTopic).collect();
+        let planned: Vec<&PartitionConfig> = planned.filter(|placed| placed.birth == Creation::WithTopic).collect();
         let is_same = |(planned, wanted): (&&PartitionConfig, &PartitionConfig)| match wanted.placement {
             Placement::Given => planned.placement == Placement::Given && planned.assignment == wanted.assignment,
             Placement::Chosen => planned.assignment.len() == wanted.assignment.len(),
@@ -152,7 +152,7 @@ impl Built {
         self.config
             .partitions
             .extend((have..count).map(|number| PartitionConfig {
-                birth: Birth::Added,
+                birth: Creation::Added,
                 ..placed(number)
             }));
         Ok(())

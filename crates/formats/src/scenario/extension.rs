@@ -5,10 +5,14 @@ use sim_text::input::time_span::TimeSpan;
 
 use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::Extension as Room;
+
 /// An addition to the configuration of a running cluster. It is unused until a command uses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub enum Room {
+#[serde(rename = "Room", deny_unknown_fields)]
+pub enum Extension {
     /// A topic that a command can create. It replaces an earlier topic with its name.
     Topic(Topic),
     /// Further partitions of a topic.

@@ -9,7 +9,7 @@ use models::metadata::BrokerState;
 use models::rules::{Features, LongerFollower};
 use models::terms::faults::{Fault, Faults};
 use sim_core::Registered;
-use sim_search::interned::at_once::READS_MAX;
+use sim_search::interned::reduction::READS_MAX;
 
 /// Faults that delay all messages of a connection.
 const DELAYS: &[Fault] = &[Fault::Pause, Fault::Cut, Fault::CutOneWay, Fault::SlowDisk];

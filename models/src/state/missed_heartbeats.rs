@@ -6,11 +6,15 @@ use sim_core::SmallVec;
 
 use crate::terms::{BrokerId, Silence};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::MissedHeartbeats as Silences;
+
 /// Brokers whose heartbeats are blocked, or have not arrived again since.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Silences(SmallVec<[(BrokerId, Silence); 2]>);
+pub struct MissedHeartbeats(SmallVec<[(BrokerId, Silence); 2]>);
 
-impl Silences {
+impl MissedHeartbeats {
     /// Returns true if there is any cause for this broker.
     pub fn concern(&self, id: BrokerId) -> bool {
         self.0.iter().any(|(other, _)| *other == id)
@@ -53,7 +57,7 @@ mod tests {
     #[test]
     fn a_heartbeat_that_was_under_way_does_not_end_a_pause_or_a_cut() {
         for why in [Silence::Cut, Silence::Pause] {
-            let mut silences = Silences::default();
+            let mut silences = MissedHeartbeats::default();
             silences.begin(ID, why);
             silences.heard(ID);
             assert!(silences.concern(ID));
@@ -62,7 +66,7 @@ mod tests {
 
     #[test]
     fn a_broker_is_heard_again_when_all_causes_have_ended_and_a_heartbeat_has_come() {
-        let mut silences = Silences::default();
+        let mut silences = MissedHeartbeats::default();
         silences.begin(ID, Silence::Cut);
         silences.begin(ID, Silence::Pause);
         silences.end(ID, Silence::Pause);
@@ -76,7 +80,7 @@ mod tests {
 
     #[test]
     fn a_pause_ends_with_its_process_and_a_cut_does_not() {
-        let mut silences = Silences::default();
+        let mut silences = MissedHeartbeats::default();
         silences.begin(ID, Silence::Pause);
         silences.begin(ID, Silence::Missed);
         silences.heard(ID);

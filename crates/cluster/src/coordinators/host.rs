@@ -57,7 +57,7 @@ pub(crate) enum Effect {
 }
 
 /// The replica of a coordinator during one input.
-pub(crate) struct Seat<'a, 'c, G> {
+pub(crate) struct CoordinatorHost<'a, 'c, G> {
     cluster: &'a Cluster<'c, G>,
     place: Place,
     /// The number of records in the appends among `effects`.
@@ -65,7 +65,7 @@ pub(crate) struct Seat<'a, 'c, G> {
     pub(super) effects: Vec<Effect>,
 }
 
-impl<'a, 'c, G> Seat<'a, 'c, G> {
+impl<'a, 'c, G> CoordinatorHost<'a, 'c, G> {
     pub(super) fn new(cluster: &'a Cluster<'c, G>, place: Place) -> Self {
         Self {
             cluster,
@@ -76,7 +76,7 @@ impl<'a, 'c, G> Seat<'a, 'c, G> {
     }
 }
 
-impl<'c, G: Guide<'c>> Host for Seat<'_, 'c, G> {
+impl<'c, G: Guide<'c>> Host for CoordinatorHost<'_, 'c, G> {
     type Group = String;
     type Transaction = String;
 

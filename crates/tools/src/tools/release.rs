@@ -2,6 +2,10 @@
 
 use crate::tools::java_hash::IsrSet;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::KafkaRelease as Edition;
+
 /// Feature releases whose tools were recorded, oldest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Release {
@@ -68,7 +72,7 @@ pub enum ControlPlane {
 
 /// A release with its control plane. Has only recorded combinations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Edition {
+pub enum KafkaRelease {
     /// 2.5 with ZooKeeper.
     Zk2_5,
     /// 2.8 with ZooKeeper.
@@ -115,54 +119,54 @@ pub enum Dialect {
     Kraft4_3,
 }
 
-impl Edition {
+impl KafkaRelease {
     /// All editions, ZooKeeper first.
-    pub const ALL: [Edition; 15] = [
-        Edition::Zk2_5,
-        Edition::Zk2_8,
-        Edition::Zk3_9,
-        Edition::Kraft3_3,
-        Edition::Kraft3_4,
-        Edition::Kraft3_5,
-        Edition::Kraft3_6,
-        Edition::Kraft3_7,
-        Edition::Kraft3_8,
-        Edition::Kraft3_9,
-        Edition::Kraft4_0,
-        Edition::Kraft4_1,
-        Edition::Kraft4_2,
-        Edition::Kraft4_3,
-        Edition::Kraft4_4,
+    pub const ALL: [KafkaRelease; 15] = [
+        KafkaRelease::Zk2_5,
+        KafkaRelease::Zk2_8,
+        KafkaRelease::Zk3_9,
+        KafkaRelease::Kraft3_3,
+        KafkaRelease::Kraft3_4,
+        KafkaRelease::Kraft3_5,
+        KafkaRelease::Kraft3_6,
+        KafkaRelease::Kraft3_7,
+        KafkaRelease::Kraft3_8,
+        KafkaRelease::Kraft3_9,
+        KafkaRelease::Kraft4_0,
+        KafkaRelease::Kraft4_1,
+        KafkaRelease::Kraft4_2,
+        KafkaRelease::Kraft4_3,
+        KafkaRelease::Kraft4_4,
     ];
 
     /// Returns the edition for a `major.minor` version: its own, or else the next newer one.
-    pub const fn of(control_plane: ControlPlane, line: (u32, u32)) -> Edition {
+    pub const fn of(control_plane: ControlPlane, line: (u32, u32)) -> KafkaRelease {
         match (control_plane, line) {
-            (ControlPlane::ZooKeeper, (..=1, _) | (2, ..=5)) => Edition::Zk2_5,
-            (ControlPlane::ZooKeeper, (2, _)) => Edition::Zk2_8,
-            (ControlPlane::ZooKeeper, (3.., _)) => Edition::Zk3_9,
-            (ControlPlane::Kraft, (..=2, _) | (3, ..=3)) => Edition::Kraft3_3,
-            (ControlPlane::Kraft, (3, 4)) => Edition::Kraft3_4,
-            (ControlPlane::Kraft, (3, 5)) => Edition::Kraft3_5,
-            (ControlPlane::Kraft, (3, 6)) => Edition::Kraft3_6,
-            (ControlPlane::Kraft, (3, 7)) => Edition::Kraft3_7,
-            (ControlPlane::Kraft, (3, 8)) => Edition::Kraft3_8,
-            (ControlPlane::Kraft, (3, _)) => Edition::Kraft3_9,
-            (ControlPlane::Kraft, (4, 0)) => Edition::Kraft4_0,
-            (ControlPlane::Kraft, (4, 1)) => Edition::Kraft4_1,
-            (ControlPlane::Kraft, (4, 2)) => Edition::Kraft4_2,
-            (ControlPlane::Kraft, (4, 3)) => Edition::Kraft4_3,
-            (ControlPlane::Kraft, (4.., _)) => Edition::Kraft4_4,
+            (ControlPlane::ZooKeeper, (..=1, _) | (2, ..=5)) => KafkaRelease::Zk2_5,
+            (ControlPlane::ZooKeeper, (2, _)) => KafkaRelease::Zk2_8,
+            (ControlPlane::ZooKeeper, (3.., _)) => KafkaRelease::Zk3_9,
+            (ControlPlane::Kraft, (..=2, _) | (3, ..=3)) => KafkaRelease::Kraft3_3,
+            (ControlPlane::Kraft, (3, 4)) => KafkaRelease::Kraft3_4,
+            (ControlPlane::Kraft, (3, 5)) => KafkaRelease::Kraft3_5,
+            (ControlPlane::Kraft, (3, 6)) => KafkaRelease::Kraft3_6,
+            (ControlPlane::Kraft, (3, 7)) => KafkaRelease::Kraft3_7,
+            (ControlPlane::Kraft, (3, 8)) => KafkaRelease::Kraft3_8,
+            (ControlPlane::Kraft, (3, _)) => KafkaRelease::Kraft3_9,
+            (ControlPlane::Kraft, (4, 0)) => KafkaRelease::Kraft4_0,
+            (ControlPlane::Kraft, (4, 1)) => KafkaRelease::Kraft4_1,
+            (ControlPlane::Kraft, (4, 2)) => KafkaRelease::Kraft4_2,
+            (ControlPlane::Kraft, (4, 3)) => KafkaRelease::Kraft4_3,
+            (ControlPlane::Kraft, (4.., _)) => KafkaRelease::Kraft4_4,
         }
     }
 
     /// Returns the edition of a preset for a release, such as `kraft-3.7` or `zk-2.5`.
-    pub fn of_preset(name: &str) -> Option<Edition> {
+    pub fn of_preset(name: &str) -> Option<KafkaRelease> {
         let control_plane = match name.split_once('-')?.0 {
             "zk" => ControlPlane::ZooKeeper,
             _ => ControlPlane::Kraft,
         };
-        Some(Edition::of(control_plane, Edition::version_of_preset(name)?))
+        Some(KafkaRelease::of(control_plane, KafkaRelease::version_of_preset(name)?))
     }
 
     /// Returns the major and the minor number of a preset for a release.
@@ -175,39 +179,39 @@ impl Edition {
     /// Returns the release of this edition.
     pub const fn release(self) -> Release {
         match self {
-            Edition::Zk2_5 => Release::V2_5,
-            Edition::Zk2_8 => Release::V2_8,
-            Edition::Kraft3_3 => Release::V3_3,
-            Edition::Kraft3_4 => Release::V3_4,
-            Edition::Kraft3_5 => Release::V3_5,
-            Edition::Kraft3_6 => Release::V3_6,
-            Edition::Kraft3_7 => Release::V3_7,
-            Edition::Kraft3_8 => Release::V3_8,
-            Edition::Zk3_9 | Edition::Kraft3_9 => Release::V3_9,
-            Edition::Kraft4_0 => Release::V4_0,
-            Edition::Kraft4_1 => Release::V4_1,
-            Edition::Kraft4_2 => Release::V4_2,
-            Edition::Kraft4_3 => Release::V4_3,
-            Edition::Kraft4_4 => Release::V4_4,
+            KafkaRelease::Zk2_5 => Release::V2_5,
+            KafkaRelease::Zk2_8 => Release::V2_8,
+            KafkaRelease::Kraft3_3 => Release::V3_3,
+            KafkaRelease::Kraft3_4 => Release::V3_4,
+            KafkaRelease::Kraft3_5 => Release::V3_5,
+            KafkaRelease::Kraft3_6 => Release::V3_6,
+            KafkaRelease::Kraft3_7 => Release::V3_7,
+            KafkaRelease::Kraft3_8 => Release::V3_8,
+            KafkaRelease::Zk3_9 | KafkaRelease::Kraft3_9 => Release::V3_9,
+            KafkaRelease::Kraft4_0 => Release::V4_0,
+            KafkaRelease::Kraft4_1 => Release::V4_1,
+            KafkaRelease::Kraft4_2 => Release::V4_2,
+            KafkaRelease::Kraft4_3 => Release::V4_3,
+            KafkaRelease::Kraft4_4 => Release::V4_4,
         }
     }
 
     /// Returns the control plane of this edition.
     pub const fn control_plane(self) -> ControlPlane {
         match self {
-            Edition::Zk2_5 | Edition::Zk2_8 | Edition::Zk3_9 => ControlPlane::ZooKeeper,
-            Edition::Kraft3_3
-            | Edition::Kraft3_4
-            | Edition::Kraft3_5
-            | Edition::Kraft3_6
-            | Edition::Kraft3_7
-            | Edition::Kraft3_8
-            | Edition::Kraft3_9
-            | Edition::Kraft4_0
-            | Edition::Kraft4_1
-            | Edition::Kraft4_2
-            | Edition::Kraft4_3
-            | Edition::Kraft4_4 => ControlPlane::Kraft,
+            KafkaRelease::Zk2_5 | KafkaRelease::Zk2_8 | KafkaRelease::Zk3_9 => ControlPlane::ZooKeeper,
+            KafkaRelease::Kraft3_3
+            | KafkaRelease::Kraft3_4
+            | KafkaRelease::Kraft3_5
+            | KafkaRelease::Kraft3_6
+            | KafkaRelease::Kraft3_7
+            | KafkaRelease::Kraft3_8
+            | KafkaRelease::Kraft3_9
+            | KafkaRelease::Kraft4_0
+            | KafkaRelease::Kraft4_1
+            | KafkaRelease::Kraft4_2
+            | KafkaRelease::Kraft4_3
+            | KafkaRelease::Kraft4_4 => ControlPlane::Kraft,
         }
     }
 

@@ -96,14 +96,14 @@ impl Needs {
 
 /// The timers of one process of a broker. They count from its start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Upkeep {
+pub struct LogScheduler {
     started: Instant,
     retention: Option<Instant>,
     /// The end of the cleaner's pause, with [`Needs::compaction`].
     compaction: Option<(Instant, u64)>,
 }
 
-impl Upkeep {
+impl LogScheduler {
     /// Returns the timers of a process that starts now. None is armed.
     pub fn new(started: Instant) -> Self {
         Self {

@@ -11,14 +11,14 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::Node;
 use models::{Kafka, World};
-use sim_core::trace::{Decision, Misfit, deed, perform};
+use sim_core::trace::{Decision, ReplayMismatch, deed, perform};
 use sim_core::{Action, Choice, Digest, Input, Op, Scratch};
 
 #[deprecated(note = "renamed to `SlotChange`")]
 #[allow(missing_docs)]
 pub type Change = SlotChange;
 
-/// Value of a slot before and after a step that changed it. In an [outline](Tale::outline), both are placeholders.
+/// Value of a slot before and after a step that changed it. In an [outline](ReplayedTrace::outline), both are placeholders.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SlotChange {
     /// The changed slot.
@@ -110,7 +110,7 @@ pub struct Stuck {
     /// Step number, from 1.
     pub step: usize,
     /// Reason why it does not fit.
-    pub misfit: Misfit,
+    pub misfit: ReplayMismatch,
 }
 
 impl fmt::Display for Stuck {
@@ -123,10 +123,10 @@ impl std::error::Error for Stuck {}
 
 /// A replayed trace: the initial state, the decisions, and the effects of each decision.
 #[derive(Clone, Debug)]
-pub struct Tale<'c> {
+pub struct ReplayedTrace<'c> {
     config: &'c Config,
     story: Arc<Story>,
-    /// The step that [`Tale::walk`] visits.
+    /// The step that [`ReplayedTrace::walk`] visits.
     visited: Option<Visited<'c>>,
 }
 
@@ -157,7 +157,7 @@ struct Visited<'v> {
     after: &'v [Value],
 }
 
-impl<'c> Tale<'c> {
+impl<'c> ReplayedTrace<'c> {
     /// Replays decisions from a state of this configuration. `initial` holds the slot values in canonical order.
     ///
     /// # Errors
@@ -166,7 +166,7 @@ impl<'c> Tale<'c> {
         Self::replayed(config, initial, decisions, Values::Kept)
     }
 
-    /// Like [`Tale::of`], but copies no values. Only [`Tale::walk`] provides them, for one step at a time.
+    /// Like [`ReplayedTrace::of`], but copies no values. Only [`ReplayedTrace::walk`] provides them, for one step at a time.
     ///
     /// Copies of growing logs take time and memory in the square of the number of steps. An outline is linear.
     ///
@@ -242,7 +242,7 @@ impl<'c> Tale<'c> {
     /// Returns the value of a slot after `after` steps. Returns `None` if the scenario has no such slot.
     ///
     /// # Panics
-    /// If an outline is asked for a changed value, except just before or after the step that [`Tale::walk`] visits.
+    /// If an outline is asked for a changed value, except just before or after the step that [`ReplayedTrace::walk`] visits.
     pub fn value(&self, slot: Slot, after: usize) -> Option<&Value> {
         let story = &*self.story;
         let place = story.slots.binary_search(&slot).ok()?;
@@ -295,7 +295,7 @@ impl<'c> Tale<'c> {
 
     /// Visits the steps with these numbers in order. `visit` gets a tale that has the values before and after the step,
     /// the step, and the world after it.
-    pub fn walk(&self, numbers: RangeInclusive<usize>, mut visit: impl FnMut(&Tale<'_>, &Step, &World<'_>)) {
+    pub fn walk(&self, numbers: RangeInclusive<usize>, mut visit: impl FnMut(&ReplayedTrace<'_>, &Step, &World<'_>)) {
         let (skipped, last) = (numbers.start().saturating_sub(1), self.last().min(*numbers.end()));
         if skipped >= last {
             return;
@@ -311,7 +311,7 @@ impl<'c> Tale<'c> {
                 after: after.values(),
             });
             visit(
-                &Tale {
+                &ReplayedTrace {
                     visited,
                     ..self.clone()
                 },
@@ -334,7 +334,7 @@ fn take_step(
     decision: &Decision<Kafka>,
     scratch: &mut Scratch<Kafka>,
     values: Values,
-) -> Result<Step, Misfit> {
+) -> Result<Step, ReplayMismatch> {
     let offer = world.find(&decision.action);
     perform(world, decision, scratch)?;
     let mut places = scratch.touched.clone();

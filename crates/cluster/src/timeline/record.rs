@@ -16,8 +16,8 @@ use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_tools::tools::transactions::TxnResult;
 
 use super::{
-    Election, Film, Gone, Group, LOGS_MAX, Link, LogEnd, NodeState, PartitionFilm, PartitionState, Process,
-    RECORDS_MAX, Transaction, shortened,
+    Election, Gone, Group, LOGS_MAX, Link, LogEnd, NodeState, PartitionFilm, PartitionState, Process, RECORDS_MAX,
+    Timeline, Transaction, shortened,
 };
 use crate::coordinators::Mark;
 use crate::losses::State;
@@ -31,7 +31,7 @@ const INTERVAL: u64 = 250;
 /// A film, and the state that its next changes need.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Recorder {
-    film: Film,
+    film: Timeline,
     /// The place of each partition in the film.
     places: BTreeMap<Partition, usize>,
     /// The last fault of each node since its start.
@@ -79,7 +79,7 @@ impl Recorder {
 
 impl<'c> Cluster<'c, Journal<'c, '_>> {
     /// Returns the film up to now. The first call starts the recording.
-    pub fn film(&mut self) -> &mut Film {
+    pub fn film(&mut self) -> &mut Timeline {
         let mut recorder = self.guide.recorder.take().unwrap_or_else(|| {
             let mut new = Box::<Recorder>::default();
             (new.film.begin, new.is_loss_due) = (self.film_time(), true);
@@ -317,7 +317,7 @@ impl<'c> Cluster<'c, Journal<'c, '_>> {
 }
 
 /// Returns true if all nodes serve and reach each other. A response or a truncation loses no record then.
-fn is_whole(film: &Film) -> bool {
+fn is_whole(film: &Timeline) -> bool {
     let serves = |state: &NodeState| state.process == Process::Up && state.is_live;
     film.cuts.last().is_none_or(Vec::is_empty) && film.nodes.values().all(|node| node.last().is_none_or(serves))
 }

@@ -39,13 +39,13 @@ impl Commits {
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "Written", into = "Written")]
-pub(super) struct Remarks {
+pub(super) struct ClusterLedger {
     /// Whether a broker has applied an outdated `UpdateMetadata` request.
     pub(super) told_late: bool,
     pub(super) commits: Commits,
 }
 
-/// The canonical bytes of [`Remarks`]. Without commits they are those of one `bool`, because stored runs contain such digests.
+/// The canonical bytes of [`ClusterLedger`]. Without commits they are those of one `bool`, because stored runs contain such digests.
 #[derive(Serialize, Deserialize)]
 enum Written {
     Nothing,
@@ -58,8 +58,8 @@ enum Written {
     All(bool, Commits),
 }
 
-impl From<Remarks> for Written {
-    fn from(Remarks { told_late, commits }: Remarks) -> Self {
+impl From<ClusterLedger> for Written {
+    fn from(ClusterLedger { told_late, commits }: ClusterLedger) -> Self {
         match (told_late, commits == Commits::default()) {
             (false, true) => Self::Nothing,
             (true, true) => Self::ToldLate,
@@ -71,7 +71,7 @@ impl From<Remarks> for Written {
     }
 }
 
-impl From<Written> for Remarks {
+impl From<Written> for ClusterLedger {
     fn from(written: Written) -> Self {
         let (told_late, commits) = match written {
             Written::Nothing => (false, Commits::default()),

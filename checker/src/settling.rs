@@ -13,12 +13,16 @@ use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Offset};
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::SettleDetector as Stillness;
+
 /// Longest time span, used for Kafka's `Long.MAX_VALUE`: never. The sum of several such spans fits into 64 bits.
 pub const NEVER: Span = Span::from_s(1_000_000_000_000);
 
 /// The parts of a cluster that do not change by periodic work: metadata, roles, ISRs, logs, links, what clients do.
 #[derive(Clone)]
-pub struct Stillness {
+pub struct SettleDetector {
     seen: Vec<Seen>,
     changed: Instant,
     /// The slots that the last action has changed.
@@ -65,7 +69,7 @@ impl Seen {
     }
 }
 
-impl Stillness {
+impl SettleDetector {
     /// The cluster as it is now.
     pub fn of(timed: &Timed<'_, Kafka>) -> Self {
         let mut stillness = Self {

@@ -10,6 +10,10 @@ use serde::Serialize;
 pub(crate) use record::Recorder;
 pub use track::Track;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::Timeline as Film;
+
 /// Number of records at the end of a log that a film has, and of the lost records of a partition.
 pub const RECORDS_MAX: usize = 10;
 /// Number of partitions whose logs a film has.
@@ -17,7 +21,7 @@ pub const LOGS_MAX: usize = 200;
 
 /// The states of a cluster. Times are virtual milliseconds since its start. Topics of coordinators are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Film {
+pub struct Timeline {
     /// The first moment.
     pub begin: u64,
     /// The last moment.
@@ -174,7 +178,7 @@ pub struct Transaction {
     pub coordinator: u32,
 }
 
-impl Film {
+impl Timeline {
     /// Drops the moments before a time.
     pub fn forget_before(&mut self, time: u64) {
         self.begin = self.begin.max(time);
