@@ -59,6 +59,11 @@ def document(checkout: Path, packages: list[str]) -> list[Path]:
     return [target / "doc" / f"{package.replace('-', '_')}.json" for package in packages]
 
 
+def definition_key(summary: Json) -> tuple[str, ...]:
+    """Identifies an item across crates, each of which has its own number for it."""
+    return (summary["kind"], *summary["path"])
+
+
 class Workspace:
     """The library crates of one release."""
 
@@ -70,7 +75,7 @@ class Workspace:
                 raise SystemExit(f"{name}.json has format {crate['format_version']}, not {FORMAT_VERSION}")
             for number, summary in crate["paths"].items():
                 if summary["crate_id"] == 0 and number in crate["index"]:
-                    self.definitions[summary["kind"], *summary["path"]] = self.item(name, int(number))
+                    self.definitions[definition_key(summary)] = self.item(name, int(number))
         self.exports = {name: list(self.walk(name, self.root(name), ())) for name in self.crates}
         self.public_paths = self.shortest_paths()
 
@@ -94,7 +99,7 @@ class Workspace:
         summary = self.crates[crate]["paths"].get(str(number))
         if summary is None or summary["path"][0] not in self.crates:
             return None
-        return self.definitions[summary["kind"], *summary["path"]]
+        return self.definitions[definition_key(summary)]
 
     def names(self, parent: Item) -> list[tuple[str, Item | None]]:
         """Returns the public names of a module, or the variants of an enum."""
