@@ -44,11 +44,11 @@ jobs:
         with:
           name: page
       # With the simulator of the page inside, `sim page` needs no toolchain.
-      - run: cargo build --locked --release --package sim-cli --features embedded-page
+      - run: cargo build --locked --profile dist --package sim-cli --features embedded-page
         env:
           PAGE_WASM: ${{ github.workspace }}/page.wasm
-      - run: target/release/sim selfcheck --seeds 5
-      - run: tar -czf sim-${{ matrix.name }}.tar.gz LICENSE -C target/release sim${{ matrix.suffix }}
+      - run: target/dist/sim selfcheck --seeds 5
+      - run: tar -czf sim-${{ matrix.name }}.tar.gz LICENSE -C target/dist sim${{ matrix.suffix }}
       - uses: actions/upload-artifact@v4
         with:
           name: sim-${{ matrix.name }}
