@@ -18,8 +18,8 @@ jobs:
       - run: mkdir site && cargo run --locked --release -- page --out site/index.html
       - name: Visit the page
         run: |
-          npm install --prefix "$RUNNER_TEMP" playwright-core@1 axe-core@4
-          NODE_PATH="$RUNNER_TEMP/node_modules" node page/browser/visit.mjs site/index.html target/release/sim
+          npm ci --prefix .ci/tools --ignore-scripts
+          NODE_PATH="$PWD/.ci/tools/node_modules" node page/browser/visit.mjs site/index.html target/release/sim
       - uses: actions/upload-pages-artifact@v3
         with:
           path: site
