@@ -11,11 +11,12 @@
 //! # Ok::<(), autopsy::Error>(())
 //! ```
 //!
-//! Each layer imports only layers above it in this table, except that `read` fills a `History`.
+//! Each layer imports only layers above it in this table.
 //!
 //! | layer | content |
 //! |---|---|
 //! | `time`, `record`, `thin`, `release` | clock times, metadata records, bounded lists, the rules of a release |
+//! | `file_kind` | the kinds of files |
 //! | `evidence` | observations of replicas and processes in logs and checkpoints |
 //! | `judge` | compares one change of a partition with the decisions of the model's controller |
 //! | `history` | brokers and partitions over time, from the metadata log or else from the other files |
@@ -26,6 +27,7 @@
 
 mod answer;
 mod evidence;
+mod file_kind;
 mod history;
 mod judge;
 pub mod metrics;

@@ -8,8 +8,9 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use crate::answer::{Case, Condition, Decision, Verdict};
+use crate::file_kind::Kind;
 use crate::history::History;
-use crate::read::{self, Batches, Error, Kind, Options, Stop};
+use crate::read::{self, Batches, Error, Options, Stop};
 use crate::time::Time;
 
 /// A new danger, or the end of all dangers of a partition.

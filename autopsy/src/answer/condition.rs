@@ -4,7 +4,7 @@ use models::metadata::{Assignment, PartitionState};
 use models::terms::UncleanElection;
 use models::terms::ids::{BrokerId, Brokers};
 
-use super::Verdict;
+use super::verdict::Verdict;
 use super::words::{brokers, by_count};
 use crate::history::{Change, Lack, Place, Reason, Source, Stop};
 use crate::judge::{self, Input};

@@ -6,6 +6,7 @@ mod lost;
 mod story;
 mod text;
 mod unknown;
+mod verdict;
 mod words;
 
 use models::terms::ids::{BrokerId, Brokers};
@@ -24,31 +25,8 @@ pub(crate) use condition::{Case, Condition};
 pub use lost::{Decision, Lost};
 pub use story::StoryLine;
 pub(crate) use story::period;
+pub use verdict::Verdict;
 pub(crate) use words::state;
-
-/// The state of a partition or of a cluster, the mildest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Verdict {
-    /// No partition is in trouble.
-    Healthy,
-    /// Records that were never committed are gone. Only producers with `acks=1` or `acks=0` have lost them.
-    Truncated,
-    /// The files do not show the state.
-    Unknown,
-    /// There is a leader, but replicas are not in sync.
-    Degraded,
-    /// There is no leader until a broker is back.
-    Offline,
-    /// The trouble will not end by itself.
-    Stuck,
-    /// An ordinary stop or start of a broker would lose records.
-    AtRisk,
-    /// A replica that may have lacked records was elected.
-    MaybeLost,
-    /// Records are gone.
-    Lost,
-}
 
 /// A partition in trouble.
 #[derive(Clone, Debug, Serialize)]
@@ -157,16 +135,6 @@ impl Answer {
             decisions: parts.decisions,
             story: story.finish(history, verdict <= Verdict::Truncated),
             not_known: parts.unknown.finish(history),
-        }
-    }
-}
-
-impl Certainty {
-    pub(crate) fn verdict(self) -> Verdict {
-        match self {
-            Self::Uncommitted => Verdict::Truncated,
-            Self::Possible => Verdict::MaybeLost,
-            Self::Lost => Verdict::Lost,
         }
     }
 }

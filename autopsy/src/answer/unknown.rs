@@ -6,9 +6,9 @@ use models::terms::ids::BrokerId;
 
 use super::condition::Case;
 use super::words::{brokers, some};
+use crate::file_kind::{Kind, METADATA};
 use crate::history::{Doubt, History, Place, Source};
 use crate::offsets::{Certainty, Loss};
-use crate::read::{Kind, METADATA};
 use crate::time::MINUTE;
 
 /// Problems of files that get a sentence each.

@@ -14,8 +14,8 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use crate::evidence::Process;
+use crate::file_kind::{Kind, METADATA};
 use crate::judge::{DecisionContext, Input};
-use crate::read::{Kind, METADATA};
 use crate::release::Release;
 use crate::time::Time;
 pub(crate) use broker::{Broker, Change, Stop};

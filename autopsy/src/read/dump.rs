@@ -5,9 +5,10 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::files::{Kind, Lines};
+use super::files::Lines;
 use super::segment::Stop;
 use super::words::{after, value};
+use crate::file_kind::Kind;
 use crate::record::{Batch, Record};
 use crate::time::Time;
 

@@ -1,4 +1,4 @@
-//! Finds the files below the given paths, and recognises each one by its content.
+//! Finds the files below the given paths, and reads them in any encoding, also through gzip.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -8,10 +8,8 @@ use std::path::{Path, PathBuf};
 use flate2::bufread::MultiGzDecoder;
 use sim_text::encoding;
 use sim_text::input::diagnostic::Kind as Problem;
-use sim_tools::tools::pasted;
 
-use super::{dump, segment};
-use crate::time::Stamp;
+use crate::file_kind::Kind;
 
 /// Bytes at the start of a file that decide its kind.
 const HEAD_BYTES: u64 = 64 << 10;
@@ -19,33 +17,6 @@ const HEAD_BYTES: u64 = 64 << 10;
 const WHOLE_BYTES_MAX: u64 = 256 << 20;
 /// Maximum length of a line. The rest is skipped.
 const LINE_BYTES_MAX: u64 = 8 << 20;
-/// Files with the format of `replication-offset-checkpoint` and another meaning.
-const OTHER_CHECKPOINTS: [&str; 3] = ["recovery-point", "log-start", "cleaner"];
-/// Files of a log directory that are skipped without reading.
-const INDEXES: [&str; 5] = ["index", "timeindex", "txnindex", "snapshot", "metadata"];
-
-/// The kinds of files.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Kind {
-    /// A segment of the metadata log.
-    Segment,
-    Snapshot,
-    SegmentDump,
-    SnapshotDump,
-    /// A log of a process.
-    Log,
-    /// `replication-offset-checkpoint`.
-    HighWatermarks,
-    /// `leader-epoch-checkpoint`.
-    LeaderEpochs,
-    /// A segment of a partition.
-    Data,
-    DataDump,
-    /// `meta.properties`.
-    Identity,
-    Topics,
-    Quorum,
-}
 
 /// A file of a known kind.
 #[derive(Clone, Debug)]
@@ -94,7 +65,7 @@ pub(crate) fn open(path: &Path) -> io::Result<Box<dyn BufRead>> {
 }
 
 /// Returns the first bytes of a file. A gzip file that is cut gives the bytes before the cut.
-fn head(path: &Path) -> io::Result<Vec<u8>> {
+pub(super) fn head(path: &Path) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     match open(path)?.take(HEAD_BYTES).read_to_end(&mut bytes) {
         Err(why) if bytes.is_empty() => Err(why),
@@ -115,7 +86,7 @@ pub(crate) fn text(path: &Path) -> io::Result<String> {
     Ok(decoded(&bytes))
 }
 
-fn decoded(bytes: &[u8]) -> String {
+pub(super) fn decoded(bytes: &[u8]) -> String {
     encoding::decode("", Problem::Io, bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned())
 }
 
@@ -148,7 +119,7 @@ impl Lines {
     }
 }
 
-fn is_utf16(bytes: &[u8]) -> bool {
+pub(super) fn is_utf16(bytes: &[u8]) -> bool {
     matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..])
 }
 
@@ -168,66 +139,4 @@ pub(crate) fn partition(name: &str) -> Option<(&str, u32)> {
     let legal = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
     let is_topic = !topic.is_empty() && topic.chars().all(legal) && topic != "__cluster_metadata";
     Some((topic, index.parse().ok().filter(|_| is_topic)?))
-}
-
-/// Returns the kind of a file, or `None` for a file that is of no use here.
-pub(crate) fn kind(path: &Path) -> io::Result<Option<Kind>> {
-    let extension = path.extension().and_then(|extension| extension.to_str());
-    let is_numbered = name(path).starts_with("00000") || name(path).starts_with("partition.");
-    if is_numbered && extension.is_some_and(|extension| INDEXES.contains(&extension)) {
-        return Ok(None);
-    }
-    let bytes = head(path)?;
-    if !is_utf16(&bytes) && segment::Header::of(&bytes).is_some() {
-        // A topic's own records may look like those of the metadata log.
-        let folder = path.parent().map_or("", name);
-        let is_of_topic = partition(folder).is_some() && path.with_file_name("partition.metadata").exists();
-        let kind = segment::kind(&bytes).filter(|_| !is_of_topic || folder.contains("metadata"));
-        return Ok(Some(kind.unwrap_or(Kind::Data)));
-    }
-    Ok(text_kind(path, &decoded(&bytes)))
-}
-
-fn text_kind(path: &Path, text: &str) -> Option<Kind> {
-    let lines = || text.lines().map(str::trim);
-    if let Some(kind) = dump::kind(text) {
-        return Some(kind);
-    }
-    if let Some(kind) = checkpoint_kind(path, text) {
-        return kind;
-    }
-    if name(path).starts_with("meta.properties") {
-        return Some(Kind::Identity);
-    }
-    let is_quorum =
-        |line: &str| line.starts_with("HighWatermark:") || line.starts_with("NodeId") && line.contains("LogEndOffset");
-    if lines().any(is_quorum) {
-        return Some(Kind::Quorum);
-    }
-    let has_level = |line: &&str| {
-        ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"]
-            .iter()
-            .any(|level| line.contains(level))
-    };
-    let has_stamp = lines().filter(has_level).any(|line| Stamp::find(line).is_some());
-    let is_log = has_stamp || text.contains("[Broker id=") || text.contains("[QuorumController id=");
-    // A tool can log warnings before its table, and a line of a controller can resemble a row.
-    match pasted::has_topics(text, 200) && (!is_log || text.contains("Isr:")) {
-        true => Some(Kind::Topics),
-        false => is_log.then_some(Kind::Log),
-    }
-}
-
-/// Recognises Kafka's `CheckpointFile`: the version, the number of entries, and the entries.
-fn checkpoint_kind(path: &Path, text: &str) -> Option<Option<Kind>> {
-    let mut lines = text.lines().map(str::trim);
-    lines.next().filter(|version| *version == "0")?;
-    lines.next()?.parse::<u64>().ok()?;
-    let is_other = OTHER_CHECKPOINTS.iter().any(|other| name(path).contains(other));
-    Some(match lines.next().map(|entry| entry.split(' ').count()) {
-        Some(2) => Some(Kind::LeaderEpochs),
-        None if name(path).contains("epoch") => Some(Kind::LeaderEpochs),
-        Some(3) | None if !is_other => Some(Kind::HighWatermarks),
-        Some(_) | None => None,
-    })
 }

@@ -7,7 +7,7 @@ use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
-use super::Clusters;
+use super::cluster_ids::Clusters;
 use super::files::{self, Lines};
 use super::line::{self, LogEvent, Subject};
 use super::owners::Owners;

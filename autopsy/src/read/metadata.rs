@@ -2,11 +2,12 @@
 
 use std::io::{self, BufRead};
 
-use super::Error;
 use super::dump::{self, Part};
-use super::files::{self, Input, Kind};
+use super::error::Error;
+use super::files::{self, Input};
 use super::segment::{self, Stop};
 use super::words::value;
+use crate::file_kind::Kind;
 use crate::history::History;
 use crate::record::Batch;
 use crate::time::Time;

@@ -1,6 +1,9 @@
 //! Reads files and folders in any mixture into a history.
 
+mod cluster_ids;
+mod detect;
 mod dump;
+mod error;
 mod files;
 mod line;
 mod logs;
@@ -12,20 +15,20 @@ mod tables;
 mod words;
 mod zones;
 
-use std::collections::BTreeMap;
-use std::fmt;
 use std::path::{Path, PathBuf};
 
 use models::rules::Preset;
 
+use crate::file_kind::{Kind, METADATA};
 use crate::history::History;
+use cluster_ids::Clusters;
+pub(crate) use detect::kind;
+pub use error::Error;
 use files::Input;
-pub(crate) use files::{Kind, below, kind};
+pub(crate) use files::below;
 pub use schema::decode_record;
 pub(crate) use segment::{Batches, Stop};
 
-/// The kinds of files of the metadata log.
-pub(crate) const METADATA: [Kind; 4] = [Kind::Segment, Kind::Snapshot, Kind::SegmentDump, Kind::SnapshotDump];
 /// Extensions of archives, and of compression other than gzip.
 const PACKED: [&str; 8] = [".tar", ".tar.gz", ".tgz", ".zip", ".zst", ".xz", ".bz2", ".7z"];
 
@@ -36,78 +39,6 @@ pub struct Options {
     pub preset: Option<&'static Preset>,
     /// Whether answers have numbers instead of the names of topics and files.
     pub is_anonymous: bool,
-}
-
-/// The reason why files give no answer.
-#[derive(Debug)]
-pub enum Error {
-    /// A path that was given cannot be opened.
-    Unreadable(PathBuf, std::io::Error),
-    /// No file is of a known kind. Has the number of files, and an archive among them.
-    NoKnownFile(usize, Option<PathBuf>),
-    /// These two files are from different clusters.
-    TwoClusters(PathBuf, PathBuf),
-    /// No file is a binary segment of the metadata log, which a watch needs.
-    NoSegment,
-    /// The files show the state of no partition.
-    NoPartition,
-}
-
-impl Error {
-    /// Returns a sentence about the way out.
-    pub fn help(&self) -> &'static str {
-        match self {
-            Self::NoKnownFile(_, Some(_)) => "unpack it; only gzip of single files is read as it is",
-            Self::TwoClusters(..) => "give the files of one cluster at a time",
-            Self::NoSegment => "give the folder __cluster_metadata-0 of a running controller or broker",
-            Self::Unreadable(..) | Self::NoKnownFile(..) | Self::NoPartition => {
-                "copy the folder __cluster_metadata-0 of a controller, and server.log and state-change.log of the brokers"
-            }
-        }
-    }
-}
-
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unreadable(path, why) => write!(f, "cannot read {}: {}", path.display(), why.kind()),
-            Self::NoKnownFile(_, Some(archive)) => write!(f, "{} is an archive", archive.display()),
-            Self::NoKnownFile(0, None) => f.write_str("there is no file to read"),
-            Self::NoKnownFile(..) => f.write_str("no file is a metadata log, a log, a checkpoint or a table of Kafka"),
-            Self::TwoClusters(one, other) => write!(
-                f,
-                "{} and {} are from different clusters",
-                one.display(),
-                other.display()
-            ),
-            Self::NoSegment => f.write_str("no file is a segment of the metadata log"),
-            Self::NoPartition => f.write_str("the files show the state of no partition"),
-        }
-    }
-}
-
-impl std::error::Error for Error {}
-
-/// The cluster ids in the files, each with its first file.
-#[derive(Default)]
-struct Clusters(BTreeMap<String, PathBuf>);
-
-impl Clusters {
-    fn see(&mut self, id: &str, path: &Path) {
-        // One log can be from a host that was formatted again. Its last id counts.
-        self.0.retain(|_, other| other != path);
-        if id.len() == 22 {
-            self.0.entry(id.to_owned()).or_insert_with(|| path.to_owned());
-        }
-    }
-
-    fn check(self) -> Result<(), Error> {
-        let mut paths = self.0.into_values();
-        paths
-            .next()
-            .zip(paths.next())
-            .map_or(Ok(()), |(one, other)| Err(Error::TwoClusters(one, other)))
-    }
 }
 
 /// Whether a path is a folder, a part of the metadata log, or a log of a process.

@@ -7,8 +7,9 @@ use std::path::Path;
 use bytes::Bytes;
 use kafka_protocol::records::{Record as Stored, RecordBatchDecoder};
 
-use super::files::{self, Kind};
+use super::files;
 use super::schema;
+use crate::file_kind::Kind;
 use crate::record::{Batch, Record};
 use crate::time::Time;
 

@@ -8,11 +8,13 @@ use models::terms::ids::{BrokerId, Brokers};
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::PartitionView;
 
-use super::files::{self, Input, Kind};
+use super::cluster_ids::Clusters;
+use super::files::{self, Input};
 use super::owners::{NO_OWNER, Owners};
 use super::words::{value, word};
-use super::{Clusters, dump, segment};
+use super::{dump, segment};
 use crate::evidence::Replica;
+use crate::file_kind::Kind;
 use crate::history::{History, Lack, Reason, Source, Step, blank};
 use crate::judge;
 

@@ -9,6 +9,7 @@ use sim_formats::scenario::event::{ConsumerChange, Transacting};
 use sim_tools::command::client::{ClientCommand, Properties};
 
 use super::Cluster;
+use super::text::quoted;
 use crate::Error;
 
 /// The default of `max.block.ms`, and of `transaction.timeout.ms`.
@@ -129,10 +130,7 @@ fn transact(name: &str, action: &Transacting, properties: &Properties) -> Result
             let (mut request, line) = of_producer(name, "produce");
             (request["topic"], request["partition"], request["value"]) =
                 (json!(topic), json!(partition.0), json!(value));
-            (
-                request,
-                format!("{line} {topic}-{} {}", partition.0, super::clients::quoted(value)),
-            )
+            (request, format!("{line} {topic}-{} {}", partition.0, quoted(value)))
         }
         Transacting::Commit => of_producer(name, "commit"),
         Transacting::Abort => of_producer(name, "abort"),

@@ -7,7 +7,8 @@ use sim_formats::recording::{Isolation, TopicPartition, shorten};
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::tools::ToolOutput;
 
-use super::{Cluster, Listener, list};
+use super::text::{list, quoted};
+use super::{Cluster, Listener};
 use crate::Error;
 
 /// The producer of recordings: it is not idempotent, and gives a record up after 10 s.
@@ -195,13 +196,4 @@ fn line(produce: &Produce, value: Option<&str>) -> String {
     words.extend(produce.key.iter().map(|key| format!("key={key}")));
     words.push(value.map_or_else(|| "(null)".to_owned(), quoted));
     words.join(" ")
-}
-
-/// Returns the value of a record as a recording has it.
-pub(super) fn quoted(value: &str) -> String {
-    let escaped = shorten(value)
-        .replace('\\', "\\\\")
-        .replace('\'', "\\'")
-        .replace('\n', "\\n");
-    format!("'{escaped}'")
 }

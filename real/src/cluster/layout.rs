@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use sim_formats::recording::{Head, Mode, NodeId};
 use tempfile::TempDir;
 
+use super::text::list;
 use crate::Error;
 
 /// These ports are below the range from which systems choose the ports of outgoing connections.
@@ -167,7 +168,7 @@ impl Layout {
     /// Returns the addresses of all ZooKeeper servers.
     pub fn zookeepers(&self) -> String {
         let servers = (1..=self.head.zookeepers).map(|id| self.direct(Listener::ZooKeeper(id, 0)));
-        super::list(servers)
+        list(servers)
     }
 
     /// Writes a file in the folder of the cluster, and returns its name.
@@ -197,17 +198,17 @@ impl Layout {
             ],
             Mode::Kraft | Mode::Combined => vec![
                 ("node.id", node.to_string()),
-                ("process.roles", super::list(roles().map(|(role, ..)| role))),
+                ("process.roles", list(roles().map(|(role, ..)| role))),
                 ("controller.listener.names", "CONTROLLER".to_owned()),
-                ("controller.quorum.voters", super::list(voters)),
+                ("controller.quorum.voters", list(voters)),
                 (
                     "listener.security.protocol.map",
                     "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT".to_owned(),
                 ),
             ],
         };
-        settings.push(("listeners", super::list(bound)));
-        settings.push(("advertised.listeners", super::list(advertised)));
+        settings.push(("listeners", list(bound)));
+        settings.push(("advertised.listeners", list(advertised)));
         settings.retain(|(_, value)| !value.is_empty());
         settings
     }

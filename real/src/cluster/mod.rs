@@ -8,7 +8,7 @@
 //! | [`relay`], `sniff` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
-//! | `watch`, `transcript` | observations in the format of recordings |
+//! | `watch`, `transcript`, `text` | observations in the format of recordings |
 
 mod agent;
 mod applications;
@@ -22,6 +22,7 @@ mod processes;
 pub mod relay;
 pub(crate) mod requests;
 mod sniff;
+mod text;
 mod tools;
 mod transcript;
 mod watch;
@@ -47,6 +48,7 @@ pub use self::metadata::{Metadata, Placement};
 pub(crate) use self::processes::unsupported as unsupported_change;
 use self::relay::Relay;
 pub use self::sniff::Position;
+pub(crate) use self::text::list;
 pub(crate) use self::tools::unsupported as unsupported_tool;
 pub use self::transcript::Transcript;
 use self::watch::Watch;
@@ -234,10 +236,4 @@ pub(crate) fn unsupported_mode(mode: Mode, release: (u32, u32)) -> Option<&'stat
         Mode::Kraft | Mode::Combined if release < (3, 3) => Some("KRaft needs Kafka 3.3 or newer"),
         Mode::Zk | Mode::Kraft | Mode::Combined => None,
     }
-}
-
-/// Joins items with commas.
-pub(crate) fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
-    let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    texts.join(",")
 }

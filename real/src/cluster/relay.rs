@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use sim_formats::recording::NodeId;
 
 use super::Listener;
+pub use super::sniff::Lane;
 use super::sniff::{self, Kind, Position};
 
 /// `socket.request.max.bytes`
@@ -21,17 +22,6 @@ const FRAME_BYTES_MAX: usize = 100 << 20;
 const CHECK: Duration = Duration::from_millis(100);
 /// The time until a refused request ends its connection. It limits the rate of retries.
 const REFUSAL: Duration = Duration::from_millis(250);
-
-/// Requests that the relay holds until they are passed one by one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lane {
-    /// A broker fetches the metadata log.
-    Metadata,
-    /// A follower fetches records.
-    Fetch,
-    /// A leader proposes an ISR.
-    Alter,
-}
 
 /// The fate of the response to a passed request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,7 +7,17 @@ use sim_formats::recording::NodeId;
 use sim_tools::ids::TopicId;
 
 use super::Listener;
-use super::relay::Lane;
+
+/// Requests that the relay holds until they are passed one by one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lane {
+    /// A broker fetches the metadata log.
+    Metadata,
+    /// A follower fetches records.
+    Fetch,
+    /// A leader proposes an ISR.
+    Alter,
+}
 
 /// The place from which a follower fetches a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

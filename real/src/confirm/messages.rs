@@ -1,35 +1,20 @@
 //! Plans the messages of a trace that the relay passes one by one: writes, fetches and ISR proposals.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use checker::narrate::Step;
 use models::fact::Fact;
 use models::message::{Acks, FetchResult, Msg, RequestedState};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
-use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use models::terms::ids::{BrokerId, Node, Partition};
 use models::terms::{Mark, PartitionResult};
 use sim_core::Op;
 use sim_core::{Action, Span};
 use sim_tools::command::Command;
 
+use super::exchanges::Link;
 use super::of_trace::{LAG_MS, Moment, Planner};
 use super::plan::{Act, Place, Subject, state};
 use crate::cluster::relay::{Admission, Reply};
-
-/// A follower, its leader, and their partition.
-type Link = (BrokerId, BrokerId, Partition);
-
-/// The requests that the plan has passed so far.
-#[derive(Default)]
-pub(super) struct Exchanges {
-    /// The last fetch on each link.
-    places: BTreeMap<Link, Place>,
-    /// The steps that deliver a held response.
-    deliveries: BTreeMap<usize, Act>,
-    /// The first records of the batches that were sent.
-    sent: BTreeSet<RecordId>,
-}
 
 impl Planner {
     /// Adds the act that delivers the message of a step.

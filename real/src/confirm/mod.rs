@@ -7,6 +7,7 @@
 //! | this module | the driver, which executes any plan on a [`Stage`] |
 //! | `live` | a real cluster as a stage |
 
+mod exchanges;
 mod live;
 mod messages;
 mod of_trace;

@@ -19,7 +19,7 @@ use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
 
 use super::Obstacle;
-use super::messages::Exchanges;
+use super::exchanges::Exchanges;
 use super::plan::{Act, Order, Plan, Step, Subject, Symptom, state};
 use crate::cluster::Placement;
 use crate::cluster::relay::{Admission, Reply};

@@ -1,0 +1,39 @@
+//! The verdict on a partition or on a cluster.
+
+use serde::Serialize;
+
+use crate::offsets::Certainty;
+
+/// The state of a partition or of a cluster, the mildest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    /// No partition is in trouble.
+    Healthy,
+    /// Records that were never committed are gone. Only producers with `acks=1` or `acks=0` have lost them.
+    Truncated,
+    /// The files do not show the state.
+    Unknown,
+    /// There is a leader, but replicas are not in sync.
+    Degraded,
+    /// There is no leader until a broker is back.
+    Offline,
+    /// The trouble will not end by itself.
+    Stuck,
+    /// An ordinary stop or start of a broker would lose records.
+    AtRisk,
+    /// A replica that may have lacked records was elected.
+    MaybeLost,
+    /// Records are gone.
+    Lost,
+}
+
+impl Certainty {
+    pub(crate) fn verdict(self) -> Verdict {
+        match self {
+            Self::Uncommitted => Verdict::Truncated,
+            Self::Possible => Verdict::MaybeLost,
+            Self::Lost => Verdict::Lost,
+        }
+    }
+}

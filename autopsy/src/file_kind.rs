@@ -1,0 +1,26 @@
+//! The kinds of files that a history is read from.
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    /// A segment of the metadata log.
+    Segment,
+    Snapshot,
+    SegmentDump,
+    SnapshotDump,
+    /// A log of a process.
+    Log,
+    /// `replication-offset-checkpoint`.
+    HighWatermarks,
+    /// `leader-epoch-checkpoint`.
+    LeaderEpochs,
+    /// A segment of a partition.
+    Data,
+    DataDump,
+    /// `meta.properties`.
+    Identity,
+    Topics,
+    Quorum,
+}
+
+/// The kinds of files of the metadata log.
+pub(crate) const METADATA: [Kind; 4] = [Kind::Segment, Kind::Snapshot, Kind::SegmentDump, Kind::SnapshotDump];

@@ -1,0 +1,79 @@
+//! Recognises the kind of a file by its content.
+
+use std::io;
+use std::path::Path;
+
+use sim_tools::tools::pasted;
+
+use super::files::{decoded, head, is_utf16, name, partition};
+use super::{dump, segment};
+use crate::file_kind::Kind;
+use crate::time::Stamp;
+
+/// Files with the format of `replication-offset-checkpoint` and another meaning.
+const OTHER_CHECKPOINTS: [&str; 3] = ["recovery-point", "log-start", "cleaner"];
+
+/// Files of a log directory that are skipped without reading.
+const INDEXES: [&str; 5] = ["index", "timeindex", "txnindex", "snapshot", "metadata"];
+
+/// Returns the kind of a file, or `None` for a file that is of no use here.
+pub(crate) fn kind(path: &Path) -> io::Result<Option<Kind>> {
+    let extension = path.extension().and_then(|extension| extension.to_str());
+    let is_numbered = name(path).starts_with("00000") || name(path).starts_with("partition.");
+    if is_numbered && extension.is_some_and(|extension| INDEXES.contains(&extension)) {
+        return Ok(None);
+    }
+    let bytes = head(path)?;
+    if !is_utf16(&bytes) && segment::Header::of(&bytes).is_some() {
+        // A topic's own records may look like those of the metadata log.
+        let folder = path.parent().map_or("", name);
+        let is_of_topic = partition(folder).is_some() && path.with_file_name("partition.metadata").exists();
+        let kind = segment::kind(&bytes).filter(|_| !is_of_topic || folder.contains("metadata"));
+        return Ok(Some(kind.unwrap_or(Kind::Data)));
+    }
+    Ok(text_kind(path, &decoded(&bytes)))
+}
+
+fn text_kind(path: &Path, text: &str) -> Option<Kind> {
+    let lines = || text.lines().map(str::trim);
+    if let Some(kind) = dump::kind(text) {
+        return Some(kind);
+    }
+    if let Some(kind) = checkpoint_kind(path, text) {
+        return kind;
+    }
+    if name(path).starts_with("meta.properties") {
+        return Some(Kind::Identity);
+    }
+    let is_quorum =
+        |line: &str| line.starts_with("HighWatermark:") || line.starts_with("NodeId") && line.contains("LogEndOffset");
+    if lines().any(is_quorum) {
+        return Some(Kind::Quorum);
+    }
+    let has_level = |line: &&str| {
+        ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"]
+            .iter()
+            .any(|level| line.contains(level))
+    };
+    let has_stamp = lines().filter(has_level).any(|line| Stamp::find(line).is_some());
+    let is_log = has_stamp || text.contains("[Broker id=") || text.contains("[QuorumController id=");
+    // A tool can log warnings before its table, and a line of a controller can resemble a row.
+    match pasted::has_topics(text, 200) && (!is_log || text.contains("Isr:")) {
+        true => Some(Kind::Topics),
+        false => is_log.then_some(Kind::Log),
+    }
+}
+
+/// Recognises Kafka's `CheckpointFile`: the version, the number of entries, and the entries.
+fn checkpoint_kind(path: &Path, text: &str) -> Option<Option<Kind>> {
+    let mut lines = text.lines().map(str::trim);
+    lines.next().filter(|version| *version == "0")?;
+    lines.next()?.parse::<u64>().ok()?;
+    let is_other = OTHER_CHECKPOINTS.iter().any(|other| name(path).contains(other));
+    Some(match lines.next().map(|entry| entry.split(' ').count()) {
+        Some(2) => Some(Kind::LeaderEpochs),
+        None if name(path).contains("epoch") => Some(Kind::LeaderEpochs),
+        Some(3) | None if !is_other => Some(Kind::HighWatermarks),
+        Some(_) | None => None,
+    })
+}
