@@ -27,7 +27,6 @@ type Graph = BTreeMap<String, BTreeSet<String>>;
 
 /// Crates whose files still form circles.
 const EXCEPTIONS: &[&str] = &[
-    "autopsy",
     //
     "checker",
     //
@@ -43,11 +42,9 @@ const EXCEPTIONS: &[&str] = &[
     //
     "page",
     //
-    "real",
     //
     "sim-core",
     //
-    "wire",
 ];
 
 #[test]

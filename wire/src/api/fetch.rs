@@ -1,0 +1,295 @@
+//! `Fetch` of consumers. A fetch without enough records waits, and asks the broker again after each change of its logs.
+
+use std::collections::BTreeSet;
+use std::time::Instant;
+
+use bytes::{Bytes, BytesMut};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::fetch_request::FetchPartition;
+use kafka_protocol::messages::fetch_response::{
+    AbortedTransaction, FetchableTopicResponse, NodeEndpoint, PartitionData,
+};
+use kafka_protocol::messages::{FetchRequest, FetchResponse};
+use models::message::{Code, Msg, Relayed};
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
+
+use super::context::{Reply, RequestContext};
+use super::convert::{error_code, fill_topic_name, leader_epoch, node};
+use crate::cleaner::LogCleaner;
+use crate::listeners::Endpoints;
+use crate::pending::Pending;
+use crate::producers::CompletedTxn;
+use crate::replicas::{ReplicaManager, committed_batches};
+use crate::simulation::{PartitionReplica, Simulation};
+
+/// `fetch.max.bytes` of a broker
+const RESPONSE_BYTES_MAX: usize = 16 << 20;
+
+/// The `isolation_level` of a consumer that reads only up to the last stable offset.
+pub(super) const READ_COMMITTED: i8 = 1;
+
+/// The state of a replica that the response to a read depends on.
+#[derive(PartialEq, Eq)]
+struct ReplicaSnapshot {
+    log_start_offset: Offset,
+    high_watermark: Offset,
+    leader_epoch: LeaderEpoch,
+    is_leader: bool,
+}
+
+impl ReplicaSnapshot {
+    fn of(simulation: &Simulation, replica: PartitionReplica) -> Self {
+        let PartitionReplica { broker, partition } = replica;
+        let log = simulation.log(broker, partition);
+        let state = simulation.replica(broker, partition);
+        Self {
+            log_start_offset: log.map(|log| log.start()).unwrap_or_default(),
+            high_watermark: log.map(|log| log.high_watermark()).unwrap_or_default(),
+            leader_epoch: state.map(|state| state.leader_epoch).unwrap_or_default(),
+            is_leader: simulation.is_leader(broker, partition),
+        }
+    }
+}
+
+/// The size of a response so far, and its limit.
+#[derive(Clone, Copy)]
+struct ResponseSize {
+    used_bytes: usize,
+    max_bytes: usize,
+}
+
+/// A read that a broker has received.
+struct Read {
+    replica: PartitionReplica,
+    snapshot: ReplicaSnapshot,
+    /// The batches that the broker returns if it accepts the read.
+    records: Bytes,
+    last_stable: Offset,
+    /// `None` for a consumer that also reads aborted records.
+    aborted: Option<Vec<AbortedTransaction>>,
+    response: Pending<Msg>,
+}
+
+pub(super) fn fetch(
+    context: &RequestContext,
+    mut request: FetchRequest,
+    replicas: &mut ReplicaManager<'_>,
+    cleaner: &LogCleaner,
+) -> Reply<FetchResponse, DelayedFetch> {
+    // After session 0 in a response, a client sends full requests (KIP-227).
+    if request.session_id != 0 && request.session_epoch > 0 {
+        return Reply::Now(FetchResponse::default().with_error_code(ResponseError::FetchSessionIdNotFound.code()));
+    }
+    for topic in &mut request.topics {
+        fill_topic_name(replicas.simulation(), context.broker, &mut topic.topic, topic.topic_id);
+    }
+    let deadline = context.deadline(request.max_wait_ms);
+    let reads = read_all(context, replicas, cleaner, &request);
+    Reply::Later(
+        Some(deadline),
+        DelayedFetch {
+            request,
+            reads,
+            deadline,
+        },
+    )
+}
+
+/// A fetch that waits for `min_bytes`, for an error, or for its deadline.
+pub(super) struct DelayedFetch {
+    request: FetchRequest,
+    /// In the order of the request.
+    reads: Vec<Result<Read, Code>>,
+    deadline: Instant,
+}
+
+impl DelayedFetch {
+    pub(super) fn try_complete(
+        &mut self,
+        context: &RequestContext,
+        replicas: &mut ReplicaManager<'_>,
+        cleaner: &LogCleaner,
+        endpoints: &Endpoints,
+    ) -> Option<FetchResponse> {
+        let mut bytes = 0;
+        let mut has_error = false;
+        for read in &self.reads {
+            match read {
+                Ok(read) if matches!(read.response.get()?, Msg::ReadAnswer { result: Ok(_), .. }) => {
+                    bytes += read.records.len()
+                }
+                Ok(_) | Err(_) => has_error = true,
+            }
+        }
+        if has_error || bytes >= usize::try_from(self.request.min_bytes).unwrap_or(0) || context.now >= self.deadline {
+            return Some(response(context, endpoints, &self.request, &self.reads));
+        }
+        // Each read is an input of the session, so it is repeated only if its result can differ.
+        let is_stale = |read: &Read| read.snapshot != ReplicaSnapshot::of(replicas.simulation(), read.replica);
+        if self.reads.iter().flatten().any(is_stale) {
+            self.reads = read_all(context, replicas, cleaner, &self.request);
+        }
+        None
+    }
+}
+
+/// Passes a read for each partition to the broker, in the order of the request.
+fn read_all(
+    context: &RequestContext,
+    replicas: &mut ReplicaManager<'_>,
+    cleaner: &LogCleaner,
+    request: &FetchRequest,
+) -> Vec<Result<Read, Code>> {
+    let mut size = ResponseSize {
+        used_bytes: 0,
+        max_bytes: usize::try_from(request.max_bytes).unwrap_or(0).min(RESPONSE_BYTES_MAX),
+    };
+    let mut reads = Vec::new();
+    let mut requested = BTreeSet::new();
+    for topic in &request.topics {
+        for wanted in &topic.partitions {
+            let hosted = replicas
+                .simulation()
+                .hosted_partition(context.broker, &topic.topic, wanted.partition);
+            let result = hosted.and_then(|partition| {
+                if !requested.insert(partition) {
+                    return Err(Code::InvalidRequest);
+                }
+                read(
+                    replicas,
+                    cleaner,
+                    context.local_replica(partition),
+                    wanted,
+                    request.isolation_level,
+                    size,
+                )
+            });
+            size.used_bytes += result.as_ref().map_or(0, |read| read.records.len());
+            reads.push(result);
+        }
+    }
+    reads
+}
+
+/// Passes a read to the broker. `size` counts the records of the partitions before this one.
+fn read(
+    replicas: &mut ReplicaManager<'_>,
+    cleaner: &LogCleaner,
+    replica: PartitionReplica,
+    wanted: &FetchPartition,
+    isolation: i8,
+    size: ResponseSize,
+) -> Result<Read, Code> {
+    let PartitionReplica { broker, partition } = replica;
+    let from = Offset(u32::try_from(wanted.fetch_offset).unwrap_or(u32::MAX));
+    let room = usize::try_from(wanted.partition_max_bytes)
+        .unwrap_or(0)
+        .min(size.max_bytes.saturating_sub(size.used_bytes));
+    let last_stable = replicas.producers(replica).last_stable_offset();
+    let is_visible = |batch: &&models::state::log::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
+    let log = replicas
+        .simulation()
+        .log(broker, partition)
+        .ok_or(Code::NotLeaderOrFollower)?;
+    let mut records = BytesMut::new();
+    let mut until = from;
+    let is_removed = cleaner.removed(partition, log);
+    for batch in committed_batches(log, from).take_while(is_visible) {
+        let whole = replicas.bytes(batch);
+        let Some(stored) = whole.without(|at| is_removed(Offset(batch.base.0 + at))) else {
+            continue;
+        };
+        // The first batch of a response may be larger than the limits (KIP-74).
+        if records.len() + stored.size() > room && size.used_bytes + records.len() > 0 {
+            break;
+        }
+        stored.write(&mut records, batch.base.0.into(), batch.epoch.0.into());
+        until = batch.end();
+    }
+    drop(is_removed);
+    let request = Relayed::Read {
+        epoch: leader_epoch(wanted.current_leader_epoch),
+        from,
+        records_max: until.0 - from.0,
+    };
+    let aborted = (isolation == READ_COMMITTED).then(|| {
+        let aborted = replicas.producers(replica).aborted(from..until);
+        let row = |one: &CompletedTxn| {
+            AbortedTransaction::default()
+                .with_producer_id(one.producer.into())
+                .with_first_offset(one.first)
+        };
+        aborted.map(row).collect()
+    });
+    Ok(Read {
+        last_stable,
+        aborted,
+        replica,
+        snapshot: ReplicaSnapshot::of(replicas.simulation(), replica),
+        records: records.freeze(),
+        response: replicas.read(replica, request),
+    })
+}
+
+fn response(
+    context: &RequestContext,
+    endpoints: &Endpoints,
+    request: &FetchRequest,
+    reads: &[Result<Read, Code>],
+) -> FetchResponse {
+    let has_ids = context.version >= 13;
+    let mut reads = reads.iter();
+    let topics = request.topics.iter().map(|topic| {
+        let rows = topic.partitions.iter().zip(&mut reads).map(|(wanted, read)| {
+            let row = row(read).with_partition_index(wanted.partition);
+            match has_ids && topic.topic.is_empty() {
+                true => row.with_error_code(ResponseError::UnknownTopicId.code()),
+                false => row,
+            }
+        });
+        FetchableTopicResponse::default()
+            .with_topic(topic.topic.clone())
+            .with_topic_id(topic.topic_id)
+            .with_partitions(rows.collect())
+    });
+    let response = FetchResponse::default().with_responses(topics.collect());
+    let rows = response.responses.iter().flat_map(|topic| &topic.partitions);
+    let leaders: BTreeSet<u32> = rows
+        .filter_map(|row| row.current_leader.leader_id.0.try_into().ok())
+        .collect();
+    let leaders = leaders.into_iter().map(BrokerId).map(|id| {
+        let (host, port) = context.address_of(endpoints, id);
+        NodeEndpoint::default()
+            .with_node_id(node(id))
+            .with_host(host)
+            .with_port(port)
+    });
+    response.with_node_endpoints(leaders.collect())
+}
+
+fn row(read: &Result<Read, Code>) -> PartitionData {
+    let mut row = PartitionData::default()
+        .with_high_watermark(-1)
+        .with_records(Some(Bytes::new()));
+    let read = match read {
+        Ok(read) => read,
+        Err(code) => return row.with_error_code(error_code(*code)),
+    };
+    let Some(Msg::ReadAnswer { result, leader, .. }) = read.response.get() else {
+        unreachable!("a fetch responds after all its reads")
+    };
+    match result {
+        Ok(visible) => {
+            row.high_watermark = visible.end.0.into();
+            row.last_stable_offset = read.last_stable.0.into();
+            row.aborted_transactions.clone_from(&read.aborted);
+            row.log_start_offset = visible.start.0.into();
+            row.records = Some(read.records.clone());
+        }
+        Err(code) => row.error_code = error_code(*code),
+    }
+    if let Some((id, epoch)) = leader {
+        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(*id), epoch.0.into());
+    }
+    row
+}

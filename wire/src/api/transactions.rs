@@ -1,0 +1,312 @@
+//! The requests of a transactional producer: `InitProducerId`, `AddPartitionsToTxn`, `AddOffsetsToTxn`, `TxnOffsetCommit`, `EndTxn`.
+
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::add_partitions_to_txn_response::{
+    AddPartitionsToTxnPartitionResult, AddPartitionsToTxnTopicResult,
+};
+use kafka_protocol::messages::txn_offset_commit_response::{
+    TxnOffsetCommitResponsePartition, TxnOffsetCommitResponseTopic,
+};
+use kafka_protocol::messages::{
+    AddOffsetsToTxnRequest, AddOffsetsToTxnResponse, AddPartitionsToTxnRequest, AddPartitionsToTxnResponse,
+    EndTxnRequest, EndTxnResponse, InitProducerIdRequest, InitProducerIdResponse, ProducerId, TxnOffsetCommitRequest,
+    TxnOffsetCommitResponse,
+};
+use models::coordinator::group::{self, Commit};
+use models::coordinator::txn::{Producer, Request, Version};
+use models::coordinator::{CoordinatorError, Partitions, TopicPartition, TxnResult};
+use sim_cluster::outside::OFFSETS_TOPIC;
+
+use super::context::{Reply, RequestContext};
+use super::convert::{span, topic_partitions};
+use super::group_offsets::{unknown_partition_error, validate_offset};
+use super::groups::sender;
+use super::topics::create_on_demand;
+use crate::coordinator::{Coordinators, Verification};
+use crate::log_queue::LogQueue;
+use crate::pending::Pending;
+use crate::replicas::ReplicaManager;
+use crate::simulation::Simulation;
+
+/// The producer that a client continues with, or the error code.
+type TransactionResult = Result<Producer, i16>;
+
+/// The producer in a response with an error.
+const NO_PRODUCER: Producer = Producer { id: -1, epoch: -1 };
+
+/// Passes a request to the coordinator of a `transactional.id`. Clients have `PRODUCER_FENCED` from version `fenced_since` on (KIP-588).
+fn forward_to_transaction<R>(
+    context: &RequestContext,
+    replicas: &mut ReplicaManager<'_>,
+    coordinators: &mut Coordinators,
+    transactional_id: &str,
+    request: Request,
+    fenced_since: i16,
+    respond: impl Fn(TransactionResult) -> R + 'static,
+) -> Reply<R> {
+    let sent =
+        coordinators.handle_transaction_request(replicas, context.broker, transactional_id, request, context.now);
+    let pending = match sent {
+        Ok(pending) => pending,
+        Err(error) => return Reply::Now(respond(Err(error.code()))),
+    };
+    Reply::later(None, move |context, _| {
+        let result = pending.get()?.map_err(|error| match error {
+            CoordinatorError::ProducerFenced if context.version < fenced_since => {
+                CoordinatorError::InvalidProducerEpoch.number()
+            }
+            error => error.number(),
+        });
+        Some(respond(result))
+    })
+}
+
+/// Returns the partition of `__consumer_offsets` that stores a group.
+fn offsets_partition(context: &RequestContext, simulation: &Simulation, group_id: &str) -> Option<TopicPartition> {
+    let (number, _) = simulation.partition_for(context.broker, OFFSETS_TOPIC, group_id)?;
+    Some(TopicPartition::new(OFFSETS_TOPIC, number))
+}
+
+fn producer(id: ProducerId, epoch: i16) -> Producer {
+    Producer { id: id.0, epoch }
+}
+
+/// Each request of a producer without transactions gets a new id.
+pub(super) fn init(
+    context: &RequestContext,
+    request: InitProducerIdRequest,
+    replicas: &mut ReplicaManager<'_>,
+    coordinators: &mut Coordinators,
+) -> Reply<InitProducerIdResponse> {
+    let respond = |result: TransactionResult| {
+        let Producer { id, epoch } = result.unwrap_or(NO_PRODUCER);
+        InitProducerIdResponse::default()
+            .with_error_code(result.err().unwrap_or(0))
+            .with_producer_id(id.into())
+            .with_producer_epoch(epoch)
+    };
+    let Some(id) = &request.transactional_id else {
+        let id = coordinators.new_producer_id();
+        return Reply::Now(respond(Ok(Producer { id, epoch: 0 })));
+    };
+    let init = Request::Init {
+        timeout: span(request.transaction_timeout_ms),
+        current: Some(producer(request.producer_id, request.producer_epoch)).filter(|current| current.id >= 0),
+    };
+    forward_to_transaction(context, replicas, coordinators, id, init, 4, respond)
+}
+
+/// One unknown partition lets the whole request fail. Kafka: `KafkaApis.handleAddPartitionsToTxnRequest`.
+pub(super) fn add_partitions(
+    context: &RequestContext,
+    request: AddPartitionsToTxnRequest,
+    replicas: &mut ReplicaManager<'_>,
+    coordinators: &mut Coordinators,
+) -> Reply<AddPartitionsToTxnResponse> {
+    let topics = request.v3_and_below_topics;
+    let partitions: Partitions = topics
+        .iter()
+        .flat_map(|topic| topic_partitions(&topic.name, &topic.partitions))
+        .collect();
+    let is_missing = |one: &&TopicPartition| {
+        unknown_partition_error(context, replicas.simulation(), &one.topic, one.partition).is_some()
+    };
+    let missing: Partitions = partitions.iter().filter(is_missing).cloned().collect();
+    let is_complete = missing.is_empty();
+    let respond = move |result: TransactionResult| {
+        let results = topics.iter().map(|topic| {
+            let rows = topic_partitions(&topic.name, &topic.partitions).map(|one| {
+                AddPartitionsToTxnPartitionResult::default()
+                    .with_partition_index(one.partition)
+                    .with_partition_error_code(match missing.contains(&one) {
+                        true => ResponseError::UnknownTopicOrPartition.code(),
+                        false => result.err().unwrap_or(0),
+                    })
+            });
+            AddPartitionsToTxnTopicResult::default()
+                .with_name(topic.name.clone())
+                .with_results_by_partition(rows.collect())
+        });
+        AddPartitionsToTxnResponse::default().with_results_by_topic_v3_and_below(results.collect())
+    };
+    if !is_complete {
+        return Reply::Now(respond(Err(ResponseError::OperationNotAttempted.code())));
+    }
+    let producer = producer(request.v3_and_below_producer_id, request.v3_and_below_producer_epoch);
+    let id = request.v3_and_below_transactional_id;
+    forward_to_transaction(
+        context,
+        replicas,
+        coordinators,
+        &id,
+        Request::Add(producer, partitions),
+        2,
+        respond,
+    )
+}
+
+pub(super) fn add_offsets(
+    context: &RequestContext,
+    request: AddOffsetsToTxnRequest,
+    replicas: &mut ReplicaManager<'_>,
+    coordinators: &mut Coordinators,
+    log: &mut LogQueue,
+) -> Reply<AddOffsetsToTxnResponse> {
+    let respond =
+        |result: TransactionResult| AddOffsetsToTxnResponse::default().with_error_code(result.err().unwrap_or(0));
+    let Some(partition) = offsets_partition(context, replicas.simulation(), &request.group_id) else {
+        create_on_demand(&mut replicas.admin(log), OFFSETS_TOPIC);
+        return Reply::Now(respond(Err(ResponseError::CoordinatorLoadInProgress.code())));
+    };
+    let add = Request::Add(
+        producer(request.producer_id, request.producer_epoch),
+        [partition].into(),
+    );
+    forward_to_transaction(
+        context,
+        replicas,
+        coordinators,
+        &request.transactional_id,
+        add,
+        2,
+        respond,
+    )
+}
+
+/// The coordinator of the group asks that of the transaction first. From version 5 on, it adds its partition there.
+pub(super) fn commit_offsets(
+    context: &RequestContext,
+    request: TxnOffsetCommitRequest,
+    simulation: &Simulation,
+) -> Reply<TxnOffsetCommitResponse, DelayedTxnOffsetCommit> {
+    let (mut offsets, mut response) = (Vec::new(), TxnOffsetCommitResponse::default());
+    for topic in &request.topics {
+        let rows = topic.partitions.iter().map(|one| {
+            let partition = TopicPartition::new(topic.name.as_str(), one.partition_index);
+            let taken = validate_offset(
+                context,
+                simulation,
+                partition,
+                one.committed_offset,
+                one.committed_leader_epoch,
+                one.committed_metadata.as_deref(),
+            )
+            .map(|offset| offsets.push(offset));
+            TxnOffsetCommitResponsePartition::default()
+                .with_partition_index(one.partition_index)
+                .with_error_code(taken.err().unwrap_or(0))
+        });
+        let row = TxnOffsetCommitResponseTopic::default().with_name(topic.name.clone());
+        response.topics.push(row.with_partitions(rows.collect()));
+    }
+    let Some(partition) = offsets_partition(context, simulation, &request.group_id).filter(|_| !offsets.is_empty())
+    else {
+        return Reply::Now(with_error(response, ResponseError::NotCoordinator.code()));
+    };
+    let producer = producer(request.producer_id, request.producer_epoch);
+    let to_coordinator = match context.version >= 5 {
+        true => Request::Add(producer, [partition].into()),
+        false => Request::Verify(producer, partition),
+    };
+    let commit = Commit {
+        sender: sender(
+            &request.member_id,
+            request.group_instance_id.as_ref(),
+            request.generation_id,
+        ),
+        producer: Some(producer.id),
+        offsets,
+    };
+    let delayed = DelayedTxnOffsetCommit {
+        verification: Verification::new(&request.transactional_id, to_coordinator, context.now),
+        group_id: request.group_id.to_string(),
+        commit,
+        sent: None,
+        response,
+    };
+    Reply::Later(None, delayed)
+}
+
+/// A commit that waits for the coordinator of its transaction, and then for that of its group.
+pub(super) struct DelayedTxnOffsetCommit {
+    verification: Verification,
+    group_id: String,
+    commit: Commit,
+    /// The request to the group's coordinator. `None` until the verification has a result.
+    sent: Option<Result<Pending<group::Response>, ResponseError>>,
+    /// The response, so far only with the errors of single partitions.
+    response: TxnOffsetCommitResponse,
+}
+
+impl DelayedTxnOffsetCommit {
+    pub(super) fn try_complete(
+        &mut self,
+        context: &RequestContext,
+        replicas: &mut ReplicaManager<'_>,
+        coordinators: &mut Coordinators,
+    ) -> Option<TxnOffsetCommitResponse> {
+        if self.sent.is_none() {
+            let verified = self
+                .verification
+                .poll(coordinators, replicas, context.broker, context.now)?;
+            let commit = group::Request::Commit(self.commit.clone());
+            self.sent = Some(verified.and_then(|()| {
+                coordinators.handle_group_request(replicas, context.broker, &self.group_id, commit, context.now)
+            }));
+        }
+        let code = match self.sent.as_ref()? {
+            // All producers retry after this error.
+            Err(ResponseError::ConcurrentTransactions) => ResponseError::CoordinatorLoadInProgress.code(),
+            Err(error) => error.code(),
+            Ok(pending) => match pending.get()? {
+                group::Response::Refused(error) => error.number(),
+                _ => 0,
+            },
+        };
+        Some(with_error(self.response.clone(), code))
+    }
+}
+
+/// Sets the error of each partition that has none yet.
+fn with_error(mut response: TxnOffsetCommitResponse, code: i16) -> TxnOffsetCommitResponse {
+    for row in response.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
+        if row.error_code == 0 {
+            row.error_code = code;
+        }
+    }
+    response
+}
+
+pub(super) fn end(
+    context: &RequestContext,
+    request: EndTxnRequest,
+    replicas: &mut ReplicaManager<'_>,
+    coordinators: &mut Coordinators,
+) -> Reply<EndTxnResponse> {
+    let outcome = if request.committed {
+        TxnResult::Commit
+    } else {
+        TxnResult::Abort
+    };
+    let version = if context.version >= 5 {
+        Version::Two
+    } else {
+        Version::One
+    };
+    let end = Request::End(producer(request.producer_id, request.producer_epoch), outcome, version);
+    forward_to_transaction(
+        context,
+        replicas,
+        coordinators,
+        &request.transactional_id,
+        end,
+        2,
+        move |result| {
+            let Producer { id, epoch } = result.ok().filter(|_| version == Version::Two).unwrap_or(NO_PRODUCER);
+            EndTxnResponse::default()
+                .with_error_code(result.err().unwrap_or(0))
+                .with_producer_id(id.into())
+                .with_producer_epoch(epoch)
+        },
+    )
+}

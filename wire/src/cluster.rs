@@ -1,0 +1,137 @@
+//! A guard that starts a cluster, and ends it with a test.
+
+use std::sync::mpsc::channel;
+use std::sync::{Mutex, PoisonError};
+use std::thread::{self, JoinHandle};
+
+use sim_cluster::losses::Loss;
+use sim_cluster::timeline::Timeline;
+
+use crate::Error;
+use crate::control::{Control, chaos};
+use crate::options::Options;
+use crate::server::Server;
+use crate::status::{self, Status};
+
+/// A running cluster. Its ports close when this value is dropped. Several threads may use it at once.
+pub struct Cluster {
+    control: Control,
+    bootstrap: String,
+    /// The thread of the server, then those of plans.
+    threads: Mutex<Vec<JoinHandle<()>>>,
+}
+
+impl Cluster {
+    /// Starts three brokers of the newest release, at ports that the system chooses.
+    ///
+    /// # Panics
+    /// If the system has no port or no thread for them.
+    pub fn start() -> Self {
+        Self::start_with(Options::default()).unwrap_or_else(|why| panic!("{why}"))
+    }
+
+    /// Starts a cluster. It accepts connections when this function returns.
+    ///
+    /// # Errors
+    /// If a port is in use, the session cannot be written, or the scenario cannot be simulated.
+    pub fn start_with(mut options: Options) -> Result<Self, Error> {
+        let (events, inbox) = channel();
+        let control = Control::new(events.clone(), &options.scenario);
+        let plan = std::mem::take(&mut options.plan);
+        let faults = options.chaos.map(|seed| chaos::faults(seed, &options.scenario));
+        let (opened, has_opened) = channel();
+        let server = thread::spawn(move || match Server::open(options, events) {
+            Ok(server) => {
+                let _ = opened.send(Ok(server.endpoints().bootstrap_servers()));
+                server.run(&inbox);
+            }
+            Err(why) => drop(opened.send(Err(Error(why)))),
+        });
+        let bootstrap = has_opened
+            .recv()
+            .map_err(|_| Error("the cluster has not started".to_owned()))??;
+        let mut threads = vec![server];
+        threads.extend((plan != Default::default()).then(|| control.schedule(plan.into_iter())));
+        threads.extend(faults.map(|faults| control.schedule(faults)));
+        Ok(Self {
+            control,
+            bootstrap,
+            threads: Mutex::new(threads),
+        })
+    }
+
+    /// Returns the addresses of all brokers on the first listener, for `bootstrap.servers`.
+    pub fn bootstrap(&self) -> &str {
+        &self.bootstrap
+    }
+
+    /// Runs lines in the words of `sim shell`, such as `docker kill kafka1`, and returns their output.
+    ///
+    /// # Errors
+    /// If a command is not understood or fails. The error has the output up to there.
+    pub fn run(&self, lines: &str) -> Result<String, Error> {
+        self.control.run(lines)
+    }
+
+    /// Waits for a condition, such as `orders-0 has another leader` or `kafka2 is up within 5s`.
+    ///
+    /// # Errors
+    /// If the condition is not understood, or does not hold in time: by default, 2 minutes of virtual time.
+    pub fn wait_until(&self, condition: &str) -> Result<(), Error> {
+        self.control.wait_until(condition)
+    }
+
+    /// Returns the acknowledged records that consumers cannot read now, by reason.
+    ///
+    /// # Errors
+    /// If the cluster has ended.
+    pub fn lost(&self) -> Result<Vec<Loss>, Error> {
+        self.control
+            .call(|server| status::losses(server.simulation(), server.store()))
+    }
+
+    /// Returns brokers, partitions, groups, violations and the latest lines of the log.
+    ///
+    /// # Errors
+    /// If the cluster has ended.
+    pub fn status(&self) -> Result<Status, Error> {
+        self.control.call(Status::of)
+    }
+
+    /// Returns the last two minutes, for a page. The first call starts the recording.
+    ///
+    /// # Errors
+    /// If the cluster has ended.
+    pub fn film(&self) -> Result<Timeline, Error> {
+        self.control.call(crate::timeline::of)
+    }
+
+    /// Replaces the cluster by a new one at the same ports, and closes all connections.
+    ///
+    /// # Errors
+    /// If the next session cannot be written, or the cluster has ended.
+    pub fn renew(&self) -> Result<(), Error> {
+        self.control.call(Server::renew)?.map_err(Error)
+    }
+
+    /// Returns true if a defect of the simulator has ended the cluster.
+    pub fn has_failed(&self) -> bool {
+        let threads = self.threads.lock().unwrap_or_else(PoisonError::into_inner);
+        threads.first().is_some_and(JoinHandle::is_finished)
+    }
+
+    /// Closes the ports, and completes the file of the session. Commands that wait in other threads fail.
+    pub fn stop(&self) {
+        self.control.stop();
+        for thread in self.threads.lock().unwrap_or_else(PoisonError::into_inner).drain(..) {
+            // A thread that has panicked has printed the reason.
+            let _ = thread.join();
+        }
+    }
+}
+
+impl Drop for Cluster {
+    fn drop(&mut self) {
+        self.stop();
+    }
+}

@@ -1,0 +1,144 @@
+//! Commands for a running cluster. They run on the caller's thread, so one that waits delays neither clients nor other commands.
+
+pub(crate) mod chaos;
+mod condition;
+mod link;
+mod shell;
+
+use std::sync::mpsc::{Sender, channel};
+use std::sync::{Arc, Mutex};
+use std::thread::{self, JoinHandle};
+
+use sim_cluster::losses::Loss;
+use sim_core::Span;
+use sim_formats::scenario::schema::Scenario;
+use sim_shell::Shell;
+
+use crate::Error;
+use crate::arguments::parse_span;
+use crate::server::{Server, ServerMessage};
+use crate::status::{self, Status};
+use condition::Condition;
+
+/// The default limit of a wait, in virtual time.
+const WAIT_MAX: Span = Span::from_s(120);
+
+const HELP: &str = "\
+docker kill|stop|start|restart|pause|unpause kafka1
+.power kafka1|all                    lose power, and with it what is not flushed
+.disk full|fail|stall|wipe kafka1
+.cut kafka1 kafka2                   also .heal, .reset, and .slow kafka1 kafka2 200ms
+.cut client kafka1                   the same between all clients and a broker
+.late client kafka1 2s               the next produce request loses its connection, and arrives later
+.wait until orders-0 has another leader [within 30s]
+.settle                              wait until all brokers are up, and all replicas are in sync
+.lost                                print the acknowledged records that consumers cannot read
+.status                              print brokers, partitions, groups and violations
+.new                                 start an empty cluster at the same ports
+.exit                                end `sim serve`
+All other lines are commands of Kafka's tools, or of a shell.
+";
+
+/// The way to the thread of a server.
+#[derive(Clone)]
+pub(crate) struct Control {
+    events: Sender<ServerMessage>,
+    /// The variables and files that earlier commands have set.
+    shell: Arc<Mutex<Shell>>,
+}
+
+impl Control {
+    pub(crate) fn new(events: Sender<ServerMessage>, scenario: &Scenario) -> Self {
+        // Commands come over HTTP, too, so they read no files of this machine.
+        let shell = Arc::new(Mutex::new(Shell::new(scenario, |_| None)));
+        Self { events, shell }
+    }
+
+    /// Calls `poll` on the server's thread after each step of its clock, until it has a result.
+    fn until<T: Send + 'static>(
+        &self,
+        mut poll: impl FnMut(&mut Server) -> Option<T> + Send + 'static,
+    ) -> Result<T, Error> {
+        let (result, has_result) = channel();
+        let task = move |server: &mut Server| poll(server).map(|value| result.send(value)).is_some();
+        // A server that has ended drops the task.
+        let _ = self.events.send(ServerMessage::Task(Box::new(task)));
+        has_result.recv().map_err(|_| Error("the cluster has ended".to_owned()))
+    }
+
+    /// Calls a function on the server's thread.
+    pub(crate) fn call<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Server) -> T + Send + 'static,
+    ) -> Result<T, Error> {
+        let mut work = Some(work);
+        self.until(move |server| work.take().map(|work| work(server)))
+    }
+
+    pub(crate) fn stop(&self) {
+        let _ = self.events.send(ServerMessage::Stop);
+    }
+
+    /// Waits while virtual time passes.
+    fn sleep(&self, span: Span) -> Result<(), Error> {
+        let mut end = None;
+        self.until(move |server| (server.time() >= *end.get_or_insert(server.time() + span)).then_some(()))
+    }
+
+    /// Waits for a condition, which may end with a limit: `within 30s`.
+    pub(crate) fn wait_until(&self, text: &str) -> Result<(), Error> {
+        let mut words: Vec<&str> = text.split_whitespace().skip_while(|word| *word == "until").collect();
+        let mut limit = WAIT_MAX;
+        if let [.., "within", time] = words[..] {
+            limit = parse_span(time)?;
+            words.truncate(words.len() - 2);
+        }
+        let (condition, text) = (Condition::parse(&words)?, words.join(" "));
+        let mut end = None;
+        self.until(move |server| match condition.holds(server) {
+            Ok(false) if server.time() < *end.get_or_insert(server.time() + limit) => None,
+            Ok(false) => Some(Err(Error(format!("not true after {limit}: {text}")))),
+            result => Some(result.map(drop)),
+        })?
+    }
+
+    /// Runs commands at their virtual times on a new thread, until the server ends.
+    pub(crate) fn schedule(&self, commands: impl Iterator<Item = (Span, String)> + Send + 'static) -> JoinHandle<()> {
+        let control = self.clone();
+        thread::spawn(move || {
+            for (time, line) in commands {
+                if control
+                    .until(move |server| (server.time() >= time).then_some(()))
+                    .is_err()
+                {
+                    return;
+                }
+                let output = control
+                    .run(&line)
+                    .unwrap_or_else(|why| format!("`{line}` has failed: {why}"));
+                let _ = control.call(move |server| output.lines().for_each(|line| server.log(line.to_owned())));
+            }
+        })
+    }
+
+    /// Runs a command that begins with a dot, and is no fault.
+    fn run_meta_command(&self, words: &[&str]) -> Result<String, Error> {
+        match words {
+            [".help"] => return Ok(HELP.to_owned()),
+            [".status"] => return self.call(|server| Status::of(server).to_string()),
+            [".lost"] => {
+                let losses = self.call(|server| status::losses(server.simulation(), server.store()))?;
+                return Ok(losses
+                    .iter()
+                    .flat_map(Loss::sentences)
+                    .map(|line| line + "\n")
+                    .collect());
+            }
+            [".wait", condition @ ..] => self.wait_until(&condition.join(" "))?,
+            [".settle"] => self.wait_until("all is in sync")?,
+            [".new"] => self.call(Server::renew)?.map_err(Error)?,
+            _ => return Err(Error(format!("there is no command `{}`: see .help", words.join(" ")))),
+        }
+        Ok(String::new())
+    }
+}

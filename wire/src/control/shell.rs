@@ -1,0 +1,137 @@
+//! Runs lines in the words of the shell. Each single command goes to the server as text, and waits take real time.
+
+use std::sync::PoisonError;
+
+use sim_shell::{Entered, Lines, Machine};
+use sim_tools::command::Command;
+use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
+use sim_tools::command::tools::Tool;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::ToolOutput;
+
+use super::Control;
+use super::link::LinkFault;
+use crate::Error;
+
+impl Control {
+    /// Runs lines up to the first one that fails, and returns their output.
+    pub(crate) fn run(&self, text: &str) -> Result<String, Error> {
+        let mut lines = Lines::default();
+        let mut entered: Vec<Entered> = text.lines().flat_map(|line| lines.push(line)).collect();
+        entered.extend(lines.finish());
+        let mut output = String::new();
+        for one in &entered {
+            output += &self.run_one(one).map_err(|why| Error(format!("{output}{why}")))?;
+        }
+        Ok(output)
+    }
+
+    fn run_one(&self, entered: &Entered) -> Result<String, Error> {
+        let words = entered.own().unwrap_or_default();
+        if let Some(fault) = LinkFault::parse(&words) {
+            let (fault, line) = (fault?, words.join(" "));
+            return self
+                .call(move |server| fault.apply(server, &line))?
+                .map(|()| String::new());
+        }
+        let shared = || self.shell.lock().unwrap_or_else(PoisonError::into_inner);
+        // A copy runs the line, so that its waits block no other thread.
+        let mut shell = shared().clone();
+        let mut remote = Remote {
+            control: self,
+            has_failed: false,
+        };
+        let shown = shell.run(entered, &mut remote);
+        *shared() = shell;
+        match shown.is_understood && !remote.has_failed {
+            true => Ok(shown.lines.into_iter().map(|line| line + "\n").collect()),
+            false => Err(Error(shown.lines.join("\n"))),
+        }
+    }
+}
+
+/// The cluster of a server, as a shell sees it.
+struct Remote<'c> {
+    control: &'c Control,
+    /// Whether the last command on the cluster has failed.
+    has_failed: bool,
+}
+
+impl Remote<'_> {
+    fn send(&self, command: &Command) -> Result<ToolOutput, Error> {
+        let text = command.to_string();
+        self.control.call(move |server| server.execute(&text))?.map_err(Error)
+    }
+
+    /// Stops processes and starts them again. Clients are served in between.
+    fn restart(&self, processes: &[Process], names: &[String]) -> Result<ToolOutput, Error> {
+        let change = |change| Command::Process(ProcessCommand::Change(change, processes.to_vec(), names.to_vec()));
+        drop(self.send(&change(ProcessChange::Stop))?);
+        let (stopped, mut end) = (processes.to_vec(), None);
+        self.control.until(move |server| {
+            let runs =
+                |process: &Process| matches!(process, Process::Node(id) if server.simulation().cluster().runs(*id));
+            let is_over = server.time() >= *end.get_or_insert(server.time() + super::WAIT_MAX);
+            (is_over || !stopped.iter().any(runs)).then_some(())
+        })?;
+        self.send(&change(ProcessChange::Start))
+    }
+}
+
+impl Machine for Remote<'_> {
+    fn execute(&mut self, command: &Command) -> Result<ToolOutput, String> {
+        let output = match command {
+            _ if needs_real_client(command) => {
+                return Err(
+                    "only a real client sees the groups and records of real clients: connect one, or try .status"
+                        .into(),
+                );
+            }
+            Command::Wait(span) => self.control.sleep(*span).map(|()| ToolOutput::default()),
+            Command::Process(ProcessCommand::Restart(processes, names)) => self.restart(processes, names),
+            Command::Process(_) | Command::Tool(_) | Command::Client(_) | Command::Ls(_) | Command::Inspect(_) => {
+                self.send(command)
+            }
+        };
+        self.has_failed = output.as_ref().is_ok_and(|output| output.exit_code != 0);
+        output.map_err(|why| why.0)
+    }
+
+    fn own(&mut self, words: &[String]) -> Result<ToolOutput, String> {
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let text = self.control.run_meta_command(&words).map_err(|why| why.0)?;
+        Ok(ToolOutput::success(text.lines().map(str::to_owned).collect()))
+    }
+
+    fn runs(&self, node: NodeId) -> bool {
+        self.control
+            .call(move |server| server.simulation().cluster().runs(node))
+            == Ok(true)
+    }
+
+    fn time(&self) -> i64 {
+        self.control
+            .call(|server| server.simulation().cluster().time_of_day())
+            .unwrap_or(0)
+    }
+
+    fn background(&mut self) -> Vec<String> {
+        Vec::new()
+    }
+}
+
+/// Returns true for the shell's own consumers, groups and transactions, which are separate from those of real clients.
+fn needs_real_client(command: &Command) -> bool {
+    match command {
+        Command::Tool(call) => matches!(
+            call.tool,
+            Tool::ConsumerGroups(_)
+                | Tool::Transactions(_)
+                | Tool::ConsoleConsumer(_)
+                | Tool::VerifiableConsumer(_)
+                | Tool::DumpLog(_)
+        ),
+        Command::Client(_) => true,
+        Command::Process(_) | Command::Ls(_) | Command::Inspect(_) | Command::Wait(_) => false,
+    }
+}

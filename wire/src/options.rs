@@ -1,0 +1,70 @@
+//! The options of a cluster for real clients.
+
+use std::path::PathBuf;
+
+use sim_cluster::outside::with_relay;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::{Control, Scenario};
+
+use crate::listeners::Listener;
+use crate::plan::Plan;
+
+/// The options of a [`Cluster`](crate::Cluster). Build them with `..Options::default()`.
+pub struct Options {
+    /// Brokers, control plane, preset, settings and first topics. The script is not played. Default: three brokers of the newest
+    /// release.
+    pub scenario: Scenario,
+    /// The seed of the cluster's own choices, such as the placement of replicas and the extent of a power loss.
+    pub seed: u64,
+    /// Virtual seconds per second. Timeouts of brokers are virtual; those that clients set are real. Default: 1.
+    pub speed: u32,
+    /// The listeners of each broker. Default: one, at ports that the system chooses.
+    pub listeners: Vec<Listener>,
+    /// Whether the properties of the scenario are checked after each step. Default: no.
+    pub check: bool,
+    /// The file that gets the session. Each further cluster adds a number to its name.
+    pub session: Option<PathBuf>,
+    /// The memory for records in bytes. Beyond it, the oldest records are deleted. Default: 512 MiB.
+    pub memory: usize,
+    /// Commands at given times.
+    pub plan: Plan,
+    /// The seed of random faults.
+    pub chaos: Option<u64>,
+    /// Receives each line of the server's log.
+    pub log: Box<dyn Fn(&str) + Send>,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self {
+            scenario: Scenario::new("wire", Control::kraft([103]), [1, 2, 3]),
+            seed: 0,
+            speed: 1,
+            listeners: vec![Listener::at(0)],
+            check: false,
+            session: None,
+            memory: 512 << 20,
+            plan: Plan::default(),
+            chaos: None,
+            log: Box::new(|_| {}),
+        }
+    }
+}
+
+impl Options {
+    /// Returns the scenario with a relay, and with the defaults that suit tests.
+    pub(crate) fn scenario_with_defaults(&self) -> Scenario {
+        let mut scenario = self.scenario.clone();
+        let defaults = [
+            ("default.replication.factor", scenario.brokers.len().min(3)),
+            ("offsets.topic.num.partitions", 3),
+            ("transaction.state.log.num.partitions", 3),
+            ("group.initial.rebalance.delay.ms", 0),
+        ];
+        for (name, value) in defaults {
+            let value = ConfigValue::of_text(&value.to_string());
+            scenario.settings.entry(name.to_owned()).or_insert(value);
+        }
+        with_relay(&scenario)
+    }
+}

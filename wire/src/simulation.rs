@@ -1,0 +1,412 @@
+//! The simulated cluster. Each change to it is an [`Input`] of its session, so that the run can be repeated.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+use models::World;
+use models::broker::{Life, Stage};
+use models::config::Config;
+use models::message::{Acks, Code, Msg, Relayed};
+use models::metadata::Cluster as Metadata;
+use models::replication::{Replica, Role};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicIndex};
+use sim_cluster::admin::{Admin, AdminError};
+use sim_cluster::outside::{OFFSETS_TOPIC, RELAY};
+use sim_cluster::timeline::Timeline;
+use sim_cluster::{Cluster, Entry};
+use sim_core::{Instant, Span};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::tools::ToolOutput;
+use sim_tools::tools::java_hash::string_hash;
+use uuid::Uuid;
+
+use crate::input::{self, Input};
+use crate::pending::Pending;
+use crate::recorder::Recorder;
+
+/// The upper half of the topic ids of the first cluster.
+const TOPIC_IDS: u64 = 0x4a29_a6ba_5ab5_e700;
+
+/// The replica of a partition on one broker. Kafka: `TopicPartitionReplica`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct PartitionReplica {
+    pub(crate) broker: BrokerId,
+    pub(crate) partition: Partition,
+}
+
+/// Identifies a response of a broker for one partition. Those with equal keys arrive in the order of their requests.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ResponseKey {
+    Produced(RecordId),
+    Read,
+    EndOffset,
+    EpochEnd,
+}
+
+/// A cluster with the requests that wait for it.
+pub(crate) struct Simulation {
+    cluster: Cluster<'static>,
+    /// The number of clusters that the same ports had before. Ids differ between them.
+    generation: u64,
+    first_record: RecordId,
+    begin: Instant,
+    recorder: Option<Recorder>,
+    in_flight: BTreeMap<PartitionReplica, VecDeque<(ResponseKey, Pending<Msg>)>>,
+    /// The topics of the configuration by name, each with its partitions by number.
+    topics: BTreeMap<String, (TopicIndex, BTreeMap<u32, Partition>)>,
+    /// The number of partitions in the configuration when `topics` was made.
+    indexed: usize,
+    /// The time at which the cluster stops recording its timeline, unless a page asks for it again.
+    timeline_ends: Instant,
+}
+
+impl Simulation {
+    /// Opens the cluster of a scenario with a relay.
+    pub(crate) fn open(
+        scenario: &Scenario,
+        seed: u64,
+        generation: u64,
+        recorder: Option<Recorder>,
+    ) -> Result<Self, String> {
+        let (cluster, first_record) = input::open_cluster(scenario, seed)?;
+        let mut simulation = Self {
+            begin: cluster.now(),
+            cluster,
+            generation,
+            first_record,
+            recorder,
+            in_flight: BTreeMap::new(),
+            topics: BTreeMap::new(),
+            indexed: 0,
+            timeline_ends: Instant::ZERO,
+        };
+        simulation.refresh();
+        Ok(simulation)
+    }
+
+    /// Lets the time pass.
+    pub(crate) fn advance(&mut self, to: Instant) {
+        self.cluster.wait(to.saturating_since(self.cluster.now()));
+        if to > self.timeline_ends {
+            self.cluster.stop_film();
+        }
+        self.refresh();
+    }
+
+    /// Returns the timeline of the cluster, and records it for the next ten minutes.
+    pub(crate) fn timeline(&mut self) -> &mut Timeline {
+        self.timeline_ends = self.cluster.now() + Span::from_s(600);
+        self.cluster.film()
+    }
+
+    /// Passes a request to a broker. There is no response if the broker ends before.
+    pub(crate) fn send_request(&mut self, to: PartitionReplica, request: Relayed) -> Pending<Msg> {
+        let pending = Pending::default();
+        let key = match request {
+            Relayed::Produce { acks: Acks::None, .. } | Relayed::Expire(_) | Relayed::Forget(_) => None,
+            Relayed::Produce { first, .. } => Some(ResponseKey::Produced(first)),
+            Relayed::Read { .. } => Some(ResponseKey::Read),
+            Relayed::EndOffset(_) => Some(ResponseKey::EndOffset),
+            Relayed::EpochEnd { .. } => Some(ResponseKey::EpochEnd),
+        };
+        if let Some(key) = key {
+            let waiting = self.in_flight.entry(to).or_default();
+            waiting.push_back((key, Rc::clone(&pending)));
+        }
+        self.relay(to, request);
+        pending
+    }
+
+    /// Passes a request to a broker that has no response of its own.
+    pub(crate) fn relay(&mut self, to: PartitionReplica, request: Relayed) {
+        self.record(&Input::Relay(to.broker, to.partition, request));
+        self.cluster.relay(to.broker, to.partition, request);
+    }
+
+    /// Executes the request of an admin client.
+    pub(crate) fn administer(&mut self, request: Admin) -> Result<(), AdminError> {
+        self.record(&Input::Admin(request.clone()));
+        let result = self.cluster.administer(&request);
+        self.refresh();
+        result
+    }
+
+    /// Executes a single command of the shell.
+    pub(crate) fn execute(&mut self, command: &str) -> Result<ToolOutput, String> {
+        self.record(&Input::Command(command.to_owned()));
+        let result = input::execute(&mut self.cluster, command);
+        self.refresh();
+        result
+    }
+
+    fn record(&mut self, input: &Input) {
+        let time = self.time();
+        if let Some(recorder) = &mut self.recorder {
+            recorder.write(time, input);
+        }
+    }
+
+    /// Writes the session up to now to its file. Returns the reason of the first failure.
+    pub(crate) fn save(&mut self) -> Option<String> {
+        let time = self.time();
+        let failure = self.recorder.as_mut()?.flush(time).err();
+        if failure.is_some() {
+            self.recorder = None;
+        }
+        failure
+    }
+
+    /// Hands out the responses that have arrived, and indexes new partitions.
+    fn refresh(&mut self) {
+        for (broker, response) in self.cluster.take_responses() {
+            let Some((partition, key)) = response_key(&response) else {
+                continue;
+            };
+            let waiting = self
+                .in_flight
+                .entry(PartitionReplica { broker, partition })
+                .or_default();
+            let place = waiting.iter().position(|(asked, _)| *asked == key);
+            if let Some((_, pending)) = place.and_then(|place| waiting.remove(place)) {
+                pending.get_or_init(|| response);
+            }
+        }
+        let config = self.cluster.world().config();
+        for partition in config.all_partitions().skip(self.indexed) {
+            let placed = config.placed(partition);
+            let known = self.topics.entry(config.topic_of(partition).name.clone()).or_default();
+            // A later topic replaces a deleted one with its name.
+            if placed.topic > known.0 {
+                *known = (placed.topic, BTreeMap::new());
+            }
+            known.1.insert(placed.number, partition);
+        }
+        self.indexed = config.partitions.len();
+    }
+
+    /// Drops the requests in flight to a broker whose process has ended.
+    pub(crate) fn disconnect(&mut self, broker: BrokerId) {
+        self.in_flight.retain(|to, _| to.broker != broker);
+    }
+
+    /// Returns the lines of the journal since the last call with their times, except those for each batch of a client.
+    /// Drops the steps behind them.
+    pub(crate) fn take_lines(&mut self) -> Vec<(Span, String)> {
+        self.cluster.forget_steps();
+        // A power loss also has lines about the planned partitions of this topic.
+        let has_offsets = self.topic(self.controller_metadata(), OFFSETS_TOPIC).is_some();
+        let line = |entry| match entry {
+            Entry::Line { text, .. } if !has_offsets && text.starts_with(OFFSETS_TOPIC) => None,
+            Entry::Line { text, .. } if text.split(':').next() == Some(RELAY) => None,
+            Entry::Line { time, text, .. } => Some((time, text)),
+            Entry::Label { .. } => None,
+        };
+        self.cluster.take_entries().into_iter().filter_map(line).collect()
+    }
+
+    pub(crate) fn cluster(&self) -> &Cluster<'static> {
+        &self.cluster
+    }
+
+    pub(crate) fn generation(&self) -> u64 {
+        self.generation
+    }
+
+    pub(crate) fn first_record(&self) -> RecordId {
+        self.first_record
+    }
+
+    /// Returns the virtual time since the start.
+    pub(crate) fn time(&self) -> Span {
+        self.cluster.now().saturating_since(self.begin)
+    }
+
+    pub(crate) fn config(&self) -> &Config {
+        self.cluster.world().config()
+    }
+
+    /// Returns a static setting of the brokers.
+    pub(crate) fn setting(&self, name: &str) -> Option<String> {
+        self.cluster.scenario().settings.get(name).map(ToString::to_string)
+    }
+
+    fn slot(&self, slot: Slot) -> Option<&Value> {
+        let world = self.cluster.world();
+        world.has(slot).then(|| world.get(slot))
+    }
+
+    pub(crate) fn life(&self, id: BrokerId) -> &Life {
+        life(self.cluster.world(), id).expect("the cluster has this broker")
+    }
+
+    /// Returns true if a broker accepts connections. A suspended one does.
+    pub(crate) fn is_listening(&self, id: BrokerId) -> bool {
+        is_listening(self.life(id))
+    }
+
+    /// Returns true if a broker handles requests.
+    pub(crate) fn is_serving(&self, id: BrokerId) -> bool {
+        is_serving(self.life(id))
+    }
+
+    /// Returns true if the link between two brokers is cut in some direction.
+    fn is_cut(&self, one: BrokerId, other: BrokerId) -> bool {
+        let (one, other) = (Node::Broker(one), Node::Broker(other));
+        matches!(self.slot(Slot::Links), Some(Value::Links(links)) if links.is_cut(one, other) || links.is_cut(other, one))
+    }
+
+    /// Returns the metadata that a broker has applied.
+    pub(crate) fn image(&self, id: BrokerId) -> &Metadata {
+        match self.slot(Slot::Image(id)) {
+            Some(Value::Image(image)) => &image.0,
+            other => panic!("the slot of the metadata of broker {id} holds {other:?}"),
+        }
+    }
+
+    /// Returns the metadata of the controller.
+    pub(crate) fn controller_metadata(&self) -> &Metadata {
+        models::authority(self.cluster.world())
+    }
+
+    pub(crate) fn log(&self, id: BrokerId, partition: Partition) -> Option<&Log> {
+        self.slot(Slot::Log(id, partition)).and_then(as_log)
+    }
+
+    /// Returns the logs of all replicas.
+    pub(crate) fn logs(&self) -> impl Iterator<Item = &Log> {
+        self.cluster.world().values().iter().filter_map(as_log)
+    }
+
+    pub(crate) fn replica(&self, id: BrokerId, partition: Partition) -> Option<&Replica> {
+        match self.slot(Slot::Replica(id, partition))? {
+            Value::Replica(replica) => Some(replica),
+            other => panic!("the slot of a replica holds {other:?}"),
+        }
+    }
+
+    /// Returns true if a broker acts as the leader of a partition. The controller may have replaced it.
+    pub(crate) fn is_leader(&self, id: BrokerId, partition: Partition) -> bool {
+        let replica = self.replica(id, partition);
+        replica.is_some_and(|replica| matches!(replica.role, Role::Leader(_)))
+    }
+
+    /// Returns the log of a replica that acts as the leader.
+    pub(crate) fn leader_log(&self, replica: PartitionReplica) -> Option<&Log> {
+        let PartitionReplica { broker, partition } = replica;
+        self.log(broker, partition)
+            .filter(|_| self.is_leader(broker, partition))
+    }
+
+    /// Returns the replicas of a topic with which a broker leads.
+    pub(crate) fn leader_replicas(&self, broker: BrokerId, topic: &str) -> Vec<PartitionReplica> {
+        let partitions = self.partitions(self.image(broker), topic);
+        let replicas = partitions.map(|(_, partition)| PartitionReplica { broker, partition });
+        replicas.filter(|replica| self.leader_log(*replica).is_some()).collect()
+    }
+
+    /// Returns the live leader of a partition, according to a broker.
+    pub(crate) fn leader(&self, broker: BrokerId, partition: Partition) -> Option<BrokerId> {
+        let image = self.image(broker);
+        image.partition(partition)?.leader.filter(|id| image.is_live(*id))
+    }
+
+    /// Returns the leader of a partition according to a broker, if it gets the requests of that broker.
+    pub(crate) fn reachable_leader(&self, broker: BrokerId, partition: Partition) -> Option<BrokerId> {
+        self.leader(broker, partition)
+            .filter(|leader| self.is_serving(*leader) && !self.is_cut(broker, *leader))
+    }
+
+    /// Returns the partition of a coordinator's topic that stores a key, according to a broker. Kafka: `partitionFor`.
+    pub(crate) fn partition_for(&self, broker: BrokerId, topic: &str, key: &str) -> Option<(i32, Partition)> {
+        let partitions = || self.partitions(self.image(broker), topic);
+        let hash = string_hash(key).checked_abs().unwrap_or(0).unsigned_abs() as usize;
+        partitions().nth(hash % partitions().count().max(1))
+    }
+
+    /// Returns the id of a topic in some metadata. A topic that is created again has another one.
+    pub(crate) fn topic_id(&self, metadata: &Metadata, name: &str) -> Option<Uuid> {
+        let topic = self.topic(metadata, name)?;
+        let low = u64::from(topic.0) << 32 | u64::from(metadata.topic_id(topic).0);
+        Some(Uuid::from_u64_pair(TOPIC_IDS + self.generation, low))
+    }
+
+    /// Returns the name of the topic with this id.
+    pub(crate) fn topic_name(&self, metadata: &Metadata, id: Uuid) -> Option<String> {
+        let index = usize::try_from(id.as_u64_pair().1 >> 32).ok()?;
+        let name = &self.config().topics.get(index)?.name;
+        (self.topic_id(metadata, name) == Some(id)).then(|| name.clone())
+    }
+
+    /// Returns the names of the topics in some metadata, in order.
+    pub(crate) fn topic_names<'s>(&'s self, metadata: &'s Metadata) -> impl Iterator<Item = &'s str> {
+        let names = self.topics.keys().map(String::as_str);
+        names.filter(|name| self.topic(metadata, name).is_some())
+    }
+
+    /// Returns a topic, if it has a partition in some metadata.
+    pub(crate) fn topic(&self, metadata: &Metadata, name: &str) -> Option<TopicIndex> {
+        let (topic, _) = self.topics.get(name)?;
+        self.partitions(metadata, name).next().map(|_| *topic)
+    }
+
+    /// Returns the partitions of a topic in some metadata, with their numbers.
+    pub(crate) fn partitions(&self, metadata: &Metadata, topic: &str) -> impl Iterator<Item = (i32, Partition)> {
+        let all = self
+            .topics
+            .get(topic)
+            .into_iter()
+            .flat_map(|(_, partitions)| partitions);
+        all.filter(|(_, partition)| metadata.partition(**partition).is_some())
+            .map(|(number, partition)| (number.cast_signed(), *partition))
+    }
+
+    /// Returns a partition in some metadata.
+    pub(crate) fn partition(&self, metadata: &Metadata, topic: &str, number: i32) -> Result<Partition, Code> {
+        let of_topic = self.topics.get(topic).map(|(_, partitions)| partitions);
+        let found = of_topic.and_then(|partitions| partitions.get(&u32::try_from(number).ok()?).copied());
+        let known = found.filter(|partition| metadata.partition(*partition).is_some());
+        known.ok_or(Code::UnknownTopicOrPartition)
+    }
+
+    /// Returns a partition in a broker's metadata, if it may have a replica. Kafka: `ReplicaManager.getPartitionOrError`.
+    pub(crate) fn hosted_partition(&self, id: BrokerId, topic: &str, number: i32) -> Result<Partition, Code> {
+        let partition = self.partition(self.image(id), topic, number)?;
+        self.log(id, partition)
+            .map(|_| partition)
+            .ok_or(Code::NotLeaderOrFollower)
+    }
+}
+
+/// Returns the process of a broker, if the cluster has it.
+pub(crate) fn life<'w>(world: &'w World<'_>, id: BrokerId) -> Option<&'w Life> {
+    match world.has(Slot::Life(id)).then(|| world.get(Slot::Life(id)))? {
+        Value::Life(life) => Some(life),
+        other => panic!("the slot of broker {id} holds {other:?}"),
+    }
+}
+
+fn is_listening(life: &Life) -> bool {
+    matches!(life.stage, Stage::Serving | Stage::Stopping | Stage::Leaving(_))
+}
+
+/// Returns true if a process handles requests.
+pub(crate) fn is_serving(life: &Life) -> bool {
+    is_listening(life) && !life.timers.is_frozen()
+}
+
+pub(crate) fn as_log(value: &Value) -> Option<&Log> {
+    if let Value::Log(log) = value { Some(log) } else { None }
+}
+
+/// Returns the partition and the key of a response.
+fn response_key(response: &Msg) -> Option<(Partition, ResponseKey)> {
+    match response {
+        Msg::Produced { partition, first, .. } => Some((*partition, ResponseKey::Produced(*first))),
+        Msg::ReadAnswer { partition, .. } => Some((*partition, ResponseKey::Read)),
+        Msg::End { partition, .. } => Some((*partition, ResponseKey::EndOffset)),
+        Msg::Validated { partition, .. } => Some((*partition, ResponseKey::EpochEnd)),
+        _ => None,
+    }
+}
