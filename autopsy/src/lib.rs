@@ -15,7 +15,7 @@
 //!
 //! | layer | content |
 //! |---|---|
-//! | `time`, `record`, `thin`, `release` | clock times, metadata records, bounded lists, the rules of a release |
+//! | `time`, [`record`], `thin`, `release` | clock times, metadata records, bounded lists, the rules of a release |
 //! | `file_kind` | the kinds of files |
 //! | `evidence` | observations of replicas and processes in logs and checkpoints |
 //! | `judge` | compares one change of a partition with the decisions of the model's controller |
@@ -33,7 +33,7 @@ mod judge;
 pub mod metrics;
 mod offsets;
 mod read;
-mod record;
+pub mod record;
 mod release;
 mod thin;
 mod time;
@@ -42,5 +42,5 @@ pub mod world;
 
 pub use answer::{Answer, Cause, Certainty, Decision, Election, Lost, Restart, StoryLine, Trouble, Verdict};
 pub use history::History;
-pub use read::{Error, Options, decode_record, is_history};
+pub use read::{DecodedBatch, Error, Options, decode_batches, decode_record, is_history};
 pub use time::Time;

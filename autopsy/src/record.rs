@@ -15,7 +15,7 @@ const NO_LEADER_CHANGE: i64 = -2;
 
 /// The id of a log directory (KIP-858).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct DirectoryId(pub u128);
+pub struct DirectoryId(pub u128);
 
 impl DirectoryId {
     /// The directory of a replica whose disk has failed.
@@ -42,13 +42,14 @@ pub(crate) struct Batch {
 
 /// The epochs of a partition. The model's own types are too small for a real cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Epochs {
+pub struct Epochs {
     pub leader: u32,
     pub partition: u32,
 }
 
+/// A `RegisterBrokerRecord`.
 #[derive(Clone, Debug)]
-pub(crate) struct Register {
+pub struct Register {
     pub id: BrokerId,
     pub is_fenced: bool,
     pub is_shutting_down: bool,
@@ -60,7 +61,7 @@ pub(crate) struct Register {
 
 /// A `PartitionRecord` or a `PartitionChangeRecord`.
 #[derive(Clone, Debug)]
-pub(crate) struct PartitionRecord {
+pub struct PartitionRecord {
     pub topic: TopicId,
     pub index: u32,
     pub change: PartitionChange,
@@ -69,8 +70,10 @@ pub(crate) struct PartitionRecord {
     pub epochs: Option<Epochs>,
 }
 
+/// A record of the metadata log. Later releases may add kinds.
 #[derive(Clone, Debug)]
-pub(crate) enum Record {
+#[non_exhaustive]
+pub enum Record {
     Register(Register),
     Unregister(BrokerId),
     Fence(BrokerId),
@@ -137,7 +140,7 @@ impl Record {
     }
 
     /// Returns the broker that this record takes out of service, in whole or with one directory.
-    pub fn leaving(&self) -> Option<BrokerId> {
+    pub(crate) fn leaving(&self) -> Option<BrokerId> {
         match self {
             Self::Register(Register { id, .. })
             | Self::Unregister(id)

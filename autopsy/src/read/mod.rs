@@ -28,6 +28,7 @@ use files::Input;
 pub(crate) use files::below;
 pub use schema::decode_record;
 pub(crate) use segment::{Batches, Stop};
+pub use segment::{DecodedBatch, decode_batches};
 
 /// Extensions of archives, and of compression other than gzip.
 const PACKED: [&str; 8] = [".tar", ".tar.gz", ".tgz", ".zip", ".zst", ".xz", ".bz2", ".7z"];

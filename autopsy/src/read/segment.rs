@@ -5,7 +5,7 @@ use std::io::{self, BufReader, Read};
 use std::path::Path;
 
 use bytes::Bytes;
-use kafka_protocol::records::{Record as Stored, RecordBatchDecoder};
+use kafka_protocol::records::{Record as KafkaRecord, RecordBatchDecoder};
 
 use super::files;
 use super::schema;
@@ -71,7 +71,7 @@ pub(super) fn kind(head: &[u8]) -> Option<Kind> {
     None
 }
 
-fn records(batch: Vec<u8>) -> Option<Vec<Stored>> {
+fn records(batch: Vec<u8>) -> Option<Vec<KafkaRecord>> {
     Some(RecordBatchDecoder::decode(&mut Bytes::from(batch)).ok()?.records)
 }
 
@@ -106,17 +106,7 @@ impl<R: Read> Batches<R> {
     /// Returns the next batch. A batch that ends at or before offset `from` is returned without its records.
     pub fn next(&mut self, from: i64) -> Result<Batch, Stop> {
         loop {
-            let mut bytes = Vec::with_capacity(2 * HEADER_BYTES);
-            self.fill(&mut bytes, HEADER_BYTES)?;
-            // A preallocated segment ends with zeros.
-            let stop = if bytes == [0; HEADER_BYTES] {
-                Stop::End
-            } else {
-                Stop::Damaged
-            };
-            let header = Header::of(&bytes).ok_or(stop)?;
-            self.fill(&mut bytes, header.bytes)?;
-            self.position += header.bytes as u64;
+            let (header, bytes) = self.next_encoded()?;
             let mut batch = Batch {
                 first: header.first,
                 end: header.end,
@@ -131,6 +121,22 @@ impl<R: Read> Batches<R> {
             }
             self.skipped += 1;
         }
+    }
+
+    /// Returns the header and all bytes of the next batch.
+    fn next_encoded(&mut self) -> Result<(Header, Vec<u8>), Stop> {
+        let mut bytes = Vec::with_capacity(2 * HEADER_BYTES);
+        self.fill(&mut bytes, HEADER_BYTES)?;
+        // A preallocated segment ends with zeros.
+        let stop = if bytes == [0; HEADER_BYTES] {
+            Stop::End
+        } else {
+            Stop::Damaged
+        };
+        let header = Header::of(&bytes).ok_or(stop)?;
+        self.fill(&mut bytes, header.bytes)?;
+        self.position += header.bytes as u64;
+        Ok((header, bytes))
     }
 
     fn fill(&mut self, bytes: &mut Vec<u8>, length: usize) -> Result<(), Stop> {
@@ -151,6 +157,29 @@ fn decode(bytes: Vec<u8>, batch: &mut Batch) -> Option<()> {
         }
     }
     Some(())
+}
+
+/// A batch of any topic, with its records as Kafka has written them.
+#[derive(Clone, Debug)]
+pub struct DecodedBatch {
+    /// The number of bytes up to the end of this batch.
+    pub end_position: u64,
+    pub records: Vec<KafkaRecord>,
+}
+
+/// Returns the batches at the start of a segment, up to the first one that is incomplete or damaged.
+pub fn decode_batches(segment: impl Read) -> Vec<DecodedBatch> {
+    let mut reader = Batches::new(segment);
+    let mut batches = Vec::new();
+    while let Ok((_, bytes)) = reader.next_encoded()
+        && let Some(records) = records(bytes)
+    {
+        batches.push(DecodedBatch {
+            end_position: reader.position,
+            records,
+        });
+    }
+    batches
 }
 
 /// Returns the end offset of a segment of a topic. Reads only the headers of its batches.

@@ -3,25 +3,12 @@
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
+use autopsy::decode_batches;
 use bytes::Bytes;
-use kafka_protocol::records::{Record, RecordBatchDecoder};
+use kafka_protocol::records::Record;
 use sim_formats::recording::{TopicPartition, shorten};
 
 use crate::Error;
-
-/// The bytes of a batch before those that its length counts.
-const UNCOUNTED_BYTES: usize = 12;
-
-/// Returns the complete batches at the start of some bytes, each with the position of its end.
-pub(super) fn batches(bytes: &[u8]) -> Vec<(usize, Vec<Record>)> {
-    let next = |start: usize| {
-        let length = u32::from_be_bytes(*bytes.get(start + 8..)?.first_chunk()?) as usize;
-        let end = start + UNCOUNTED_BYTES + length;
-        let mut batch = Bytes::copy_from_slice(bytes.get(start..end).filter(|_| length > 0)?);
-        Some((end, RecordBatchDecoder::decode(&mut batch).ok()?.records))
-    };
-    std::iter::successors(next(0), |(end, _)| next(*end)).collect()
-}
 
 /// Returns the files of the segments in the folder of a replica, the oldest first.
 pub(super) fn segments(folder: &Path) -> Vec<PathBuf> {
@@ -37,8 +24,8 @@ pub(super) fn segments(folder: &Path) -> Vec<PathBuf> {
 
 /// Returns the records of a segment, batch by batch.
 pub(super) fn read(segment: &Path) -> Vec<Vec<Record>> {
-    let all = batches(&fs::read(segment).unwrap_or_default());
-    all.into_iter().map(|(_, records)| records).collect()
+    let batches = File::open(segment).map(decode_batches).unwrap_or_default();
+    batches.into_iter().map(|batch| batch.records).collect()
 }
 
 /// Returns a key or a value as a transcript shows it.
@@ -105,11 +92,12 @@ pub(super) fn cut(folder: &Path, from: i64) -> Result<(), Error> {
     let Some(segment) = segments(folder).pop() else {
         return Ok(());
     };
-    let all = batches(&fs::read(&segment).map_err(Error::at(&segment))?);
-    let kept = all
+    let bytes = fs::read(&segment).map_err(Error::at(&segment))?;
+    let batches = decode_batches(bytes.as_slice());
+    let kept = batches
         .iter()
-        .take_while(|(_, records)| records.iter().all(|record| record.offset < from));
-    let length = kept.last().map_or(0, |(end, _)| *end as u64);
+        .take_while(|batch| batch.records.iter().all(|record| record.offset < from));
+    let length = kept.last().map_or(0, |batch| batch.end_position);
     let file = File::options().write(true).open(&segment);
     file.and_then(|file| file.set_len(length)).map_err(Error::at(&segment))
 }

@@ -3,17 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::fs::File;
-use std::io::{Read, Seek, SeekFrom};
+use std::io::{Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
+use autopsy::record::{PartitionRecord, Record};
+use autopsy::{decode_batches, decode_record};
+use models::terms::ids::BrokerId;
 use serde_json::Value;
 use sim_formats::recording::{NodeId, TopicPartition};
 use sim_tools::ids::TopicId;
 
-use super::{disk, list};
+use super::text::list;
 
-/// `LeaderConstants.NO_LEADER_CHANGE`
-const NO_LEADER_CHANGE: i64 = -2;
 /// The kinds of records that a transcript shows.
 const SHOWN: [&str; 6] = [
     "PARTITION_RECORD",
@@ -101,62 +102,58 @@ impl Metadata {
 
     /// Applies the records that are new.
     pub(super) fn refresh(&mut self) {
-        let mut bytes = Vec::new();
-        let read = File::open(&self.file).and_then(|mut file| {
+        // A controller that has not started yet has no file.
+        let batches = File::open(&self.file).and_then(|mut file| {
             file.seek(SeekFrom::Start(self.position))?;
-            file.read_to_end(&mut bytes)
+            Ok(decode_batches(file))
         });
-        let batches = read.map(|_| disk::batches(&bytes)).unwrap_or_default();
-        self.position += batches.last().map_or(0, |(end, _)| *end as u64);
-        for record in batches.iter().flat_map(|(_, records)| records) {
-            self.last = record.offset;
-            let value = record.value.as_deref().filter(|_| !record.control);
-            if let Some((kind, data)) = value.and_then(autopsy::decode_record) {
-                self.apply(kind, &data);
-                let line = self.shown(kind, data);
-                let start = format!("@ metadata {} epoch {}", record.offset, record.partition_leader_epoch);
-                self.lines.extend(line.map(|data| format!("{start} {kind} {data}")));
+        let batches = batches.unwrap_or_default();
+        self.position += batches.last().map_or(0, |batch| batch.end_position);
+        for stored in batches.iter().flat_map(|batch| &batch.records) {
+            self.last = stored.offset;
+            let value = stored.value.as_deref().filter(|_| !stored.control);
+            let Some((kind, data)) = value.and_then(decode_record) else {
+                continue;
+            };
+            if let Some(record) = Record::of_json(kind, &data) {
+                self.apply(record, &data);
             }
+            let line = self.shown(kind, data);
+            let start = format!("@ metadata {} epoch {}", stored.offset, stored.partition_leader_epoch);
+            self.lines.extend(line.map(|data| format!("{start} {kind} {data}")));
         }
     }
 
-    fn topic(&self, data: &Value) -> Option<&String> {
-        let id: TopicId = data["topicId"].as_str()?.parse().ok()?;
+    fn topic_name(&self, id: TopicId) -> Option<&String> {
         self.topics.iter().find(|(known, _)| *known == id).map(|(_, name)| name)
     }
 
-    fn apply(&mut self, kind: &str, data: &Value) -> Option<()> {
-        match kind {
-            "TOPIC_RECORD" => {
-                let id = data["topicId"].as_str()?.parse().ok()?;
-                self.topics.push((id, data["name"].as_str()?.to_owned()));
-            }
-            "REMOVE_TOPIC_RECORD" => {
-                let topic = self.topic(data)?.clone();
+    /// Applies a record, unless its topic or its broker is unknown. `data` is its JSON form, which also has the incarnation id.
+    fn apply(&mut self, record: Record, data: &Value) -> Option<()> {
+        match record {
+            Record::Topic(name, id) => self.topics.push((id, name)),
+            Record::RemoveTopic(id) => {
+                let topic = self.topic_name(id)?.clone();
                 self.partitions.retain(|partition, _| partition.topic != topic);
             }
-            "PARTITION_RECORD" | "PARTITION_CHANGE_RECORD" => {
-                let partition = TopicPartition::new(self.topic(data)?, data["partitionId"].as_u64()? as u32);
-                self.partitions.entry(partition).or_default().apply(data);
+            Record::Partition(record) => {
+                let partition = TopicPartition::new(self.topic_name(record.topic)?, record.index);
+                self.partitions.entry(partition).or_default().apply(&record);
             }
-            "CLEAR_ELR_RECORD" => {
-                let topic = data["topicName"].as_str().unwrap_or_default();
-                let all = self.partitions.iter_mut();
-                let cleared = all.filter(|(partition, _)| topic.is_empty() || partition.topic == topic);
-                cleared.for_each(|(_, placement)| placement.elr.clear());
+            Record::ClearElr(topic) => {
+                for (partition, placement) in &mut self.partitions {
+                    if topic.as_ref().is_none_or(|topic| partition.topic == *topic) {
+                        placement.elr.clear();
+                    }
+                }
             }
-            "REGISTER_BROKER_RECORD" => {
-                let broker = self.brokers.entry(node(&data["brokerId"])?).or_default();
-                broker.is_fenced = data["fenced"].as_bool().unwrap_or(true);
+            Record::Register(registration) => {
+                let broker = self.brokers.entry(node(registration.id)).or_default();
+                broker.is_fenced = registration.is_fenced;
                 broker.incarnations.insert(data["incarnationId"].to_string());
             }
-            "BROKER_REGISTRATION_CHANGE_RECORD" => {
-                let change = data["fenced"].as_i64().filter(|change| *change != 0)?;
-                self.brokers.get_mut(&node(&data["brokerId"])?)?.is_fenced = change > 0;
-            }
-            "FENCE_BROKER_RECORD" | "UNFENCE_BROKER_RECORD" => {
-                self.brokers.get_mut(&node(&data["id"])?)?.is_fenced = kind == "FENCE_BROKER_RECORD";
-            }
+            Record::Fence(id) => self.brokers.get_mut(&node(id))?.is_fenced = true,
+            Record::Unfence(id) => self.brokers.get_mut(&node(id))?.is_fenced = false,
             _ => {}
         }
         Some(())
@@ -164,7 +161,8 @@ impl Metadata {
 
     /// Returns the data of a record with the name of its topic, unless a transcript leaves it out.
     fn shown(&self, kind: &str, mut data: Value) -> Option<Value> {
-        let topic = self.topic(&data).cloned();
+        let topic_id = data["topicId"].as_str().and_then(|id| id.parse().ok());
+        let topic = topic_id.and_then(|id| self.topic_name(id)).cloned();
         let is_internal = topic.as_ref().is_some_and(|name| name.starts_with("__"));
         let fields = data.as_object_mut().filter(|_| SHOWN.contains(&kind) && !is_internal)?;
         fields.retain(|name, _| !OMITTED.contains(&name.as_str()));
@@ -176,29 +174,32 @@ impl Metadata {
 
 impl Placement {
     // Kafka: `PartitionRegistration.merge`.
-    fn apply(&mut self, data: &Value) {
+    fn apply(&mut self, record: &PartitionRecord) {
+        let change = &record.change;
         let lists = [
-            ("replicas", &mut self.replicas),
-            ("isr", &mut self.isr),
-            ("eligibleLeaderReplicas", &mut self.elr),
-            ("addingReplicas", &mut self.adding),
-            ("removingReplicas", &mut self.removing),
+            (&change.replicas, &mut self.replicas),
+            (&change.isr, &mut self.isr),
+            (&change.elr, &mut self.elr),
+            (&change.adding, &mut self.adding),
+            (&change.removing, &mut self.removing),
         ];
-        for (name, known) in lists {
-            if let Some(ids) = data[name].as_array() {
-                *known = ids.iter().filter_map(node).collect();
+        for (changed, current) in lists {
+            if let Some(ids) = changed {
+                *current = ids.iter().copied().map(node).collect();
             }
         }
-        if let Some(ids) = data["directories"].as_array() {
-            self.directories = ids.iter().filter_map(Value::as_str).map(str::to_owned).collect();
+        if let Some(ids) = &record.directories {
+            // Kafka writes the id of a directory as it writes that of a topic.
+            self.directories = ids.iter().map(|id| TopicId(id.0).to_string()).collect();
         }
-        if data["leader"].as_i64().is_some_and(|leader| leader != NO_LEADER_CHANGE) {
-            self.leader = node(&data["leader"]);
-            self.epoch = data["leaderEpoch"].as_i64().unwrap_or(self.epoch + 1);
+        if let Some(leader) = change.leader {
+            self.leader = leader.map(node);
+            // A change has no epoch. It starts the next one whenever it names a leader, even the same one.
+            self.epoch = record.epochs.map_or(self.epoch + 1, |epochs| epochs.leader.into());
         }
     }
 }
 
-fn node(id: &Value) -> Option<NodeId> {
-    Some(NodeId(u32::try_from(id.as_u64()?).ok()?))
+fn node(id: BrokerId) -> NodeId {
+    NodeId(id.0)
 }
