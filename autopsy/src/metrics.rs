@@ -1,18 +1,19 @@
 //! Renders a history as Prometheus metrics, and serves them over HTTP.
 
 use std::fmt::Write as _;
-use std::io::{self, Read, Write};
-use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::io;
+use std::net::{SocketAddr, TcpListener};
+use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
+
+use sim_http::{Options, PendingRequest, Request, Response};
 
 use crate::answer::{Case, Condition};
 use crate::history::History;
 use crate::time::SECOND;
 
-/// The time that a client has for each read and write.
-const TIMEOUT: Duration = Duration::from_secs(2);
-const REQUEST_BYTES_MAX: usize = 8 << 10;
+/// The content type of Prometheus' text format.
+const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 type Gauge = fn(&Case<'_>, &[Condition]) -> usize;
 
@@ -128,10 +129,10 @@ pub fn text(history: &History) -> String {
     text
 }
 
-/// An HTTP server for `/metrics`. Its thread waits for the owner of the history to answer each request.
+/// An HTTP server for `/metrics`. A request waits until the owner of the history calls [`Server::serve`].
 pub struct Server {
     address: SocketAddr,
-    requests: Receiver<SyncSender<String>>,
+    requests: Receiver<PendingRequest>,
 }
 
 impl Server {
@@ -142,11 +143,21 @@ impl Server {
     pub fn bind(address: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind(address)?;
         let address = listener.local_addr()?;
-        let (sender, requests) = sync_channel(1);
+        let options = Options {
+            headers: "",
+            refuse: |_, _| (CONTENT_TYPE, not_found()),
+        };
+        let all_requests = sim_http::listen(listener, options);
+        let (sender, requests) = channel();
+        // Other paths need no history, so they do not wait for its owner.
         std::thread::spawn(move || {
-            for stream in listener.incoming().flatten() {
-                // A client that fails affects only its own request.
-                let _ = respond(stream, &sender);
+            for pending in all_requests {
+                if is_for_metrics(&pending.request) {
+                    // Without a receiver the request is dropped, which closes its connection.
+                    let _ = sender.send(pending);
+                } else {
+                    pending.respond_as(CONTENT_TYPE, not_found());
+                }
             }
         });
         Ok(Self { address, requests })
@@ -159,41 +170,25 @@ impl Server {
 
     /// Waits up to `time` for a request, and answers it.
     pub fn serve(&self, history: &History, time: Duration) {
-        if let Ok(reply) = self.requests.recv_timeout(time) {
-            let _ = reply.send(text(history));
+        if let Ok(pending) = self.requests.recv_timeout(time) {
+            pending.respond_as(
+                CONTENT_TYPE,
+                Response {
+                    status: 200,
+                    body: text(history),
+                },
+            );
         }
     }
 }
 
-fn respond(mut stream: TcpStream, requests: &SyncSender<SyncSender<String>>) -> io::Result<()> {
-    stream.set_read_timeout(Some(TIMEOUT))?;
-    stream.set_write_timeout(Some(TIMEOUT))?;
-    let (mut bytes, mut length) = (vec![0; REQUEST_BYTES_MAX], 0);
-    let is_for_metrics = loop {
-        let read = stream.read(&mut bytes[length..])?;
-        length += read;
-        let mut headers = [httparse::EMPTY_HEADER; 64];
-        let mut request = httparse::Request::new(&mut headers);
-        match request.parse(&bytes[..length]) {
-            Ok(httparse::Status::Partial) if read > 0 => {}
-            Ok(httparse::Status::Partial) | Err(_) => break false,
-            Ok(_) => {
-                break request.method == Some("GET")
-                    && request.path.and_then(|path| path.split('?').next()) == Some("/metrics");
-            }
-        }
-    };
-    let (status, body) = match is_for_metrics {
-        true => {
-            let (reply, answer) = sync_channel(1);
-            requests.send(reply).map_err(io::Error::other)?;
-            ("200 OK", answer.recv().map_err(io::Error::other)?)
-        }
-        false => ("404 Not Found", "The metrics are at /metrics.\n".to_owned()),
-    };
-    let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: text/plain; version=0.0.4; charset=utf-8\r\nContent-Length: {}\r\nConnection: close\r\n\r\n",
-        body.len()
-    );
-    stream.write_all((head + &body).as_bytes())
+fn is_for_metrics(request: &Request) -> bool {
+    request.method == "GET" && request.path.split('?').next() == Some("/metrics")
+}
+
+fn not_found() -> Response {
+    Response {
+        status: 404,
+        body: "The metrics are at /metrics.\n".to_owned(),
+    }
 }

@@ -16,7 +16,7 @@ use super::{Call, shell};
 use crate::args::Serve;
 use crate::exit::{CallError, Ended, Exit};
 use crate::interrupt;
-use http::{HEADERS, foreign, refused};
+use http::{foreign, refused};
 use simulated::PATIENCE;
 use simulated::Simulated;
 
@@ -49,11 +49,11 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
         return Ok(Exit::Unusable);
     }
     call.out.hint("open this address in a browser; Ctrl-C ends it");
-    let requests = http::listen(listener, HEADERS);
+    let requests = http::listen(listener);
     while !interrupt::asked() {
         match requests.recv_timeout(PATIENCE) {
             Ok(waiting) => match foreign(&waiting.request, port) {
-                Some(refusal) => waiting.answer(refusal),
+                Some(refusal) => waiting.respond(refusal),
                 None => simulated.answer(waiting),
             },
             Err(RecvTimeoutError::Timeout) => {}

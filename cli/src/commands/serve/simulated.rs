@@ -6,7 +6,7 @@ use page::document::Page;
 use page::{Session, Simulator, Step};
 
 use super::form::Form;
-use super::http::{Answer, JSON, Request, Waiting};
+use super::http::{JSON, PendingRequest, Request, Response};
 use super::{plain, refused};
 
 /// The path of the requests to the simulator.
@@ -23,7 +23,7 @@ pub struct Simulated {
 }
 
 impl Simulated {
-    pub fn answer(&mut self, waiting: Waiting) {
+    pub fn answer(&mut self, waiting: PendingRequest) {
         let Request { method, path, body, .. } = &waiting.request;
         let answer = match (method.as_str(), path.split('?').next().unwrap_or_default()) {
             ("POST", API) => return answer_api(&mut self.simulator, waiting),
@@ -32,11 +32,11 @@ impl Simulated {
             (_, "/") => Ok(refused(405, "This page knows only GET and POST.")),
             _ => Ok(refused(404, "There is no such page.")),
         };
-        waiting.answer(answer.unwrap_or_else(|why| refused(200, &why)));
+        waiting.respond(answer.unwrap_or_else(|why| refused(200, &why)));
     }
 
     /// Returns the first page, or the page after the commands of a form.
-    fn page(&mut self, form: Option<Form>) -> Result<Answer, String> {
+    fn page(&mut self, form: Option<Form>) -> Result<Response, String> {
         let Form { lines, preset } = form.clone().unwrap_or_default();
         let typed = Session {
             steps: (!lines.is_empty()).then(|| Step::new(0, &lines)).into_iter().collect(),
@@ -53,14 +53,14 @@ impl Simulated {
             ..Page::default()
         };
         let body = page.html();
-        Ok(Answer { status: 200, body })
+        Ok(Response { status: 200, body })
     }
 }
 
 /// Answers a request to the simulator.
-pub fn answer_api(simulator: &mut Simulator, waiting: Waiting) {
+pub fn answer_api(simulator: &mut Simulator, waiting: PendingRequest) {
     let body = simulator.answer(&waiting.request.body);
-    waiting.answer_as(JSON, Answer { status: 200, body });
+    waiting.respond_as(JSON, Response { status: 200, body });
 }
 
 /// The interval at which the server looks for Ctrl-C.

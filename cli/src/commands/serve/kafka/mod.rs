@@ -13,9 +13,9 @@ use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
 use wire::{Cluster, Listener, Options};
 
-use super::http::{self, Answer, JSON, Request, Waiting};
+use super::http::{self, JSON, PendingRequest, Request, Response};
 use super::simulated::{API, answer_api};
-use super::{HEADERS, PATIENCE, foreign};
+use super::{PATIENCE, foreign};
 use crate::args::Serve;
 use crate::commands::Call;
 use crate::commands::page::language;
@@ -60,7 +60,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     call.out.hint(format_args!(
         "`sim ctl --port {port} .help` lists the faults; Ctrl-C ends the cluster"
     ));
-    let (requests, shared) = (http::listen(listener, HEADERS), Arc::downgrade(&cluster));
+    let (requests, shared) = (http::listen(listener), Arc::downgrade(&cluster));
     thread::spawn(move || {
         let simulator = simulator();
         for waiting in requests {
@@ -69,7 +69,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
             };
             let live = Arc::clone(&live);
             match foreign(&waiting.request, port) {
-                Some(refusal) => waiting.answer(refusal),
+                Some(refusal) => waiting.respond(refusal),
                 None if waiting.request.path == API => drop(simulator.send(waiting)),
                 None => drop(thread::spawn(move || answer(&cluster, &live, waiting, &printer))),
             }
@@ -128,7 +128,7 @@ fn options(
 }
 
 /// Starts the thread that simulates copies of the cluster for pages.
-fn simulator() -> Sender<Waiting> {
+fn simulator() -> Sender<PendingRequest> {
     let (requests, received) = channel();
     thread::spawn(move || {
         let mut simulator = Simulator::default();
@@ -138,14 +138,14 @@ fn simulator() -> Sender<Waiting> {
 }
 
 /// Answers a request. A command that waits keeps only its own thread.
-fn answer(cluster: &Cluster, live: &Live, waiting: Waiting, printer: &SyncSender<Printed>) {
+fn answer(cluster: &Cluster, live: &Live, waiting: PendingRequest, printer: &SyncSender<Printed>) {
     let Request { method, path, body, .. } = &waiting.request;
     let (kind, result) = match (method.as_str(), path.as_str()) {
         ("POST", "/ctl") if body.trim() == ".exit" => {
             cluster.stop();
-            waiting.answer_and_wait(
+            waiting.respond_and_wait(
                 TEXT,
-                Answer {
+                Response {
                     status: 200,
                     body: String::new(),
                 },
@@ -159,14 +159,14 @@ fn answer(cluster: &Cluster, live: &Live, waiting: Waiting, printer: &SyncSender
         ("POST", "/live") => (JSON, live.show(cluster).map(json)),
         _ => {
             let body = "There are GET /, GET /status, GET /lost and POST /ctl.\n".to_owned();
-            return waiting.answer_and_wait(TEXT, Answer { status: 404, body });
+            return waiting.respond_and_wait(TEXT, Response { status: 404, body });
         }
     };
     match result {
-        Ok(body) => waiting.answer_and_wait(kind, Answer { status: 200, body }),
-        Err(why) => waiting.answer_and_wait(
+        Ok(body) => waiting.respond_and_wait(kind, Response { status: 200, body }),
+        Err(why) => waiting.respond_and_wait(
             TEXT,
-            Answer {
+            Response {
                 status: 422,
                 body: format!("{}\n", why.0.trim_end()),
             },
