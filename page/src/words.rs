@@ -3,6 +3,8 @@
 use std::fmt::Display;
 
 pub use scenarios::lab::Words;
+pub use sim_core::words::plural;
+use sim_core::words::{joined, prose_list};
 
 /// Formats a text in both languages.
 macro_rules! say {
@@ -25,15 +27,14 @@ pub fn verbatim(text: impl Display) -> Words {
 
 /// Lists items: `1, 2 and 3`. A long list ends with the number of the others.
 pub fn listed(items: &[impl Display]) -> Words {
-    let names: Vec<String> = items.iter().take(NAMES_MAX).map(ToString::to_string).collect();
-    let (all, more) = (names.join(", "), items.len() - names.len());
-    match &names[..] {
-        _ if more > 0 => say!("{all} and {more} more", "{all} 외 {more}개"),
-        [first @ .., last] if !first.is_empty() => {
-            let first = first.join(", ");
-            say!("{first} and {last}", "{all}")
-        }
-        _ => verbatim(all),
+    let (named, others) = items.split_at(items.len().min(NAMES_MAX));
+    let with_commas = joined(named, ", ");
+    match others.len() {
+        0 => Words {
+            en: prose_list(named, "and"),
+            ko: with_commas,
+        },
+        more => say!("{with_commas} and {more} more", "{with_commas} 외 {more}개"),
     }
 }
 
@@ -41,11 +42,6 @@ pub fn listed(items: &[impl Display]) -> Words {
 pub fn brokers(ids: &[u32]) -> Words {
     let (Words { en, ko }, ending) = (listed(ids), plural(ids.len(), "", "s"));
     say!("broker{ending} {en}", "브로커 {ko}")
-}
-
-/// Returns the English form for this number of things.
-pub fn plural(count: usize, one: &'static str, several: &'static str) -> &'static str {
-    if count == 1 { one } else { several }
 }
 
 /// Adds the Korean particle of a subject. It depends on the last sound, which is that of a digit after most names.

@@ -6,9 +6,10 @@ use models::decisions::reassignment::difference;
 use models::terms::UncleanElection;
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
+use sim_core::words::{plural, prose_list};
 
 use super::condition::{Case, Condition};
-use super::words::{brokers, by_count, joined, offsets, some};
+use super::words::{brokers, offsets, some};
 use crate::history::Lack;
 use crate::offsets::End;
 
@@ -171,7 +172,7 @@ impl Advice {
         if !copying.is_empty() {
             let sentence = format!(
                 "Wait for the reassignment of {THEM}: it ends when {} in sync. Check the throttle if that takes long.",
-                brokers(&copying) + by_count(copying.len(), " is", " are")
+                brokers(&copying) + plural(copying.len(), " is", " are")
             );
             self.say(case, Rank::Catch, sentence);
         }
@@ -180,8 +181,8 @@ impl Advice {
     /// Adds a sentence about records that a broker still has, and would drop when it follows the leader.
     pub fn rescue(&mut self, label: String, holders: &[BrokerId]) {
         let (it, starts) = (
-            by_count(holders.len(), "it", "they"),
-            by_count(holders.len(), "starts", "start"),
+            plural(holders.len(), "it", "they"),
+            plural(holders.len(), "starts", "start"),
         );
         let sentence = format!(
             "Copy the folder of {THEM} on {} before {it} {starts}: the lost records may still be there, and a start deletes them.",
@@ -294,7 +295,7 @@ impl Advice {
             );
             return self.say(case, Rank::Elect, sentence);
         };
-        let has = format!("{} {} all records", brokers(&best), by_count(best.len(), "has", "have"));
+        let has = format!("{} {} all records", brokers(&best), plural(best.len(), "has", "have"));
         let stopped = case.down(&replicas[..chosen]);
         let earlier = difference(&replicas[..chosen], &stopped);
         let mut steps: Vec<String> = (!stopped.is_empty())
@@ -384,7 +385,7 @@ impl Restart {
         format!(
             "Do not restart broker {} now: {}.",
             self.broker,
-            joined(&effects, "and")
+            prose_list(&effects, "and")
         )
     }
 }

@@ -3,9 +3,10 @@
 use models::metadata::{Assignment, PartitionState};
 use models::terms::UncleanElection;
 use models::terms::ids::{BrokerId, Brokers};
+use sim_core::words::plural;
 
 use super::verdict::Verdict;
-use super::words::{brokers, by_count};
+use super::words::brokers;
 use crate::history::{Change, Lack, Place, Reason, Source, Stop};
 use crate::judge::{self, Input};
 use crate::offsets::Logs;
@@ -257,7 +258,7 @@ impl<'h> Case<'h> {
 
     fn why_offline(&self) -> String {
         let eligible = self.eligible();
-        let verb = |one, several| by_count(eligible.len(), one, several);
+        let verb = |one, several| plural(eligible.len(), one, several);
         let has = if self.complete().len() == eligible.len() {
             "all committed records"
         } else {
@@ -275,7 +276,7 @@ impl<'h> Case<'h> {
 
     /// Names brokers that are not in sync, with the reason.
     fn absent(&self, absent: &[BrokerId]) -> String {
-        let is = by_count(absent.len(), "is", "are");
+        let is = plural(absent.len(), "is", "are");
         match self.down(absent) {
             _ if absent.iter().all(|id| self.place.has_failed_directory(*id)) => {
                 format!("{}, whose log directory has failed", brokers(absent))

@@ -2,8 +2,9 @@
 
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
+use sim_core::words::prose_list;
 
-use super::words::{self, brokers, capital, ids, joined, offsets};
+use super::words::{self, brokers, capital, ids, offsets};
 use crate::history::{Doubt, Finding, Place, Step};
 use crate::offsets::{Cause, Certainty, End, Loss};
 use crate::time::Time;
@@ -206,7 +207,7 @@ impl Lost {
             format!("broker {id} {verb} {}", offsets(loss.from.unwrap_or(0), *end))
         };
         let holders: Vec<String> = loss.holders.iter().map(had).collect();
-        sentences.extend((!holders.is_empty()).then(|| format!("{}.", capital(&joined(&holders, "and")))));
+        sentences.extend((!holders.is_empty()).then(|| format!("{}.", capital(&prose_list(&holders, "and")))));
         sentences.push(match (loss.cause.defect(), loss.cause, loss.certainty) {
             (Some(defect), _, Certainty::Lost) => format!("This is {}.", defect_name(defect)),
             (Some(defect), ..) => format!("This would be {}.", defect_name(defect)),

@@ -11,6 +11,7 @@ mod words;
 
 use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
+use sim_core::words::prose_list;
 
 use crate::history::{History, Place};
 use crate::offsets::{Logs, Loss};
@@ -262,7 +263,7 @@ impl Parts {
             Verdict::Unknown,
             format!(
                 "has replicas that may differ: the end offset is {}",
-                words::joined(&ends, "and")
+                prose_list(&ends, "and")
             ),
         ))
     }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::BrokerId;
 use serde::Serialize;
+use sim_core::words::plural;
 
 use super::words::{self, brokers, ids};
 use crate::history::{Change, Doubt, History, Place, Reason, Step, Stop};
@@ -214,7 +215,7 @@ impl Line {
             0 => {}
             more => effects.push(format!(
                 "{more} more {}",
-                words::by_count(more, "partition changes", "partitions change")
+                plural(more, "partition changes", "partitions change")
             )),
         }
         format!("{event}: {}", effects.join("; "))
@@ -312,7 +313,7 @@ fn event(history: &History, before: &PartitionState, step: &Step) -> Option<(Tim
                 own(format!(
                     "{} {} the ISR",
                     brokers(&left),
-                    words::by_count(left.len(), "leaves", "leave")
+                    plural(left.len(), "leaves", "leave")
                 ))
             })
         }

@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-use super::words::by_count;
+use sim_core::words::plural;
+
 use super::{Answer, Certainty, Restart, Verdict};
 
 impl Answer {
@@ -33,7 +34,7 @@ impl Answer {
             .map(|decision| decision.sentence.clone())
             .collect();
         if let Some(preset) = self.preset.filter(|_| decisions.is_empty() && self.judged > 0) {
-            let changes = by_count(self.judged as usize, "change", "changes");
+            let changes = plural(self.judged as usize, "change", "changes");
             decisions.push(format!(
                 "None in {} {changes} of partitions, by the rules of {preset}.",
                 self.judged
@@ -62,7 +63,7 @@ impl Answer {
     /// Returns the sentence about the partitions that are not in trouble.
     fn others(&self) -> Option<String> {
         let rest = self.partition_count - self.partitions.len();
-        let partitions = by_count(rest, "partition has", "partitions have");
+        let partitions = plural(rest, "partition has", "partitions have");
         match (self.partitions.is_empty(), self.verdict) {
             (true, Verdict::Unknown) => Some("These files do not show the state of any partition.".to_owned()),
             (true, _) if rest == 0 => Some("The cluster has no partition.".to_owned()),

@@ -2,33 +2,15 @@
 
 use models::metadata::PartitionState;
 use models::terms::ids::BrokerId;
+use sim_core::words::{labelled_list, prose_list};
 
 use crate::offsets::End;
-
-/// Returns `a`, `a and b`, or `a, b and c`, with another word than "and" if given.
-pub(crate) fn joined(items: &[String], word: &str) -> String {
-    match items {
-        [] => String::new(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} {word} {last}", first.join(", ")),
-    }
-}
 
 /// Returns `broker 1` or `brokers 1 and 3`.
 pub(crate) fn brokers(ids: &[BrokerId]) -> String {
     let mut ids = ids.to_vec();
     ids.sort_unstable();
-    let numbers: Vec<String> = ids.iter().map(BrokerId::to_string).collect();
-    format!(
-        "{} {}",
-        by_count(ids.len(), "broker", "brokers"),
-        joined(&numbers, "and")
-    )
-}
-
-/// Returns the word for one or for several.
-pub(crate) fn by_count<'w>(count: usize, one: &'w str, several: &'w str) -> &'w str {
-    if count == 1 { one } else { several }
+    labelled_list("broker", ids)
 }
 
 /// Returns the first names, and the number of the others.
@@ -36,7 +18,7 @@ pub(crate) fn some(names: &[String]) -> String {
     const SHOWN: usize = 3;
     match names.len() > SHOWN + 1 {
         true => format!("{} and {} more", names[..SHOWN].join(", "), names.len() - SHOWN),
-        false => joined(names, "and"),
+        false => prose_list(names, "and"),
     }
 }
 

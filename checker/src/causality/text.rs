@@ -3,9 +3,8 @@
 use std::fmt;
 
 use models::terms::ids::BrokerId;
+use sim_core::words::labelled_list;
 use textwrap::{Options, WordSplitter};
-
-use crate::narrate::joined;
 
 const WIDTH: usize = 100;
 /// Column at which the text of a paragraph starts.
@@ -54,7 +53,6 @@ pub(super) fn wrapped(words: &str, width: usize) -> Vec<String> {
 pub(super) fn brokers(ids: &[BrokerId]) -> String {
     match ids {
         [] => "nobody".into(),
-        [one] => format!("broker {one}"),
-        [first @ .., last] => format!("brokers {} and {last}", joined(first, ", ")),
+        _ => labelled_list("broker", ids),
     }
 }

@@ -14,6 +14,7 @@ use std::fmt;
 
 use models::message::{Acks, Code};
 use models::terms::ids::{Offset, RecordId};
+use sim_core::words::joined;
 
 pub use gather::history_of;
 pub use judge::judge;
@@ -159,9 +160,13 @@ impl fmt::Display for ClientEvent {
                     Acks::Leader => "1",
                     Acks::All => "all",
                 };
-                write!(f, "{client} sends {} to {partition} (acks={acks})", listed(records))
+                write!(
+                    f,
+                    "{client} sends {} to {partition} (acks={acks})",
+                    joined(records, " ")
+                )
             }
-            What::Ok { records, base } => write!(f, "{client} receives: {} at offset {base}", listed(records)),
+            What::Ok { records, base } => write!(f, "{client} receives: {} at offset {base}", joined(records, " ")),
             What::Failed { first, code } => write!(f, "{client} receives: {first} is not stored ({code})"),
             What::Unknown { first } => write!(f, "{client} drops {first}, which may be stored"),
             What::Polled { from, records } => {
@@ -178,9 +183,4 @@ impl fmt::Display for ClientEvent {
             What::Reset => write!(f, "{client} receives: its position in {partition} is out of range"),
         }
     }
-}
-
-fn listed(records: &[RecordId]) -> String {
-    let records: Vec<String> = records.iter().map(ToString::to_string).collect();
-    records.join(" ")
 }

@@ -12,10 +12,11 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, RecordId, ServerId};
 use models::{Kafka, authority_of, authority_slot};
+use sim_core::words::joined;
 use sim_core::{Model, Op};
 
 use super::coordination::{application, of_coordinator};
-use super::names::{Names, broker, joined, listed, or_none};
+use super::names::{Names, broker, listed, or_none};
 use super::replayed::{ReplayedTrace, Step};
 
 /// Subject of a line, so that a note can be placed beside it.
@@ -396,7 +397,7 @@ fn log_text(records: &[(Offset, RecordId, LeaderEpoch)], skip: usize) -> String 
     let text = |(offset, record, epoch): &(Offset, RecordId, LeaderEpoch)| format!("{record}@{offset} {epoch}");
     let dots = (skip > 0).then(|| "..".to_string());
     let shown = records[skip.min(records.len())..].iter().map(text);
-    format!("[{}]", joined(&dots.into_iter().chain(shown).collect::<Vec<_>>(), ", "))
+    format!("[{}]", joined(dots.into_iter().chain(shown), ", "))
 }
 
 fn of_client(config: &Config, id: ClientId, before: &Client, after: &Client, lines: &mut Vec<Line>) {

@@ -7,8 +7,9 @@ use models::coordinator::txn::Transaction;
 use models::state::application::{Application, Job, Numbering, Position, Subscriber};
 use models::state::coordinator::Coordinator;
 use models::state::sender::Sender;
+use sim_core::words::joined;
 
-use super::names::{joined, records};
+use super::names::records;
 
 /// Returns the changes of a coordinator, one for each line.
 pub(super) fn of_coordinator(config: &Config, before: &Coordinator, after: &Coordinator) -> Vec<String> {

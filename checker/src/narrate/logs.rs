@@ -8,8 +8,9 @@ use models::state::log::{Batch, Log};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition};
 use models::{World, authority};
+use sim_core::words::joined;
 
-use super::names::{joined, or_none};
+use super::names::or_none;
 
 /// Role of a replica.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -129,7 +130,7 @@ fn replica(world: &World<'_>, id: BrokerId, partition: Partition, state: &Partit
     let outside = !state.isr.contains(&id) && mark != Mark::Offline;
     let note = if outside {
         Some(joined(
-            &[&["not in the ISR".to_string()], note.as_slice()].concat(),
+            [&["not in the ISR".to_string()], note.as_slice()].concat(),
             ", ",
         ))
     } else {

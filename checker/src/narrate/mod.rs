@@ -28,7 +28,7 @@ pub use replayed::{ReplayedTrace, SlotChange, Step, Stuck};
 pub use sentence::{sentence, short};
 
 pub(crate) use changes::in_flight;
-pub(crate) use names::{Names, is_up, joined, listed, log_of, or_none};
+pub(crate) use names::{Names, is_up, listed, log_of, or_none};
 pub(crate) use notes::{holders, promises};
 pub(crate) use sentence::partition_state;
 

@@ -5,6 +5,7 @@ use models::consensus::net::NodeId;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, Listed, Node, Partition, RecordId};
+use sim_core::words::joined;
 
 use super::replayed::ReplayedTrace;
 
@@ -90,11 +91,6 @@ pub fn records(list: &[RecordId]) -> String {
         [first, _, _, .., last] => format!("{first} .. {last}"),
         list => joined(list, ", "),
     }
-}
-
-/// Joins the items with `between`.
-pub fn joined<T: ToString>(list: &[T], between: &str) -> String {
-    list.iter().map(ToString::to_string).collect::<Vec<_>>().join(between)
 }
 
 /// Returns numbers below ten as words.

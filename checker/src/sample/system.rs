@@ -4,8 +4,9 @@
 use std::fmt::{self, Display, Formatter};
 use std::ops::{ControlFlow, Range};
 
+use sim_core::words::counted_as;
 use sim_core::{Purpose, Stream};
-use sim_search::search::{Trace, counted};
+use sim_search::search::Trace;
 use sim_search::system::{Findings, Steps, System};
 
 use super::{Run, sample};
@@ -221,7 +222,7 @@ impl<S: System> Clone for Violating<S> {
 /// Prints a headline and one line per step.
 impl<S: System> Display for Violating<S> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let steps = counted(self.trace.len() as u64, "step", "steps");
+        let steps = counted_as(self.trace.len(), "step", "steps");
         write!(
             f,
             "seed {} violates {} in {steps}\n{}",
@@ -233,7 +234,10 @@ impl<S: System> Display for Violating<S> {
 /// Prints the number of walks and steps, and the violation if there is one.
 impl<S: System> Display for Sampled<S> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let (runs, steps) = (counted(self.runs, "run", "runs"), counted(self.steps, "step", "steps"));
+        let (runs, steps) = (
+            counted_as(self.runs, "run", "runs"),
+            counted_as(self.steps, "step", "steps"),
+        );
         writeln!(f, "sampled    {runs}, {steps}")?;
         match &self.found {
             Some(found) => write!(f, "{found}"),

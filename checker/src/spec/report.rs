@@ -4,7 +4,8 @@ use std::fmt::{self, Display, Formatter};
 
 use indexmap::IndexMap;
 use serde::Serialize;
-use sim_search::search::{Extent, Judged, Report, counted};
+use sim_core::words::counted_as;
+use sim_search::search::{Extent, Judged, Report};
 use sim_search::system::System;
 
 use super::Specification;
@@ -85,11 +86,11 @@ impl Invariant {
 
 impl Display for SpecReport {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let distinct = counted(self.distinct as u64, "distinct state", "distinct states");
+        let distinct = counted_as(self.distinct, "distinct state", "distinct states");
         let levels: Vec<String> = self.levels.iter().map(u64::to_string).collect();
         writeln!(f, "spec       {}: {}", self.variant, self.bounds)?;
-        let transitions = counted(self.transitions, "transition", "transitions");
-        let depth = counted(self.depth as u64, "level", "levels");
+        let transitions = counted_as(self.transitions, "transition", "transitions");
+        let depth = counted_as(self.depth, "level", "levels");
         writeln!(f, "counted    {distinct}, {transitions}, {depth}")?;
         if let Some(why) = &self.stopped {
             writeln!(f, "           INCOMPLETE: {why}")?;
@@ -115,11 +116,11 @@ impl Display for Invariant {
         let Some(shortest) = self.shortest_trace_states else {
             return write!(f, "holds");
         };
-        let violating = counted(self.violating_states, "state", "states");
+        let violating = counted_as(self.violating_states, "state", "states");
         write!(
             f,
             "violated in {violating}, shortest trace {}",
-            counted(shortest as u64, "state", "states")
+            counted_as(shortest, "state", "states")
         )
     }
 }

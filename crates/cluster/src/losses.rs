@@ -6,6 +6,7 @@ use checker::losses::{DiskLoss, Fate, Missing, Reason};
 use models::config::Config;
 use models::terms::ids::{BrokerId, RecordId};
 use serde::Serialize;
+use sim_core::words::labelled_list;
 
 /// Maximum number of records that a sentence names.
 const NAMES_MAX: usize = 10;
@@ -72,11 +73,9 @@ pub(crate) fn losses(config: &Config, missing: Vec<Missing>, value: impl Fn(Reco
 
 /// Returns `broker 3` or `brokers 1 and 2`.
 fn brokers(ids: &[BrokerId]) -> String {
-    let ids: Vec<String> = ids.iter().map(ToString::to_string).collect();
-    match &ids[..] {
+    match ids {
         [] => "no broker".to_owned(),
-        [one] => format!("broker {one}"),
-        [first @ .., last] => format!("brokers {} and {last}", first.join(", ")),
+        _ => labelled_list("broker", ids),
     }
 }
 

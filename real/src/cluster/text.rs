@@ -1,11 +1,13 @@
 //! Formats lists and values for configuration files and transcripts.
 
+use std::fmt::Display;
+
+use sim_core::words::joined;
 use sim_formats::recording::shorten;
 
 /// Joins items with commas.
-pub(crate) fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
-    let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    texts.join(",")
+pub(crate) fn list(items: impl IntoIterator<Item = impl Display>) -> String {
+    joined(items, ",")
 }
 
 /// Returns the value of a record as a recording has it.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::words::prose_list;
 use sim_text::input::numbers::grouped;
 
 use super::faults::FaultKind;
@@ -198,7 +199,9 @@ impl SingleFailures {
         let there = match units.len() {
             1 => units.keys().next().map_or(String::new(), |unit| named(unit)),
             count if count == class.count => format!("any {}", class.name),
-            count if count <= UNITS_MAX => format!("{} {}", class.name, list(units.keys().copied().map(short), "or")),
+            count if count <= UNITS_MAX => {
+                format!("{} {}", class.name, prose_list(units.keys().copied().map(short), "or"))
+            }
             count => format!("one of {count} {}s", class.name),
         };
         match units.len() {
@@ -224,7 +227,10 @@ impl SingleFailures {
     fn examples(&self, partitions: &[usize]) -> String {
         match partitions {
             [first, _, _, _, ..] => format!("such as {} ({} in all)", self.names[*first], grouped(partitions.len())),
-            few => format!("such as {}", list(few.iter().map(|at| self.names[*at].clone()), "or")),
+            few => format!(
+                "such as {}",
+                prose_list(few.iter().map(|at| self.names[*at].clone()), "or")
+            ),
         }
     }
 }
@@ -255,7 +261,7 @@ fn subject(class: Class, units: &ByUnit<'_>) -> String {
             format!(
                 "{} {}",
                 with_capital(name) + "s",
-                list(units.keys().copied().map(short), "and")
+                prose_list(units.keys().copied().map(short), "and")
             )
         }
         count => {
@@ -280,16 +286,6 @@ fn short(unit: &Unit) -> String {
     match unit {
         Unit::Broker(id) => id.to_string(),
         Unit::Rack(name) => name.clone(),
-    }
-}
-
-/// Joins names as in `1, 2 and 3`.
-fn list(names: impl Iterator<Item = String>, last: &str) -> String {
-    let names: Vec<String> = names.collect();
-    match &names[..] {
-        [] => String::new(),
-        [one] => one.clone(),
-        [first @ .., end] => format!("{} {last} {end}", first.join(", ")),
     }
 }
 

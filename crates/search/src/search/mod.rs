@@ -7,7 +7,6 @@ mod report;
 
 use std::ops::ControlFlow;
 
-pub use report::counted;
 pub use report::{Extent, Judged, Reached, Report, Trace, Traces, Unfinished, Verdict, Why};
 
 use crate::engine::systems;

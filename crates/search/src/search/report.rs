@@ -2,6 +2,8 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use sim_core::words::{counted_as, grouped};
+
 use crate::system::System;
 
 /// The result of a search.
@@ -197,12 +199,12 @@ impl<S: System> Display for Trace<S> {
 
 impl<S: System> Display for Report<S> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let states = counted(self.states as u64, "state", "states");
-        let transitions = counted(self.transitions, "transition", "transitions");
+        let states = counted_as(self.states, "state", "states");
+        let transitions = counted_as(self.transitions, "transition", "transitions");
         let frontier = match self.extent {
             Extent::Whole => "frontier empty".to_owned(),
             Extent::ToViolation => "ended at the first violation".to_owned(),
-            Extent::Partial(Unfinished { frontier, .. }) => format!("frontier {}", grouped(frontier as u64)),
+            Extent::Partial(Unfinished { frontier, .. }) => format!("frontier {}", grouped(frontier)),
         };
         writeln!(
             f,
@@ -222,7 +224,7 @@ impl<S: System> Display for Report<S> {
             } else {
                 format!("; never: {}", never.join(", "))
             };
-            let all = counted(self.witnesses.len() as u64, "witness", "witnesses");
+            let all = counted_as(self.witnesses.len(), "witness", "witnesses");
             writeln!(f, "reached    {} of {all}{missing}", self.witnesses.len() - never.len())?;
         }
         match &self.verdict {
@@ -236,7 +238,7 @@ impl<S: System> Report<S> {
     fn headline(&self) -> String {
         match &self.verdict {
             Verdict::Holds if self.hollow() => {
-                let never = counted(self.unreached().count() as u64, "witness", "witnesses");
+                let never = counted_as(self.unreached().count(), "witness", "witnesses");
                 format!("HOLDS (hollow: {never} never reached)")
             }
             Verdict::Holds => "HOLDS within these bounds".to_owned(),
@@ -247,7 +249,7 @@ impl<S: System> Report<S> {
                 };
                 format!(
                     "VIOLATED: {property}, in {}{shortest}",
-                    counted(trace.len() as u64, "step", "steps")
+                    counted_as(trace.len(), "step", "steps")
                 )
             }
             Verdict::Inconclusive(unfinished) => format!("INCONCLUSIVE: {unfinished}"),
@@ -255,8 +257,8 @@ impl<S: System> Report<S> {
     }
 
     fn outcome(&self, property: &Judged<S>) -> String {
-        let states = || counted(property.violating_states, "state", "states");
-        let steps = || counted(property.violating_steps, "step", "steps");
+        let states = || counted_as(property.violating_states, "state", "states");
+        let steps = || counted_as(property.violating_steps, "step", "steps");
         match (property.violating_states, property.violating_steps, self.extent) {
             (0, 0, Extent::Whole) => "holds".to_owned(),
             (0, 0, Extent::ToViolation | Extent::Partial(_)) => "no violation seen".to_owned(),
@@ -278,25 +280,7 @@ impl Display for Unfinished {
         write!(
             f,
             "{why}, frontier {}, deepest level complete {deepest}",
-            grouped(self.frontier as u64)
+            grouped(self.frontier)
         )
     }
-}
-
-/// `1 state`, `1,967,560 states`.
-pub fn counted(number: u64, one: &str, more: &str) -> String {
-    format!("{} {}", grouped(number), if number == 1 { one } else { more })
-}
-
-/// `1967560` as `1,967,560`.
-pub(crate) fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (at, digit) in digits.char_indices() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }

@@ -1,6 +1,6 @@
 //! Suggests the valid name for a misspelt word. Callers pass the valid names.
 
-use std::fmt;
+pub use sim_core::words::truncated_list as listed;
 
 use crate::input::messages as say;
 use crate::input::text::Text;
@@ -79,13 +79,6 @@ pub fn unknown_name(what: &str, listing: Listing<'_>, word: &str, valid: &[&str]
         (None, Listing::Here(list)) => say::HELP_NAMES.with(&[("what", &list), ("names", &names)]),
     };
     Some(UnknownName { message, help })
-}
-
-/// Joins names for a message. Lists at most `shown` names, then `...`.
-pub fn listed<T: fmt::Display>(names: impl IntoIterator<Item = T>, shown: usize) -> String {
-    let names: Vec<String> = names.into_iter().map(|name| name.to_string()).collect();
-    let tail = if names.len() > shown { ", ..." } else { "" };
-    format!("{}{tail}", names[..shown.min(names.len())].join(", "))
 }
 
 #[cfg(test)]

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use sim_core::words::joined;
+
 use crate::ids::TopicPartition;
 use crate::tools::java_hash::{InitialTable, hash_map_order, topic_partition_hash};
 use crate::tools::output::ToolOutput;
@@ -123,11 +125,7 @@ fn is_reported(scope: Scope, answer: ElectionResult) -> bool {
 }
 
 fn names(partitions: &[(&TopicPartition, ElectionResult)]) -> String {
-    partitions
-        .iter()
-        .map(|(partition, _)| partition.to_string())
-        .collect::<Vec<_>>()
-        .join(", ")
+    joined(partitions.iter().map(|(partition, _)| partition), ", ")
 }
 
 /// Sorts the responses like the tool, which keeps them in hash maps and hash sets.

@@ -1,5 +1,9 @@
 //! The output of a finished tool: its lines on stdout and stderr, and its exit status.
 
+use std::fmt::Display;
+
+use sim_core::words::joined;
+
 /// The output and the exit status of a tool.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[must_use = "a tool is run for what it prints"]
@@ -52,6 +56,6 @@ impl ToolOutput {
 }
 
 /// Joins numbers with commas, as Kafka's tables and messages do.
-pub fn comma_list<T: ToString>(items: &[T]) -> String {
-    items.iter().map(T::to_string).collect::<Vec<_>>().join(",")
+pub fn comma_list<T: Display>(items: &[T]) -> String {
+    joined(items, ",")
 }

@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use sim_core::words::plural;
+
 use crate::ids::{BrokerId, TopicPartition};
 use crate::tools::output::{ToolOutput, comma_list};
 use crate::tools::release::{KafkaRelease, Release};
@@ -88,10 +90,6 @@ fn names(partitions: &[TopicPartition]) -> String {
     comma_list(&sorted)
 }
 
-fn plural(count: usize) -> &'static str {
-    if count == 1 { "" } else { "s" }
-}
-
 /// Returns the output of `--generate`: the current and the proposed assignment.
 pub fn generate(edition: KafkaRelease, current: Vec<Row>, proposed: Vec<Row>, folder: &FolderOf<'_>) -> ToolOutput {
     ToolOutput::success(vec![
@@ -153,7 +151,7 @@ pub fn execute(
             Release::V2_5 => "Successfully started reassignment of partitions.".to_owned(),
             _ => format!(
                 "Successfully started partition reassignment{} for {}",
-                plural(partitions.len()),
+                plural(partitions.len(), "", "s"),
                 names(&partitions)
             ),
         });
@@ -220,12 +218,12 @@ fn clearing(mut topics: Vec<&str>, brokers: &[BrokerId]) -> [String; 2] {
     [
         format!(
             "Clearing broker-level throttles on broker{} {}",
-            plural(brokers.len()),
+            plural(brokers.len(), "", "s"),
             comma_list(&brokers)
         ),
         format!(
             "Clearing topic-level throttles on topic{} {}",
-            plural(topics.len()),
+            plural(topics.len(), "", "s"),
             topics.join(",")
         ),
     ]
@@ -291,7 +289,7 @@ pub fn cancel(cancelled: &[TopicPartition]) -> ToolOutput {
     } else {
         format!(
             "Successfully cancelled partition reassignment{} for: {}",
-            plural(cancelled.len()),
+            plural(cancelled.len(), "", "s"),
             names(cancelled)
         )
     };
@@ -308,7 +306,7 @@ pub fn not_cancelled(refused: &[(TopicPartition, String)]) -> ToolOutput {
     rows.sort();
     let mut lines = vec![format!(
         "Error cancelling partition reassignment{} for:",
-        plural(rows.len())
+        plural(rows.len(), "", "s")
     )];
     lines.extend(rows.iter().map(|(partition, why)| format!("{partition}: {why}")));
     ToolOutput::failure(lines, Vec::new())
