@@ -1,6 +1,7 @@
 //! Shrinks traces: finds a smaller trace that violates the same property about the same kind of object.
 
 mod passes;
+mod replay;
 
 use models::config::Config;
 use models::state::slots::Value;
@@ -13,7 +14,8 @@ use crate::explore::Found;
 use crate::quiescence::{Alone, Ending, Order, is_at_rest, let_alone};
 use crate::watch::{Violation, Watch};
 
-pub use passes::{Experiment, Minimal, Pass, Shrunk, shrink};
+pub use passes::{Experiment, Minimal, Pass, Shrunk, shrink, shrink_keeping_faults};
+pub use replay::{LenientReplay, is_fault};
 
 /// Shrinks traces of one scenario.
 pub struct Shrinker<'c> {
@@ -45,37 +47,27 @@ impl<'c> Shrinker<'c> {
 
     /// Whether the world is quiescent after these decisions.
     fn comes_to_rest(&self, decisions: &[Decision<Kafka>]) -> bool {
-        let mut world = World::new(self.config);
-        world.set_values(self.initial.clone());
-        let mut scratch = Scratch::default();
+        let mut replay = LenientReplay::new(self.config, &self.initial, self.watch);
         for decision in decisions {
-            if let Some(offer) = world.find(&decision.action) {
-                world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
-            }
+            replay.apply(decision);
         }
-        is_at_rest(&world)
+        is_at_rest(&replay.world)
     }
 
     /// Replays these decisions and skips those that no longer fit. Returns the remaining ones if the violation occurs.
     fn replay(&self, decisions: &[Decision<Kafka>], wanted: &Violation) -> Option<Found> {
-        let mut world = World::new(self.config);
-        world.set_values(self.initial.clone());
-        let mut scratch = Scratch::watching(self.watch.step_properties.clone());
-        let mut kept = Vec::new();
+        let mut replay = LenientReplay::new(self.config, &self.initial, self.watch);
         for decision in decisions {
-            let Some(offer) = world.find(&decision.action) else {
-                continue;
-            };
-            world.apply(&offer, &mut Recorded::new(&decision.choices), &mut scratch);
-            kept.push(Decision::performed(&decision.action, &scratch));
-            if let Some(violation) = self.watch.after(&world, &scratch) {
+            if replay.apply(decision)
+                && let Some(violation) = replay.violation()
+            {
                 return violation.is_like(wanted).then_some(Found {
                     violation,
-                    decisions: kept,
+                    decisions: replay.applied,
                 });
             }
         }
-        self.attempt_to_rest(&mut world, kept, wanted)
+        self.attempt_to_rest(&mut replay.world, replay.applied, wanted)
     }
 
     /// Runs the world without new faults, then checks the wanted liveness property.
@@ -156,7 +148,7 @@ impl Experiment for Shrinker<'_> {
     }
 
     fn is_fault(decision: &Decision<Kafka>) -> bool {
-        matches!(decision.action, Action::Environment(_))
+        is_fault(decision)
     }
 
     fn undoes(fault: &Decision<Kafka>, later: &Decision<Kafka>) -> bool {

@@ -15,10 +15,14 @@ pub trait Experiment {
     fn is_fault(input: &Self::Input) -> bool;
 
     /// Returns true if the later input ends the fault.
-    fn undoes(fault: &Self::Input, later: &Self::Input) -> bool;
+    fn undoes(_fault: &Self::Input, _later: &Self::Input) -> bool {
+        false
+    }
 
     /// Returns the input with default choices, unless it has them.
-    fn plainer(input: &Self::Input) -> Option<Self::Input>;
+    fn plainer(_input: &Self::Input) -> Option<Self::Input> {
+        None
+    }
 }
 
 /// One pass over a trace.
@@ -68,18 +72,13 @@ pub enum Minimal {
 
 /// Removes inputs, and replaces choices with the default. Gives up after `tries_max` attempts.
 pub fn shrink<E: Experiment>(experiment: &E, found: &E::Failing, tries_max: u64) -> Shrunk<E::Failing> {
-    let mut state = Shrinking {
-        experiment,
-        best: found.clone(),
-        tries: 0,
-        tries_max,
-    };
+    let mut state = ShrinkState::new(experiment, found.clone(), tries_max);
     let all: [(&'static str, PassFn<'_, E>); 5] = [
-        ("what happens after it or to no effect", Shrinking::replay_only),
-        ("faults", Shrinking::drop_faults),
-        ("stretches of decisions", Shrinking::drop_stretches),
-        ("choices", Shrinking::zero_choices),
-        ("single decisions", Shrinking::drop_singles),
+        ("what happens after it or to no effect", ShrinkState::replay_only),
+        ("faults", ShrinkState::drop_faults),
+        ("stretches of decisions", ShrinkState::drop_stretches),
+        ("choices", ShrinkState::zero_choices),
+        ("single decisions", ShrinkState::drop_singles),
     ];
     let passes = all.map(|(what, pass)| {
         let before = state.inputs().len();
@@ -98,16 +97,32 @@ pub fn shrink<E: Experiment>(experiment: &E, found: &E::Failing, tries_max: u64)
     }
 }
 
-type PassFn<'e, E> = fn(&mut Shrinking<'e, E>);
+/// Removes inputs other than faults, for a result that has already named its faults. Gives up after `tries_max` attempts.
+pub fn shrink_keeping_faults<E: Experiment>(experiment: &E, found: E::Failing, tries_max: u64) -> E::Failing {
+    let mut state = ShrinkState::new(experiment, found, tries_max);
+    state.drop_stretches_keeping_faults();
+    state.best
+}
 
-struct Shrinking<'e, E: Experiment> {
+type PassFn<'e, E> = fn(&mut ShrinkState<'e, E>);
+
+struct ShrinkState<'e, E: Experiment> {
     experiment: &'e E,
     best: E::Failing,
     tries: u64,
     tries_max: u64,
 }
 
-impl<E: Experiment> Shrinking<'_, E> {
+impl<'e, E: Experiment> ShrinkState<'e, E> {
+    fn new(experiment: &'e E, found: E::Failing, tries_max: u64) -> Self {
+        Self {
+            experiment,
+            best: found,
+            tries: 0,
+            tries_max,
+        }
+    }
+
     fn inputs(&self) -> &[E::Input] {
         E::inputs(&self.best)
     }
@@ -160,6 +175,31 @@ impl<E: Experiment> Shrinking<'_, E> {
                 if !self.keep_if_smaller(&inputs) {
                     from += width;
                 }
+            }
+            width /= 2;
+        }
+    }
+
+    /// Removes halves, quarters, ... and single inputs, from the end to the start. The faults within a stretch stay.
+    fn drop_stretches_keeping_faults(&mut self) {
+        let mut width = self.inputs().len().div_ceil(2);
+        while width > 0 {
+            let mut to = self.inputs().len();
+            while to > 0 && self.tries < self.tries_max {
+                let from = to.saturating_sub(width);
+                let mut inputs = self.inputs()[..from].to_vec();
+                inputs.extend(
+                    self.inputs()[from..to]
+                        .iter()
+                        .filter(|input| E::is_fault(input))
+                        .cloned(),
+                );
+                inputs.extend_from_slice(&self.inputs()[to..]);
+                // A stretch that has only faults must not use up an attempt.
+                if inputs.len() < self.inputs().len() {
+                    self.keep_if_smaller(&inputs);
+                }
+                to = from.min(self.inputs().len());
             }
             width /= 2;
         }

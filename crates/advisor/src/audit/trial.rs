@@ -19,7 +19,7 @@ use sim_formats::trace::{Run, TraceFile};
 use super::condition::Condition;
 use super::faults::{Fault, FaultKind};
 use super::release::{Release, control};
-use super::shrink::{Effect, Shrinker};
+use super::shrink::{Effect, shrink};
 
 /// A partition in a condition, on a cluster of its own.
 pub(super) struct Trial<'t> {
@@ -259,7 +259,7 @@ fn lacks_earlier_record(played: &Played, values: &[Value]) -> bool {
 }
 
 fn trace(played: &Played, effect: Effect<'_>) -> Result<TraceFile, Refusal> {
-    let Some(shorter) = Shrinker::new(&played.built, effect).shrink(&played.decisions) else {
+    let Some(shorter) = shrink(&played.built, &played.decisions, effect) else {
         return played.trace();
     };
     TraceFile::record(&Run {
