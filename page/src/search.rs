@@ -1,13 +1,16 @@
 //! Finds the fewest faults that lose an acknowledged record, from a moment of a session on.
 //!
 //! Each trial is a run in which a producer writes orders. After each fault the cluster gets the time to react, and in the end all brokers return.
-//! As in `sim audit`, a power loss or a lost disk stands for a kill, and one follower for the others. A sequence that
+//! The search is that of `sim audit`: a power loss or a lost disk stands for a kill, and one follower for the others. A sequence that
 //! loses a record is then tried with milder faults.
 
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 
 use models::metadata::PartitionState;
 use serde::Serialize;
+use sim_advisor::audit::FaultKind;
+use sim_advisor::audit::fewest::{FaultSpace, fewest_faults, sequences};
 use sim_cluster::view::Seen;
 use sim_formats::scenario::schema::{Control, NodeId};
 use sim_tools::tools::TopicPartition;
@@ -26,20 +29,12 @@ const PATIENCE: u64 = 50;
 /// A fault of the leader of a partition, or of its first follower that has not failed yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Fault {
-    Leader(End),
-    Follower(End),
+    Leader(FaultKind),
+    Follower(FaultKind),
     /// The leader cannot reach the controller.
     CutController,
     /// The leader cannot reach its followers.
     CutFollowers,
-}
-
-/// The way in which a process ends.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum End {
-    Kill,
-    Power,
-    Wipe,
 }
 
 /// The result of a search.
@@ -81,14 +76,14 @@ pub fn search(player: &mut Player, session: &Session, time: u64) -> Result<Found
             "주문을 받는 파티션이 없습니다. 먼저 토픽을 만들거나 더 이른 시각으로 가세요."
         ));
     }
-    let found = search.fewest();
-    let faults = found.as_ref().map(|(faults, _)| *faults);
+    let Ok(fewest) = fewest_faults(&mut search, 0..=FAULTS_MAX);
+    let faults = fewest.as_ref().map(|fewest| fewest.count);
     Ok(Found {
         text: search.describe(faults),
         faults: faults.unwrap_or(0),
         from,
-        session: found.map(|(_, trial)| Session {
-            steps: trial.run.steps,
+        session: fewest.map(|fewest| Session {
+            steps: fewest.counterexample.run.steps,
             ..session
         }),
     })
@@ -112,44 +107,61 @@ struct Search {
     /// The number of records that were gone before.
     gone: usize,
     /// The state after each sequence of faults of a target. `None` if its last fault is not possible.
-    trials: BTreeMap<(usize, Vec<Fault>), Option<Trial>>,
+    trials: BTreeMap<PartitionFaults, Option<Trial>>,
     runs: usize,
 }
 
-impl Search {
-    /// Returns the number of faults and the run of the first loss.
-    fn fewest(&mut self) -> Option<(usize, Trial)> {
-        let mut sequences = vec![Vec::new()];
-        for count in 0..=FAULTS_MAX {
-            for target in 0..self.targets.len() {
-                for faults in &sequences {
-                    if let Some(hard) = self.loss(target, faults) {
-                        let mild = milder(faults).iter().find_map(|faults| self.loss(target, faults));
-                        return Some((count, mild.unwrap_or(hard)));
-                    }
-                }
-            }
-            // The network fails first: a later cut meets fewer replicas.
-            let disks = [End::Power, End::Wipe].map(|end| [Fault::Leader(end), Fault::Follower(end)]);
-            let links = [Fault::CutController, Fault::CutFollowers]
-                .into_iter()
-                .filter(|_| count == 0);
-            let next: Vec<Fault> = disks.into_iter().flatten().chain(links).collect();
-            let longer = |faults: &Vec<Fault>| {
-                next.iter()
-                    .map(|fault| [faults, &[*fault][..]].concat())
-                    .collect::<Vec<_>>()
-            };
-            sequences = sequences.iter().flat_map(longer).collect();
+/// Faults of the replicas of one partition.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct PartitionFaults {
+    /// An index into [`Search::targets`].
+    target: usize,
+    faults: Vec<Fault>,
+}
+
+impl FaultSpace for Search {
+    type Faults = PartitionFaults;
+    type Counterexample = Trial;
+    type Error = Infallible;
+
+    fn severe(&self, count: usize) -> Vec<PartitionFaults> {
+        let disks = [FaultKind::Power, FaultKind::Wipe].map(|kind| [Fault::Leader(kind), Fault::Follower(kind)]);
+        let disks = disks.as_flattened();
+        // The network fails first: a later cut meets fewer replicas.
+        let first = [disks, &[Fault::CutController, Fault::CutFollowers]].concat();
+        let sequences = sequences((0..count).map(|position| if position == 0 { &first[..] } else { disks }));
+        let mut severe = Vec::new();
+        for target in 0..self.targets.len() {
+            severe.extend(
+                sequences
+                    .iter()
+                    .cloned()
+                    .map(|faults| PartitionFaults { target, faults }),
+            );
         }
-        None
+        severe
     }
 
+    fn milder(&mut self, _: usize, severe: &PartitionFaults) -> Result<Vec<PartitionFaults>, Infallible> {
+        let target = severe.target;
+        let sequences = with_milder_kinds(&severe.faults).into_iter();
+        Ok(sequences.map(|faults| PartitionFaults { target, faults }).collect())
+    }
+
+    fn simulate(&mut self, faults: &PartitionFaults) -> Result<Option<Trial>, Infallible> {
+        Ok(self.loss(faults.target, &faults.faults))
+    }
+}
+
+impl Search {
     fn after(&mut self, target: usize, faults: &[Fault]) -> Option<Trial> {
         let Some((last, earlier)) = faults.split_last() else {
             return Some(self.begin.clone());
         };
-        let key = (target, faults.to_vec());
+        let key = PartitionFaults {
+            target,
+            faults: faults.to_vec(),
+        };
         if !self.trials.contains_key(&key) {
             let before = self.after(target, earlier);
             let trial = before.and_then(|trial| trial.fail(&self.targets[target], *last));
@@ -211,22 +223,21 @@ impl Search {
     }
 }
 
-/// Returns the same faults with milder ends, the mildest first.
-fn milder(faults: &[Fault]) -> Vec<Vec<Fault>> {
-    let with = |(others, last): (End, End)| -> Vec<Fault> {
-        let ends = (1..).map(|number| if number == faults.len() { last } else { others });
-        let changed = faults.iter().zip(ends).map(|(fault, end)| match fault {
-            Fault::Leader(_) => Fault::Leader(end),
-            Fault::Follower(_) => Fault::Follower(end),
+/// Returns the same faults with milder kinds, the mildest first. Only the last fault may lose data.
+fn with_milder_kinds(faults: &[Fault]) -> Vec<Vec<Fault>> {
+    let ending_with = |last: FaultKind| -> Vec<Fault> {
+        let kinds = (1..).map(|number| if number == faults.len() { last } else { FaultKind::Kill });
+        let changed = faults.iter().zip(kinds).map(|(fault, kind)| match fault {
+            Fault::Leader(_) => Fault::Leader(kind),
+            Fault::Follower(_) => Fault::Follower(kind),
             Fault::CutController | Fault::CutFollowers => *fault,
         });
         changed.collect()
     };
-    let mut ends = vec![(End::Kill, End::Kill), (End::Kill, End::Power)];
-    if let Some(Fault::Leader(End::Wipe) | Fault::Follower(End::Wipe)) = faults.last() {
-        ends.push((End::Kill, End::Wipe));
+    let mut all = vec![ending_with(FaultKind::Kill), ending_with(FaultKind::Power)];
+    if let Some(Fault::Leader(FaultKind::Wipe) | Fault::Follower(FaultKind::Wipe)) = faults.last() {
+        all.push(ending_with(FaultKind::Wipe));
     }
-    let mut all: Vec<Vec<Fault>> = ends.into_iter().map(with).collect();
     all.dedup();
     all.retain(|milder| milder != faults);
     all
@@ -289,9 +300,9 @@ impl Trial {
         let leader = state.leader.filter(|id| cluster.runs(*id));
         let others = state.isr.iter().chain(&state.replicas).copied();
         let mut followers = others.filter(|id| Some(*id) != leader && cluster.runs(*id));
-        let (victim, end) = match fault {
-            Fault::Leader(end) => (leader?, end),
-            Fault::Follower(end) => (followers.next()?, end),
+        let (victim, kind) = match fault {
+            Fault::Leader(kind) => (leader?, kind),
+            Fault::Follower(kind) => (followers.next()?, kind),
             Fault::CutController => {
                 let Control::Kraft { controllers } = cluster.scenario().control.clone() else {
                     return None;
@@ -308,11 +319,12 @@ impl Trial {
                 return self.cut(name, leader?, &followers, |state| state.isr.len() == 1);
             }
         };
-        self.execute(match end {
-            End::Power => format!(".power kafka{victim}"),
-            End::Kill | End::Wipe => format!("docker kill kafka{victim}"),
+        self.execute(match kind {
+            FaultKind::Stop => format!("docker stop kafka{victim}"),
+            FaultKind::Power => format!(".power kafka{victim}"),
+            FaultKind::Kill | FaultKind::Wipe => format!("docker kill kafka{victim}"),
         });
-        if end == End::Wipe {
+        if kind == FaultKind::Wipe {
             self.execute(format!(".disk wipe kafka{victim}"));
         }
         self.wait_for(name, |state| state.leader.is_none() || !state.isr.contains(&victim));

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use super::fewest::sequences;
+
 /// The number of faults and planned stops in a row up to which all orders are tried.
 pub const ALL_ORDERS_MAX: usize = 3;
 
@@ -90,17 +92,7 @@ pub(super) fn orders(live: &[u32], count: usize) -> Vec<Vec<u32>> {
 
 /// Returns all lists of `count` kinds, those with the fewest unplanned faults first, then those with the fewest hard ones.
 pub(super) fn kind_lists(kinds: &[FaultKind], count: usize) -> Vec<Vec<FaultKind>> {
-    let mut lists = vec![Vec::new()];
-    for _ in 0..count {
-        let extended = lists.iter().flat_map(|list: &Vec<FaultKind>| {
-            kinds.iter().map(move |kind| {
-                let mut list = list.clone();
-                list.push(*kind);
-                list
-            })
-        });
-        lists = extended.collect();
-    }
+    let mut lists = sequences(vec![kinds; count]);
     lists.sort_by_key(|list| (unplanned(list), hard(list)));
     lists
 }

@@ -8,9 +8,10 @@
 //! | `changes` | compares changes of a topic, with the defects of Kafka that they can trigger |
 //! | `condition` | groups the partitions of a table |
 //! | `faults` | lists the faults to try |
+//! | [`fewest`] | the search for the fewest faults, which the page uses too |
 //! | `large` | reads the layout of a scenario that exceeds the limits of a simulation |
 //! | `release` | the rules of a release that decide what a condition means |
-//! | `search` | searches the fewest faults with an effect |
+//! | `search` | answers the questions about one partition |
 //! | `shrink` | removes the steps of a run that its effect does not need |
 //! | `single` | decides which single broker or rack may fail |
 //! | `summary` | says so in short sentences |
@@ -20,6 +21,7 @@
 mod changes;
 mod condition;
 mod faults;
+pub mod fewest;
 mod large;
 mod release;
 mod search;

@@ -1,4 +1,4 @@
-//! Searches the fewest faults with an effect.
+//! Answers the questions about one partition: the fewest faults that stop it, or that lose one of its records.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -7,6 +7,7 @@ use sim_formats::build::Refusal;
 use sim_formats::trace::TraceFile;
 
 use super::faults::{ALL_ORDERS_MAX, Fault, FaultKind, hard, kind_lists, orders, returns, unplanned};
+use super::fewest::{FaultSpace, fewest_faults};
 use super::trial::{FaultSpacing, Plan, Stage, Trial, Tried};
 use super::{Answer, Limits, Question, Weakness};
 
@@ -125,58 +126,24 @@ impl<'t> Search<'t> {
     fn loss(&self, kinds: &[FaultKind]) -> Result<Answer, Refusal> {
         // In an outage, the order in which the brokers return can lose records without any further fault.
         if self.trial.condition.in_sync == 0
-            && let Some(plan) = self.first_loss(&[Vec::new()], &[Vec::new()])?
+            && let Some(plan) = self.first_loss(&[], &[Vec::new()])?
         {
             return self.found_loss(plan);
         }
-        for count in 1..=self.faults_max() {
-            let orders = orders(&self.trial.condition.targets(), count);
-            let harmful = self.harmful(kinds, &orders)?;
-            if harmful.is_empty() {
-                continue;
-            }
-            // The mildest kind takes the places that need no harm.
-            let mildest = kinds[..1].iter().filter(|kind| !harmful.contains(kind));
-            let kinds: Vec<FaultKind> = mildest.chain(&harmful).copied().collect();
-            let mut lists = kind_lists(&kinds, count);
-            lists.sort_by_key(|kinds| hard(kinds));
-            if let Some(plan) = self.first_loss(&lists, &orders)? {
-                return self.found_loss(plan);
-            }
+        let mut space = UnplannedFaults { search: self, kinds };
+        match fewest_faults(&mut space, 1..=self.faults_max())? {
+            Some(fewest) => self.found_loss(fewest.counterexample),
+            None => Ok(self.none()),
         }
-        Ok(self.none())
     }
 
     /// Returns the fewest unplanned faults that lose a record while operators stop other brokers.
     fn loss_during_stops(&self) -> Result<Answer, Refusal> {
-        let in_sync = self.trial.condition.in_sync;
-        let orders = orders(self.trial.condition.live(), in_sync);
-        for count in 0..=self.faults_max() {
-            let kinds = self.kinds(|_| true);
-            // With many replicas, the unplanned faults happen after the planned stops.
-            let stops = if in_sync > ALL_ORDERS_MAX + 1 {
-                in_sync - count
-            } else {
-                0
-            };
-            let lists = kind_lists(&kinds, in_sync - stops).into_iter();
-            let lists: Vec<_> = lists
-                .map(|kinds| [vec![FaultKind::Stop; stops], kinds].concat())
-                .collect();
-            let of_count = |kinds: &Vec<FaultKind>| unplanned(kinds) == count;
-            // A kind that loses nothing in the place of all unplanned faults loses nothing among milder ones.
-            let hardest = lists.iter().filter(|kinds| of_count(kinds) && is_uniform(kinds));
-            let hardest: Vec<_> = hardest.filter(|kinds| hard(kinds) == count).cloned().collect();
-            let has_hard = kinds.iter().any(|kind| kind.is_hard());
-            if has_hard && self.first_loss(&hardest, &orders)?.is_none() {
-                continue;
-            }
-            let lists: Vec<_> = lists.into_iter().filter(of_count).collect();
-            if let Some(plan) = self.first_loss(&lists, &orders)? {
-                return self.found_loss(plan);
-            }
+        let mut space = FaultsDuringStops { search: self };
+        match fewest_faults(&mut space, 0..=self.faults_max())? {
+            Some(fewest) => self.found_loss(fewest.counterexample),
+            None => Ok(self.none()),
         }
-        Ok(self.none())
     }
 
     fn run(&self, plan: &Plan) -> Result<Tried, Refusal> {
@@ -193,44 +160,110 @@ impl<'t> Search<'t> {
         Ok(found(plan, trace))
     }
 
-    /// Returns the kinds that lose a record if all faults are of this kind. While an in-sync replica works, other mixtures
-    /// cannot lose more.
-    fn harmful(&self, kinds: &[FaultKind], orders: &[Vec<u32>]) -> Result<Vec<FaultKind>, Refusal> {
-        let mut harmful = Vec::new();
-        for kind in kinds {
-            if self.first_loss(&[vec![*kind; orders[0].len()]], orders)?.is_some() {
-                harmful.push(*kind);
+    /// Returns the first plan with faults of these kinds that loses a record. `orders` has the brokers that fail.
+    fn first_loss(&self, kinds: &[FaultKind], orders: &[Vec<u32>]) -> Result<Option<Plan>, Refusal> {
+        for order in orders {
+            let faults = kinds.iter().zip(order).map(|(&kind, &broker)| Fault { kind, broker });
+            let faults: Vec<Fault> = faults.collect();
+            let earlier = self.trial.down().iter().filter(|id| !order.contains(id));
+            let failed: Vec<u32> = earlier.chain(order).copied().collect();
+            let mut return_orders = returns(&failed);
+            // While an in-sync replica works, the others follow it in any order.
+            if order.len() < self.trial.condition.in_sync {
+                return_orders.truncate(1);
             }
-        }
-        Ok(harmful)
-    }
-
-    /// Returns the first plan that loses a record. `lists` has the kinds of the faults, `orders` the brokers that fail.
-    fn first_loss(&self, lists: &[Vec<FaultKind>], orders: &[Vec<u32>]) -> Result<Option<Plan>, Refusal> {
-        for kinds in lists {
-            for order in orders {
-                let faults = kinds.iter().zip(order);
-                let faults = faults.map(|(kind, broker)| Fault {
-                    kind: *kind,
-                    broker: *broker,
-                });
-                let faults: Vec<Fault> = faults.collect();
-                let earlier = self.trial.down().iter().filter(|id| !order.contains(id));
-                let failed: Vec<u32> = earlier.chain(order).copied().collect();
-                // While an in-sync replica works, the others follow it in any order.
-                let has_leader = order.len() < self.trial.condition.in_sync;
-                for returning in returns(&failed)
-                    .into_iter()
-                    .take(if has_leader { 1 } else { usize::MAX })
-                {
-                    let plan = plan(&faults, returning);
-                    if self.run(&plan)?.is_record_lost {
-                        return Ok(Some(plan));
-                    }
+            for returning in return_orders {
+                let plan = plan(&faults, returning);
+                if self.run(&plan)?.is_record_lost {
+                    return Ok(Some(plan));
                 }
             }
         }
         Ok(None)
+    }
+}
+
+/// Faults of the replicas that have all records, one after the other.
+struct UnplannedFaults<'s> {
+    search: &'s Search<'s>,
+    /// The kinds to try, the mildest first.
+    kinds: &'s [FaultKind],
+}
+
+impl FaultSpace for UnplannedFaults<'_> {
+    type Faults = Vec<FaultKind>;
+    type Counterexample = Plan;
+    type Error = Refusal;
+
+    /// While an in-sync replica works, a mixture of kinds cannot lose more than faults that are all of one kind.
+    fn severe(&self, count: usize) -> Vec<Vec<FaultKind>> {
+        self.kinds.iter().map(|kind| vec![*kind; count]).collect()
+    }
+
+    fn milder(&mut self, count: usize, _: &Vec<FaultKind>) -> Result<Vec<Vec<FaultKind>>, Refusal> {
+        let mut kinds = Vec::new();
+        for (index, kind) in self.kinds.iter().enumerate() {
+            let is_harmful = self.simulate(&vec![*kind; count])?.is_some();
+            // The mildest kind takes the places that need no harm.
+            if is_harmful || index == 0 {
+                kinds.push(*kind);
+            }
+        }
+        let mut lists = kind_lists(&kinds, count);
+        lists.sort_by_key(|kinds| hard(kinds));
+        Ok(lists)
+    }
+
+    fn simulate(&mut self, kinds: &Vec<FaultKind>) -> Result<Option<Plan>, Refusal> {
+        let orders = orders(&self.search.trial.condition.targets(), kinds.len());
+        self.search.first_loss(kinds, &orders)
+    }
+}
+
+/// A planned stop or a fault for each in-sync replica. Only the faults count.
+struct FaultsDuringStops<'s> {
+    search: &'s Search<'s>,
+}
+
+impl FaultsDuringStops<'_> {
+    /// Returns all lists of kinds with `count` unplanned faults, the mildest first.
+    fn all(&self, count: usize) -> Vec<Vec<FaultKind>> {
+        let in_sync = self.search.trial.condition.in_sync;
+        // With many replicas, the unplanned faults happen after the planned stops.
+        let stops = if in_sync > ALL_ORDERS_MAX + 1 {
+            in_sync - count
+        } else {
+            0
+        };
+        let mut lists = kind_lists(&self.search.limits.kinds, in_sync - stops);
+        lists.retain(|kinds| unplanned(kinds) == count);
+        let after_stops = |kinds| [vec![FaultKind::Stop; stops], kinds].concat();
+        lists.into_iter().map(after_stops).collect()
+    }
+}
+
+impl FaultSpace for FaultsDuringStops<'_> {
+    type Faults = Vec<FaultKind>;
+    type Counterexample = Plan;
+    type Error = Refusal;
+
+    fn severe(&self, count: usize) -> Vec<Vec<FaultKind>> {
+        let mut lists = self.all(count);
+        // A kind that loses nothing in the place of all unplanned faults loses nothing among milder ones.
+        if self.search.limits.kinds.iter().any(|kind| kind.is_hard()) {
+            lists.retain(|kinds| is_uniform(kinds) && hard(kinds) == count);
+        }
+        lists
+    }
+
+    fn milder(&mut self, count: usize, _: &Vec<FaultKind>) -> Result<Vec<Vec<FaultKind>>, Refusal> {
+        Ok(self.all(count))
+    }
+
+    fn simulate(&mut self, kinds: &Vec<FaultKind>) -> Result<Option<Plan>, Refusal> {
+        let condition = self.search.trial.condition;
+        let orders = orders(condition.live(), condition.in_sync);
+        self.search.first_loss(kinds, &orders)
     }
 }
 
