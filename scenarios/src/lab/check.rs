@@ -1,6 +1,7 @@
 //! Checks a lab: every table against the expected one, and every answer against its table.
 
-use super::cells::{Cell, CellDifference, cells, differences};
+use sim_tools::tools::pasted::named_cells::{Cell, CellDifference, cells, differences};
+
 use super::schema::{Found, Lab, Question, See};
 use super::shelf::OnShelf;
 use super::views::{Plays, Unplayable};

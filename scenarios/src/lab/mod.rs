@@ -3,7 +3,6 @@
 //! Learners see the output of the model. [`check`] runs a lab and compares every table with the expected one, and every
 //! answer with the table that contains it.
 
-mod cells;
 mod check;
 mod options;
 mod own;
@@ -11,9 +10,9 @@ mod schema;
 mod shelf;
 mod views;
 
-pub use cells::{Cell, CellDifference, Style, cells, differences};
 pub use check::{LabReport, check};
 pub use own::begin;
 pub use schema::{Choosable, Claim, Found, Lab, Level, Playing, Question, See, Step, Words};
 pub use shelf::{ALL, OnShelf, find};
+pub use sim_tools::tools::pasted::named_cells::{Cell, CellDifference, Style, cells, differences};
 pub use views::{Plays, Unplayable};

@@ -18,8 +18,8 @@ use sim_tools::groups::lag::{Commit, evaluate};
 use sim_tools::tools::configs::Given;
 use sim_tools::tools::describe::Filter;
 use sim_tools::tools::groups::{GroupTable, GroupView};
+use sim_tools::tools::pasted::named_cells::Style;
 
-use super::cells::Style;
 use super::schema::{Lab, Playing, See};
 use super::shelf::OnShelf;
 use crate::bugs;

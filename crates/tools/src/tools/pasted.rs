@@ -7,6 +7,8 @@ mod columns;
 mod compare;
 mod grid;
 mod line;
+pub mod named_cells;
+mod pairs;
 mod report;
 mod row;
 mod rows;

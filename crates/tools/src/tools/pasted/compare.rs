@@ -6,6 +6,7 @@ use sim_text::encoding;
 
 use super::around::STATUS;
 use super::line::cells;
+use super::pairs::{Pair, pair_by_key};
 use super::row::Piece;
 use super::rows::pieces;
 
@@ -50,11 +51,6 @@ enum Kind {
 }
 
 impl Row {
-    fn get(&self, name: &str) -> Option<&str> {
-        let cell = self.cells.iter().find(|(known, _)| known == name);
-        cell.map(|(_, value)| value.as_str())
-    }
-
     /// Returns what identifies the row in all texts.
     fn key(&self) -> (Table, Kind, &str) {
         (self.table, self.kind, &self.about)
@@ -64,32 +60,27 @@ impl Row {
 /// Returns the cells of `shown` that differ from those of `stored`, such as `t-0 Leader: 1 -> 3`. Compares only the tables
 /// in `tables`. If a text repeats a line, the last one counts.
 pub fn differences(stored: &str, shown: &str, tables: &[Table]) -> Vec<String> {
-    let (before, now) = (rows(stored, tables), rows(shown, tables));
+    let before = rows(stored, tables);
+    let now = rows(shown, tables);
     if before.is_empty() && now.is_empty() {
-        let (before, now) = (first_line(stored), first_line(shown));
+        let before = first_line(stored);
+        let now = first_line(shown);
         return if before == now {
             Vec::new()
         } else {
             vec![format!("{before} -> {now}")]
         };
     }
-    let (old, new) = (by_key(&before), by_key(&now));
     let mut found = Vec::new();
-    for row in &now {
-        match old.get(&row.key()) {
-            Some(other) => found.extend(changed(other, row)),
-            None if is_cut_off(row, &before) => {}
-            None => found.push(format!("{} is new", row.about)),
+    for pair in pair_by_key(&now, &before, Row::key) {
+        match pair {
+            Pair::Both(row, stored_row) => found.extend(changed_cells(stored_row, row)),
+            Pair::OnlyLeft(row) if !is_cut_off(row, &before) => found.push(format!("{} is new", row.about)),
+            Pair::OnlyRight(row) if !is_cut_off(row, &now) => found.push(format!("{} is gone", row.about)),
+            Pair::OnlyLeft(_) | Pair::OnlyRight(_) => {}
         }
     }
-    let gone = before.iter().filter(|row| !new.contains_key(&row.key()));
-    let gone = gone.filter(|row| !is_cut_off(row, &now));
-    found.extend(gone.map(|row| format!("{} is gone", row.about)));
     found
-}
-
-fn by_key(rows: &[Row]) -> BTreeMap<(Table, Kind, &str), &Row> {
-    rows.iter().map(|row| (row.key(), row)).collect()
 }
 
 /// Returns true if a text has a line of a table.
@@ -108,24 +99,26 @@ fn is_cut_off(row: &Row, others: &[Row]) -> bool {
     }
 }
 
-fn changed(before: &Row, now: &Row) -> Vec<String> {
-    let gone = before.cells.iter().filter(|(name, _)| now.get(name).is_none());
-    let names = now.cells.iter().chain(gone).map(|(name, _)| name.as_str());
-    let change = |name: &str| {
-        let (was, is) = (before.get(name), now.get(name));
-        if OPTIONAL.contains(&name) && (was.is_none() || is.is_none()) {
-            return None;
-        }
-        let shown = |value: Option<&str>| value.filter(|value| !value.is_empty()).unwrap_or(NOTHING).to_owned();
-        let (was, is) = (shown(was), shown(is));
-        let what = if name.is_empty() {
-            String::new()
-        } else {
-            format!(" {name}")
+fn changed_cells(before: &Row, now: &Row) -> Vec<String> {
+    let mut changes = Vec::new();
+    for pair in pair_by_key(&now.cells, &before.cells, |(name, _)| name) {
+        let (name, old_value, new_value) = match pair {
+            Pair::OnlyLeft((name, _)) | Pair::OnlyRight((name, _)) if OPTIONAL.contains(&name.as_str()) => continue,
+            Pair::Both((name, new_value), (_, old_value)) => (name, or_nothing(old_value), or_nothing(new_value)),
+            Pair::OnlyLeft((name, new_value)) => (name, NOTHING, or_nothing(new_value)),
+            Pair::OnlyRight((name, old_value)) => (name, or_nothing(old_value), NOTHING),
         };
-        (was != is).then(|| format!("{}{what}: {was} -> {is}", now.about))
-    };
-    names.filter_map(change).collect()
+        if old_value != new_value {
+            // The rows of logs, and of the status of a quorum, have a single cell without a name.
+            let space = if name.is_empty() { "" } else { " " };
+            changes.push(format!("{}{space}{name}: {old_value} -> {new_value}", now.about));
+        }
+    }
+    changes
+}
+
+fn or_nothing(value: &str) -> &str {
+    if value.is_empty() { NOTHING } else { value }
 }
 
 fn first_line(text: &str) -> String {

@@ -1,6 +1,10 @@
-//! Compares two tables cell by cell. Names each difference by row and column.
+//! Splits a printed table into cells that are named by row and column, and compares all of them, as the checks of labs do.
+//!
+//! [`differences`](super::differences) is the comparison for pasted text. It skips everything in which real clusters vary.
 
 use std::fmt;
+
+use super::pairs::{Pair, pair_by_key};
 
 /// Format of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -170,28 +174,22 @@ fn column_cells(line: &str, above: &mut String, cells: &mut Vec<Cell>) {
 
 /// Returns the differences between two tables, in the order of the expected one. Additional cells come last.
 pub fn differences(table: &str, expected: &[Cell], got: &[Cell]) -> Vec<CellDifference> {
-    let mut left: Vec<&Cell> = got.iter().collect();
     let mut found = Vec::new();
-    for cell in expected {
-        let same = |other: &&Cell| other.row == cell.row && other.column == cell.column;
-        let other = left.iter().position(same).map(|at| left.remove(at));
-        if other.is_none_or(|other| other.value != cell.value) {
-            found.push(CellDifference {
-                table: table.to_owned(),
-                row: cell.row.clone(),
-                column: cell.column.clone(),
-                expected: Some(cell.value.clone()),
-                got: other.map(|other| other.value.clone()),
-            });
-        }
+    for pair in pair_by_key(expected, got, |cell| (&cell.row, &cell.column)) {
+        let (cell, expected, got) = match pair {
+            Pair::Both(expected, got) if expected.value == got.value => continue,
+            Pair::Both(expected, got) => (expected, Some(&expected.value), Some(&got.value)),
+            Pair::OnlyLeft(expected) => (expected, Some(&expected.value), None),
+            Pair::OnlyRight(got) => (got, None, Some(&got.value)),
+        };
+        found.push(CellDifference {
+            table: table.to_owned(),
+            row: cell.row.clone(),
+            column: cell.column.clone(),
+            expected: expected.cloned(),
+            got: got.cloned(),
+        });
     }
-    found.extend(left.into_iter().map(|cell| CellDifference {
-        table: table.to_owned(),
-        row: cell.row.clone(),
-        column: cell.column.clone(),
-        expected: None,
-        got: Some(cell.value.clone()),
-    }));
     found
 }
 
