@@ -1,13 +1,11 @@
 //! Commands in scripts and containers: settings, environment files, `docker run`, and topics that are created.
 
-use std::collections::BTreeMap;
-
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::settings::{Support, topic_setting};
 
 use super::release::known_format;
-use super::words::{Part, split};
+use super::shell_words::{Token, tokenize};
 
 /// Names that the start of a node contains: Kafka's script and class, and the entry points of images.
 const STARTS: [&str; 6] = [
@@ -88,9 +86,8 @@ fn collect(script: &str, first: u32, depth: usize, found: &mut Vec<Command>) {
         } else {
             1
         };
-        let split = (1..=longest)
-            .find_map(|count| Some((count, split(&lines[at..at + count].join("\n"), &BTreeMap::new()).ok()?)));
-        let Some((count, split)) = split else {
+        let closed = (1..=longest).find_map(|count| Some((count, tokenize(&lines[at..at + count].join("\n")).ok()?)));
+        let Some((count, tokens)) = closed else {
             unclosed += 1;
             at += 1;
             continue;
@@ -98,10 +95,10 @@ fn collect(script: &str, first: u32, depth: usize, found: &mut Vec<Command>) {
         let line = joined[at].0;
         at += count;
         let mut words = Vec::new();
-        for part in split.parts {
-            match part {
-                Part::Word(word) => words.push(word),
-                Part::Operator(_) => finish(&mut words, line, depth, found),
+        for token in tokens {
+            match token {
+                Token::Word(word) => words.push(word),
+                Token::Operator => finish(&mut words, line, depth, found),
             }
         }
         finish(&mut words, line, depth, found);

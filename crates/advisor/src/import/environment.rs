@@ -8,7 +8,7 @@ use sim_text::input::given::{Document, Given};
 
 use super::commands::{Command, commands, option, options};
 use super::container::Container;
-use super::words::{Part, split};
+use super::shell_words::{Token, tokenize};
 use super::{Found, Neighbours, variables};
 
 /// Parses an environment file: `NAME=value` lines, also with `export`, quotes and comments.
@@ -130,16 +130,12 @@ pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Found) -> Result<(
 
 /// Returns the pairs of `ENV A=1 B="2"`, or of the older form `ENV A 1`.
 fn pairs(text: &str) -> Vec<(String, String)> {
-    let words: Vec<String> = split(text, &BTreeMap::new()).map_or_else(
-        |_| Vec::new(),
-        |split| {
-            let words = split.parts.into_iter().filter_map(|part| match part {
-                Part::Word(word) => Some(word),
-                Part::Operator(_) => None,
-            });
-            words.collect()
-        },
-    );
+    let tokens = tokenize(text).unwrap_or_default();
+    let words = tokens.into_iter().filter_map(|token| match token {
+        Token::Word(word) => Some(word),
+        Token::Operator => None,
+    });
+    let words: Vec<String> = words.collect();
     match words.first() {
         Some(first) if first.contains('=') => {
             let pairs = words.iter().filter_map(|word| word.split_once('='));

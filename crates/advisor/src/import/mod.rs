@@ -17,11 +17,11 @@ mod plan;
 mod read;
 mod release;
 mod resource;
+mod shell_words;
 mod state;
 mod strimzi;
 mod topics;
 mod variables;
-mod words;
 mod yaml;
 
 #[cfg(test)]
