@@ -18,6 +18,7 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
 use sim_search::engine::{self, BfsOptions, SearchReport, Trouble};
 use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
+use sim_search::search::drawing::Drawing;
 use sim_search::search::{Progress, Report, Search};
 use sim_search::system::{Findings, Steps, System};
 
@@ -218,6 +219,11 @@ pub fn graph<'s, 'c>(
     watch: &mut dyn FnMut(usize) -> bool,
 ) -> Result<Graph<'s, 'c, Kafka>, TooLarge> {
     Graph::explore(space, max_states, watch)
+}
+
+/// Draws all states and steps of a cluster, with the optimization level of this crate.
+pub fn drawing(graph: &Graph<'_, '_, Kafka>) -> Drawing {
+    graph.drawing(|Decision { action, choices }| Decided { action, choices }.to_string())
 }
 
 /// Returns the first of these properties that fails somewhere in a cycle that a fair run can repeat forever, and that

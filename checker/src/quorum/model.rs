@@ -123,7 +123,17 @@ impl QuorumModel {
         bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
     ) -> Result<Searched, Trouble> {
-        let reduced = reduced.into();
+        self.search_reduced(only, reduced.into(), bounds, watch)
+    }
+
+    /// This part is not generic, so that the search is compiled here, with the optimization level of this crate.
+    fn search_reduced(
+        &self,
+        only: Option<&str>,
+        reduced: Reduced,
+        bounds: &BfsOptions,
+        watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
+    ) -> Result<Searched, Trouble> {
         match self {
             Self::Raft(config) => {
                 let start = models::consensus::raft::settle::settled(config);

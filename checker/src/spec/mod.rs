@@ -13,6 +13,7 @@ pub mod recovery;
 mod replicas;
 pub mod replication;
 mod report;
+pub mod small;
 pub mod tiered;
 pub mod timestamps;
 pub mod transactions;

@@ -2,14 +2,13 @@
 
 use std::path::Path;
 
-use checker::cluster::{self, Decided, in_a_circle};
+use checker::cluster::{self, in_a_circle};
 use models::Kafka;
 use sim_core::trace::Decision;
 use sim_formats::build::ClusterSetup;
 use sim_formats::trace::write_whole;
 use sim_search::engine::{SearchReport, SearchVerdict};
 use sim_search::interned::{Graph, Interned, TooLarge};
-use sim_search::search::drawing::{Drawing, Edge, Node};
 
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -28,7 +27,7 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
         let refusal = CallError::usage(format!("--save-graph writes at most {most} states, and there are more"));
         refusal.help("give fewer faults or records; `sim graph --max-nodes 100` draws the states nearest to the start")
     })?;
-    let drawing = drawing(&graph);
+    let drawing = cluster::drawing(&graph);
     let to_dot = Path::new(path).extension().is_some_and(|ending| ending == "dot");
     let text = if to_dot {
         drawing.to_dot()
@@ -85,36 +84,6 @@ fn explored<'s, 'c>(
         progress.tick(|_| format!("{} states kept with their steps", grouped(states)));
         interrupt::flow().is_continue()
     })
-}
-
-fn drawing(graph: &Graph<'_, '_, Kafka>) -> Drawing {
-    let mut drawing = Drawing {
-        initial: 1,
-        ..Drawing::default()
-    };
-    for from in 0..graph.states() {
-        let steps = graph.steps_of(from);
-        drawing.nodes.push(Node {
-            depth: graph.depth(from),
-            violates: graph.violates(from),
-            dead_end: steps.len() == 0,
-        });
-        drawing.edges.extend(steps.map(|step| {
-            let actions: Vec<String> = step.decisions.into_iter().map(named).collect();
-            Edge {
-                from,
-                to: step.to,
-                action: actions.join("; "),
-                violates: step.violates,
-            }
-        }));
-    }
-    drawing
-}
-
-fn named(decision: Decision<Kafka>) -> String {
-    let Decision { action, choices } = decision;
-    Decided { action, choices }.to_string()
 }
 
 /// How liveness properties were judged. They can fail in a quiescent state, or in a fair cycle.

@@ -7,6 +7,7 @@ use sim_core::{Action, World};
 
 use super::{Interned, Shareable, Successors, Worker};
 use crate::engine::Marks;
+use crate::search::drawing::{self, Drawing};
 use crate::search::fairness::{Arc, Arcs, Edge};
 
 /// All states of a world with all steps between them. States are numbered in breadth-first order.
@@ -158,6 +159,32 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
             cycle: self.decisions(entry, &self.arcs.cycle(entry, &part)),
             entry,
         })
+    }
+
+    /// Draws all states and steps. `label` returns the text of one decision of a step.
+    pub fn drawing(&self, label: fn(Decision<M>) -> String) -> Drawing {
+        let mut drawing = Drawing {
+            initial: 1,
+            ..Drawing::default()
+        };
+        for from in 0..self.states() {
+            let steps = self.steps_of(from);
+            drawing.nodes.push(drawing::Node {
+                depth: self.depth(from),
+                violates: self.violates(from),
+                dead_end: steps.len() == 0,
+            });
+            for step in steps {
+                let labels: Vec<String> = step.decisions.into_iter().map(label).collect();
+                drawing.edges.push(drawing::Edge {
+                    from,
+                    to: step.to,
+                    action: labels.join("; "),
+                    violates: step.violates,
+                });
+            }
+        }
+        drawing
     }
 
     /// Returns the decisions of these steps.
