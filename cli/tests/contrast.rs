@@ -45,7 +45,7 @@ fn schemes(style: &str) -> [BTreeMap<&str, &str>; 2] {
 
 #[test]
 fn all_pages_can_be_read_in_both_schemes() {
-    let report = schemes(include_str!("../assets/report/style.css"));
+    let report = schemes(include_str!("../../page/assets/report/style.css"));
     let epochs = ["e0", "e1", "e2", "e3", "e4", "e5"].map(|epoch| ("ink", epoch));
     let brokers = ["b0", "b1", "b2", "b3", "b4", "b5"].map(|broker| ("on-broker", broker));
     let texts = ["ink", "faint", "good", "warn", "bad", "leader"];

@@ -14,6 +14,7 @@
 //! | [`lesson`] | labs with their tables |
 //! | `words` | sentences in English and Korean |
 //! | [`document`] | puts HTML files together |
+//! | `report` | the pages of `sim report`: traces with their diagrams, and labs |
 
 mod api;
 pub mod document;
@@ -25,6 +26,9 @@ mod orders;
 mod paste;
 mod player;
 mod remedies;
+// The simulator in a browser writes no reports, and its module must stay small.
+#[cfg(not(target_arch = "wasm32"))]
+pub mod report;
 mod run;
 mod search;
 mod session;

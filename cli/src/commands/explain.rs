@@ -269,7 +269,7 @@ fn otherwise(opened: &Opened, tale: &ReplayedTrace<'_>, explanation: &Explanatio
 }
 
 /// Returns other rules with their initial states.
-pub fn as_rivals(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
+fn as_rivals(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
     let rivals = configs
         .iter()
         .map(|(name, config)| AlternativeRules::settled(name, config));

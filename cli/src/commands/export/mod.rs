@@ -1,8 +1,9 @@
 //! `sim export`: prints a trace in the format of another tool.
 
-mod diagrams;
 mod rust_test;
 mod script;
+
+use page::report::export;
 
 use super::{Call, replay, report};
 use crate::args::{Export, Target};
@@ -18,10 +19,10 @@ pub fn run(call: &mut Call<'_>, args: &Export) -> Ended {
         Target::Csv | Target::Mermaid | Target::Shiviz | Target::Perfetto => {
             let trace = report::diagram(&opened)?;
             match args.to {
-                Target::Csv => diagrams::csv(&trace),
-                Target::Mermaid => diagrams::mermaid(&trace),
-                Target::Shiviz => diagrams::shiviz(&trace),
-                _ => diagrams::perfetto(&trace),
+                Target::Csv => export::csv(&trace),
+                Target::Mermaid => export::mermaid(&trace),
+                Target::Shiviz => export::shiviz(&trace),
+                _ => export::perfetto(&trace),
             }
         }
     };

@@ -11,34 +11,34 @@ use super::data::Mark;
 use super::lanes::Lanes;
 
 /// Returns the marks of a step, in the order of its effects.
-pub fn marks(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
+pub fn marks(replayed: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
     let mut marks: Vec<Mark> = step
         .facts()
         .filter_map(|(node, fact)| {
-            let (kind, what) = of_fact(tale, step, fact)?;
+            let (kind, what) = of_fact(replayed, step, fact)?;
             let lane = lanes.place(node)?;
             Some(Mark { kind, lane, what })
         })
         .collect();
-    marks.extend(processes(tale, step, lanes));
-    marks.extend(elections(tale, step, lanes));
+    marks.extend(processes(replayed, step, lanes));
+    marks.extend(elections(replayed, step, lanes));
     marks
 }
 
-fn of_fact(tale: &ReplayedTrace<'_>, step: &Step, fact: &Fact) -> Option<(&'static str, String)> {
+fn of_fact(replayed: &ReplayedTrace<'_>, step: &Step, fact: &Fact) -> Option<(&'static str, String)> {
     let names = |stored: &[Stored]| listed(stored.iter().map(|stored| stored.record));
     match fact {
         Fact::Acked { records, .. } => Some(("ack", listed(records.iter().copied()))),
         Fact::Committed { records, .. } if !records.is_empty() => Some(("commit", names(records))),
         Fact::Truncated { partition, records, .. } if !records.is_empty() => {
-            let promised = promised(tale, step, *partition, records);
+            let promised = promised(replayed, step, *partition, records);
             match promised.as_slice() {
                 [] => Some(("trim", names(records))),
                 promised => Some(("cut", names(promised))),
             }
         }
         Fact::Lost { partition, records, .. } => {
-            let promised = promised(tale, step, *partition, records);
+            let promised = promised(replayed, step, *partition, records);
             (!promised.is_empty()).then(|| ("gone", names(&promised)))
         }
         _ => None,
@@ -46,8 +46,8 @@ fn of_fact(tale: &ReplayedTrace<'_>, step: &Step, fact: &Fact) -> Option<(&'stat
 }
 
 /// Returns the records that were committed before this step.
-fn promised(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, records: &[Stored]) -> Vec<Stored> {
-    let Some(Value::Ledger(ledger)) = tale.value(Slot::Ledger, step.number - 1) else {
+fn promised(replayed: &ReplayedTrace<'_>, step: &Step, partition: Partition, records: &[Stored]) -> Vec<Stored> {
+    let Some(Value::Ledger(ledger)) = replayed.value(Slot::Ledger, step.number - 1) else {
         return Vec::new();
     };
     let known = ledger.promises(partition);
@@ -68,7 +68,7 @@ fn listed(records: impl Iterator<Item = RecordId>) -> String {
 }
 
 /// Marks brokers that stop, halt, pause or start.
-fn processes(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
+fn processes(replayed: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
     let of_change = |change: (Slot, &Value, &Value)| {
         let (Slot::Life(id), Value::Life(before), Value::Life(after)) = change else {
             return None;
@@ -87,7 +87,7 @@ fn processes(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> 
             what: String::new(),
         })
     };
-    tale.changes(step).filter_map(of_change).collect()
+    replayed.changes(step).filter_map(of_change).collect()
 }
 
 /// Returns how a broker ended.
@@ -100,9 +100,9 @@ fn end(action: &Action<models::Kafka>) -> &'static str {
 }
 
 /// Marks each new leader with its epoch. Without a leader, marks the previous one.
-fn elections(tale: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
-    let config = tale.config();
-    let Some((before, after)) = metadata_change(tale, step) else {
+fn elections(replayed: &ReplayedTrace<'_>, step: &Step, lanes: &Lanes) -> Vec<Mark> {
+    let config = replayed.config();
+    let Some((before, after)) = metadata_change(replayed, step) else {
         return Vec::new();
     };
     let of_partition = |partition: Partition| {

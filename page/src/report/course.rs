@@ -3,72 +3,75 @@
 use std::collections::BTreeSet;
 
 use checker::causality::{Causality, Cause, principal};
-use checker::narrate::{ReplayedTrace, Step, entry};
+use checker::narrate::{self, ReplayedTrace, Step};
 use models::message::Lane;
 use models::state::slots::Slot;
 use models::terms::ids::Node;
 use sim_core::Action;
 use sim_formats::build::ClusterSetup;
 
-use super::cells::Known;
+use super::cells::CellTracker;
 use super::data::{self, Arrow, Cells};
 use super::event;
+use super::input::StepFilters;
 use super::lanes::Lanes;
 use super::marks::marks;
-use crate::commands::replay::Only;
 
 /// Maximum length of a message in characters. Metadata of many partitions is longer.
 const MESSAGE_MAX: usize = 160;
 
 /// A replayed trace, with all inputs of its conversion.
 pub struct CourseBuilder<'t, 'c> {
-    pub built: &'t ClusterSetup,
-    pub tale: &'t ReplayedTrace<'c>,
+    pub setup: &'t ClusterSetup,
+    pub replayed: &'t ReplayedTrace<'c>,
     pub causality: &'t Causality,
     pub lanes: &'t Lanes,
+    pub filters: StepFilters,
 }
 
 impl CourseBuilder<'_, '_> {
     /// Returns the steps after `from` up to `to`, and the state cells at `from` that differ from the known ones. Without
-    /// `known`, there are no cells.
-    pub fn steps(&self, mut known: Option<Known>, from: usize, to: usize) -> (Cells, Vec<data::Step>) {
-        let start = known
+    /// `tracker`, there are no cells.
+    pub fn steps(&self, mut tracker: Option<CellTracker>, from: usize, to: usize) -> (Cells, Vec<data::Step>) {
+        let start = tracker
             .as_mut()
-            .map(|known| known.update(self.built, &self.tale.world_after(from)));
+            .map(|tracker| tracker.update(self.setup, &self.replayed.world_after(from)));
         let mut steps = Vec::new();
-        self.tale.walk(from + 1..=to, |tale, step, world| {
-            let set = known.as_mut().map(|known| known.follow(self.built, tale, step, world));
-            steps.push(self.step(tale, step, set.unwrap_or_default()));
+        self.replayed.walk(from + 1..=to, |replayed, step, world| {
+            let set = tracker
+                .as_mut()
+                .map(|tracker| tracker.follow(self.setup, replayed, step, world));
+            steps.push(self.step(replayed, step, set.unwrap_or_default()));
         });
         (start.unwrap_or_default(), steps)
     }
 
-    fn step(&self, tale: &ReplayedTrace<'_>, step: &Step, set: Cells) -> data::Step {
-        let told = entry(tale, step);
-        let marks = marks(tale, step, self.lanes);
-        let has_no_text = told.changes.is_empty() && told.notes.is_empty() && told.decision.is_none();
-        let config = self.tale.config();
-        let changes = told
+    fn step(&self, replayed: &ReplayedTrace<'_>, step: &Step, set: Cells) -> data::Step {
+        let entry = narrate::entry(replayed, step);
+        let marks = marks(replayed, step, self.lanes);
+        let has_no_text = entry.changes.is_empty() && entry.notes.is_empty() && entry.decision.is_none();
+        let config = self.replayed.config();
+        let changes = entry
             .changes
             .iter()
             .map(|line| [line.subject_name(config), line.what.clone(), line.detail.clone()]);
         let causes = self.causality.causes(step.number).into_iter().map(|(earlier, how)| {
-            let how = principal(how).map_or_else(String::new, |cause| cause.words(self.tale));
+            let how = principal(how).map_or_else(String::new, |cause| cause.words(self.replayed));
             (earlier, how)
         });
         data::Step {
-            text: told.sentence,
+            text: entry.sentence,
             event: event::words(config, step),
-            lane: acting(step).and_then(|node| self.lanes.place(node)),
-            decision: told.decision,
+            lane: acting_node(step).and_then(|node| self.lanes.place(node)),
+            decision: entry.decision,
             quiet: has_no_text && marks.is_empty() && !step.is_fault(),
             fault: step.is_fault(),
             recorded: false,
-            notes: told.notes.into_iter().map(|note| note.text).collect(),
+            notes: entry.notes.into_iter().map(|note| note.text).collect(),
             changes: changes.collect(),
             causes: causes.collect(),
             marks,
-            only: Only::showing(config, step),
+            only: (self.filters)(config, step),
             set,
         }
     }
@@ -76,7 +79,7 @@ impl CourseBuilder<'_, '_> {
     /// Returns the messages that arrived, were lost or were sent after `from`, up to `to`.
     pub fn arrows(&self, from: usize, to: usize) -> Vec<Arrow> {
         let mut arrows = BTreeSet::new();
-        for step in self.tale.steps().iter().take(to).skip(from) {
+        for step in self.replayed.steps().iter().take(to).skip(from) {
             arrows.extend(self.arrivals(step));
         }
         let lost = self.causality.lost_messages().iter();
@@ -103,18 +106,18 @@ impl CourseBuilder<'_, '_> {
             .collect();
         // A message of the initial state has no sending step.
         if let (Action::Deliver(queue), [], Some((_, _, msg))) = (&step.action, arrows.as_slice(), step.received()) {
-            arrows.extend(self.drawn(*queue, 0, Some(step.number), false, msg.to_string()));
+            arrows.extend(self.arrow_with_text(*queue, 0, Some(step.number), false, msg.to_string()));
         }
         arrows
     }
 
     fn arrow(&self, queue: Slot, sent: usize, end: Option<usize>, lost: bool) -> Option<Arrow> {
-        let sender = self.tale.step(sent);
+        let sender = self.replayed.step(sent);
         let msg = sender.and_then(|step| step.sent().find(|(to, _)| *to == queue).map(|(_, msg)| msg.to_string()));
-        self.drawn(queue, sent, end, lost, msg?)
+        self.arrow_with_text(queue, sent, end, lost, msg?)
     }
 
-    fn drawn(&self, queue: Slot, sent: usize, end: Option<usize>, lost: bool, text: String) -> Option<Arrow> {
+    fn arrow_with_text(&self, queue: Slot, sent: usize, end: Option<usize>, lost: bool, text: String) -> Option<Arrow> {
         let Slot::Queue(from, to, lane) = queue else {
             return None;
         };
@@ -125,7 +128,7 @@ impl CourseBuilder<'_, '_> {
             to: self.lanes.place(to)?,
             kind: kind(lane),
             lost,
-            text: short(text),
+            text: truncate(text),
         })
     }
 }
@@ -140,7 +143,7 @@ fn kind(lane: Lane) -> &'static str {
     }
 }
 
-fn short(text: String) -> String {
+fn truncate(text: String) -> String {
     match text.char_indices().nth(MESSAGE_MAX) {
         Some((at, _)) => format!("{} ...", &text[..at]),
         None => text,
@@ -148,7 +151,7 @@ fn short(text: String) -> String {
 }
 
 /// Returns the node at which a step happens.
-fn acting(step: &Step) -> Option<Node> {
+fn acting_node(step: &Step) -> Option<Node> {
     match &step.action {
         Action::Deliver(Slot::Queue(_, to, _)) | Action::DeliverOverdue(Slot::Queue(_, to, _)) => Some(*to),
         Action::Fire(node, _) | Action::Command(node, _) => Some(*node),

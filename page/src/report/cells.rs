@@ -25,7 +25,7 @@ pub fn has_views(config: &Config) -> bool {
 
 /// The cells as the page has them after the latest step. Lists never lose a cell: a smaller count hides the last ones.
 #[derive(Default)]
-pub struct Known {
+pub struct CellTracker {
     cells: Cells,
     /// The batches of each log that have their cells.
     logs: BTreeMap<(Partition, BrokerId), Prefix>,
@@ -49,30 +49,36 @@ impl Prefix {
     }
 }
 
-impl Known {
+impl CellTracker {
     /// Reads the whole state. Returns the cells that are new or changed.
-    pub fn update(&mut self, built: &ClusterSetup, world: &World<'_>) -> Cells {
+    pub fn update(&mut self, setup: &ClusterSetup, world: &World<'_>) -> Cells {
         let mut cells = Cells::new();
-        self.of_metadata(built, world, &mut cells);
-        for id in built.config.broker_ids() {
+        self.of_metadata(setup, world, &mut cells);
+        for id in setup.config.broker_ids() {
             of_life(world, id, &mut cells);
-            of_view(built, world, id, &mut cells);
+            of_view(setup, world, id, &mut cells);
         }
-        of_quorum(built, world, &mut cells);
+        of_quorum(setup, world, &mut cells);
         self.changed(cells)
     }
 
     /// Reads only the parts of the state that a step changed. Returns the cells that are new or changed.
-    pub fn follow(&mut self, built: &ClusterSetup, tale: &ReplayedTrace<'_>, step: &Step, world: &World<'_>) -> Cells {
+    pub fn follow(
+        &mut self,
+        setup: &ClusterSetup,
+        replayed: &ReplayedTrace<'_>,
+        step: &Step,
+        world: &World<'_>,
+    ) -> Cells {
         let mut cells = Cells::new();
         let mut partitions = BTreeSet::new();
-        let mut has_new_metadata = metadata_change(tale, step).is_some();
+        let mut has_new_metadata = metadata_change(replayed, step).is_some();
         let mut has_new_quorum = false;
-        for change in tale.changes(step) {
+        for change in replayed.changes(step) {
             match change {
                 (Slot::Replica(_, partition) | Slot::Log(_, partition), ..) => drop(partitions.insert(partition)),
                 (Slot::Life(id), ..) => of_life(world, id, &mut cells),
-                (Slot::Image(id), ..) => of_view(built, world, id, &mut cells),
+                (Slot::Image(id), ..) => of_view(setup, world, id, &mut cells),
                 (Slot::RaftManager(_), ..) => has_new_quorum = true,
                 (_, Value::ZooKeeper(before), Value::ZooKeeper(after)) => {
                     has_new_metadata |= before.doomed != after.doomed;
@@ -81,13 +87,13 @@ impl Known {
             }
         }
         if has_new_metadata {
-            self.of_metadata(built, world, &mut cells);
+            self.of_metadata(setup, world, &mut cells);
         }
         for partition in partitions {
             self.of_partition(world, partition, &mut cells);
         }
         if has_new_quorum {
-            of_quorum(built, world, &mut cells);
+            of_quorum(setup, world, &mut cells);
         }
         self.changed(cells)
     }
@@ -99,14 +105,14 @@ impl Known {
     }
 
     /// Adds all cells that depend on the controller's metadata.
-    fn of_metadata(&mut self, built: &ClusterSetup, world: &World<'_>, cells: &mut Cells) {
+    fn of_metadata(&mut self, setup: &ClusterSetup, world: &World<'_>, cells: &mut Cells) {
         let mut names = Vec::new();
         for (partition, _) in authority(world).partitions() {
-            names.push(built.config.partition_name(partition));
+            names.push(setup.config.partition_name(partition));
             self.of_partition(world, partition, cells);
         }
         cells.insert("logs".into(), json!(names));
-        lines("describe", &table(built, world, Seen::ByController), cells);
+        lines("describe", &table(setup, world, Seen::ByController), cells);
     }
 
     fn of_partition(&mut self, world: &World<'_>, partition: Partition, cells: &mut Cells) {
@@ -137,21 +143,21 @@ fn of_life(world: &World<'_>, id: BrokerId, cells: &mut Cells) {
     }
 }
 
-fn of_view(built: &ClusterSetup, world: &World<'_>, id: BrokerId, cells: &mut Cells) {
-    if has_views(&built.config) {
-        lines(&format!("view/{id}"), &table(built, world, Seen::ByBroker(id)), cells);
+fn of_view(setup: &ClusterSetup, world: &World<'_>, id: BrokerId, cells: &mut Cells) {
+    if has_views(&setup.config) {
+        lines(&format!("view/{id}"), &table(setup, world, Seen::ByBroker(id)), cells);
     }
 }
 
-fn of_quorum(built: &ClusterSetup, world: &World<'_>, cells: &mut Cells) {
-    if built.config.has_quorum() {
-        lines("quorum", &quorum_text(built, world), cells);
+fn of_quorum(setup: &ClusterSetup, world: &World<'_>, cells: &mut Cells) {
+    if setup.config.has_quorum() {
+        lines("quorum", &quorum_text(setup, world), cells);
     }
 }
 
-fn table(built: &ClusterSetup, world: &World<'_>, seen: Seen) -> String {
-    let view = View::new(built, world, seen);
-    view.describe(Filter::None, dialect(built)).stdout_text()
+fn table(setup: &ClusterSetup, world: &World<'_>, seen: Seen) -> String {
+    let view = View::new(setup, world, seen);
+    view.describe(Filter::None, dialect(setup)).stdout_text()
 }
 
 /// Adds a text: the number of its lines, and each line by its index.
@@ -215,14 +221,14 @@ mod tests {
             let loaded = load("n.ron", text.as_bytes(), &names()).expect("the scenario is valid");
             let (seed, until) = (0, Until::Quiet);
             let played = play(&loaded.scenario, &Options { seed, until }, None).expect("the scenario is played");
-            let (built, initial) = (&played.built, played.built.initial());
-            let tale =
-                ReplayedTrace::outline(&built.config, initial.values(), &played.decisions).expect("the steps fit");
-            let mut known = Known::default();
-            known.update(built, &initial);
-            tale.walk(1..=tale.last(), |tale, step, world| {
-                known.follow(built, tale, step, world);
-                for (name, value) in Known::default().update(built, world) {
+            let (setup, initial) = (&played.built, played.built.initial());
+            let replayed =
+                ReplayedTrace::outline(&setup.config, initial.values(), &played.decisions).expect("the steps fit");
+            let mut known = CellTracker::default();
+            known.update(setup, &initial);
+            replayed.walk(1..=replayed.last(), |replayed, step, world| {
+                known.follow(setup, replayed, step, world);
+                for (name, value) in CellTracker::default().update(setup, world) {
                     assert_eq!(known.cells.get(&name), Some(&value), "{name}, step {}", step.number);
                 }
             });

@@ -17,12 +17,12 @@ pub struct Lanes {
 
 impl Lanes {
     /// Returns all brokers and clients, and the other nodes that take part in the trace.
-    pub fn of(tale: &ReplayedTrace<'_>) -> Self {
-        let config = tale.config();
+    pub fn of(replayed: &ReplayedTrace<'_>) -> Self {
+        let config = replayed.config();
         let brokers = config.broker_ids().map(Node::Broker);
         let clients = config.client_ids().map(Node::Client);
         let mut nodes: BTreeSet<Node> = clients.chain(brokers).collect();
-        for step in tale.steps() {
+        for step in replayed.steps() {
             nodes.extend(step.inputs.iter().map(|(node, _)| *node));
             nodes.extend(step.sent().flat_map(|(queue, _)| ends(queue)));
         }

@@ -1,24 +1,17 @@
 //! `sim report`: writes traces as one HTML page that opens from disk, with a space-time diagram of each.
 
-mod branches;
-mod cells;
-mod course;
-pub mod data;
-mod event;
-mod lanes;
-mod marks;
-mod page;
-mod trace;
-
-pub use trace::diagram;
-
 use std::fs::{self, File, OpenOptions};
 use std::io::Read;
 use std::path::Path;
 
+use checker::causality::Causality;
+use checker::narrate::ReplayedTrace;
+use page::report::{Analysis, CounterfactualInput, TraceInput, data, explained_trace, traces_html};
 use serde_json::{Value, json};
 use sim_text::whole_file;
 
+use super::explain::rivals;
+use super::replay::{Only, Opened};
 use super::{Call, lab, replay};
 use crate::args;
 use crate::exit::{CallError, Ended, Exit};
@@ -60,14 +53,20 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
         let path = args.out.clone().unwrap_or_else(|| format!("lab-{number}.html"));
         can_write(&path)?;
         let (text, steps) = lab::html(shelf, call.settings.lang())?;
-        return write(call, &path, text, (0, steps), Exit::Expected);
+        let page = PageFile {
+            file: &path,
+            traces: 0,
+            steps,
+        };
+        return write(call, &page, text, Exit::Expected);
     }
     let path = args.out.clone().unwrap_or_else(|| beside(&args.traces[0]));
     can_write(&path)?;
-    let (mut exit, mut all) = (Exit::Expected, Vec::new());
+    let mut exit = Exit::Expected;
+    let mut all = Vec::new();
     for given in &args.traces {
         let opened = replay::open_window(call, given, &args.window, wire::Purpose::Explanation)?;
-        all.push(trace::trace(&opened)?);
+        all.push(trace_data(&opened)?);
         if opened.end(call) != Exit::Expected {
             exit = opened.exit();
         }
@@ -75,19 +74,62 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
     tell_apart(&mut all, &args.traces);
     let names: Vec<&str> = all.iter().map(|trace| trace.name.as_str()).collect();
     let title = args.title.clone().unwrap_or_else(|| names.join(", "));
-    let (traces, steps) = (all.len(), all.iter().map(|trace| trace.steps.len()).sum());
-    let text = page::html(&data::Report {
-        schema: "sim.page/1",
-        title,
-        traces: all,
-    });
-    write(call, &path, text, (traces, steps), exit)
+    let page = PageFile {
+        file: &path,
+        traces: all.len(),
+        steps: all.iter().map(|trace| trace.steps.len()).sum(),
+    };
+    write(call, &page, traces_html(title, all), exit)
+}
+
+/// Replays and explains a trace, and returns its data for the page.
+fn trace_data(opened: &Opened) -> Result<data::Trace, CallError> {
+    // An explanation looks back at the values of all steps.
+    let replayed = match opened.trace.header.violated.is_some() || opened.followed().is_some() {
+        true => opened.tale()?,
+        false => opened.outline()?,
+    };
+    let causality = Causality::of(&replayed);
+    let counterfactuals = CounterfactualInput {
+        skipped_steps: opened.extent.as_ref().map_or(0, |extent| extent.skipped),
+        other_rules: &|| rivals(opened),
+    };
+    let analysis = Analysis {
+        explanation: opened.explanation(&replayed, &causality),
+        counterfactuals: (!opened.follows_no_promise()).then_some(counterfactuals),
+        client_story: opened.story_of_clients(&replayed, &causality),
+        client_requests: opened.requests(false),
+    };
+    Ok(explained_trace(&trace_input(opened, &replayed, &causality), analysis))
+}
+
+/// Returns the steps and messages of a trace, without states and explanation.
+pub fn diagram(opened: &Opened) -> Result<data::Trace, CallError> {
+    let replayed = opened.outline()?;
+    let causality = Causality::of(&replayed);
+    Ok(page::report::diagram(&trace_input(opened, &replayed, &causality)))
+}
+
+fn trace_input<'t, 'c>(
+    opened: &'t Opened,
+    replayed: &'t ReplayedTrace<'c>,
+    causality: &'t Causality,
+) -> TraceInput<'t, 'c> {
+    TraceInput {
+        name: &opened.name,
+        file: &opened.trace,
+        setup: &opened.built,
+        replayed,
+        causality,
+        difference: opened.problem().map(|problem| problem.message.to_string()),
+        filters: Only::showing,
+    }
 }
 
 /// Writes a page, and prints its path and its size.
-fn write(call: &mut Call<'_>, file: &str, text: String, (traces, steps): (usize, usize), exit: Exit) -> Ended {
-    whole_file::write(Path::new(file), text).map_err(|why| refused(file, &why))?;
-    call.answer(&PageFile { file, traces, steps }, exit)
+fn write(call: &mut Call<'_>, page: &PageFile<'_>, text: String, exit: Exit) -> Ended {
+    whole_file::write(Path::new(page.file), text).map_err(|why| refused(page.file, &why))?;
+    call.answer(page, exit)
 }
 
 /// Adds its folder to the name of a trace if another one has the same name.
@@ -118,7 +160,7 @@ pub fn can_write(path: &str) -> Result<(), CallError> {
     if Path::new(path).is_file() {
         let mut head = Vec::new();
         let read = File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
-        if read.is_ok() && !head.is_empty() && !::page::document::is_page(&String::from_utf8_lossy(&head)) {
+        if read.is_ok() && !head.is_empty() && !page::document::is_page(&String::from_utf8_lossy(&head)) {
             let refusal = CallError::io(format!("{path} already exists with different content"));
             return Err(refusal.help("choose another name with --out"));
         }

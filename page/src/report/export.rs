@@ -1,8 +1,8 @@
-//! Formats of tools that draw diagrams: CSV, Mermaid, ShiViz, and Chrome's trace events, which Perfetto reads.
+//! Exports a trace for tools that draw diagrams: CSV, Mermaid, ShiViz, and Chrome's trace events, which Perfetto reads.
 
 use serde_json::json;
 
-use crate::commands::report::data::{Arrow, Trace};
+use super::data::{Arrow, Trace};
 
 /// The time between two steps in a drawing, in microseconds.
 const STEP_US: usize = 1_000;

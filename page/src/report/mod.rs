@@ -1,0 +1,26 @@
+//! The pages of `sim report`, which need no simulator: traces with their space-time diagrams, and labs.
+//!
+//! | module | job |
+//! |---|---|
+//! | `input` | a replayed trace, and what its caller has found out about it |
+//! | [`data`] | the JSON that the page of traces shows |
+//! | `trace`, `course`, `branches` | convert a trace, a range of its steps, and its counterfactuals to that data |
+//! | `cells`, `event`, `lanes`, `marks` | the tables, the action, the column and the marks of a step |
+//! | `html` | puts the files together |
+//! | [`export`] | the same data as CSV, and for Mermaid, ShiViz and Perfetto |
+
+mod branches;
+mod cells;
+mod course;
+pub mod data;
+mod event;
+pub mod export;
+mod html;
+mod input;
+mod lanes;
+mod marks;
+mod trace;
+
+pub use html::{lab_html, traces_html};
+pub use input::{Analysis, CounterfactualInput, StepFilters, TraceInput};
+pub use trace::{diagram, explained_trace};

@@ -1,0 +1,131 @@
+//! Converts a trace to the data of a report: its steps, its story, and its counterfactuals.
+
+use checker::causality::{self, Loss};
+use checker::properties;
+use models::config::Config;
+use models::terms::ids::Node;
+use sim_formats::trace::TraceFile;
+
+use super::branches::branches;
+use super::cells::{CellTracker, has_views};
+use super::course::CourseBuilder;
+use super::data::{LeftOut, Lost, Paragraph, Step, Story, Text, Trace, Violation};
+use super::input::{Analysis, TraceInput};
+use super::lanes::Lanes;
+
+/// Returns the data of a trace for a page, with the state after each step and with its explanations.
+pub fn explained_trace(input: &TraceInput<'_, '_>, analysis: Analysis<'_>) -> Trace {
+    let mut trace = convert(input, Some(CellTracker::default()), &analysis);
+    if let Some((headline, paragraphs)) = analysis.client_story {
+        trace.story = Some(story(headline, paragraphs));
+    }
+    for (number, lines) in analysis.client_requests {
+        if let Some(step) = trace.steps.get_mut(number - 1) {
+            step.notes.extend(lines);
+            step.quiet = false;
+        }
+    }
+    trace
+}
+
+/// Returns the steps and messages of a trace, without states and explanation.
+pub fn diagram(input: &TraceInput<'_, '_>) -> Trace {
+    convert(input, None, &Analysis::default())
+}
+
+fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &Analysis<'_>) -> Trace {
+    let TraceInput { file, replayed, .. } = *input;
+    let config = replayed.config();
+    let lanes = Lanes::of(replayed);
+    let builder = CourseBuilder {
+        setup: input.setup,
+        replayed,
+        causality: input.causality,
+        lanes: &lanes,
+        filters: input.filters,
+    };
+    let (start, mut steps) = builder.steps(tracker, 0, replayed.last());
+    // This build does not repeat the later steps, so only their recorded text is available.
+    steps.extend(file.steps.iter().skip(replayed.last()).map(|step| Step {
+        text: step.what.clone(),
+        recorded: true,
+        ..Step::default()
+    }));
+    let explanation = analysis.explanation.as_ref();
+    let (branches, mut left_out) = match (explanation, analysis.counterfactuals) {
+        (Some(explanation), Some(counterfactuals)) => branches(&builder, explanation, counterfactuals),
+        (None, _) | (_, None) => (Vec::new(), Vec::new()),
+    };
+    if !has_views(config) {
+        left_out.push(LeftOut::Views);
+    }
+    let loss = explanation.and_then(|explanation| explanation.loss.as_ref());
+    Trace {
+        name: input.name.to_owned(),
+        scenario: file.scenario.name.clone(),
+        about: file.scenario.about.as_ref().map(|about| Text {
+            en: about.en.clone(),
+            ko: about.ko.clone(),
+        }),
+        preset: file.header.preset.clone(),
+        seed: file.header.seed,
+        violated: violation(file, &lanes, loss, &steps),
+        lost: loss.and_then(|loss| lost_record(config, loss)),
+        story: explanation.map(|explanation| story(explanation.headline(), explanation.paragraphs(replayed))),
+        lanes: lanes.all.clone(),
+        partitions: config
+            .all_partitions()
+            .map(|partition| config.partition_name(partition))
+            .collect(),
+        start,
+        steps,
+        arrows: builder.arrows(0, replayed.last()),
+        branches,
+        differs: input.difference.clone(),
+        left_out,
+    }
+}
+
+/// Returns the record of a loss, if the trace has the step that makes the loss final.
+fn lost_record(config: &Config, loss: &Loss) -> Option<Lost> {
+    let is_final = loss.sealed.is_some() || loss.passed_by.is_some();
+    is_final.then(|| Lost {
+        record: loss.record.to_string(),
+        partition: config.partition_name(loss.partition),
+        promised: loss.promised_in(),
+        acknowledged: loss.acked.is_some(),
+    })
+}
+
+fn story(headline: String, paragraphs: Vec<causality::Paragraph>) -> Story {
+    let paragraphs = paragraphs.into_iter().map(|paragraph| Paragraph {
+        label: paragraph.label,
+        step: paragraph.step,
+        words: paragraph.words,
+    });
+    Story {
+        headline,
+        paragraphs: paragraphs.collect(),
+    }
+}
+
+/// Returns the violation. It shows at the leader without the record, or else where the last step happens.
+fn violation(file: &TraceFile, lanes: &Lanes, loss: Option<&Loss>, steps: &[Step]) -> Option<Violation> {
+    let violated = file.header.violated.as_ref()?;
+    let leader = loss
+        .and_then(|loss| loss.sealed.as_ref())
+        .map(|sealed| Node::Broker(sealed.leader));
+    let last = steps.get(violated.step.checked_sub(1)?);
+    Some(Violation {
+        property: violated.property.clone(),
+        claim: properties::about(&violated.property).map(|about| Text {
+            en: about.claim.to_owned(),
+            ko: Some(about.korean.to_owned()),
+        }),
+        step: violated.step,
+        reason: violated.reason.clone(),
+        lane: leader
+            .and_then(|leader| lanes.place(leader))
+            .or(last.and_then(|step| step.lane)),
+    })
+}
