@@ -6,6 +6,7 @@
 //! | [`bugs`] | the catalogue of real bugs: cards, budgets, trials |
 //! | [`builtin`] | scenarios that are embedded in the program |
 //! | [`lab`] | lessons: scenarios, steps in two languages, expected tables |
+//! | [`small_models`] | the bounds and guards of each small model of `sim spec` |
 //! | [`testing`] | seeds and traces as ordinary tests: `sim_test!`, `replay_all!` |
 //!
 //! The other modules are re-exports, so that a program needs only this crate to load a scenario and to run it.
@@ -16,6 +17,7 @@ pub mod arbitrary;
 pub mod bugs;
 pub mod builtin;
 pub mod lab;
+pub mod small_models;
 pub mod testing;
 
 #[doc(no_inline)]

@@ -7,6 +7,7 @@
 //! | `read` | parses cards, budgets, scenarios and traces |
 //! | `judge` | checks that a card fits its scenario and its budget |
 //! | [`trial`] | tests one entry: by sampling, by search, and with its safeguard on |
+//! | [`quorum_trials`], [`guard_trials`] | test the rules that no entry can show, on the model of the quorum and on small models |
 //! | [`search`] | the exhaustive search of a trial |
 //! | [`small`] | the small world of an entry, for exhaustive searches |
 //! | [`releases`] | compares the affected releases on a card with the results of the model |
@@ -17,8 +18,10 @@ mod bug;
 pub mod card;
 pub mod draft;
 mod effort;
+pub mod guard_trials;
 mod judge;
 mod presets;
+pub mod quorum_trials;
 mod read;
 pub mod releases;
 pub mod saved;

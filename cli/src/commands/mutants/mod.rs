@@ -1,17 +1,18 @@
 //! `sim mutants`: checks that each bug of the catalogue is found, and that its scenario is clean with the safeguard on.
 
-mod alone;
 mod first;
 mod report;
 mod row;
+mod rule_tables;
 mod samplers;
-mod small;
 
 use std::ops::ControlFlow;
 use std::path::Path;
 
 use checker::explore::{SAMPLERS, SamplerKind};
 use scenarios::bugs::card::Layer;
+use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
+use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Effort, Reduction, Unfinished, trial};
 use scenarios::bugs::{Bug, Catalogue};
 
@@ -120,12 +121,12 @@ fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<R
 
 /// Tries the rules without a bug in the catalogue, and prints the whole answer.
 fn answer(call: &mut Call<'_>, args: &Mutants, catalogue: &Catalogue, rows: &[Row<'_>], is_whole: bool) -> Ended {
-    let alone = alone::run(call, catalogue, args)?;
-    let small = small::run(args);
+    let quorum = run_quorum_trials(call, catalogue, args)?;
+    let guards = run_guard_trials(args);
     let surprise = rows.iter().any(|row| row.is_survivor() || !row.tried.is_clean());
     let surprise = surprise || rows.iter().any(|row| row.tried.is_missed_by_first());
-    let surprise = surprise || alone.iter().any(|rule| !rule.is_as_due());
-    let surprise = surprise || small.iter().any(|rule| !rule.is_as_due());
+    let surprise = surprise || quorum.iter().any(|trial| !trial.is_as_expected());
+    let surprise = surprise || guards.iter().any(|trial| !trial.is_as_expected());
     let exit = match (is_whole, surprise) {
         (false, _) => Exit::Interrupted,
         (true, true) => Exit::Unexpected,
@@ -133,12 +134,39 @@ fn answer(call: &mut Call<'_>, args: &Mutants, catalogue: &Catalogue, rows: &[Ro
     };
     call.answer(
         &Trials {
-            alone,
-            small,
+            quorum,
+            guards,
             ..trials(call, args, rows)
         },
         exit,
     )
+}
+
+/// Tests the rules of the metadata quorum that no bug covers, unless the call selects bugs by name, folder or another layer.
+/// Stops early on Ctrl-C.
+fn run_quorum_trials(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> Result<Vec<QuorumTrial>, CallError> {
+    let is_quorum = |layer: &str| layer.eq_ignore_ascii_case(Layer::Quorum.name());
+    if !args.names.is_empty() || args.folder.is_some() || !args.layer.as_deref().is_none_or(is_quorum) {
+        return Ok(Vec::new());
+    }
+    let mut trials = Vec::new();
+    for test in uncovered_rules(catalogue) {
+        if interrupt::asked() {
+            break;
+        }
+        crash::working_on(format!("the rule {} of the metadata quorum", test.switch));
+        let trial = QuorumTrial::run(test, call.settings.jobs(), args.check_max_states);
+        trials.push(trial.map_err(|trouble| CallError::io(trouble.to_string()))?);
+    }
+    Ok(trials)
+}
+
+/// Tests the safeguards of the small models, unless the call selects bugs by name, folder or layer.
+fn run_guard_trials(args: &Mutants) -> Vec<GuardTrial> {
+    if !args.names.is_empty() || args.folder.is_some() || args.layer.is_some() {
+        return Vec::new();
+    }
+    guard_trials::ALL.iter().map(GuardTest::run).collect()
 }
 
 /// Returns the report of these bugs, without further rules.
@@ -146,8 +174,8 @@ fn trials<'r>(call: &Call<'_>, args: &'r Mutants, rows: &'r [Row<'r>]) -> Trials
     Trials {
         folder: args.folder.as_deref(),
         rows,
-        alone: Vec::new(),
-        small: Vec::new(),
+        quorum: Vec::new(),
+        guards: Vec::new(),
         effort: of_args(call, args),
         timing: call.settings.timing,
     }

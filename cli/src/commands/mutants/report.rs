@@ -5,14 +5,15 @@ use checker::properties::applies::summary;
 use models::terms::faults::Fault;
 use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::{Card, Kind};
+use scenarios::bugs::guard_trials::GuardTrial;
+use scenarios::bugs::quorum_trials::QuorumTrial;
 use scenarios::bugs::trial::{Checked, Controlled, Effort, Explored};
 use serde_json::{Value, json};
 use sim_text::input::quote::quoted;
 
 use super::Row;
-use super::alone::{self, Alone};
 use super::first;
-use super::small::{self, Small};
+use super::rule_tables;
 use crate::output::Output;
 use crate::output::{Tone, grouped};
 use crate::report::{Report, each, sparse};
@@ -22,8 +23,8 @@ use crate::settings::Timing;
 pub struct Trials<'r> {
     pub folder: Option<&'r str>,
     pub rows: &'r [Row<'r>],
-    pub alone: Vec<Alone>,
-    pub small: Vec<Small>,
+    pub quorum: Vec<QuorumTrial>,
+    pub guards: Vec<GuardTrial>,
     pub effort: Effort,
     pub timing: Timing,
 }
@@ -60,8 +61,8 @@ impl Report for Trials<'_> {
         conclusion(out, &counted);
         quicker(out, &counted);
         first::print(out, rows);
-        alone::print(out, &self.alone);
-        small::print(out, &self.small);
+        rule_tables::print_quorum(out, &self.quorum);
+        rule_tables::print_guards(out, &self.guards);
         for row in rows {
             let control = row.tried.control.as_ref();
             if let Some(control) = control.filter(|control| !control.not_applicable.is_empty()) {
@@ -80,8 +81,8 @@ impl Report for Trials<'_> {
         let json = json!({
             "mutants": each(&counted, |row| row_json(row, self.timing)),
             "accepted": each(&accepted, |row| row_json(row, self.timing)),
-            "quorum": each(&self.alone, Alone::json),
-            "models": self.small,
+            "quorum": each(&self.quorum, rule_tables::quorum_json),
+            "models": each(&self.guards, rule_tables::guard_json),
             "caught": counted.iter().filter(|row| row.tried.is_caught()).count(),
             "total": counted.len(),
         });

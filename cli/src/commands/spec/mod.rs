@@ -1,17 +1,13 @@
-//! `sim spec`: counts the states of published specifications, and searches the models of the KRaft and ZooKeeper quorums.
+//! `sim spec`: counts the states of published specifications, and searches the small models and those of the quorums.
 
-mod cleaner;
-mod clients;
-mod disks;
-mod groups;
+mod flags;
 mod quorum;
 mod quorum_report;
-mod search;
-
-use std::ops::ControlFlow;
+mod small_model;
 
 use checker::spec::replication::Variant;
 use checker::spec::{BoundsError, Specification, Symmetry, isr_negotiation, replication, run_spec_on};
+use scenarios::small_models;
 
 use super::Call;
 use crate::args::{OnOff, Spec};
@@ -22,8 +18,7 @@ use crate::progress::Progress;
 use crate::report::Report;
 use crate::{input, interrupt};
 use checker::spec::SpecReport;
-use search::Model;
-use search::only_own;
+use flags::refuse_foreign;
 use serde_json::{Value, json};
 
 /// Name of the specification that is not a variant of replication.
@@ -44,14 +39,8 @@ pub fn all() -> Vec<(&'static str, &'static str)> {
         .collect();
     all.push((NEGOTIATION, "a fixed leader asks the controller to change the ISR"));
     all.extend(quorum::ALL);
-    all.extend(small_models().map(|model| (model.name, model.about)));
+    all.extend(small_models::ALL.iter().map(|model| (model.name, model.about)));
     all
-}
-
-/// Returns the small models, whose properties may be violated.
-fn small_models() -> impl Iterator<Item = Model> {
-    let models = groups::ALL.into_iter().chain(cleaner::ALL);
-    models.chain(clients::ALL).chain(disks::ALL)
 }
 
 /// Counts the states of a specification.
@@ -62,10 +51,10 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     if quorum::ALL.iter().any(|(name, _)| *name == args.variant) {
         return quorum::run(call, args);
     }
-    if let Some(model) = small_models().find(|model| model.name == args.variant) {
-        return (model.run)(call, args);
+    if let Some(model) = small_models::find(&args.variant) {
+        return small_model::run(call, args, model);
     }
-    only_own(&args.variant, &quorum::given(args))?;
+    refuse_foreign(&args.variant, &quorum::given(args))?;
     let spec = specification(args)?;
     call.out.note(format_args!("counting {}", args.variant));
     let mut progress = Progress::new(call.settings.talk);
@@ -78,11 +67,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
                 at.depth
             )
         });
-        if interrupt::asked() {
-            ControlFlow::Break(())
-        } else {
-            ControlFlow::Continue(())
-        }
+        interrupt::flow()
     });
     drop(progress);
     call.answer(
@@ -119,12 +104,12 @@ fn specification(args: &Spec) -> Result<Specification, CallError> {
             ("--records", args.records),
             ("--max-leader-epoch", args.max_leader_epoch),
         ];
-        only_own(&args.variant, &foreign)?;
+        refuse_foreign(&args.variant, &foreign)?;
         let (offset, version) = (args.max_offset.unwrap_or(2), args.max_version.unwrap_or(2));
         let bounds = isr_negotiation::Bounds::new(args.replicas.unwrap_or(3), offset, version);
         return Ok(Specification::IsrNegotiation(bounds.map_err(refuse)?, symmetry));
     }
-    only_own(
+    refuse_foreign(
         &args.variant,
         &[("--max-offset", args.max_offset), ("--max-version", args.max_version)],
     )?;

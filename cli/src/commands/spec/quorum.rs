@@ -8,9 +8,9 @@ use models::rules::{NotASwitch, Switch};
 use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_text::input::spelling::did_you_mean;
 
+use super::flags::refuse_foreign;
 use super::quorum_report::QuorumReport;
 use super::quorum_report::{Bounds, Off, properties};
-use super::search::only_own;
 use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
 use crate::exit::{CallError, Ended, Exit};
@@ -60,7 +60,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
         ("--max-offset", args.max_offset),
         ("--max-version", args.max_version),
     ];
-    only_own(&args.variant, &foreign)?;
+    refuse_foreign(&args.variant, &foreign)?;
     call.settings
         .flag("max-states", args.max_states.map(|states| states.to_string()));
     let (subject, mut bounds) = subject(args)?;
@@ -143,13 +143,13 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
             ("--reduce flush", (flushing == Flushing::AtOnce).then_some(())),
             ("--reduce alike", (reduced.voters == Voters::Alike).then_some(())),
         ];
-        only_own("zab", &foreign)?;
+        refuse_foreign("zab", &foreign)?;
         let (config, off) = ensemble(args, voters as u8, faults.clone())?;
         let client = config.client;
         let bounds = Bounds { client, ..bounds(off) };
         return Ok((Subject::Zab(config), bounds));
     }
-    only_own("raft", &[("--client", args.client.then_some(()))])?;
+    refuse_foreign("raft", &[("--client", args.client.then_some(()))])?;
     let mut rules = raft::Rules::NEWEST;
     let off = switched(args, |name, value| rules.set(name, value), &raft::Rules::values())?;
     // Only controllers read how much metadata a process considers committed.
