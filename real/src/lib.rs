@@ -5,6 +5,7 @@
 //! | [`cluster`] | a real cluster on loopback that executes commands and writes a transcript |
 //! | [`confirm`] | turns a counterexample into a plan, and plays it on a cluster |
 //! | [`record`] | records notes, repeats recordings, and compares those of two releases |
+//! | [`script`] | writes a shell script that repeats a trace on containers |
 //! | [`kafka`] | finds or fetches the jars of a release, and compiles Java sources against them |
 //! | [`plane`] | compares the decisions of the model with those of Kafka's own classes |
 
@@ -14,6 +15,7 @@ mod error;
 pub mod kafka;
 pub mod plane;
 pub mod record;
+pub mod script;
 mod wait;
 
 pub use error::Error;

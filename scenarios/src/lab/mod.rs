@@ -4,6 +4,8 @@
 //! answer with the table that contains it.
 
 mod check;
+mod grading;
+mod language;
 mod options;
 mod own;
 mod schema;
@@ -11,6 +13,8 @@ mod shelf;
 mod views;
 
 pub use check::{LabReport, check};
+pub use grading::{Grade, grade, items_as_shown};
+pub use language::Language;
 pub use own::begin;
 pub use schema::{Choosable, Claim, Found, Lab, Level, Playing, Question, See, Step, Words};
 pub use shelf::{ALL, OnShelf, find};

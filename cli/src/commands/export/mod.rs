@@ -1,20 +1,20 @@
 //! `sim export`: prints a trace in the format of another tool.
 
 mod rust_test;
-mod script;
 
 use page::report::export;
 
+use super::replay::Opened;
 use super::{Call, replay, report};
 use crate::args::{Export, Target};
-use crate::exit::Ended;
+use crate::exit::{CallError, Ended};
 
 /// Prints the trace to standard output.
 pub fn run(call: &mut Call<'_>, args: &Export) -> Ended {
     call.text_only("sim export")?;
     let opened = replay::open(call, &args.trace)?;
     let text = match args.to {
-        Target::KafkaCli => script::text(&opened)?,
+        Target::KafkaCli => shell_script(&opened)?,
         Target::RustTest => rust_test::text(&opened),
         Target::Csv | Target::Mermaid | Target::Shiviz | Target::Perfetto => {
             let trace = report::diagram(&opened)?;
@@ -28,4 +28,12 @@ pub fn run(call: &mut Call<'_>, args: &Export) -> Ended {
     };
     call.out.verbatim(text);
     Ok(opened.end(call))
+}
+
+fn shell_script(opened: &Opened) -> Result<String, CallError> {
+    let script = real::script::of_trace(&opened.name, &opened.trace.scenario, &opened.outline()?);
+    script.ok_or_else(|| {
+        CallError::usage("no Kafka tool repeats the requests of the members and producers of this trace")
+            .help("`--to rust-test` and the diagrams work for it")
+    })
 }

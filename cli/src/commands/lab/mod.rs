@@ -1,6 +1,5 @@
 //! `sim lab`: lists the labs, plays one with the learner, prints one with its answers, and checks every cell of the tables.
 
-mod answer;
 mod html;
 mod page;
 mod play;
@@ -243,7 +242,7 @@ fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) 
         let mut wrong = Vec::new();
         for (at, question) in (1..).zip(&questions) {
             let given = answers.next().unwrap_or_default();
-            if !answer::judge(question, &given, lang).is_right {
+            if !scenarios::lab::grade(question, &given, words::language(lang)).is_right {
                 wrong.push(at.to_string());
             }
         }

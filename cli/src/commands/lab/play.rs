@@ -3,10 +3,10 @@
 use std::io::{self, BufRead, IsTerminal};
 use std::{iter, vec};
 
-use scenarios::lab::{Lab, Plays, Question, Unplayable};
+use scenarios::lab::{Grade, Lab, Plays, Question, Unplayable, grade, items_as_shown};
 
-use super::answer::{Judged, judge, shuffled};
 use super::page::{head, prose, put_results, put_task};
+use super::words::language;
 use super::{progress, said};
 use crate::args::Lang;
 use crate::commands::Call;
@@ -80,7 +80,7 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
             };
             asked += 1;
             missing += usize::from(given.trim().is_empty());
-            right += usize::from(tell(call, labels, &judge(question, &given, lang)));
+            right += usize::from(tell(call, labels, &grade(question, &given, language(lang))));
         }
         call.out.text(put_results(step, plays, lang)?);
         at += 1;
@@ -119,18 +119,18 @@ fn given(call: &mut Call<'_>, sheet: Option<&mut vec::IntoIter<String>>) -> Opti
 }
 
 /// Prints whether an answer is right, and why. Returns whether it is.
-fn tell(call: &mut Call<'_>, labels: &Labels, judged: &Judged) -> bool {
-    let verdict = match judged.is_right {
+fn tell(call: &mut Call<'_>, labels: &Labels, grade: &Grade) -> bool {
+    let verdict = match grade.is_right {
         true => labels.right.to_owned(),
-        false => format!("{}: {}", labels.wrong, judged.right),
+        false => format!("{}: {}", labels.wrong, grade.right),
     };
-    let sentences: Vec<&str> = iter::once(verdict.as_str()).chain(judged.because.as_deref()).collect();
+    let sentences: Vec<&str> = iter::once(verdict.as_str()).chain(grade.because.as_deref()).collect();
     let mut text = String::new();
     prose(&mut text, "   ", &sentences.join(". "));
-    let tone = if judged.is_right { Tone::Good } else { Tone::Bad };
+    let tone = if grade.is_right { Tone::Good } else { Tone::Bad };
     let text = call.out.paint(tone, text.trim_end());
     call.out.line(text);
-    judged.is_right
+    grade.is_right
 }
 
 /// Returns a question with its numbered options.
@@ -139,7 +139,7 @@ fn question(question: &Question, lang: Lang) -> String {
         Question::Cell { ask, .. } | Question::Number { ask, .. } | Question::Set { ask, .. } => (ask, Vec::new()),
         Question::Choice { ask, options } => (ask, options.iter().map(|option| said(&option.text, lang)).collect()),
         Question::Order { ask, answer } => {
-            let items = shuffled(answer, lang).into_iter();
+            let items = items_as_shown(answer, language(lang)).into_iter();
             (ask, items.map(|item| said(item, lang)).collect())
         }
     };

@@ -1,7 +1,7 @@
 //! Chooses the texts of a lab in the language of the call.
 
 use ::page::lesson;
-use scenarios::lab::{Level, Unplayable, Words};
+use scenarios::lab::{Language, Level, Unplayable, Words};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Lang;
@@ -9,9 +9,14 @@ use crate::exit::CallError;
 
 /// Returns the text in the language of the call.
 pub(super) fn said(words: &Words, lang: Lang) -> &str {
+    words.in_language(language(lang))
+}
+
+/// Returns the language of a lab for `--lang`.
+pub(super) fn language(lang: Lang) -> Language {
     match lang {
-        Lang::Ko => &words.ko,
-        Lang::En | Lang::Auto => &words.en,
+        Lang::Ko => Language::Korean,
+        Lang::En | Lang::Auto => Language::English,
     }
 }
 

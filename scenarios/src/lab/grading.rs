@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::lab::{Choosable, Question, Words};
+use super::language::Language;
+use super::schema::{Choosable, Question, Words};
 
-use super::said;
-use crate::args::Lang;
-
-/// An answer that was compared.
-pub struct Judged {
+/// The result of comparing an answer with the right one.
+pub struct Grade {
     pub is_right: bool,
     /// The right answer.
     pub right: String,
@@ -54,7 +52,7 @@ fn set(text: &str) -> BTreeSet<String> {
 
 /// Returns the topic of all these partitions, such as `events-`, if the question leaves no other one: then `0` is as good as
 /// `events-0`.
-fn shared_start<'a>(ask: &Words, answer: &'a [String]) -> Option<&'a str> {
+fn shared_topic_prefix<'a>(ask: &Words, answer: &'a [String]) -> Option<&'a str> {
     let first = answer.first()?;
     let start = &first[..=first.rfind('-')?];
     let is_shared = answer
@@ -74,7 +72,7 @@ fn number(text: &str) -> Option<i64> {
 }
 
 /// Returns the option with this number or this text. The first words of its text are enough, if no other option has them.
-fn chosen<'o>(options: &'o [Choosable], given: &str) -> Option<&'o Choosable> {
+fn chosen_option<'o>(options: &'o [Choosable], given: &str) -> Option<&'o Choosable> {
     if let Ok(number) = given.trim().parse::<usize>() {
         return options.get(number.checked_sub(1)?);
     }
@@ -95,15 +93,15 @@ fn chosen<'o>(options: &'o [Choosable], given: &str) -> Option<&'o Choosable> {
 }
 
 /// Returns the items of a question about an order as the learner sees them: sorted by their text.
-pub fn shuffled(items: &[Words], lang: Lang) -> Vec<&Words> {
+pub fn items_as_shown(items: &[Words], language: Language) -> Vec<&Words> {
     let mut items: Vec<&Words> = items.iter().collect();
-    items.sort_by_key(|item| said(item, lang));
+    items.sort_by_key(|item| item.in_language(language));
     items
 }
 
 /// Compares an answer. Options and items are named by their numbers, from 1, and options also by their texts.
-pub fn judge(question: &Question, given: &str, lang: Lang) -> Judged {
-    let plain = |is_right: bool, right: String| Judged {
+pub fn grade(question: &Question, given: &str, language: Language) -> Grade {
+    let plain = |is_right: bool, right: String| Grade {
         is_right,
         right,
         because: None,
@@ -119,7 +117,7 @@ pub fn judge(question: &Question, given: &str, lang: Lang) -> Judged {
         Question::Number { answer, .. } => plain(number(given) == Some(*answer), answer.to_string()),
         Question::Set { ask, answer, .. } => {
             let right = answer.join(", ");
-            let start = shared_start(ask, answer).unwrap_or_default();
+            let start = shared_topic_prefix(ask, answer).unwrap_or_default();
             let short = |text: &str| -> BTreeSet<String> {
                 let short = |word: &String| word.strip_prefix(start).unwrap_or(word).to_owned();
                 set(text).iter().map(short).collect()
@@ -128,15 +126,15 @@ pub fn judge(question: &Question, given: &str, lang: Lang) -> Judged {
         }
         Question::Choice { options, .. } => {
             let right = options.iter().position(|option| option.right).unwrap_or(0);
-            let chosen = chosen(options, given);
-            Judged {
-                is_right: chosen.is_some_and(|option| option.right),
-                right: format!("{}  {}", right + 1, said(&options[right].text, lang)),
-                because: chosen.map(|option| said(&option.because, lang).to_owned()),
+            let chosen_option = chosen_option(options, given);
+            Grade {
+                is_right: chosen_option.is_some_and(|option| option.right),
+                right: format!("{}  {}", right + 1, options[right].text.in_language(language)),
+                because: chosen_option.map(|option| option.because.in_language(language).to_owned()),
             }
         }
         Question::Order { answer, .. } => {
-            let shown = shuffled(answer, lang);
+            let shown = items_as_shown(answer, language);
             let places = answer
                 .iter()
                 .filter_map(|item| shown.iter().position(|other| *other == item));
@@ -148,9 +146,8 @@ pub fn judge(question: &Question, given: &str, lang: Lang) -> Judged {
 
 #[cfg(test)]
 mod tests {
-    use scenarios::lab::{Found, See, find};
-
     use super::*;
+    use crate::lab::{Found, See, find};
 
     fn ask(en: &str) -> Words {
         Words {
@@ -190,7 +187,7 @@ mod tests {
             .map(|one| (one, true))
             .chain(wrong.iter().map(|one| (one, false)))
         {
-            assert_eq!(judge(question, given, Lang::En).is_right, expected, "{given}");
+            assert_eq!(grade(question, given, Language::English).is_right, expected, "{given}");
         }
     }
 
@@ -275,9 +272,9 @@ mod tests {
         for number in [7, 9, 13, 25] {
             let lab = find(number).expect("the lab exists").lab();
             for question in lab.steps.into_iter().flat_map(|step| step.predict) {
-                let right = judge(&question, "?", Lang::Ko).right;
+                let right = grade(&question, "?", Language::Korean).right;
                 let number = right.split("  ").next().unwrap_or_default();
-                assert!(judge(&question, number, Lang::Ko).is_right, "{right}");
+                assert!(grade(&question, number, Language::Korean).is_right, "{right}");
             }
         }
     }

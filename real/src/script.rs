@@ -4,16 +4,15 @@ use std::collections::BTreeSet;
 use std::fmt::{Display, Write};
 
 use checker::narrate::{ReplayedTrace, Step, metadata_change, short};
+use models::config::Config;
 use models::fact::Fact;
 use models::message::{Acks, Command as Order, Records};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use sim_core::Action;
+use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::{Command, Input, Words};
-
-use crate::commands::replay::Opened;
-use crate::exit::CallError;
 
 /// The addresses of all brokers, as a word of the script.
 const SERVERS: &str = "\"$BOOT\"";
@@ -59,12 +58,11 @@ struct Script<'t, 'c> {
     sent: &'t mut BTreeSet<RecordId>,
 }
 
-/// Returns the script.
-pub fn text(opened: &Opened) -> Result<String, CallError> {
-    let tale = opened.outline()?;
+/// Returns the script for the trace with this name. Returns `None` if the trace has groups or transactions, because no Kafka
+/// tool repeats their requests.
+pub fn of_trace(name: &str, scenario: &Scenario, tale: &ReplayedTrace<'_>) -> Option<String> {
     if tale.config().coordination.is_some() {
-        let refusal = CallError::usage("no Kafka tool repeats the requests of the members and producers of this trace");
-        return Err(refusal.help("`--to rust-test` and the diagrams work for it"));
+        return None;
     }
     let (mut parts, mut suspended, mut sent) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     tale.walk(1..=tale.last(), |tale, step, _| {
@@ -79,11 +77,10 @@ pub fn text(opened: &Opened) -> Result<String, CallError> {
     let count = |wanted: Fidelity| parts.iter().filter(|part| part.fidelity == wanted).count();
     let (exact, likely, manual) = (count(Fidelity::Exact), count(Fidelity::Likely), count(Fidelity::Manual));
     let mut text = format!(
-        "#!/bin/sh\n# The trace {} on containers kafka1, kafka2, ...: {exact} steps exact, {likely} likely, {manual} manual.\n\
+        "#!/bin/sh\n# The trace {name} on containers kafka1, kafka2, ...: {exact} steps exact, {likely} likely, {manual} manual.\n\
          # Short timeouts make it quick: broker.session.timeout.ms, replica.lag.time.max.ms.\n{HEAD}",
-        opened.name
     );
-    text += &topics(opened);
+    text += &topics(tale.config(), scenario);
     for part in &parts {
         let fidelity = match part.fidelity {
             Fidelity::Exact => "exact",
@@ -94,14 +91,14 @@ pub fn text(opened: &Opened) -> Result<String, CallError> {
         // Writing to a text never fails.
         let _ = write!(text, "\n# step {step}  {title}   [{fidelity}]\n{commands}\n");
     }
-    text += &records(&tale);
-    Ok(text)
+    text += &records(tale);
+    Some(text)
 }
 
 /// Returns the commands that create the topics with the replicas and settings of the scenario.
-fn topics(opened: &Opened) -> String {
-    let topics = opened.trace.scenario.topics.iter();
-    let created = topics.filter_map(|topic| Command::creating(&opened.built.config, topic));
+fn topics(config: &Config, scenario: &Scenario) -> String {
+    let topics = scenario.topics.iter();
+    let created = topics.filter_map(|topic| Command::creating(config, topic));
     let lines: String = created.map(|command| command.script(SERVERS) + "\n").collect();
     format!("\n# the topics of the scenario\n{lines}")
 }
