@@ -39,7 +39,7 @@ fn bugs(folder: &Path) -> String {
         let (card, regression) = (option(text("bug.ron")), option(text("regression.trace.ron")));
         writeln!(
             code,
-            "Embedded {{ name: {name:?}, card: {card}, scenario: {scenario}, regression: {regression} }},"
+            "BugFolder {{ name: {name:?}, card: {card}, scenario: {scenario}, regression: {regression} }},"
         )
         .expect("a text takes every line");
     }

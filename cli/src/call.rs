@@ -3,7 +3,7 @@
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::text::Text;
 
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::{Format, Output};
 use crate::report::{self, Report};
 use crate::settings::{Settings, Source};
@@ -16,7 +16,7 @@ pub struct Call<'o> {
 
 impl Call<'_> {
     /// Prints the answer of the command, and returns its exit code.
-    pub fn answer(&mut self, report: &impl Report, exit: Exit) -> Ended {
+    pub fn answer(&mut self, report: &impl Report, exit: Exit) -> CommandResult {
         report::print(self.out, report, Some(exit));
         Ok(exit)
     }

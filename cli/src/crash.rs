@@ -10,14 +10,14 @@ use crate::output::to_stderr;
 
 /// The current work, for the crash report.
 #[derive(Clone, Debug, Default)]
-struct UnderWay {
+struct CurrentWork {
     /// The command line as typed.
     command: String,
     /// The scenario with its rules, after it was loaded.
     scenario: Option<String>,
 }
 
-static UNDER_WAY: Mutex<UnderWay> = Mutex::new(UnderWay {
+static CURRENT_WORK: Mutex<CurrentWork> = Mutex::new(CurrentWork {
     command: String::new(),
     scenario: None,
 });
@@ -36,12 +36,12 @@ pub fn working_on(scenario: String) {
     change(|under_way| under_way.scenario = Some(scenario));
 }
 
-fn change(change: impl FnOnce(&mut UnderWay)) {
-    change(&mut UNDER_WAY.lock().unwrap_or_else(PoisonError::into_inner));
+fn change(change: impl FnOnce(&mut CurrentWork)) {
+    change(&mut CURRENT_WORK.lock().unwrap_or_else(PoisonError::into_inner));
 }
 
 fn report(info: &PanicHookInfo<'_>) -> String {
-    let under_way = UNDER_WAY
+    let under_way = CURRENT_WORK
         .try_lock()
         .map(|under_way| under_way.clone())
         .unwrap_or_default();

@@ -16,11 +16,11 @@ pub enum Exit {
     /// The command line is wrong.
     Usage,
     /// The command reached a limit before it had a verdict.
-    Unsettled,
+    Inconclusive,
     /// An input or output file cannot be used.
-    Unusable,
+    UnusableInput,
     /// A trace does not replay on this build.
-    Misfit,
+    ReplayMismatch,
     /// `sim` itself has a defect.
     Defect,
     /// Ctrl-C ended the command.
@@ -42,9 +42,9 @@ impl Exit {
             Exit::Usage,
             "wrong usage: unknown flag, missing argument, contradictory flags",
         ),
-        (Exit::Unsettled, "inconclusive: a limit was reached before a verdict"),
-        (Exit::Unusable, "unusable input: scenario, trace, recording, file"),
-        (Exit::Misfit, "the trace does not replay on this build"),
+        (Exit::Inconclusive, "inconclusive: a limit was reached before a verdict"),
+        (Exit::UnusableInput, "unusable input: scenario, trace, recording, file"),
+        (Exit::ReplayMismatch, "the trace does not replay on this build"),
         (Exit::Defect, "a defect in sim itself"),
         (Exit::Interrupted, "interrupted"),
     ];
@@ -54,9 +54,9 @@ impl Exit {
             Exit::Expected => 0,
             Exit::Unexpected => 1,
             Exit::Usage => 2,
-            Exit::Unsettled => 3,
-            Exit::Unusable => 4,
-            Exit::Misfit => 5,
+            Exit::Inconclusive => 3,
+            Exit::UnusableInput => 4,
+            Exit::ReplayMismatch => 5,
             Exit::Defect => 101,
             Exit::Interrupted => 130,
         }
@@ -80,7 +80,7 @@ impl CallError {
     /// Returns the exit code of the first error.
     pub fn exit(&self) -> Exit {
         let error = self.0.iter().find(|problem| problem.severity == Severity::Error);
-        error.map_or(Exit::Unusable, |problem| Exit::of(problem.kind))
+        error.map_or(Exit::UnusableInput, |problem| Exit::of(problem.kind))
     }
 
     /// Reports wrong usage of the command line.
@@ -127,7 +127,7 @@ impl From<Vec<Diagnostic>> for CallError {
 }
 
 /// The result of a command.
-pub type Ended = Result<Exit, CallError>;
+pub type CommandResult = Result<Exit, CallError>;
 
 /// Refuses a word that is not among the valid names. `list` is the `sim list` subcommand that prints them.
 pub fn known(what: &str, list: &str, word: &str, valid: &[&str]) -> Result<(), CallError> {

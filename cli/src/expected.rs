@@ -8,48 +8,48 @@ use crate::exit::Exit;
 
 /// The claimed verdict.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Expected {
+pub enum ExpectedVerdict {
     /// A claim as scenarios write it.
     Claim(Expectation),
     /// A violation of any property.
     SomeViolation,
 }
 
-impl Expected {
+impl ExpectedVerdict {
     /// Combines `--expect` with the claim of the scenario. `--expect violates` keeps a property that the scenario names.
-    pub fn of(scenario: &Scenario, flag: Option<Expect>) -> Expected {
+    pub fn of(scenario: &Scenario, flag: Option<Expect>) -> ExpectedVerdict {
         match (flag, &scenario.expect) {
-            (Some(Expect::Holds), _) => Expected::Claim(Expectation::Holds),
-            (Some(Expect::Any), _) => Expected::Claim(Expectation::Any),
-            (Some(Expect::Violates), Expectation::Holds | Expectation::Any) => Expected::SomeViolation,
-            (Some(Expect::Violates) | None, claim) => Expected::Claim(claim.clone()),
+            (Some(Expect::Holds), _) => ExpectedVerdict::Claim(Expectation::Holds),
+            (Some(Expect::Any), _) => ExpectedVerdict::Claim(Expectation::Any),
+            (Some(Expect::Violates), Expectation::Holds | Expectation::Any) => ExpectedVerdict::SomeViolation,
+            (Some(Expect::Violates) | None, claim) => ExpectedVerdict::Claim(claim.clone()),
         }
     }
 
     /// Describes the claim, such as `no violation`.
     pub fn claim(&self) -> String {
         match self {
-            Expected::Claim(Expectation::Holds) => "no violation".to_owned(),
-            Expected::Claim(Expectation::Violates(property)) => format!("a violation of {property}"),
-            Expected::Claim(Expectation::Any) => "any outcome".to_owned(),
-            Expected::SomeViolation => "a violation".to_owned(),
+            ExpectedVerdict::Claim(Expectation::Holds) => "no violation".to_owned(),
+            ExpectedVerdict::Claim(Expectation::Violates(property)) => format!("a violation of {property}"),
+            ExpectedVerdict::Claim(Expectation::Any) => "any outcome".to_owned(),
+            ExpectedVerdict::SomeViolation => "a violation".to_owned(),
         }
     }
 
     /// Returns the exit code for an outcome.
     pub fn judge(&self, verdict: Verdict<'_>) -> Exit {
         let meeting = match (self, verdict) {
-            (Expected::Claim(claim), verdict) => meets(claim, verdict),
+            (ExpectedVerdict::Claim(claim), verdict) => meets(claim, verdict),
             // Accepts a violation of any property.
-            (Expected::SomeViolation, Verdict::Violated(found)) => {
+            (ExpectedVerdict::SomeViolation, Verdict::Violated(found)) => {
                 meets(&Expectation::Violates(found.to_owned()), verdict)
             }
-            (Expected::SomeViolation, verdict) => meets(&Expectation::Violates(String::new()), verdict),
+            (ExpectedVerdict::SomeViolation, verdict) => meets(&Expectation::Violates(String::new()), verdict),
         };
         match meeting {
             Meeting::AsExpected => Exit::Expected,
             Meeting::Unexpected => Exit::Unexpected,
-            Meeting::Open => Exit::Unsettled,
+            Meeting::Open => Exit::Inconclusive,
         }
     }
 }
@@ -58,9 +58,9 @@ impl Expected {
 pub fn worst(exits: impl IntoIterator<Item = Exit>) -> Exit {
     let rank = |exit: &Exit| match exit {
         Exit::Expected => 0,
-        Exit::Unsettled => 1,
+        Exit::Inconclusive => 1,
         Exit::Unexpected => 2,
-        Exit::Usage | Exit::Unusable | Exit::Misfit | Exit::Defect | Exit::Interrupted => 3,
+        Exit::Usage | Exit::UnusableInput | Exit::ReplayMismatch | Exit::Defect | Exit::Interrupted => 3,
     };
     exits.into_iter().max_by_key(rank).unwrap_or(Exit::Expected)
 }
@@ -81,13 +81,13 @@ mod tests {
         for (claim, flag, verdict, exit) in [
             (Expectation::Holds, None, Verdict::NoneFound, Exit::Expected),
             (Expectation::Holds, None, other, Exit::Unexpected),
-            (Expectation::Holds, None, Verdict::Inconclusive, Exit::Unsettled),
+            (Expectation::Holds, None, Verdict::Inconclusive, Exit::Inconclusive),
             (Expectation::Holds, Some(Expect::Violates), other, Exit::Expected),
             (
                 Expectation::Holds,
                 Some(Expect::Violates),
                 Verdict::NoneFound,
-                Exit::Unsettled,
+                Exit::Inconclusive,
             ),
             (
                 Expectation::Holds,
@@ -106,7 +106,7 @@ mod tests {
             ),
             (loss(), Some(Expect::Any), other, Exit::Expected),
         ] {
-            let expected = Expected::of(&scenario(claim), flag);
+            let expected = ExpectedVerdict::of(&scenario(claim), flag);
             assert_eq!(expected.judge(verdict), exit, "{expected:?} {verdict:?}");
         }
     }
@@ -114,10 +114,10 @@ mod tests {
     #[test]
     fn one_surprise_among_several_outcomes_decides() {
         assert_eq!(
-            worst([Exit::Expected, Exit::Unexpected, Exit::Unsettled]),
+            worst([Exit::Expected, Exit::Unexpected, Exit::Inconclusive]),
             Exit::Unexpected
         );
-        assert_eq!(worst([Exit::Expected, Exit::Unsettled]), Exit::Unsettled);
+        assert_eq!(worst([Exit::Expected, Exit::Inconclusive]), Exit::Inconclusive);
         assert_eq!(worst([]), Exit::Expected);
     }
 }

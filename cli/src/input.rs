@@ -17,7 +17,7 @@ use sim_text::input::spelling::did_you_mean;
 use crate::evidence;
 use crate::exit::CallError;
 pub use crate::exit::{known, reason};
-use crate::kind::{self, File};
+use crate::file_kind::{self, File};
 use crate::output::Output;
 use crate::overrides;
 use crate::settings::Settings;
@@ -39,7 +39,7 @@ pub fn scenario(
         Some(text) => pasted(given, &text, settings, out)?,
         None => read(given)?,
     };
-    let scenario = changed(loaded.scenario.clone(), given, settings, change, out)?;
+    let scenario = apply_overrides(loaded.scenario.clone(), given, settings, change, out)?;
     if scenario == loaded.scenario {
         out.problems(&loaded.warnings);
     }
@@ -47,7 +47,7 @@ pub fn scenario(
 }
 
 /// Applies the changes of the command line to a valid scenario. Validates the scenario again if it changed.
-pub fn changed(
+pub fn apply_overrides(
     mut scenario: Scenario,
     given: &str,
     settings: &Settings,
@@ -165,7 +165,7 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
     }
     if let Ok(text) = text(given, Kind::Scenario, load::FILE_BYTES_MAX as u64) {
         // `load_file` has its own error for traces.
-        kind::expect(
+        file_kind::expect(
             given,
             &text,
             &[File::Scenario, File::Trace],
@@ -177,7 +177,7 @@ fn read(given: &str) -> Result<load::Loaded, CallError> {
 }
 
 /// Adds the position in the file to a problem that was found after parsing.
-pub fn placed(problem: Diagnostic, given: &str) -> CallError {
+pub fn with_position(problem: Diagnostic, given: &str) -> CallError {
     let text = match built_in(given) {
         Some(builtin) => Ok((builtin.file(), builtin.text.to_owned())),
         None => text(given, Kind::Scenario, load::FILE_BYTES_MAX as u64).map(|text| (given.to_owned(), text)),
@@ -204,12 +204,12 @@ pub fn bytes(given: &str, kind: Kind, bytes_max: u64) -> Result<Vec<u8>, CallErr
     if let Err(why) = read {
         return Err(CallError::io(format!("cannot read {given}: {}", reason(&why))));
     }
-    within(given, kind, &bytes, bytes_max)?;
+    check_size(given, kind, &bytes, bytes_max)?;
     Ok(bytes)
 }
 
 /// Refuses the content of a file that is larger than allowed.
-pub fn within(given: &str, kind: Kind, bytes: &[u8], bytes_max: u64) -> Result<(), CallError> {
+pub fn check_size(given: &str, kind: Kind, bytes: &[u8], bytes_max: u64) -> Result<(), CallError> {
     if bytes.len() as u64 <= bytes_max {
         return Ok(());
     }

@@ -9,26 +9,26 @@ use std::time::Duration;
 use crate::exit::Exit;
 use crate::output::to_stderr;
 
-static ASKED: AtomicBool = AtomicBool::new(false);
+static STOP_REQUESTED: AtomicBool = AtomicBool::new(false);
 /// Whether the command has seen the request to stop.
 static SEEN: (Mutex<bool>, Condvar) = (Mutex::new(false), Condvar::new());
 /// Maximum time until the command must see the request. Commands that check less often have no partial results.
-const PATIENCE: Duration = Duration::from_millis(800);
+const STOP_TIMEOUT: Duration = Duration::from_millis(800);
 
 /// Installs the handler. Without support by the system, Ctrl-C ends the process as usual.
-pub fn listen() {
-    let heard = ctrlc::set_handler(|| {
+pub fn install_handler() {
+    let installed = ctrlc::set_handler(|| {
         let end = || std::process::exit(i32::from(Exit::Interrupted.code()));
-        if ASKED.swap(true, Ordering::Relaxed) {
+        if STOP_REQUESTED.swap(true, Ordering::Relaxed) {
             end();
         }
         to_stderr("stopping; Ctrl-C again stops at once\n");
-        let waited = SEEN.1.wait_timeout_while(seen(), PATIENCE, |seen| !*seen);
+        let waited = SEEN.1.wait_timeout_while(seen(), STOP_TIMEOUT, |seen| !*seen);
         if waited.is_ok_and(|(_, waited)| waited.timed_out()) {
             end();
         }
     });
-    if let Err(why) = heard {
+    if let Err(why) = installed {
         to_stderr(format_args!("warning: Ctrl-C will not stop cleanly: {why}\n"));
     }
 }
@@ -38,8 +38,8 @@ fn seen() -> MutexGuard<'static, bool> {
 }
 
 /// Returns true if the command should stop.
-pub fn asked() -> bool {
-    let asked = ASKED.load(Ordering::Relaxed);
+pub fn is_requested() -> bool {
+    let asked = STOP_REQUESTED.load(Ordering::Relaxed);
     if asked {
         *seen() = true;
         SEEN.1.notify_all();
@@ -47,9 +47,9 @@ pub fn asked() -> bool {
     asked
 }
 
-/// Like [`asked`], for callbacks that return a `ControlFlow`.
+/// Like [`is_requested`], for callbacks that return a `ControlFlow`.
 pub fn flow() -> ControlFlow<()> {
-    if asked() {
+    if is_requested() {
         ControlFlow::Break(())
     } else {
         ControlFlow::Continue(())

@@ -9,7 +9,7 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], threads: usize, work: impl Fn(&
     let next = AtomicUsize::new(0);
     let thread = || {
         let mut done = Vec::new();
-        while !interrupt::asked() {
+        while !interrupt::is_requested() {
             let at = next.fetch_add(1, Ordering::Relaxed);
             let Some(job) = jobs.get(at) else { break };
             done.push((at, work(job)));

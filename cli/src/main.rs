@@ -2,27 +2,27 @@
 
 mod args;
 mod call;
-mod called;
 mod commands;
 mod crash;
 mod evidence;
 mod exit;
 mod expected;
-mod ignored;
+mod file_kind;
+mod ignored_flags;
 mod input;
 mod interrupt;
 mod jobs;
-mod kind;
-mod map;
 mod output;
 mod overrides;
+mod overview;
 mod parse;
 mod parts;
 mod pasted;
-mod place;
+mod program_name;
 mod progress;
 mod report;
 mod settings;
+mod trace_position;
 mod traces;
 mod usage;
 mod wrap;
@@ -35,26 +35,26 @@ use clap::error::ErrorKind;
 
 use args::{Cli, Verb};
 use exit::{CallError, Exit};
-use output::{Characters, Format, Output, Verbosity, When};
+use output::{Characters, ColorMode, Format, Output, Verbosity};
 use settings::{Settings, Timing};
 
 fn main() -> ExitCode {
     let typed: Vec<String> = std::env::args().skip(1).collect();
     crash::install(
-        format!("{} {}", called::program(), typed.join(" "))
+        format!("{} {}", program_name::program(), typed.join(" "))
             .trim_end()
             .to_owned(),
     );
-    interrupt::listen();
-    let parsed = map::command().try_get_matches();
+    interrupt::install_handler();
+    let parsed = overview::command().try_get_matches();
     let exit = match parsed.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => call(cli),
         Err(error) if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) => {
-            let mut out = plain(&typed);
+            let mut out = fallback_output(&typed);
             out.text(error);
-            ended(&mut out, Exit::Expected)
+            finish(&mut out, Exit::Expected)
         }
-        Err(error) => refuse(&mut plain(&typed), &usage::diagnostic(&error).into()),
+        Err(error) => refuse(&mut fallback_output(&typed), &usage::diagnostic(&error).into()),
     };
     ExitCode::from(exit.code())
 }
@@ -64,7 +64,7 @@ fn call(cli: Cli) -> Exit {
         Ok(settings) => settings,
         Err(refusal) => {
             let format = cli.global.format.unwrap_or(Format::Human);
-            let when = cli.global.color.unwrap_or(When::Auto);
+            let when = cli.global.color.unwrap_or(ColorMode::Auto);
             return refuse(
                 &mut Output::new(format, when, Characters::Unicode, Verbosity::Normal),
                 &refusal,
@@ -75,7 +75,7 @@ fn call(cli: Cli) -> Exit {
         settings.format(),
         settings.color(),
         settings.characters(),
-        settings.talk,
+        settings.verbosity,
     );
     // These two commands print their own durations.
     let timed = settings.timing == Timing::Shown && !matches!(cli.verb, Some(Verb::Explore(_) | Verb::Mutants(_)));
@@ -84,7 +84,7 @@ fn call(cli: Cli) -> Exit {
         Ok(exit) => exit,
         Err(refusal) => refuse(&mut out, &refusal),
     };
-    let exit = ended(&mut out, exit);
+    let exit = finish(&mut out, exit);
     if timed {
         let millis = start.elapsed().as_millis();
         out.hint(format_args!("took {}.{:03} s", millis / 1_000, millis % 1_000));
@@ -93,7 +93,7 @@ fn call(cli: Cli) -> Exit {
 }
 
 /// Flushes the answer and returns the exit code. An answer that cannot be written is an error.
-fn ended(out: &mut Output, exit: Exit) -> Exit {
+fn finish(out: &mut Output, exit: Exit) -> Exit {
     out.flush();
     match out.failure() {
         Some(reason) => refuse(out, &CallError::io(format!("cannot write the answer: {reason}"))),
@@ -107,11 +107,11 @@ fn refuse(out: &mut Output, refusal: &CallError) -> Exit {
 }
 
 /// Returns the output for errors in the flags. Searches the words for `--format json`, because clap could not parse them.
-fn plain(typed: &[String]) -> Output {
+fn fallback_output(typed: &[String]) -> Output {
     let pairs = typed
         .windows(2)
         .any(|pair| pair[0] == "--format" && pair[1].starts_with("json"));
     let json = pairs || typed.iter().any(|word| word.starts_with("--format=json"));
     let format = if json { Format::Json } else { Format::Human };
-    Output::new(format, When::Auto, Characters::Unicode, Verbosity::Normal)
+    Output::new(format, ColorMode::Auto, Characters::Unicode, Verbosity::Normal)
 }

@@ -13,9 +13,9 @@ use sim_text::input::render::{Color, render_all};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
-pub use crate::args::{Format, When};
-use crate::called::as_called;
+pub use crate::args::{ColorMode, Format};
 use crate::exit::reason;
+use crate::program_name::as_called;
 use crate::wrap::{stacked, wrap};
 pub use sim_text::input::numbers::{counted, grouped};
 
@@ -89,7 +89,7 @@ pub struct Output {
     /// The width of the terminal. `None` for pipes and files.
     width: Option<usize>,
     /// How much is printed to stderr.
-    pub talk: Verbosity,
+    pub verbosity: Verbosity,
     closed: Closed,
 }
 
@@ -110,7 +110,7 @@ pub fn to_stderr(text: impl Display) {
 
 impl Output {
     /// Creates the output in this form.
-    pub fn new(format: Format, when: When, characters: Characters, talk: Verbosity) -> Output {
+    pub fn new(format: Format, when: ColorMode, characters: Characters, verbosity: Verbosity) -> Output {
         Output {
             stdout: BufWriter::new(io::stdout()),
             format,
@@ -118,7 +118,7 @@ impl Output {
             stderr_color: color(when, &io::stderr()),
             characters,
             width: width(&io::stdout()),
-            talk,
+            verbosity,
             closed: Closed::No,
         }
     }
@@ -263,7 +263,7 @@ impl Output {
     }
 
     fn say(&mut self, from: Verbosity, text: impl Display) {
-        if self.talk >= from {
+        if self.verbosity >= from {
             self.flush();
             to_stderr(for_terminal(&as_called(&text.to_string())) + "\n");
         }
@@ -306,13 +306,13 @@ fn for_terminal(text: &str) -> String {
 }
 
 /// Returns whether a stream has colours.
-fn color(when: When, stream: &impl IsTerminal) -> Color {
+fn color(when: ColorMode, stream: &impl IsTerminal) -> Color {
     let refused = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty());
     match when {
-        When::Always => Color::Ansi,
-        When::Never => Color::Plain,
-        When::Auto if stream.is_terminal() && !refused => Color::Ansi,
-        When::Auto => Color::Plain,
+        ColorMode::Always => Color::Ansi,
+        ColorMode::Never => Color::Plain,
+        ColorMode::Auto if stream.is_terminal() && !refused => Color::Ansi,
+        ColorMode::Auto => Color::Plain,
     }
 }
 

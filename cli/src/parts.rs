@@ -50,7 +50,7 @@ pub struct Parts {
 }
 
 /// Returns the words of the command line without those that only concern one part.
-fn common(words: impl Iterator<Item = String>) -> Vec<String> {
+fn shared_arguments(words: impl Iterator<Item = String>) -> Vec<String> {
     const OWN: [&str; 4] = ["--shard", "--save", "--jobs", "--out"];
     let mut common = Vec::new();
     let mut is_value = false;
@@ -92,7 +92,7 @@ impl Part {
         let head = Head {
             schema: format!("{SCHEMA}{FORMAT}"),
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            words: common(std::env::args().skip(1)),
+            words: shared_arguments(std::env::args().skip(1)),
             shard: self.shard.unwrap_or((0, 1)),
             interrupted: self.interrupted,
             common: self.common,

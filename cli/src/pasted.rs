@@ -5,7 +5,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, Sour
 use sim_tools::tools::pasted::{self, Fault, Pasted, UnreadLine};
 
 use crate::exit::CallError;
-use crate::kind::File;
+use crate::file_kind::File;
 
 /// Returns an error for each line of a paste that cannot be parsed. Many lines have one error for the rest.
 pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {

@@ -21,9 +21,9 @@ pub struct Progress {
 
 impl Progress {
     /// Starts the clock. `Verbosity::Quiet` hides the display.
-    pub fn new(talk: Verbosity) -> Progress {
+    pub fn new(verbosity: Verbosity) -> Progress {
         let on_terminal = std::io::stderr().is_terminal();
-        let target = match talk {
+        let target = match verbosity {
             Verbosity::Quiet => ProgressDrawTarget::hidden(),
             _ if on_terminal => ProgressDrawTarget::stderr_with_hz(UPDATES_PER_SECOND),
             Verbosity::Normal | Verbosity::Verbose | Verbosity::Detailed => ProgressDrawTarget::hidden(),
@@ -31,7 +31,7 @@ impl Progress {
         let bar = ProgressBar::with_draw_target(None, target);
         let style = ProgressStyle::with_template("{spinner} {elapsed_precise}  {msg}");
         bar.set_style(style.expect("the template names known fields"));
-        let next_line = (talk != Verbosity::Quiet && !on_terminal).then_some(BETWEEN_LINES);
+        let next_line = (verbosity != Verbosity::Quiet && !on_terminal).then_some(BETWEEN_LINES);
         Progress {
             bar,
             start: Instant::now(),

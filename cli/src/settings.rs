@@ -13,7 +13,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
 
 use crate::args::{Global, Lang, Reduce};
 use crate::exit::{CallError, known, reason};
-use crate::output::{Characters, Format, Verbosity, When};
+use crate::output::{Characters, ColorMode, Format, Verbosity};
 use crate::parse;
 
 /// Name of the settings file.
@@ -57,7 +57,7 @@ macro_rules! settings {
 
 settings! {
     ascii "ascii" "false" "ASCII output, without box drawing and arrows" |text| one_of(&["true", "false"], text);
-    color "color" "auto" "colours: auto, always, never" word::<When>;
+    color "color" "auto" "colours: auto, always, never" word::<ColorMode>;
     format "format" "human" "output format: human, json, jsonl" word::<Format>;
     jobs "jobs" "auto" "number of threads; auto is one per core" jobs;
     lang "lang" "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
@@ -146,7 +146,7 @@ pub struct Settings {
     /// Whether wall-clock figures are printed.
     pub timing: Timing,
     /// How much is printed to stderr.
-    pub talk: Verbosity,
+    pub verbosity: Verbosity,
 }
 
 /// Whether wall-clock figures are printed.
@@ -170,11 +170,11 @@ impl Settings {
             .transpose()?;
         let mut values = Vec::new();
         for setting in SETTINGS {
-            let (value, source) = outside(setting, global, file.as_ref());
+            let (value, source) = value_without_flag(setting, global, file.as_ref());
             (setting.refuse)(&value).map_err(|expected| refused(setting, &value, &source, &expected))?;
             values.push((setting, value, source));
         }
-        let talk = match (global.quiet, global.verbose) {
+        let verbosity = match (global.quiet, global.verbose) {
             (true, _) => Verbosity::Quiet,
             (false, 0) => Verbosity::Normal,
             (false, 1) => Verbosity::Verbose,
@@ -185,7 +185,7 @@ impl Settings {
             values,
             overrides: global.set.clone(),
             timing,
-            talk,
+            verbosity,
         };
         settings.flag("format", global.format.map(name_of));
         settings.flag("color", global.color.map(name_of));
@@ -225,8 +225,8 @@ impl Settings {
     }
 
     /// Returns when to use colours.
-    pub fn color(&self) -> When {
-        When::from_str(self.get("color"), false).expect("checked when it was read")
+    pub fn color(&self) -> ColorMode {
+        ColorMode::from_str(self.get("color"), false).expect("checked when it was read")
     }
 
     /// Returns the characters that the output may use.
@@ -335,7 +335,7 @@ pub fn problems(path: &str) -> Vec<Diagnostic> {
 }
 
 /// Returns the value of the variable, of sim.ron, or the default.
-fn outside(setting: &Setting, global: &Global, file: Option<&(File, String)>) -> (String, Source) {
+fn value_without_flag(setting: &Setting, global: &Global, file: Option<&(File, String)>) -> (String, Source) {
     let variable = variable_of(setting.name);
     if !global.no_config
         && let Ok(value) = std::env::var(&variable)

@@ -17,7 +17,7 @@ use wire::Session;
 
 use crate::call::Call;
 use crate::exit::{CallError, Exit};
-use crate::kind::{self, File};
+use crate::file_kind::{self, File};
 use crate::output::Output;
 use crate::settings::{Settings, Source};
 use crate::{input, overrides};
@@ -46,7 +46,7 @@ pub fn read(given: &str) -> Result<TraceFile, CallError> {
         return trace.map_err(|why| of_session(given, &why));
     }
     // `TraceFile::parse` has its own error for scenarios.
-    kind::expect(given, &text, &[File::Trace, File::Scenario], Kind::Trace, "a trace")?;
+    file_kind::expect(given, &text, &[File::Trace, File::Scenario], Kind::Trace, "a trace")?;
     TraceFile::parse(given, &text).map_err(CallError::from)
 }
 
@@ -70,7 +70,7 @@ pub fn of_session(given: &str, why: &wire::Error) -> CallError {
 }
 
 /// Warns about `--preset` and `--set`, because a trace keeps the rules of its recording.
-pub fn keeps_its_rules(call: &mut Call<'_>, trace: &TraceFile, given: &str) {
+pub fn warn_about_rule_flags(call: &mut Call<'_>, trace: &TraceFile, given: &str) {
     let given = quoted(given);
     let preset = call.settings.preset_flag().map(|preset| {
         let help = other_preset(&trace.scenario, &given, preset);
@@ -251,7 +251,7 @@ fn keep_text(
 pub fn can_save_as(path: &str) -> Result<(), CallError> {
     has_folder(path)?;
     match std::fs::read_to_string(path) {
-        Ok(there) if File::of(&there) != Some(File::Trace) => Err(taken(path)),
+        Ok(there) if File::of(&there) != Some(File::Trace) => Err(name_in_use(path)),
         Ok(_) | Err(_) => Ok(()),
     }
 }
@@ -260,12 +260,12 @@ pub fn can_save_as(path: &str) -> Result<(), CallError> {
 pub fn save_as(trace: &TraceFile, path: &str) -> Result<(), CallError> {
     match std::fs::read_to_string(path) {
         Ok(there) if there == trace.to_text() => Ok(()),
-        Ok(_) => Err(taken(path)),
+        Ok(_) => Err(name_in_use(path)),
         Err(_) => save(trace, path),
     }
 }
 
-fn taken(path: &str) -> CallError {
+fn name_in_use(path: &str) -> CallError {
     CallError::io(format!("{path} already exists with different content")).help("choose another name")
 }
 

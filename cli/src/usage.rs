@@ -4,7 +4,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::spelling::did_you_mean;
 
-use crate::map;
+use crate::overview;
 
 pub fn diagnostic(error: &clap::Error) -> Diagnostic {
     let flag = first_word(&get(error, ContextKind::InvalidArg));
@@ -17,7 +17,7 @@ pub fn diagnostic(error: &clap::Error) -> Diagnostic {
         ErrorKind::UnknownArgument => format!("there is no flag or argument `{flag}` here"),
         ErrorKind::InvalidSubcommand => {
             let word = get(error, ContextKind::InvalidSubcommand);
-            match unfinished(error) {
+            match incomplete_command(error) {
                 (command, _) if command.contains(' ') => format!("`{command}` has no command `{word}`"),
                 _ => format!("`{word}` is not a command"),
             }
@@ -34,7 +34,7 @@ pub fn diagnostic(error: &clap::Error) -> Diagnostic {
             format!("{flag} needs a value")
         }
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
-            let (command, verbs) = unfinished(error);
+            let (command, verbs) = incomplete_command(error);
             format!("{command} needs one of {}", verbs.join(", "))
         }
         ErrorKind::InvalidUtf8 => "an argument is not UTF-8 text".to_owned(),
@@ -58,7 +58,7 @@ fn expected(error: &clap::Error) -> String {
 fn help(error: &clap::Error) -> Option<String> {
     if error.kind() == ErrorKind::InvalidSubcommand {
         let word = get(error, ContextKind::InvalidSubcommand);
-        return Some(match unfinished(error) {
+        return Some(match incomplete_command(error) {
             (command, _) if command == "sim lab" && word.parse::<u8>().is_ok() => {
                 format!("`sim lab play {word}` plays this lab, and `sim lab show {word}` prints it")
             }
@@ -66,7 +66,7 @@ fn help(error: &clap::Error) -> Option<String> {
                 Some(verb) => format!("did you mean `{command} {verb}`?"),
                 None => format!("it has {}", verbs.join(", ")),
             },
-            _ => command_meant(&word),
+            _ => suggest_command(&word),
         });
     }
     let suggested = [ContextKind::SuggestedArg, ContextKind::SuggestedValue];
@@ -82,7 +82,7 @@ fn help(error: &clap::Error) -> Option<String> {
     };
     let general = match error.kind() {
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
-            let (command, verbs) = unfinished(error);
+            let (command, verbs) = incomplete_command(error);
             verbs
                 .first()
                 .map(|verb| format!("try `{command} {verb}`; `{command} --help` has flags and examples"))
@@ -96,12 +96,12 @@ fn help(error: &clap::Error) -> Option<String> {
 }
 
 /// Returns an incomplete command, such as `sim lab`, and its subcommands. clap names the command only in the usage line.
-fn unfinished(error: &clap::Error) -> (String, Vec<String>) {
+fn incomplete_command(error: &clap::Error) -> (String, Vec<String>) {
     let text = error.to_string();
     let usage = text.lines().find_map(|line| line.trim().strip_prefix("Usage: "));
     let words = usage.unwrap_or_default().split_whitespace();
     let words: Vec<&str> = words.take_while(|word| !word.starts_with(['[', '<'])).collect();
-    let mut command = map::command();
+    let mut command = overview::command();
     for word in words.iter().skip(1) {
         command = command.find_subcommand(word).cloned().unwrap_or_default();
     }
@@ -110,8 +110,8 @@ fn unfinished(error: &clap::Error) -> (String, Vec<String>) {
 }
 
 /// Suggests the command with the closest name.
-pub fn command_meant(word: &str) -> String {
-    let commands = map::command();
+pub fn suggest_command(word: &str) -> String {
+    let commands = overview::command();
     let names = commands.get_subcommands().map(clap::Command::get_name);
     match did_you_mean(word, names) {
         Some(name) => format!("did you mean `{name}`? `sim` lists all commands"),

@@ -29,7 +29,7 @@ pub fn wrap(text: &str, width: usize) -> String {
         }
         let has_prose = cells.iter().any(|cell| is_prose(&cell.text));
         wrapped.push(if has_prose {
-            arranged(&cells, width)
+            arrange_cells(&cells, width)
         } else {
             block[0].to_owned()
         });
@@ -90,7 +90,7 @@ fn cells(line: &str) -> Vec<Cell> {
 }
 
 /// Places cells in their columns if they fit there, and else on the next line.
-fn arranged(cells: &[Cell], width: usize) -> String {
+fn arrange_cells(cells: &[Cell], width: usize) -> String {
     let (mut out, mut used) = (String::new(), 0);
     let prose = cells.iter().find(|cell| is_prose(&cell.text));
     let first_prose = prose.map_or(0, |cell| cell.start);

@@ -131,7 +131,7 @@ fn every_example_of_the_help_text_runs() {
 #[test]
 fn every_command_of_a_lab_runs() {
     let folder = Folder::with_scenarios();
-    for lab in scenarios::lab::ALL.iter().map(scenarios::lab::OnShelf::lab) {
+    for lab in scenarios::lab::ALL.iter().map(scenarios::lab::LabFiles::lab) {
         assert!(!lab.property.commands.is_empty(), "lab {}", lab.number);
         for command in &lab.property.commands {
             let line = command

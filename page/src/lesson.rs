@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::lab::{ALL, Claim, Lab, Level, OnShelf, Plays, Question, See, Step, Unplayable};
+use scenarios::lab::{ALL, Claim, Lab, LabError, LabFiles, Level, Plays, Question, See, Step};
 use serde::Serialize;
 
 use crate::session::Session;
@@ -83,7 +83,7 @@ pub(crate) fn list() -> Vec<Listed> {
         level: level(lab.level),
         minutes: lab.minutes,
     };
-    ALL.iter().map(OnShelf::lab).map(row).collect()
+    ALL.iter().map(LabFiles::lab).map(row).collect()
 }
 
 impl Lesson {
@@ -91,7 +91,7 @@ impl Lesson {
     ///
     /// # Errors
     /// If a play fails, or if the lab names a table that its plays do not have.
-    pub fn of(shelf: &OnShelf) -> Result<Self, Unplayable> {
+    pub fn of(shelf: &LabFiles) -> Result<Self, LabError> {
         let (lab, plays, scenarios) = (shelf.lab(), Plays::of_shelf(shelf)?, Plays::scenarios(shelf)?);
         let mut orders = lab.option_orders();
         if !ALL.contains(shelf) {
@@ -109,7 +109,7 @@ impl Lesson {
                 moment: label(see).map(|label| (see.play().to_owned(), label.to_owned())),
             })
         };
-        let tables = |tables: &[See]| tables.iter().map(table).collect::<Result<Vec<_>, Unplayable>>();
+        let tables = |tables: &[See]| tables.iter().map(table).collect::<Result<Vec<_>, LabError>>();
         let step = |(step, order): (Step, Vec<Vec<usize>>)| {
             Ok(LessonStep {
                 see: tables(&step.see)?,
@@ -133,7 +133,7 @@ impl Lesson {
                 .into_iter()
                 .zip(orders)
                 .map(step)
-                .collect::<Result<_, Unplayable>>()?,
+                .collect::<Result<_, LabError>>()?,
             what_if: lab.what_if,
             property: lab.property,
             recorded: lab.recorded,
@@ -146,7 +146,7 @@ impl Course {
     ///
     /// # Errors
     /// As [`Lesson::of`].
-    pub fn of(shelf: &OnShelf) -> Result<Self, Unplayable> {
+    pub fn of(shelf: &LabFiles) -> Result<Self, LabError> {
         let plays = Plays::scenarios(shelf)?.into_iter();
         Ok(Self {
             lab: Lesson::of(shelf)?,

@@ -114,7 +114,7 @@ impl Builtin {
 }
 
 /// An embedded folder of the catalogue of bugs.
-pub(crate) struct Embedded {
+pub(crate) struct BugFolder {
     pub(crate) name: &'static str,
     pub(crate) card: Option<&'static str>,
     pub(crate) scenario: Option<Builtin>,
@@ -122,7 +122,7 @@ pub(crate) struct Embedded {
 }
 
 /// All embedded folders, ordered by name. The build script lists them.
-pub(crate) const FOLDERS: &[Embedded] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
+pub(crate) const FOLDERS: &[BugFolder] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 
 /// Returns the scenario with this name or folder. Includes those of the catalogue of bugs.
 pub fn find(name: &str) -> Option<&'static Builtin> {

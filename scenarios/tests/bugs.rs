@@ -14,8 +14,8 @@ use models::settle::settled;
 use scenarios::bugs::card::Kind;
 use scenarios::bugs::releases::{Verdict, named, under};
 use scenarios::bugs::search::search;
-use scenarios::bugs::small::Small;
-use scenarios::bugs::trial::{Effort, Explored, Reduction, trial};
+use scenarios::bugs::small::SmallWorld;
+use scenarios::bugs::trial::{Reduction, SamplingResult, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue, control};
 use scenarios::testing::replay_folder;
 use sim_core::trace::Decision;
@@ -130,8 +130,8 @@ fn the_decisions_of_a_regression_do_no_harm_with_the_safeguard_on() {
     }
 }
 
-fn effort(jobs: usize) -> Effort {
-    Effort {
+fn effort(jobs: usize) -> TrialLimits {
+    TrialLimits {
         seeds: 3,
         events: 40_000,
         steps: 1_000,
@@ -150,7 +150,7 @@ fn a_trial_is_the_same_for_every_number_of_threads() {
     let tried = |jobs| trial(&bug, &effort(jobs), &mut |_, _| ControlFlow::Continue(())).expect("it ends");
     let (one, two) = (tried(1), tried(2));
     // The duration is no part of the result.
-    let found = |explore: &Explored| (explore.found, explore.median_events, explore.events, explore.first_seed);
+    let found = |explore: &SamplingResult| (explore.found, explore.median_events, explore.events, explore.first_seed);
     assert_eq!(found(&one.explore), found(&two.explore));
     assert_eq!((&one.check, &one.control), (&two.check, &two.control));
     assert!(one.explore.found > 0 && one.is_clean());
@@ -159,7 +159,7 @@ fn a_trial_is_the_same_for_every_number_of_threads() {
 
 #[test]
 fn a_search_finds_the_bugs_of_transactions_and_producers_only_with_their_safeguards_off() {
-    let effort = Effort {
+    let effort = TrialLimits {
         check_states: 10_000,
         ..effort(1)
     };
@@ -177,7 +177,7 @@ fn a_search_finds_the_bugs_of_transactions_and_producers_only_with_their_safegua
         "kafka-19367",
     ] {
         let bug = find(name);
-        let small = Small::of(&bug).expect("its trace is valid");
+        let small = SmallWorld::of(&bug).expect("its trace is valid");
         let verdicts = [bug.scenario.clone(), control(&bug)].map(|scenario| {
             let built = build(&small.world(&scenario), None).expect("it can be simulated");
             let report = search(&built, &effort, "check", &mut |_, _| ControlFlow::Continue(()));

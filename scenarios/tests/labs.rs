@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use scenarios::builtin;
-use scenarios::lab::{ALL, Cell, Lab, OnShelf, Plays, Question, See, Style, Words, cells, check, find};
+use scenarios::lab::{ALL, Cell, Lab, LabFiles, Plays, Question, See, Style, Words, cells, check, find};
 use sim_formats::recording::Recording;
 
 fn root() -> PathBuf {
@@ -61,7 +61,7 @@ fn every_lab_shows_the_tables_that_lie_beside_it() {
 fn a_changed_cell_and_a_wrong_answer_are_found() {
     let shelf = find(7).expect("lab 7 ships");
     let tables: &'static str = Box::leak(shelf.tables.replacen("Leader: 1", "Leader: 2", 1).into_boxed_str());
-    let report = check(&OnShelf { tables, ..*shelf }).expect("it still can be played");
+    let report = check(&LabFiles { tables, ..*shelf }).expect("it still can be played");
     assert_eq!(report.differ.len(), 1);
     let asked: &'static str = Box::leak(
         shelf
@@ -70,7 +70,7 @@ fn a_changed_cell_and_a_wrong_answer_are_found() {
             .into_boxed_str(),
     );
     assert_ne!(asked, shelf.text, "lab 7 has a question whose answer is 3");
-    let report = check(&OnShelf { text: asked, ..*shelf }).expect("it still can be played");
+    let report = check(&LabFiles { text: asked, ..*shelf }).expect("it still can be played");
     assert_eq!(report.differ.len(), 1);
 }
 
@@ -213,7 +213,7 @@ const RECORDED: &[(u16, usize, usize)] = &[
 #[test]
 fn tables_that_real_clusters_showed_are_equal_cell_for_cell() {
     let mut counted = Vec::new();
-    for lab in ALL.iter().map(OnShelf::lab) {
+    for lab in ALL.iter().map(LabFiles::lab) {
         let recorded: Vec<Vec<Cell>> = lab.recorded.iter().flat_map(|name| recorded_tables(name)).collect();
         let plays = plays(&lab);
         let describes: Vec<&See> = lab

@@ -77,7 +77,7 @@ Without --layer and --safeguard, the card has the ones that fit the trace. The o
 pub struct New {
     /// Kind of the new files.
     #[arg(value_enum)]
-    pub what: Thing,
+    pub what: NewKind,
     /// Name: lower-case letters, digits and hyphens.
     pub name: String,
     /// Trace of the bug, or a file of the cluster; repeatable for a scenario.
@@ -99,7 +99,7 @@ pub struct New {
 
 /// The kinds of files that `sim new` creates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Thing {
+pub enum NewKind {
     /// Folder of a bug in the catalogue.
     Bug,
     /// Scenario of a real cluster.

@@ -16,7 +16,7 @@ pub enum Format {
 
 /// When colours are used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub enum When {
+pub enum ColorMode {
     /// Only on a terminal, and only while `NO_COLOR` is unset or empty.
     Auto,
     /// Always.

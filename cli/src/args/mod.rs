@@ -18,19 +18,20 @@ use clap::{ArgAction, Args, CommandFactory, Parser, Subcommand, ValueEnum};
 
 pub use self::real::{Confirm, Record};
 pub use autopsy::Autopsy;
-pub use bugs::{Matrix, Mutants, New, Thing};
+pub use bugs::{Matrix, Mutants, New, NewKind};
 pub use format::OnOff;
-pub use format::{Format, When};
+pub use format::{ColorMode, Format};
 pub use kafka::Ctl;
 pub use layout::{Audit, Lag, Whence};
 pub use page::Page;
 pub use plan::{Plan, PlanVerb, Recover, Restart};
-pub use search::{Check, Expect, Explore, Graph, Merge, Order, Reduce, ReduceQuorum, Spec, To};
+pub use search::{Check, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec};
 pub use serve::Serve;
 pub use shell::Shell;
-pub use support::{Completions, Conform, Lab, LabVerb, List, Lists, Man, Selfcheck, Validate};
+pub use support::{Completions, Conform, Lab, LabVerb, List, ListKind, Man, Selfcheck, Validate};
 pub use trace::{
-    Branch, Compare, ControlPlane, Describe, Explain, Export, Onward, Replay, Report, Run, Shrink, Target, WindowFlags,
+    Branch, Compare, Continuation, ControlPlane, Describe, Explain, Export, Replay, Report, Run, Shrink, Target,
+    WindowFlags,
 };
 
 /// Width of help texts in pipes and files.
@@ -59,7 +60,7 @@ pub struct Global {
     pub format: Option<Format>,
     /// When to use colours.
     #[arg(long, global = true, hide_short_help = true, value_enum, value_name = "WHEN")]
-    pub color: Option<When>,
+    pub color: Option<ColorMode>,
     /// Use ASCII characters instead of box drawing and arrows.
     #[arg(long, global = true, hide_short_help = true)]
     pub ascii: bool,

@@ -257,10 +257,10 @@ pub struct Graph {
     pub scenario: Option<String>,
     /// Subject of the drawing.
     #[arg(long, value_enum, default_value = "states")]
-    pub what: What,
+    pub what: GraphKind,
     /// Format of the drawing.
     #[arg(long, value_enum, default_value = "dot")]
-    pub to: To,
+    pub to: GraphFormat,
     /// Maximum number of states, nearest to the start first.
     #[arg(long, value_name = "N", default_value = "2000", value_parser = parse::size)]
     pub max_nodes: usize,
@@ -276,14 +276,14 @@ pub struct Graph {
 
 /// The subject of `sim graph`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum What {
+pub enum GraphKind {
     /// States and the steps between them.
     States,
 }
 
 /// The format of `sim graph`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum To {
+pub enum GraphFormat {
     /// Text for Graphviz.
     Dot,
     /// JSON with the schema sim.graph/1.

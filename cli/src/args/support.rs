@@ -39,14 +39,14 @@ Examples:
 pub struct List {
     /// Name of the list (default: all lists).
     #[arg(value_enum)]
-    pub what: Option<Lists>,
+    pub what: Option<ListKind>,
     /// Print all details of this item.
     pub name: Option<String>,
 }
 
 /// The lists.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Lists {
+pub enum ListKind {
     /// Built-in scenarios.
     Scenarios,
     /// Built-in recordings of real clusters.

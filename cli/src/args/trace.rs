@@ -106,7 +106,7 @@ pub struct Replay {
     pub verify: OnOff,
     /// Continue after the end of the trace.
     #[arg(long = "continue", value_enum, value_name = "HOW")]
-    pub onward: Option<Onward>,
+    pub onward: Option<Continuation>,
     /// Search for the violation of a trace that this build does not reproduce.
     #[arg(long, conflicts_with_all = ["at", "from", "to", "diff", "only", "messages", "history", "verify", "onward"])]
     pub renew: bool,
@@ -114,7 +114,7 @@ pub struct Replay {
 
 /// How a replay continues after the end of the trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Onward {
+pub enum Continuation {
     /// Search random runs from here for a violation.
     Explore,
     /// Run without further faults until the cluster is quiescent.

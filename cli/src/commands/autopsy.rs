@@ -16,7 +16,7 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Autopsy;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::report::{self, Report, sparse};
 use crate::{interrupt, traces};
@@ -39,7 +39,7 @@ struct Saved {
     question: String,
 }
 
-pub fn run(call: &mut Call<'_>, args: &Autopsy) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
     let preset = call.settings.preset().and_then(models::rules::preset);
     if let Some(other) = preset.filter(|preset| !preset.name.starts_with("kraft-")) {
         let refusal = CallError::usage(format!("`{}` is no release with KRaft", other.name));
@@ -56,7 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> Ended {
     let answer = Answer::of(&history);
     let exit = match answer.verdict {
         Verdict::Healthy | Verdict::Truncated => Exit::Expected,
-        Verdict::Unknown => Exit::Unsettled,
+        Verdict::Unknown => Exit::Inconclusive,
         Verdict::Degraded | Verdict::Offline | Verdict::Stuck => Exit::Unexpected,
         Verdict::AtRisk | Verdict::MaybeLost | Verdict::Lost => Exit::Unexpected,
     };
@@ -138,7 +138,7 @@ fn print_saved(out: &mut Output, saved: &Saved) {
 }
 
 /// Prints each new danger until Ctrl-C.
-fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> Ended {
+fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> CommandResult {
     let (mut watch, mut dangers) = Watch::start(&args.paths, options)?;
     let bind = |address| {
         Server::bind(address).map_err(|why| CallError::io(format!("cannot listen at {address}: {}", why.kind())))
@@ -149,11 +149,11 @@ fn watch(call: &mut Call<'_>, args: &Autopsy, options: &Options) -> Ended {
             .hint(format_args!("metrics at http://{}/metrics", server.address()));
     }
     call.out.hint("watching the metadata log; Ctrl-C ends it");
-    while !interrupt::asked() {
+    while !interrupt::is_requested() {
         dangers.iter().for_each(|danger| report::print(call.out, danger, None));
         call.out.flush();
         if call.out.failure().is_some() {
-            return Ok(Exit::Unusable);
+            return Ok(Exit::UnusableInput);
         }
         match &server {
             Some(server) => server.serve(watch.history(), INTERVAL),

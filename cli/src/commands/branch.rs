@@ -9,17 +9,17 @@ use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use super::replay::{self, Opened, QUIET_STEPS_MAX, harmless_step};
+use super::replay::{self, LoadedTrace, QUIET_STEPS_MAX, harmless_step};
 use crate::args::Branch;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::counted;
-use crate::{place, traces};
+use crate::{trace_position, traces};
 
 /// The word for leaving out the next step.
 const NOTHING: &str = "nothing";
 
 /// Lists the possible actions at a step, or performs one of them.
-pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
     call.text_only("sim branch")?;
     if traces::is_session(&args.trace) {
         return super::branch_session::run(call, args);
@@ -27,14 +27,14 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
     let opened = replay::load(call, &args.trace)?;
     if opened.trace.pace() == TimeModel::Clock {
         if let Some(label) = args.at.strip_prefix("label:") {
-            place::of(&opened.trace, "--at", &args.at)?;
+            trace_position::of(&opened.trace, "--at", &args.at)?;
             return super::branch_script::run(call, &opened, label, &args.action.join(" "));
         }
         let refusal = CallError::usage("sim branch needs a trace without a clock: this one comes from `sim run`");
         return Err(refusal.help("branch at a label of its script with --at label:NAME, or change the script"));
     }
-    let at = place::of(&opened.trace, "--at", &args.at)?;
-    let tale = opened.tale()?;
+    let at = trace_position::of(&opened.trace, "--at", &args.at)?;
+    let tale = opened.replayed()?;
     let world = tale.world_after(at);
     let mut offers = Vec::new();
     world.enabled(&mut offers);
@@ -55,13 +55,17 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
         writeln!(call.out, "\n  choose one  sim branch {trace} --at {at} 1");
         return Ok(Exit::Expected);
     }
-    let chosen = chosen(&wanted, &actions, &texts)?;
-    let branched = branched(&opened, &tale, at, chosen.as_ref());
+    let chosen = chosen_action(&wanted, &actions, &texts)?;
+    let branched = run_branch(&opened, &tale, at, chosen.as_ref());
     save(call, &opened, at, branched)
 }
 
 /// Returns the action with this number or text. Returns `None` for `nothing`.
-fn chosen(wanted: &str, actions: &[Action<Kafka>], texts: &[String]) -> Result<Option<Action<Kafka>>, CallError> {
+fn chosen_action(
+    wanted: &str,
+    actions: &[Action<Kafka>],
+    texts: &[String],
+) -> Result<Option<Action<Kafka>>, CallError> {
     if wanted == NOTHING {
         return Ok(None);
     }
@@ -96,7 +100,7 @@ fn chosen(wanted: &str, actions: &[Action<Kafka>], texts: &[String]) -> Result<O
 }
 
 /// The decisions of a branch, and its violation.
-struct Branched {
+struct BranchRun {
     decisions: Vec<Decision<Kafka>>,
     violation: Option<checker::watch::Violation>,
     /// Number of later steps of the trace that were possible.
@@ -104,7 +108,7 @@ struct Branched {
 }
 
 /// Performs an action instead of the next step. Repeats the later steps that are still possible, then lets the cluster settle.
-fn branched(opened: &Opened, tale: &ReplayedTrace<'_>, at: usize, chosen: Option<&Action<Kafka>>) -> Branched {
+fn run_branch(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, at: usize, chosen: Option<&Action<Kafka>>) -> BranchRun {
     let mut world = tale.world_after(at);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
@@ -125,7 +129,7 @@ fn branched(opened: &Opened, tale: &ReplayedTrace<'_>, at: usize, chosen: Option
         decisions.push(Decision::performed(&decision.action, &scratch));
         violation = watch.after(&world, &scratch);
         if violation.is_some() {
-            return Branched {
+            return BranchRun {
                 decisions,
                 violation,
                 kept,
@@ -144,14 +148,14 @@ fn branched(opened: &Opened, tale: &ReplayedTrace<'_>, at: usize, chosen: Option
         }
     }
     let violation = violation.or_else(|| watch.for_good(&world));
-    Branched {
+    BranchRun {
         decisions,
         violation,
         kept,
     }
 }
 
-fn save(call: &mut Call<'_>, opened: &Opened, at: usize, branched: Branched) -> Ended {
+fn save(call: &mut Call<'_>, opened: &LoadedTrace, at: usize, branched: BranchRun) -> CommandResult {
     let mut trace = TraceFile::record(&Run {
         scenario: &opened.trace.scenario,
         pace: TimeModel::Free,

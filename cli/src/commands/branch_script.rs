@@ -9,15 +9,15 @@ use sim_formats::scenario::schema::Scenario;
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use super::replay::Opened;
-use crate::exit::{CallError, Ended, Exit};
+use super::replay::LoadedTrace;
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::counted;
 use crate::traces;
 
 const ACTIONS: &str = "start ID, stop ID, kill ID, elect unclean, elect preferred, nothing";
 
 /// Performs actions at a label, separated by commas. Without any, lists the possible ones.
-pub fn run(call: &mut Call<'_>, opened: &Opened, label: &str, wanted: &str) -> Ended {
+pub fn run(call: &mut Call<'_>, opened: &LoadedTrace, label: &str, wanted: &str) -> CommandResult {
     let original = &opened.trace.scenario;
     let is_label =
         |event: &Event| matches!(event, Event::Label(name) | Event::Settle { label: Some(name), .. } if name == label);

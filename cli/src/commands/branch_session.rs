@@ -5,11 +5,11 @@ use sim_text::input::quote::quoted;
 use super::Call;
 use super::replay::window::{seconds, time};
 use crate::args::Branch;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::traces;
 
 /// Runs a command at a place of a session. Without one, lists the later commands.
-pub fn run(call: &mut Call<'_>, args: &Branch) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
     let (given, wanted) = (&args.trace, args.action.join(" "));
     let session = traces::session(given)?;
     let at = time(&session, "--at", &args.at)?;

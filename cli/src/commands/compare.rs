@@ -16,7 +16,7 @@ use sim_text::input::numbers::seconds;
 
 use super::{Call, describe, replay};
 use crate::args::{Compare, ControlPlane};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::{Report, each, sparse};
@@ -38,7 +38,7 @@ impl Experiment {
     }
 }
 
-pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Compare) -> CommandResult {
     if let (Some(preset), Some(_)) = (call.settings.preset_flag(), args.presets.first()) {
         let all = args.presets.join(",");
         let message = format!("--preset {preset} has no effect here: --presets names the rules");
@@ -78,7 +78,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare) -> Ended {
     };
     let (experiment, sides) = (&experiment, &sides);
     call.answer(
-        &Compared {
+        &CompareReport {
             args,
             experiment,
             sides,
@@ -125,7 +125,7 @@ fn variants(
             Ok(())
         };
         let bare = under_preset(scenario, &scenario.preset);
-        let scenario = input::changed(bare, &args.input, &call.settings, change, call.out)?;
+        let scenario = input::apply_overrides(bare, &args.input, &call.settings, change, call.out)?;
         variants.push((preset.clone(), scenario));
     }
     if let Some(vary) = &args.vary {
@@ -142,7 +142,7 @@ fn variants(
                 }
                 overrides::set(changed, &word)
             };
-            let scenario = input::changed(scenario.clone(), &args.input, &call.settings, change, call.out)?;
+            let scenario = input::apply_overrides(scenario.clone(), &args.input, &call.settings, change, call.out)?;
             variants.push((word, scenario));
         }
     }
@@ -157,7 +157,7 @@ fn variants(
             plane.apply(scenario);
             Ok(())
         };
-        let scenario = input::changed(scenario.clone(), &args.input, &call.settings, change, call.out)?;
+        let scenario = input::apply_overrides(scenario.clone(), &args.input, &call.settings, change, call.out)?;
         variants.push((name.to_owned(), scenario));
     }
     if variants.len() < 2 {
@@ -167,18 +167,18 @@ fn variants(
 }
 
 /// The sides of an experiment, and the places where they differ.
-struct Compared<'c> {
+struct CompareReport<'c> {
     args: &'c Compare,
     experiment: &'c Experiment,
     sides: &'c [Side],
     differ: Vec<Difference<'c>>,
 }
 
-impl Report for Compared<'_> {
+impl Report for CompareReport<'_> {
     const SCHEMA: &'static str = "sim.compare/1";
 
     fn text(&self, out: &mut Output) {
-        let Compared {
+        let CompareReport {
             args,
             experiment,
             sides,
@@ -204,7 +204,7 @@ impl Report for Compared<'_> {
             out.columns(&presets.collect::<Vec<_>>());
         }
         for difference in differ.iter().take(args.rows) {
-            place(out, sides, difference, args.rows);
+            print_difference(out, sides, difference, args.rows);
         }
         if differ.is_empty() {
             out.line("\nNo difference.");
@@ -213,7 +213,7 @@ impl Report for Compared<'_> {
             writeln!(out, "\n{more} that differ: --rows shows them.");
         }
         if !args.control.is_empty() {
-            accounts(out, sides);
+            print_costs(out, sides);
         }
         out.line("");
         let rows: Vec<Vec<String>> = sides
@@ -221,7 +221,7 @@ impl Report for Compared<'_> {
             .map(|side| vec![side.name.clone(), verdict(side)])
             .collect();
         out.columns(&rows);
-        lost(out, sides);
+        print_losses(out, sides);
     }
 
     fn json(&self) -> Value {
@@ -249,7 +249,7 @@ impl Report for Compared<'_> {
 }
 
 /// Prints the acknowledged records that consumers cannot read at the end, once if all sides lose the same.
-fn lost(out: &mut Output, sides: &[Side]) {
+fn print_losses(out: &mut Output, sides: &[Side]) {
     let records = |side: &Side| -> BTreeSet<LostRecord> {
         let gone = side.losses.iter().filter(|loss| loss.state == State::Gone);
         gone.flat_map(|loss| loss.records.iter().cloned()).collect()
@@ -285,7 +285,7 @@ fn lost(out: &mut Output, sides: &[Side]) {
 }
 
 /// Prints the rows of each side at a place where they differ, at most `most` for each side.
-fn place(out: &mut Output, sides: &[Side], difference: &Difference<'_>, most: usize) {
+fn print_difference(out: &mut Output, sides: &[Side], difference: &Difference<'_>, most: usize) {
     let timed = difference.cells.iter().flatten().any(|row| row.time.is_some());
     let heading = match difference.after {
         Some(row) => format!("after: {}", row.text),
@@ -315,7 +315,7 @@ fn place(out: &mut Output, sides: &[Side], difference: &Difference<'_>, most: us
 }
 
 /// Prints the steps, messages and time of each control plane, and how long partitions had no leader.
-fn accounts(out: &mut Output, sides: &[Side]) {
+fn print_costs(out: &mut Output, sides: &[Side]) {
     out.line("");
     let taken = sides.iter().filter_map(|side| Some((side, side.account.as_ref()?)));
     let rows = taken.clone().map(|(side, account)| {

@@ -6,13 +6,13 @@ use sim_formats::build::names;
 
 use super::Call;
 use crate::args::Completions;
-use crate::exit::{Ended, Exit};
-use crate::map;
+use crate::exit::{CommandResult, Exit};
+use crate::overview;
 
 /// Prints the script. It also completes the names of presets, properties and samplers.
-pub fn run(call: &mut Call<'_>, args: &Completions) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Completions) -> CommandResult {
     call.text_only("sim completions")?;
-    let command = map::command().mut_args(with_names);
+    let command = overview::command().mut_args(with_names);
     let mut command = command.mut_subcommands(|command| command.mut_args(with_names));
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command, "sim", &mut script);

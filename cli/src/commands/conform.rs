@@ -12,9 +12,9 @@ use sim_text::input::spelling::did_you_mean;
 
 use super::Call;
 use crate::args::Conform;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
 use crate::jobs::in_parallel;
-use crate::kind::File;
 use crate::output::Output;
 use crate::progress::Progress;
 use crate::report;
@@ -26,14 +26,14 @@ pub const BYTES_MAX: u64 = 16 << 20;
 const LINES_AROUND: usize = 6;
 
 /// A parsed recording.
-pub(super) struct Read<'f> {
+pub(super) struct ParsedRecording<'f> {
     file: &'f str,
     pub text: String,
     pub recording: Recording,
 }
 
 /// Repeats each recording on the model.
-pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Conform) -> CommandResult {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     if args.explain {
         call.text_flag("--explain");
@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
     };
     let read = read_all(&args.files)?;
     let reports = reports(call, &read, &only);
-    if interrupt::asked() {
+    if interrupt::is_requested() {
         return Ok(Exit::Interrupted);
     }
     let report = Report { files: reports };
@@ -56,17 +56,17 @@ pub fn run(call: &mut Call<'_>, args: &Conform) -> Ended {
         Exit::Unexpected
     };
     let explained = args.explain.then_some(read.as_slice());
-    call.answer(&Conformed { report, explained }, exit)
+    call.answer(&ConformReport { report, explained }, exit)
 }
 
 /// The cells of all recordings.
-struct Conformed<'r> {
+struct ConformReport<'r> {
     report: Report,
     /// The recordings, if the text shows their lines.
-    explained: Option<&'r [Read<'r>]>,
+    explained: Option<&'r [ParsedRecording<'r>]>,
 }
 
-impl report::Report for Conformed<'_> {
+impl report::Report for ConformReport<'_> {
     const SCHEMA: &'static str = "sim.conform/1";
 
     fn text(&self, out: &mut Output) {
@@ -82,13 +82,13 @@ impl report::Report for Conformed<'_> {
 }
 
 /// Reads all files. Returns an error if one of them is not a recording, so that the command runs none of them.
-pub(super) fn read_all(files: &[String]) -> Result<Vec<Read<'_>>, CallError> {
+pub(super) fn read_all(files: &[String]) -> Result<Vec<ParsedRecording<'_>>, CallError> {
     let (mut read, mut problems) = (Vec::new(), Vec::new());
     for file in files {
         match text(file) {
             Err(refusal) => problems.extend(refusal.0),
             Ok(text) => match (Recording::parse(&text), File::of(&text)) {
-                (Ok(recording), _) => read.push(Read { file, text, recording }),
+                (Ok(recording), _) => read.push(ParsedRecording { file, text, recording }),
                 (Err(error), None | Some(File::Recording)) => problems.push(diagnostic(file, &error)),
                 (Err(_), Some(other)) => {
                     problems.extend(other.refusal(file, Kind::Recording, "a recording").0);
@@ -124,8 +124,8 @@ fn text(given: &str) -> Result<String, CallError> {
 }
 
 /// Returns the reports in the order of the files. Several threads share the work.
-fn reports(call: &Call<'_>, read: &[Read<'_>], only: &Kinds) -> Vec<FileReport> {
-    let progress = Mutex::new((Progress::new(call.settings.talk), 0));
+fn reports(call: &Call<'_>, read: &[ParsedRecording<'_>], only: &Kinds) -> Vec<FileReport> {
+    let progress = Mutex::new((Progress::new(call.settings.verbosity), 0));
     let reports = in_parallel(read, call.settings.jobs(), |one| {
         crash::working_on(one.file.to_owned());
         let report = report(one, only);
@@ -138,7 +138,7 @@ fn reports(call: &Call<'_>, read: &[Read<'_>], only: &Kinds) -> Vec<FileReport> 
 }
 
 /// Repeats one recording. Every cell differs if the model cannot represent the cluster.
-fn report(read: &Read<'_>, only: &Kinds) -> FileReport {
+fn report(read: &ParsedRecording<'_>, only: &Kinds) -> FileReport {
     match Blueprint::of(&read.recording) {
         Ok(blueprint) => {
             let mut cluster = SimulatedCluster::new(&blueprint);
@@ -149,7 +149,7 @@ fn report(read: &Read<'_>, only: &Kinds) -> FileReport {
 }
 
 /// Prints the first difference of each file with the surrounding lines of the recording.
-fn explain(out: &mut Output, read: &[Read<'_>], report: &Report) {
+fn explain(out: &mut Output, read: &[ParsedRecording<'_>], report: &Report) {
     for (one, file) in read.iter().zip(&report.files) {
         let Some(first) = file.first_line() else {
             writeln!(out, "{}   all {} cells are equal\n", file.file, file.cells);

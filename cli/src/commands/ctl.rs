@@ -10,7 +10,7 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Ctl;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, interrupt};
 
 /// Maximum size of the commands in bytes.
@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_millis(100);
 const CONNECTS_MAX: usize = 20;
 
 /// Runs the command. Ends with 1 if it fails.
-pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Ctl) -> CommandResult {
     call.text_only("sim ctl")?;
     let lines = match &args.command[..] {
         [one] if one == "-" => input::text(one, Kind::Io, COMMANDS_BYTES_MAX)?,
@@ -57,7 +57,7 @@ pub fn run(call: &mut Call<'_>, args: &Ctl) -> Ended {
 fn connect(port: u16) -> io::Result<TcpStream> {
     for _ in 0..CONNECTS_MAX {
         match TcpStream::connect(("127.0.0.1", port)) {
-            Err(why) if why.kind() == io::ErrorKind::ConnectionRefused && !interrupt::asked() => {
+            Err(why) if why.kind() == io::ErrorKind::ConnectionRefused && !interrupt::is_requested() => {
                 thread::park_timeout(PATIENCE);
             }
             result => return result,
@@ -75,7 +75,7 @@ fn post(port: u16, lines: &str) -> io::Result<Option<String>> {
     )?;
     stream.set_read_timeout(Some(PATIENCE))?;
     let mut response = Vec::new();
-    while !interrupt::asked() {
+    while !interrupt::is_requested() {
         match stream.read_to_end(&mut response) {
             Ok(_) => return Ok(Some(String::from_utf8_lossy(&response).into_owned())),
             Err(why) if matches!(why.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut) => {}

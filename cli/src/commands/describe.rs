@@ -22,11 +22,11 @@ use sim_tools::tools::release::Dialect;
 use super::Call;
 use super::replay;
 use crate::args::Describe;
-use crate::exit::{CallError, Ended, Exit};
-use crate::kind::File;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
 use crate::output::Output;
 use crate::report::{Report, sparse};
-use crate::{input, pasted, place, traces};
+use crate::{input, pasted, trace_position, traces};
 
 /// A state of a cluster.
 struct State {
@@ -34,11 +34,11 @@ struct State {
     values: Vec<slots::Value>,
     given: Option<Given>,
     /// Set if this build does not repeat the whole trace.
-    partial: Option<Partial>,
+    partial: Option<PartialReplay>,
 }
 
 /// A trace that this build repeats only in part.
-struct Partial {
+struct PartialReplay {
     /// The requested step.
     asked: usize,
     /// The step after which the state is shown: the requested one, or the last one that this build repeats.
@@ -48,24 +48,28 @@ struct Partial {
 }
 
 /// Prints a state.
-pub fn run(call: &mut Call<'_>, args: &Describe) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Describe) -> CommandResult {
     only_tables_are_filtered(call, args);
     let state = state(call, args, args.at.as_deref())?;
     let shown = text(args, &state)?;
     let changes = match &args.against {
-        Some(other) => Some(differences(&against(call, args, other)?, &shown, &[table(args)])),
+        Some(other) => Some(differences(
+            &table_to_compare(call, args, other)?,
+            &shown,
+            &[table(args)],
+        )),
         None => None,
     };
     let differs = changes.as_ref().is_some_and(|changes| !changes.is_empty());
     let exit = match (&state.partial, &args.against) {
-        (Some(_), _) => Exit::Misfit,
+        (Some(_), _) => Exit::ReplayMismatch,
         // Two places of the same input may differ. A stored table must not.
         (None, Some(other)) if differs && is_file(other) => Exit::Unexpected,
         (None, _) => Exit::Expected,
     };
     let partial = state.partial.as_ref();
     let ended = call.answer(
-        &Described {
+        &DescribeReport {
             args,
             shown,
             partial,
@@ -79,18 +83,18 @@ pub fn run(call: &mut Call<'_>, args: &Describe) -> Ended {
 }
 
 /// A table, with its differences from another one.
-struct Described<'a> {
+struct DescribeReport<'a> {
     args: &'a Describe,
     shown: String,
-    partial: Option<&'a Partial>,
+    partial: Option<&'a PartialReplay>,
     changes: Option<Vec<String>>,
 }
 
-impl Report for Described<'_> {
+impl Report for DescribeReport<'_> {
     const SCHEMA: &'static str = "sim.describe/1";
 
     fn text(&self, out: &mut Output) {
-        if let Some(Partial { asked, shown, .. }) = self.partial.filter(|partial| partial.shown < partial.asked) {
+        if let Some(PartialReplay { asked, shown, .. }) = self.partial.filter(|partial| partial.shown < partial.asked) {
             writeln!(
                 out,
                 "after step {shown}, the last step that this build reproduces, not {asked}"
@@ -133,7 +137,7 @@ fn table(args: &Describe) -> Table {
 }
 
 /// Returns the table to compare with: a stored one, or that of another place.
-fn against(call: &mut Call<'_>, args: &Describe, other: &str) -> Result<String, CallError> {
+fn table_to_compare(call: &mut Call<'_>, args: &Describe, other: &str) -> Result<String, CallError> {
     if is_file(other) {
         let stored = input::text(other, Kind::Layout, input::TABLE_BYTES_MAX)?;
         let wanted = if args.quorum { File::Quorum } else { File::Table };
@@ -175,19 +179,22 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
     if is_trace(&args.input) {
         let opened = replay::open(call, &args.input)?;
         traces::has_no_seed(call, &opened.trace, "describe", args.seed);
-        let asked = at.map_or(Ok(opened.trace.steps.len()), |at| place::of(&opened.trace, "--at", at))?;
+        let asked = at.map_or(Ok(opened.trace.steps.len()), |at| {
+            trace_position::of(&opened.trace, "--at", at)
+        })?;
         let shown = asked.min(opened.reach.steps);
-        let values = opened.tale()?.world_after(shown).into_values();
+        let values = opened.replayed()?.world_after(shown).into_values();
         return Ok(State {
             values,
             given: None,
-            partial: opened.problem().map(|problem| Partial { asked, shown, problem }),
+            partial: opened.problem().map(|problem| PartialReplay { asked, shown, problem }),
             built: opened.built,
         });
     }
     let scenario = input::scenario(&args.input, &call.settings, |_| Ok(()), call.out)?;
     if scenario.script.is_empty() && at.is_none() {
-        let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, &args.input))?;
+        let built =
+            build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, &args.input))?;
         let values = built.initial().into_values();
         return Ok(State {
             built,
@@ -196,7 +203,7 @@ fn state(call: &mut Call<'_>, args: &Describe, at: Option<&str>) -> Result<State
             partial: None,
         });
     }
-    played(call, &scenario, args, at)
+    play_until(call, &scenario, args, at)
 }
 
 /// Returns true if the input is a trace, by its name or by a field that only traces have.
@@ -210,7 +217,7 @@ pub fn is_trace(given: &str) -> bool {
 }
 
 /// Plays a scenario up to a place, and returns the state.
-fn played(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<&str>) -> Result<State, CallError> {
+fn play_until(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<&str>) -> Result<State, CallError> {
     let label = at.and_then(|at| at.strip_prefix("label:"));
     let until = match at {
         None | Some("end") => Until::Quiet,
@@ -228,7 +235,7 @@ fn played(call: &mut Call<'_>, scenario: &Scenario, args: &Describe, at: Option<
         seed: args.seed.unwrap_or(0),
         until,
     };
-    let played = play(scenario, &options, None).map_err(|problem| input::placed(*problem, &args.input))?;
+    let played = play(scenario, &options, None).map_err(|problem| input::with_position(*problem, &args.input))?;
     if let Some(sentence) = super::run::cut_short(&played) {
         call.out.problems(&[Diagnostic::warning(Kind::Scenario, sentence)]);
     }
@@ -293,7 +300,7 @@ fn text(args: &Describe, state: &State) -> Result<String, CallError> {
             )),
         };
     }
-    let seen = seen(args, &state.built)?;
+    let seen = viewpoint(args, &state.built)?;
     let dialect = match &args.kafka {
         None => dialect(&state.built),
         Some(name) => {
@@ -328,7 +335,7 @@ fn filter(args: &Describe) -> Filter {
     }
 }
 
-fn seen(args: &Describe, built: &ClusterSetup) -> Result<Seen, CallError> {
+fn viewpoint(args: &Describe, built: &ClusterSetup) -> Result<Seen, CallError> {
     let Some(word) = &args.view else {
         return Ok(Seen::ByController);
     };

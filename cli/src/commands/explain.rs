@@ -15,18 +15,18 @@ use sim_text::input::quote::quoted;
 use wire::Purpose;
 
 use super::Call;
-use super::replay::{self, Opened};
+use super::replay::{self, LoadedTrace};
 use crate::args::Explain;
-use crate::exit::{CallError, Ended};
+use crate::exit::{CallError, CommandResult};
 use crate::output::Output;
 use crate::report::{Report, each};
 
 /// Explains a trace.
-pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     let opened = replay::open_window(call, &args.trace, &args.window, Purpose::Explanation)?;
-    let tale = opened.tale()?;
+    let tale = opened.replayed()?;
     let causality = Causality::of(&tale);
-    let mut sections = requested(args, &opened, &tale, &causality)?;
+    let mut sections = requested_sections(args, &opened, &tale, &causality)?;
     let mut found = None;
     let asked = args.why.is_some() || args.message.is_some() || args.step.is_some();
     let explains = (!asked || args.counterfactuals) && !args.dot;
@@ -45,7 +45,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
         sections.extend(of_record(&opened, &tale, &causality, followed));
         let wants_table = args.counterfactuals && !opened.follows_no_promise();
         if let Some(explanation) = opened.explanation(&tale, &causality).filter(|_| wants_table) {
-            sections.push(("counterfactuals", otherwise(&opened, &tale, &explanation)?));
+            sections.push(("counterfactuals", counterfactual_table(&opened, &tale, &explanation)?));
         }
     } else if explains {
         let explanation = opened.explanation(&tale, &causality);
@@ -60,12 +60,12 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
             sections.push(("cause", causes.text()));
         }
         if args.counterfactuals {
-            sections.push(("counterfactuals", otherwise(&opened, &tale, &explanation)?));
+            sections.push(("counterfactuals", counterfactual_table(&opened, &tale, &explanation)?));
         }
     }
     let (opened, causes) = (&opened, found);
     call.answer(
-        &Story {
+        &ExplainReport {
             args,
             opened,
             sections,
@@ -77,9 +77,9 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> Ended {
 }
 
 /// Returns the sections that `--dot`, `--why`, `--message` and `--step` ask for.
-fn requested(
+fn requested_sections(
     args: &Explain,
-    opened: &Opened,
+    opened: &LoadedTrace,
     tale: &ReplayedTrace<'_>,
     causality: &Causality,
 ) -> Result<Vec<(&'static str, String)>, CallError> {
@@ -114,14 +114,14 @@ fn requested(
 }
 
 /// The sections of an explanation, each with its name.
-struct Story<'a> {
+struct ExplainReport<'a> {
     args: &'a Explain,
-    opened: &'a Opened,
+    opened: &'a LoadedTrace,
     sections: Vec<(&'static str, String)>,
     causes: Option<Causes>,
 }
 
-impl Report for Story<'_> {
+impl Report for ExplainReport<'_> {
     const SCHEMA: &'static str = "sim.explain/1";
 
     fn text(&self, out: &mut Output) {
@@ -164,7 +164,7 @@ impl Report for Story<'_> {
     }
 }
 
-fn of_clients(opened: &Opened, tale: &ReplayedTrace<'_>, causality: &Causality) -> Option<String> {
+fn of_clients(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, causality: &Causality) -> Option<String> {
     let (headline, paragraphs) = opened.story_of_clients(tale, causality)?;
     let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
     Some(format!("{headline}\n\n{paragraphs}"))
@@ -172,7 +172,7 @@ fn of_clients(opened: &Opened, tale: &ReplayedTrace<'_>, causality: &Causality) 
 
 /// Describes the history of the record that the window of a session follows, and the reason of its loss.
 fn of_record(
-    opened: &Opened,
+    opened: &LoadedTrace,
     tale: &ReplayedTrace<'_>,
     causality: &Causality,
     followed: (RecordId, RecordId),
@@ -180,7 +180,7 @@ fn of_record(
     let story = match opened.explanation(tale, causality) {
         Some(explanation) => explanation.text(tale),
         None => {
-            let steps = steps_about(opened, tale, &replay::Only::following(followed));
+            let steps = steps_about(opened, tale, &replay::StepFilter::following(followed));
             format!("{} was neither acknowledged nor committed.\n\n{steps}", followed.0)
         }
     };
@@ -195,7 +195,7 @@ fn nothing_to_explain() -> CallError {
 }
 
 /// Describes a recorded violation that this build does not reproduce, with the steps about its subject.
-fn as_recorded(opened: &Opened, tale: &ReplayedTrace<'_>) -> Result<String, CallError> {
+fn as_recorded(opened: &LoadedTrace, tale: &ReplayedTrace<'_>) -> Result<String, CallError> {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(nothing_to_explain());
     };
@@ -217,7 +217,7 @@ fn as_recorded(opened: &Opened, tale: &ReplayedTrace<'_>) -> Result<String, Call
 }
 
 /// Prints the steps about a subject: in full as far as this build repeats the trace, then as recorded.
-fn steps_about(opened: &Opened, tale: &ReplayedTrace<'_>, only: &replay::Only) -> String {
+fn steps_about(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, only: &replay::StepFilter) -> String {
     let width = opened.trace.steps.len().to_string().len().max(2);
     let steps = tale.steps().iter().filter(|step| only.shows(tale, step));
     let repeated = steps.map(|step| entry(tale, step).render(tale, Layout::default()));
@@ -229,7 +229,7 @@ fn steps_about(opened: &Opened, tale: &ReplayedTrace<'_>, only: &replay::Only) -
 
 /// Lists the causes of a step, the nearest one last.
 fn of_step(
-    opened: &Opened,
+    opened: &LoadedTrace,
     tale: &ReplayedTrace<'_>,
     causality: &Causality,
     number: usize,
@@ -256,11 +256,15 @@ fn of_step(
 }
 
 /// Lists counterfactuals under the trace's own rules and under other rules.
-fn otherwise(opened: &Opened, tale: &ReplayedTrace<'_>, explanation: &Explanation) -> Result<String, CallError> {
+fn counterfactual_table(
+    opened: &LoadedTrace,
+    tale: &ReplayedTrace<'_>,
+    explanation: &Explanation,
+) -> Result<String, CallError> {
     let property = &explanation.finding.property;
     let judge = Judge::named(property).ok_or_else(|| CallError::usage(format!("there is no property `{property}`")))?;
-    let configs = rivals(opened);
-    let rivals = as_rivals(&configs);
+    let configs = alternative_rules(opened);
+    let rivals = with_initial_states(&configs);
     Ok(table(
         tale,
         explanation,
@@ -269,7 +273,7 @@ fn otherwise(opened: &Opened, tale: &ReplayedTrace<'_>, explanation: &Explanatio
 }
 
 /// Returns other rules with their initial states.
-fn as_rivals(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
+fn with_initial_states(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
     let rivals = configs
         .iter()
         .map(|(name, config)| AlternativeRules::settled(name, config));
@@ -278,7 +282,7 @@ fn as_rivals(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
 
 /// Returns the cluster under every other preset, and with the opposite `unclean.leader.election.enable`. With a clock,
 /// other rules already lead to another initial state, so that there are none.
-pub fn rivals(opened: &Opened) -> Vec<(String, Config)> {
+pub fn alternative_rules(opened: &LoadedTrace) -> Vec<(String, Config)> {
     if opened.trace.pace() == TimeModel::Clock {
         return Vec::new();
     }

@@ -7,17 +7,17 @@ use sim_formats::build::build;
 use sim_search::search::drawing::Drawing;
 
 use super::{Call, check};
-use crate::args::{Graph, To};
-use crate::exit::{Ended, Exit};
+use crate::args::{Graph, GraphFormat};
+use crate::exit::{CommandResult, Exit};
 use crate::input;
 use crate::output::Output;
 use crate::output::{Format, counted};
 use crate::report::{Report, each};
 
 /// Draws the states of one scenario, or of a small version of the tour.
-pub fn run(call: &mut Call<'_>, args: &Graph) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Graph) -> CommandResult {
     let (scenario, given) = check::world(call, args.scenario.as_deref(), &args.faults, &args.property, false)?;
-    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
     let cluster = Cluster::new(&built.config, &built.properties, &built.step_properties);
     let drawing = Drawing::of(&cluster, args.max_nodes.max(1));
     if drawing.cut > 0 {
@@ -28,7 +28,7 @@ pub fn run(call: &mut Call<'_>, args: &Graph) -> Ended {
             args.max_nodes
         ));
     }
-    if args.to == To::Json {
+    if args.to == GraphFormat::Json {
         call.out.format = Format::Json;
     }
     call.answer(&drawing, Exit::Expected)

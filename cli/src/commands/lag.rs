@@ -13,9 +13,9 @@ use sim_tools::tools::groups::GroupView;
 
 use super::Call;
 use crate::args::Lag;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
 use crate::input;
-use crate::kind::File;
 use crate::output::Output;
 use crate::pasted::unread;
 use crate::report::Report;
@@ -27,7 +27,7 @@ const BYTES_MAX: u64 = 128 << 20;
 
 /// A partition with its tables.
 #[derive(Serialize)]
-struct Judged {
+struct PartitionStatus {
     group: String,
     partition: String,
     status: &'static str,
@@ -36,7 +36,7 @@ struct Judged {
     lag: (Option<i64>, Option<i64>),
 }
 
-pub fn run(call: &mut Call<'_>, args: &Lag) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Lag) -> CommandResult {
     let tables = tables(call, args)?;
     let keys: BTreeSet<&(String, TopicPartition)> = tables.iter().flat_map(|(_, table)| table.keys()).collect();
     let mut groups: BTreeMap<&str, Status> = BTreeMap::new();
@@ -48,7 +48,7 @@ pub fn run(call: &mut Call<'_>, args: &Lag) -> Ended {
         let mut rows = tables.iter().filter_map(|(_, table)| table.get(key));
         let first = rows.next();
         let last = rows.next_back().or(first);
-        judged.push(Judged {
+        judged.push(PartitionStatus {
             group: key.0.clone(),
             partition: key.1.to_string(),
             status: status.name(),
@@ -60,7 +60,7 @@ pub fn run(call: &mut Call<'_>, args: &Lag) -> Ended {
         true => Exit::Unexpected,
         false => Exit::Expected,
     };
-    let lags = Lags {
+    let lags = LagReport {
         tables: tables.len(),
         groups,
         partitions: judged,
@@ -69,13 +69,13 @@ pub fn run(call: &mut Call<'_>, args: &Lag) -> Ended {
 }
 
 /// The status of each group and of each partition.
-struct Lags<'t> {
+struct LagReport<'t> {
     tables: usize,
     groups: BTreeMap<&'t str, Status>,
-    partitions: Vec<Judged>,
+    partitions: Vec<PartitionStatus>,
 }
 
-impl Report for Lags<'_> {
+impl Report for LagReport<'_> {
     const SCHEMA: &'static str = "sim.lag/1";
 
     fn text(&self, out: &mut Output) {

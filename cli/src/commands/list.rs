@@ -14,8 +14,8 @@ use sim_formats::scenario::event_list::EVENTS;
 use sim_formats::scenario::settings::{Release, SETTINGS, Setting, Support};
 
 use super::{Call, mutants, spec};
-use crate::args::{Lang, List, Lists};
-use crate::exit::{CallError, Ended, Exit};
+use crate::args::{Lang, List, ListKind};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::report::Report;
 use crate::{input, settings};
@@ -83,7 +83,7 @@ impl Item {
 }
 
 /// Prints a list, or one item of it.
-pub fn run(call: &mut Call<'_>, args: &List) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
     let Some(what) = args.what else { return overview(call) };
     let (word, items) = items(call, what)?;
     match &args.name {
@@ -95,14 +95,16 @@ pub fn run(call: &mut Call<'_>, args: &List) -> Ended {
                 .into_iter()
                 .find(|item| item.name == *name)
                 .expect("its name was looked up");
-            one(call, what, word, item)
+            print_item(call, what, word, item)
         }
     }
 }
 
-fn overview(call: &mut Call<'_>) -> Ended {
+fn overview(call: &mut Call<'_>) -> CommandResult {
     use clap::ValueEnum;
-    let lists = Lists::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+    let lists = ListKind::value_variants()
+        .iter()
+        .filter_map(ValueEnum::to_possible_value);
     let about = |list: &clap::builder::PossibleValue| list.get_help().map(ToString::to_string).unwrap_or_default();
     let items: Vec<Item> = lists.map(|list| Item::new(list.get_name(), about(&list))).collect();
     print(call, "lists", items, Form::Rows)
@@ -117,7 +119,7 @@ fn singular(list: &str) -> String {
     }
 }
 
-fn print(call: &mut Call<'_>, what: &'static str, items: Vec<Item>, form: Form) -> Ended {
+fn print(call: &mut Call<'_>, what: &'static str, items: Vec<Item>, form: Form) -> CommandResult {
     call.answer(&Listing { what, items, form }, Exit::Expected)
 }
 
@@ -137,33 +139,33 @@ impl Report for Listing {
     }
 }
 
-fn items(call: &Call<'_>, what: Lists) -> Result<(&'static str, Vec<Item>), CallError> {
+fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), CallError> {
     Ok(match what {
-        Lists::Scenarios => ("scenarios", scenarios(call.settings.lang())),
-        Lists::Recordings => (
+        ListKind::Scenarios => ("scenarios", scenarios(call.settings.lang())),
+        ListKind::Recordings => (
             "recordings",
             builtin::RECORDINGS
                 .iter()
                 .map(|recording| Item::new(recording.name, recording.about()))
                 .collect(),
         ),
-        Lists::Presets => (
+        ListKind::Presets => (
             "presets",
             PRESETS
                 .iter()
                 .map(|preset| Item::new(preset.name, preset.about))
                 .collect(),
         ),
-        Lists::Switches => ("switches", switches(call)),
-        Lists::Properties => ("properties", property_items(call.settings.lang())),
-        Lists::Witnesses => (
+        ListKind::Switches => ("switches", switches(call)),
+        ListKind::Properties => ("properties", property_items(call.settings.lang())),
+        ListKind::Witnesses => (
             "witnesses",
             witness::ALL
                 .iter()
                 .map(|(name, about)| Item::new(*name, *about))
                 .collect(),
         ),
-        Lists::Faults => (
+        ListKind::Faults => (
             "faults",
             Fault::ALL
                 .iter()
@@ -172,23 +174,23 @@ fn items(call: &Call<'_>, what: Lists) -> Result<(&'static str, Vec<Item>), Call
                 .map(|(name, about)| Item::new(name, about))
                 .collect(),
         ),
-        Lists::Events => (
+        ListKind::Events => (
             "events",
             EVENTS
                 .iter()
                 .map(|(name, example, about)| Item::new(*name, *about).with("example", *example))
                 .collect(),
         ),
-        Lists::Samplers => (
+        ListKind::Samplers => (
             "samplers",
             SAMPLERS
                 .iter()
                 .map(|(name, _, about)| Item::new(*name, *about))
                 .collect(),
         ),
-        Lists::Settings => ("settings", settings_items(call)),
-        Lists::Bugs => ("bugs", bugs()?),
-        Lists::Specs => (
+        ListKind::Settings => ("settings", settings_items(call)),
+        ListKind::Bugs => ("bugs", bugs()?),
+        ListKind::Specs => (
             "specs",
             spec::all()
                 .into_iter()
@@ -310,11 +312,11 @@ fn kafka_setting(setting: &Setting, release: Release) -> Option<Item> {
 }
 
 /// Prints all details of one item.
-fn one(call: &mut Call<'_>, what: Lists, word: &'static str, item: Item) -> Ended {
+fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Item) -> CommandResult {
     let detailed = match what {
-        Lists::Properties => property(&item.name),
-        Lists::Presets => preset(&item.name),
-        Lists::Scenarios => {
+        ListKind::Properties => property(&item.name),
+        ListKind::Presets => preset(&item.name),
+        ListKind::Scenarios => {
             let text = builtin::find(&item.name).map_or("", |builtin| builtin.text);
             return print(
                 call,
@@ -323,8 +325,8 @@ fn one(call: &mut Call<'_>, what: Lists, word: &'static str, item: Item) -> Ende
                 Form::File,
             );
         }
-        Lists::Switches | Lists::Witnesses | Lists::Faults | Lists::Events | Lists::Samplers => None,
-        Lists::Settings | Lists::Specs | Lists::Bugs | Lists::Recordings => None,
+        ListKind::Switches | ListKind::Witnesses | ListKind::Faults | ListKind::Events | ListKind::Samplers => None,
+        ListKind::Settings | ListKind::Specs | ListKind::Bugs | ListKind::Recordings => None,
     };
     print(call, word, vec![detailed.unwrap_or(item)], Form::Details)
 }

@@ -2,19 +2,19 @@
 
 use super::Call;
 use crate::args::Man;
-use crate::exit::{CallError, Ended, Exit};
-use crate::map;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::overview;
 use crate::{input, usage};
 
 /// Prints the page of `sim`, or of one of its commands.
-pub fn run(call: &mut Call<'_>, args: &Man) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Man) -> CommandResult {
     call.text_only("sim man")?;
-    let mut command = map::command();
+    let mut command = overview::command();
     // Sets the full names of the subcommands, such as `sim-explore`.
     command.build();
     if let Some(name) = &args.command {
         let found = command.find_subcommand(name).cloned();
-        let unknown = || CallError::usage(format!("`{name}` is not a command")).help(usage::command_meant(name));
+        let unknown = || CallError::usage(format!("`{name}` is not a command")).help(usage::suggest_command(name));
         command = found.ok_or_else(unknown)?;
     }
     let mut page = Vec::new();

@@ -1,15 +1,15 @@
 //! `sim matrix`: tries the bugs of the catalogue under the preset of each release, and compares the result with Kafka's
 //! history.
 
-use scenarios::bugs::releases::{LONGER, Under, Verdict, named, plane, presets, under};
+use scenarios::bugs::releases::{LONGER, ReleaseResult, Verdict, named, plane, presets, under};
 use scenarios::bugs::saved::SavedCell;
-use scenarios::bugs::trial::{Effort, Unfinished};
+use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
 use serde_json::{Value, json};
 
 use super::{Call, mutants};
 use crate::args::Matrix;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
@@ -21,25 +21,25 @@ use crate::{crash, interrupt};
 struct Row<'c> {
     bug: &'c Bug,
     /// The result for each release. `None` if the bug belongs to the other control plane.
-    cells: Vec<(&'static str, Option<Under>)>,
+    cells: Vec<(&'static str, Option<ReleaseResult>)>,
 }
 
 /// Tries the named bugs under every preset.
-pub fn run(call: &mut Call<'_>, args: &Matrix) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Matrix) -> CommandResult {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     let catalogue = mutants::catalogue(args.folder.as_deref())?;
-    let bugs = mutants::wanted(&catalogue, &args.names, args.layer.as_deref())?;
+    let bugs = mutants::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
     let bugs = share(bugs, args.shard);
-    let effort = effort(call, args);
+    let limits = limits(call, args);
     let releases = releases(call)?;
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     let mut rows = Vec::new();
     for bug in &bugs {
-        match row(bug, &releases, &effort, &mut progress) {
+        match row(bug, &releases, &limits, &mut progress) {
             Ok(row) => rows.push(row),
-            Err(Unfinished::Interrupted) => break,
-            Err(Unfinished::Refused(problem)) => return Err(problem.into()),
-            Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
+            Err(TrialError::Interrupted) => break,
+            Err(TrialError::Refused(problem)) => return Err(problem.into()),
+            Err(TrialError::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
         }
     }
     drop(progress);
@@ -57,26 +57,26 @@ pub fn run(call: &mut Call<'_>, args: &Matrix) -> Ended {
         };
         part.save(file)?;
     }
-    call.answer(&ReleaseTable { releases, rows, effort }, exit)
+    call.answer(&ReleaseTable { releases, rows, limits }, exit)
 }
 
 /// Prints the answer for the rows of all parts.
-pub fn merge(call: &mut Call<'_>, args: &Matrix, parts: &Parts) -> Ended {
+pub fn merge(call: &mut Call<'_>, args: &Matrix, parts: &Parts) -> CommandResult {
     let catalogue = mutants::catalogue(args.folder.as_deref())?;
     let releases = releases(call)?;
     let mut rows = parts.rows(|line| Row::restored(line, &catalogue, &releases))?;
-    let wanted = mutants::wanted(&catalogue, &args.names, args.layer.as_deref())?;
+    let wanted = mutants::select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
     rows.sort_by_key(|row| wanted.iter().position(|bug| bug.name == row.bug.name));
-    let effort = effort(call, args);
-    call.answer(&ReleaseTable { releases, rows, effort }, Exit::Expected)
+    let limits = limits(call, args);
+    call.answer(&ReleaseTable { releases, rows, limits }, Exit::Expected)
 }
 
-fn effort(call: &Call<'_>, args: &Matrix) -> Effort {
-    Effort {
+fn limits(call: &Call<'_>, args: &Matrix) -> TrialLimits {
+    TrialLimits {
         seeds: args.seeds,
         events: args.events,
         check_states: args.check_max_states,
-        ..mutants::effort(call)
+        ..mutants::default_limits(call)
     }
 }
 
@@ -99,9 +99,9 @@ fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, CallError> {
 fn row<'c>(
     bug: &'c Bug,
     releases: &[&'static str],
-    effort: &Effort,
+    limits: &TrialLimits,
     progress: &mut Progress,
-) -> Result<Row<'c>, Unfinished> {
+) -> Result<Row<'c>, TrialError> {
     let mut cells = Vec::new();
     for release in releases {
         crash::working_on(format!("the bug {} under {release}", bug.name));
@@ -109,7 +109,7 @@ fn row<'c>(
             progress.tick(|_| format!("{} under {release}, {what}: {}", bug.name, grouped(so_far)));
             interrupt::flow()
         };
-        cells.push((*release, under(bug, release, effort, &mut told)?));
+        cells.push((*release, under(bug, release, limits, &mut told)?));
     }
     Ok(Row { bug, cells })
 }
@@ -166,14 +166,14 @@ impl Row<'_> {
 struct ReleaseTable<'c> {
     releases: Vec<&'static str>,
     rows: Vec<Row<'c>>,
-    effort: Effort,
+    limits: TrialLimits,
 }
 
 impl Report for ReleaseTable<'_> {
     const SCHEMA: &'static str = "sim.matrix/1";
 
     fn text(&self, out: &mut Output) {
-        let ReleaseTable { releases, rows, effort } = self;
+        let ReleaseTable { releases, rows, limits } = self;
         let mut head = vec!["entry".to_owned(), "bug".to_owned()];
         head.extend(by_plane(
             releases,
@@ -197,9 +197,9 @@ impl Report for ReleaseTable<'_> {
         writeln!(
             out,
             "\nx: found in {} series of at most {} events, or by a search of at most {} states. A dot is not a proof.",
-            grouped(effort.seeds),
-            grouped(effort.events),
-            grouped(effort.check_states)
+            grouped(limits.seeds),
+            grouped(limits.events),
+            grouped(limits.check_states)
         );
         writeln!(
             out,
@@ -232,8 +232,8 @@ impl Report for ReleaseTable<'_> {
                 "cells": cells,
             })
         });
-        let effort = &self.effort;
-        let bounds = json!({ "seeds": effort.seeds, "events": effort.events, "states": effort.check_states });
+        let limits = &self.limits;
+        let bounds = json!({ "seeds": limits.seeds, "events": limits.events, "states": limits.check_states });
         json!({ "presets": self.releases, "bugs": bugs, "bounds": bounds })
     }
 }

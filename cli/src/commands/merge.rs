@@ -2,12 +2,12 @@
 
 use super::{Call, explore, matrix, mutants};
 use crate::args::{Merge, Verb};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::worst;
 use crate::parts::Parts;
 
 /// Combines the parts of a command.
-pub fn run(call: &mut Call<'_>, args: &Merge) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Merge) -> CommandResult {
     let parts = Parts::read(&args.parts)?;
     let missing = parts.missing();
     let exit = match parts.typed(call)? {
@@ -20,5 +20,5 @@ pub fn run(call: &mut Call<'_>, args: &Merge) -> Ended {
         return Ok(exit);
     }
     call.out.hint(format_args!("the answer is incomplete: {missing}"));
-    Ok(worst([exit, Exit::Unsettled]))
+    Ok(worst([exit, Exit::Inconclusive]))
 }

@@ -42,22 +42,22 @@ mod whence;
 
 use crate::args::Verb;
 pub use crate::call::Call;
-use crate::exit::{Ended, Exit};
+use crate::exit::{CommandResult, Exit};
 use crate::output::Output;
 use crate::settings::Settings;
-use crate::{evidence, ignored, map};
+use crate::{evidence, ignored_flags, overview};
 
 /// Runs the command that the user typed.
-pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Ended {
+pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
     let mut call = Call { out, settings };
     if let Some(verb) = &verb {
-        ignored::warn(verb, &mut call);
-        ignored::english_only(verb, &mut call);
+        ignored_flags::warn(verb, &mut call);
+        ignored_flags::english_only(verb, &mut call);
         evidence::adopt_release(verb, &mut call.settings);
     }
     match verb {
         None => {
-            call.out.text(map::text());
+            call.out.text(overview::text());
             Ok(Exit::Expected)
         }
         Some(Verb::List(args)) => list::run(&mut call, &args),

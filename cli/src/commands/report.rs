@@ -10,11 +10,11 @@ use page::report::{Analysis, CounterfactualInput, TraceInput, data, explained_tr
 use serde_json::{Value, json};
 use sim_text::whole_file;
 
-use super::explain::rivals;
-use super::replay::{Only, Opened};
+use super::explain::alternative_rules;
+use super::replay::{LoadedTrace, StepFilter};
 use super::{Call, lab, replay};
 use crate::args;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::Report;
@@ -46,9 +46,9 @@ impl Report for PageFile<'_> {
 }
 
 /// Writes the page.
-pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &args::Report) -> CommandResult {
     if let Some(given) = &args.lab {
-        let shelf = lab::on_shelf(given)?;
+        let shelf = lab::find_lab(given)?;
         let number = shelf.lab().number;
         let path = args.out.clone().unwrap_or_else(|| format!("lab-{number}.html"));
         can_write(&path)?;
@@ -60,7 +60,7 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
         };
         return write(call, &page, text, Exit::Expected);
     }
-    let path = args.out.clone().unwrap_or_else(|| beside(&args.traces[0]));
+    let path = args.out.clone().unwrap_or_else(|| default_path(&args.traces[0]));
     can_write(&path)?;
     let mut exit = Exit::Expected;
     let mut all = Vec::new();
@@ -71,7 +71,7 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
             exit = opened.exit();
         }
     }
-    tell_apart(&mut all, &args.traces);
+    disambiguate_names(&mut all, &args.traces);
     let names: Vec<&str> = all.iter().map(|trace| trace.name.as_str()).collect();
     let title = args.title.clone().unwrap_or_else(|| names.join(", "));
     let page = PageFile {
@@ -83,16 +83,16 @@ pub fn run(call: &mut Call<'_>, args: &args::Report) -> Ended {
 }
 
 /// Replays and explains a trace, and returns its data for the page.
-fn trace_data(opened: &Opened) -> Result<data::Trace, CallError> {
+fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     // An explanation looks back at the values of all steps.
     let replayed = match opened.trace.header.violated.is_some() || opened.followed().is_some() {
-        true => opened.tale()?,
+        true => opened.replayed()?,
         false => opened.outline()?,
     };
     let causality = Causality::of(&replayed);
     let counterfactuals = CounterfactualInput {
         skipped_steps: opened.extent.as_ref().map_or(0, |extent| extent.skipped),
-        other_rules: &|| rivals(opened),
+        other_rules: &|| alternative_rules(opened),
     };
     let analysis = Analysis {
         explanation: opened.explanation(&replayed, &causality),
@@ -104,14 +104,14 @@ fn trace_data(opened: &Opened) -> Result<data::Trace, CallError> {
 }
 
 /// Returns the steps and messages of a trace, without states and explanation.
-pub fn diagram(opened: &Opened) -> Result<data::Trace, CallError> {
+pub fn diagram(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     let replayed = opened.outline()?;
     let causality = Causality::of(&replayed);
     Ok(page::report::diagram(&trace_input(opened, &replayed, &causality)))
 }
 
 fn trace_input<'t, 'c>(
-    opened: &'t Opened,
+    opened: &'t LoadedTrace,
     replayed: &'t ReplayedTrace<'c>,
     causality: &'t Causality,
 ) -> TraceInput<'t, 'c> {
@@ -122,18 +122,18 @@ fn trace_input<'t, 'c>(
         replayed,
         causality,
         difference: opened.problem().map(|problem| problem.message.to_string()),
-        filters: Only::showing,
+        filters: StepFilter::showing,
     }
 }
 
 /// Writes a page, and prints its path and its size.
-fn write(call: &mut Call<'_>, page: &PageFile<'_>, text: String, exit: Exit) -> Ended {
+fn write(call: &mut Call<'_>, page: &PageFile<'_>, text: String, exit: Exit) -> CommandResult {
     whole_file::write(Path::new(page.file), text).map_err(|why| refused(page.file, &why))?;
     call.answer(page, exit)
 }
 
 /// Adds its folder to the name of a trace if another one has the same name.
-fn tell_apart(all: &mut [data::Trace], paths: &[String]) {
+fn disambiguate_names(all: &mut [data::Trace], paths: &[String]) {
     let names: Vec<String> = all.iter().map(|trace| trace.name.clone()).collect();
     for (trace, path) in all.iter_mut().zip(paths) {
         let folder = Path::new(path).parent().and_then(Path::file_name);
@@ -145,7 +145,7 @@ fn tell_apart(all: &mut [data::Trace], paths: &[String]) {
 }
 
 /// Returns the default path: the path of the trace with `.html` as its extension.
-fn beside(given: &str) -> String {
+fn default_path(given: &str) -> String {
     let folder = given.rfind(['/', '\\']).map_or("", |at| &given[..=at]);
     match traces::stem(given) {
         "-" => "trace.html".to_owned(),
@@ -186,8 +186,11 @@ mod tests {
 
     #[test]
     fn a_page_stands_beside_its_trace() {
-        assert_eq!(beside("out/hw-truncation-294.trace.ron"), "out/hw-truncation-294.html");
-        assert_eq!(beside("a.ron"), "a.html");
-        assert_eq!(beside("-"), "trace.html");
+        assert_eq!(
+            default_path("out/hw-truncation-294.trace.ron"),
+            "out/hw-truncation-294.html"
+        );
+        assert_eq!(default_path("a.ron"), "a.html");
+        assert_eq!(default_path("-"), "trace.html");
     }
 }

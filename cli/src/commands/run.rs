@@ -22,9 +22,9 @@ use super::Call;
 use super::history::History;
 use super::{page, shell};
 use crate::args::Run;
-use crate::exit::{CallError, Ended, Exit};
-use crate::expected::Expected;
-use crate::kind::{self, File};
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::expected::ExpectedVerdict;
+use crate::file_kind::{self, File};
 use crate::output::Output;
 use crate::output::{Format, counted};
 use crate::parse::Table;
@@ -32,7 +32,7 @@ use crate::report::{Report, each, sparse};
 use crate::{crash, input, overrides, pasted, traces};
 
 /// Plays a scenario.
-pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     if let Some(session) = page::session::read(&args.scenario)? {
         shell::refuse_for_session(call, args)?;
         return page::session::play(call, session);
@@ -42,7 +42,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
     }
     without_brokers(args)?;
     if !args.then.is_empty() {
-        return shell::then(call, args);
+        return shell::run_after_script(call, args);
     }
     let change = |scenario: &mut Scenario| overrides::properties(scenario, &args.property);
     let scenario = input::scenario(&args.scenario, &call.settings, change, call.out)?;
@@ -51,7 +51,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
     if args.watch {
         call.text_flag("--watch");
     }
-    let stored = args.expect_file.as_deref().map(stored).transpose()?;
+    let stored = args.expect_file.as_deref().map(read_expected_table).transpose()?;
     args.write_expected.as_deref().map_or(Ok(()), can_store)?;
     args.save.as_deref().map_or(Ok(()), traces::can_save_as)?;
     crash::working_on(format!(
@@ -73,7 +73,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
         }
         _ => play_and(after_violation, &scenario, &options, None),
     };
-    let played = played.map_err(|problem| input::placed(*problem, &args.scenario))?;
+    let played = played.map_err(|problem| input::with_position(*problem, &args.scenario))?;
     let show = Show(args.show.iter().map(|table| shown(*table)).collect());
     let differences = stored.map(|stored| differences(&stored, &played.tables(&show), &Stored::ALL));
     let ran = PlayReport {
@@ -85,7 +85,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
         show: &show,
     };
     let exit = if ran.differences.is_empty() {
-        judge(&played, until)
+        exit_code(&played, until)
     } else {
         Exit::Unexpected
     };
@@ -104,9 +104,9 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> Ended {
 }
 
 /// Reads the table of `--expect-file`.
-fn stored(file: &str) -> Result<String, CallError> {
+fn read_expected_table(file: &str) -> Result<String, CallError> {
     let text = input::text(file, Kind::Io, input::TABLE_BYTES_MAX)?;
-    kind::expect(file, &text, &[File::Table, File::Quorum], Kind::Io, "a table")?;
+    file_kind::expect(file, &text, &[File::Table, File::Quorum], Kind::Io, "a table")?;
     pasted::rows(file, text)
 }
 
@@ -148,18 +148,18 @@ fn shown(table: Table) -> Shown {
 }
 
 /// Returns the exit code of a play. With `--until`, an inconclusive verdict is as expected.
-fn judge(played: &Played, until: Until) -> Exit {
-    let expected = Expected::of(&played.scenario, None);
+fn exit_code(played: &Played, until: Until) -> Exit {
+    let expected = ExpectedVerdict::of(&played.scenario, None);
     let verdict = match (&played.violation, played.ended) {
         (Some(violation), _) => Verdict::Violated(violation.property),
         (None, PlayEnded::Restless) => Verdict::Inconclusive,
-        (None, PlayEnded::TooLong) => return Exit::Unsettled,
-        (None, _) if played.not_played > 0 => return Exit::Unsettled,
+        (None, PlayEnded::TooLong) => return Exit::Inconclusive,
+        (None, _) if played.not_played > 0 => return Exit::Inconclusive,
         (None, _) if played.built.checks_nothing() => Verdict::Inconclusive,
         (None, _) => Verdict::NoneFound,
     };
     match expected.judge(verdict) {
-        Exit::Unsettled if until != Until::Quiet => Exit::Expected,
+        Exit::Inconclusive if until != Until::Quiet => Exit::Expected,
         exit => exit,
     }
 }

@@ -11,7 +11,7 @@ use crate::output::grouped;
 use crate::report::each;
 
 /// Describes the verdict of a property.
-fn became<A>(property: &Counted, verdict: &SearchVerdict<A>) -> String {
+fn property_outcome<A>(property: &Counted, verdict: &SearchVerdict<A>) -> String {
     let (states, steps) = (
         counted(property.violating_states, "state"),
         counted(property.violating_steps, "step"),
@@ -35,7 +35,7 @@ fn word<A>(property: &Counted, verdict: &SearchVerdict<A>) -> &'static str {
 }
 
 /// Prints text in lines of at most 100 columns, indented under its heading. A terminal has its own width.
-pub fn wrapped(out: &mut Output, heading: &str, text: &str) {
+pub fn print_wrapped(out: &mut Output, heading: &str, text: &str) {
     if out.wraps() {
         return writeln!(out, "{heading}{text}");
     }
@@ -76,7 +76,7 @@ pub fn print_properties<A>(out: &mut Output, report: &SearchReport<A>) {
             out,
             "             {:width$}{}",
             property.name,
-            became(property, &report.verdict)
+            property_outcome(property, &report.verdict)
         );
     }
 }

@@ -14,7 +14,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
 use crate::args::Selfcheck;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::jobs::in_parallel;
 use crate::output::Output;
 use crate::output::grouped;
@@ -30,7 +30,7 @@ const SHARE: usize = 2;
 
 /// The result for one scenario.
 #[derive(Serialize)]
-struct Checked {
+struct ScenarioCheck {
     scenario: String,
     kind: &'static str,
     seeds: u64,
@@ -39,34 +39,34 @@ struct Checked {
 }
 
 /// The digest of one run and its number of events.
-type Ran = (Digest, u64);
+type RunSummary = (Digest, u64);
 
 /// Runs everything several times and compares.
-pub fn run(call: &mut Call<'_>, args: &Selfcheck) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Selfcheck) -> CommandResult {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     if args.break_a_rule {
         crash::working_on("selfcheck".to_owned());
         panic!("broken on purpose by --break-a-rule");
     }
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     let mut rows = Vec::new();
     for set in builtin::tour() {
         progress.tick(|_| format!("{}: {} seeds", set.name, args.seeds));
-        rows.push(sampled(call, set.name, &set.scenario, args.seeds)?);
+        rows.push(check_sampled(call, set.name, &set.scenario, args.seeds)?);
     }
     for builtin in builtin::ALL {
         let scenario = builtin.scenario();
         if !scenario.script.is_empty() {
             progress.tick(|_| format!("{}: {} seeds", scenario.name, args.seeds));
-            rows.push(timed(&scenario, args.seeds)?);
+            rows.push(check_script(&scenario, args.seeds)?);
         }
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             return Ok(Exit::Interrupted);
         }
     }
     drop(progress);
     call.answer(
-        &Repeated {
+        &SelfcheckReport {
             seeds: args.seeds,
             rows,
         },
@@ -75,19 +75,19 @@ pub fn run(call: &mut Call<'_>, args: &Selfcheck) -> Ended {
 }
 
 /// The results of all scenarios.
-struct Repeated {
+struct SelfcheckReport {
     seeds: u64,
-    rows: Vec<Checked>,
+    rows: Vec<ScenarioCheck>,
 }
 
-impl Repeated {
+impl SelfcheckReport {
     fn fingerprint(&self) -> Digest {
         let digests: Vec<String> = self.rows.iter().map(|row| row.digest.to_string()).collect();
         content(&digests, &mut Vec::new())
     }
 }
 
-impl Report for Repeated {
+impl Report for SelfcheckReport {
     const SCHEMA: &'static str = "sim.selfcheck/1";
 
     fn text(&self, out: &mut Output) {
@@ -120,7 +120,7 @@ impl Report for Repeated {
 }
 
 /// Runs the seeds of a scenario twice in order, once in reverse order, and once on several threads.
-fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
+fn check_sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Result<ScenarioCheck, CallError> {
     let built = build(scenario, Some(TimeModel::Free))?;
     let plan = Plan {
         sampler: SamplerKind::Swarm,
@@ -149,14 +149,14 @@ fn sampled(call: &Call<'_>, name: &str, scenario: &Scenario, seeds: u64) -> Resu
     Ok(summary(name, "sampled", &first))
 }
 
-fn in_order(plan: &Plan<'_>, seeds: &[u64]) -> Vec<Ran> {
+fn in_order(plan: &Plan<'_>, seeds: &[u64]) -> Vec<RunSummary> {
     let config = plan.config.clone();
     let mut runner = Runner::new(&config, plan);
-    seeds.iter().map(|seed| ran(&runner.run(*seed, 0))).collect()
+    seeds.iter().map(|seed| summarize_run(&runner.run(*seed, 0))).collect()
 }
 
 /// Returns a digest of the states, the events and the violation of a run.
-fn ran(outcome: &RunOutcome) -> Ran {
+fn summarize_run(outcome: &RunOutcome) -> RunSummary {
     let states: Vec<u64> = outcome.states.iter().flatten().copied().collect();
     let found = outcome.found.as_ref().map(|found| {
         let decisions: Vec<String> = found
@@ -175,9 +175,9 @@ fn ran(outcome: &RunOutcome) -> Ran {
 }
 
 /// Plays a scripted scenario twice for each seed.
-fn timed(scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
+fn check_script(scenario: &Scenario, seeds: u64) -> Result<ScenarioCheck, CallError> {
     crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
-    let once = |seed| -> Result<Ran, CallError> {
+    let once = |seed| -> Result<RunSummary, CallError> {
         let options = Options {
             seed,
             until: Until::Quiet,
@@ -193,14 +193,14 @@ fn timed(scenario: &Scenario, seeds: u64) -> Result<Checked, CallError> {
             played.decisions.len() as u64,
         ))
     };
-    let first: Vec<Ran> = (0..seeds).map(once).collect::<Result<_, _>>()?;
-    let mut reversed: Vec<Ran> = (0..seeds).rev().map(once).collect::<Result<_, _>>()?;
+    let first: Vec<RunSummary> = (0..seeds).map(once).collect::<Result<_, _>>()?;
+    let mut reversed: Vec<RunSummary> = (0..seeds).rev().map(once).collect::<Result<_, _>>()?;
     reversed.reverse();
     compare(&scenario.name, "a second time", &first, &reversed)?;
     Ok(summary(&scenario.name, "played", &first))
 }
 
-fn compare(name: &str, how: &str, first: &[Ran], other: &[Ran]) -> Result<(), CallError> {
+fn compare(name: &str, how: &str, first: &[RunSummary], other: &[RunSummary]) -> Result<(), CallError> {
     match first.iter().zip(other).position(|(one, other)| one != other) {
         None => Ok(()),
         Some(seed) => {
@@ -210,9 +210,9 @@ fn compare(name: &str, how: &str, first: &[Ran], other: &[Ran]) -> Result<(), Ca
     }
 }
 
-fn summary(name: &str, kind: &'static str, runs: &[Ran]) -> Checked {
+fn summary(name: &str, kind: &'static str, runs: &[RunSummary]) -> ScenarioCheck {
     let digests: Vec<String> = runs.iter().map(|(digest, _)| digest.to_string()).collect();
-    Checked {
+    ScenarioCheck {
         scenario: name.to_owned(),
         kind,
         seeds: runs.len() as u64,

@@ -11,16 +11,16 @@ use sim_formats::trace::{Replay, Run, TraceFile};
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use super::replay::{self, Opened};
+use super::replay::{self, LoadedTrace};
 use crate::args::Shrink;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::{counted, grouped};
 use crate::report::{Report, each};
 use crate::traces;
 
 /// Makes a trace smaller.
-pub fn run(call: &mut Call<'_>, args: &Shrink) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Shrink) -> CommandResult {
     call.settings
         .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
     args.out.as_deref().map_or(Ok(()), traces::can_save_as)?;
@@ -29,17 +29,17 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> Ended {
     let exit = if shrunk.minimal == Minimal::Proved {
         Exit::Expected
     } else {
-        Exit::Unsettled
+        Exit::Inconclusive
     };
     // Prints the answer even if the trace cannot be written.
-    let kept = keep(call, args, &opened, &shrunk);
+    let kept = save_trace(call, args, &opened, &shrunk);
     let path = kept.as_deref().ok();
-    call.answer(&Reduced { opened, shrunk, path }, exit)?;
+    call.answer(&ShrinkReport { opened, shrunk, path }, exit)?;
     kept.map(|_| exit)
 }
 
 /// A smaller run.
-struct Smaller {
+struct ShrunkRun {
     violation: Violation,
     trace: TraceFile,
     /// Whether the passes have removed events of the scenario instead of steps.
@@ -47,7 +47,7 @@ struct Smaller {
 }
 
 /// Removes decisions if the steps show the violation. Otherwise removes events of the script, and plays it again.
-fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
+fn shrink(opened: &LoadedTrace, tries: u64) -> Result<Shrunk<ShrunkRun>, CallError> {
     let (trace, built) = (&opened.trace, &opened.built);
     let replayed = Replay::new(trace, built).finish();
     let replayed = replayed.map_err(|divergence| CallError::from(divergence.diagnostic()))?;
@@ -59,7 +59,7 @@ fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
         let failing = failing.ok_or_else(|| CallError::usage("this trace has no violation, so it cannot be shrunk"))?;
         let shrunk = failing.shrink(Removable::All, tries);
         let trace = shrunk.found.play().trace()?;
-        return Ok(shrunk.map(|found| Smaller {
+        return Ok(shrunk.map(|found| ShrunkRun {
             violation: found.violation,
             trace,
             is_play,
@@ -78,14 +78,19 @@ fn shrink(opened: &Opened, tries: u64) -> Result<Shrunk<Smaller>, CallError> {
         violation: Some(&shrunk.found.violation),
     };
     let trace = TraceFile::record(&run)?;
-    Ok(shrunk.map(|found| Smaller {
+    Ok(shrunk.map(|found| ShrunkRun {
         violation: found.violation,
         trace,
         is_play: false,
     }))
 }
 
-fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk<Smaller>) -> Result<String, CallError> {
+fn save_trace(
+    call: &mut Call<'_>,
+    args: &Shrink,
+    opened: &LoadedTrace,
+    shrunk: &Shrunk<ShrunkRun>,
+) -> Result<String, CallError> {
     let mut trace = shrunk.found.trace.clone();
     trace.header.parent = opened.trace.header.parent.clone();
     trace.header.why = opened.trace.header.why.clone();
@@ -113,18 +118,18 @@ fn keep(call: &mut Call<'_>, args: &Shrink, opened: &Opened, shrunk: &Shrunk<Sma
 }
 
 /// A trace before and after the passes.
-struct Reduced<'p> {
-    opened: Opened,
-    shrunk: Shrunk<Smaller>,
+struct ShrinkReport<'p> {
+    opened: LoadedTrace,
+    shrunk: Shrunk<ShrunkRun>,
     /// The file of the smaller trace, unless it cannot be written.
     path: Option<&'p str>,
 }
 
-impl Report for Reduced<'_> {
+impl Report for ShrinkReport<'_> {
     const SCHEMA: &'static str = "sim.shrink/1";
 
     fn text(&self, out: &mut Output) {
-        let Reduced { opened, shrunk, path } = self;
+        let ShrinkReport { opened, shrunk, path } = self;
         let violation = &shrunk.found.violation;
         let (property, about) = (violation.property, &violation.failure.about);
         let steps = counted(opened.trace.steps.len(), "step");

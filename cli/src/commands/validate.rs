@@ -16,8 +16,8 @@ use sim_tools::groups;
 
 use super::{Call, conform, replay};
 use crate::args::Validate;
-use crate::exit::{Ended, Exit};
-use crate::kind::File;
+use crate::exit::{CommandResult, Exit};
+use crate::file_kind::File;
 use crate::output::Output;
 use crate::output::counted;
 use crate::pasted::unread;
@@ -25,28 +25,28 @@ use crate::report::{Report, each};
 use crate::{input, pasted, settings, traces};
 
 /// The kind and the problems of each file.
-struct Validated<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
+struct ValidateReport<'f>(Vec<(&'f str, &'static str, Vec<Diagnostic>)>);
 
 /// Checks each file, and prints its kind and its problems.
-pub fn run(call: &mut Call<'_>, args: &Validate) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Validate) -> CommandResult {
     let judged = args.files.iter().map(|file| {
-        let (kind, problems) = judge(file);
+        let (kind, problems) = validate_file(file);
         (file.as_str(), kind, problems)
     });
-    let validated = Validated(judged.collect());
+    let validated = ValidateReport(judged.collect());
     let all: Vec<&Diagnostic> = validated.0.iter().flat_map(|(.., problems)| errors(problems)).collect();
     // Returns `ReplayMismatch` only if all errors are traces that no longer replay. Those traces are still readable.
     let exit = if all.is_empty() {
         Exit::Expected
     } else if all.iter().all(|problem| problem.kind == Kind::Replay) {
-        Exit::Misfit
+        Exit::ReplayMismatch
     } else {
-        Exit::Unusable
+        Exit::UnusableInput
     };
     call.answer(&validated, exit)
 }
 
-impl Report for Validated<'_> {
+impl Report for ValidateReport<'_> {
     const SCHEMA: &'static str = "sim.validate/1";
 
     fn text(&self, out: &mut Output) {
@@ -79,7 +79,7 @@ fn errors(problems: &[Diagnostic]) -> impl Iterator<Item = &Diagnostic> {
 }
 
 /// Returns the kind of a file and its problems.
-fn judge(file: &str) -> (&'static str, Vec<Diagnostic>) {
+fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     // Traces have the largest limit. The other kinds check their own limits.
     let bytes = match input::bytes(file, Kind::Io, traces::BYTES_MAX) {
         Ok(bytes) => bytes,
@@ -115,7 +115,10 @@ fn judge(file: &str) -> (&'static str, Vec<Diagnostic>) {
     match load::load(file, bytes, &names()) {
         Ok(loaded) => match build(&loaded.scenario, None) {
             Ok(_) => ("scenario", loaded.warnings),
-            Err(problem) => ("scenario", [loaded.warnings, input::placed(*problem, file).0].concat()),
+            Err(problem) => (
+                "scenario",
+                [loaded.warnings, input::with_position(*problem, file).0].concat(),
+            ),
         },
         Err(problems) => ("scenario", problems),
     }
@@ -123,7 +126,7 @@ fn judge(file: &str) -> (&'static str, Vec<Diagnostic>) {
 
 /// Reports the lines of a pasted table that are neither part of it nor a prompt.
 fn table(file: &str, text: &str) -> Vec<Diagnostic> {
-    if let Err(refusal) = input::within(file, Kind::Layout, text.as_bytes(), input::TABLE_BYTES_MAX) {
+    if let Err(refusal) = input::check_size(file, Kind::Layout, text.as_bytes(), input::TABLE_BYTES_MAX) {
         return refusal.0;
     }
     pasted::topics(file, text)
@@ -148,7 +151,7 @@ fn trace(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
 }
 
 fn recording(file: &str, bytes: &[u8]) -> Vec<Diagnostic> {
-    if let Err(refusal) = input::within(file, Kind::Recording, bytes, conform::BYTES_MAX) {
+    if let Err(refusal) = input::check_size(file, Kind::Recording, bytes, conform::BYTES_MAX) {
         return refusal.0;
     }
     let text = encoding::decode(file, Kind::Recording, bytes);

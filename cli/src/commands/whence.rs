@@ -10,7 +10,7 @@ use sim_tools::tools::view::TopicView;
 
 use super::Call;
 use crate::args::Whence;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::{Report, each};
@@ -19,7 +19,7 @@ use crate::{evidence, input, pasted};
 /// Number of partitions that a line lists.
 const NAMES_MAX: usize = 8;
 
-pub fn run(call: &mut Call<'_>, args: &Whence) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
     let after_file = args.after.as_ref().unwrap_or(&args.before);
     let (before, after) = (first_table(args)?, table(after_file)?);
     let mut files = Files::default();
@@ -28,11 +28,11 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> Ended {
     }
     files.add_topics(&before.0);
     let imported = files.scenario("whence").map_err(CallError::io)?;
-    let scenario = input::changed(imported.scenario, &args.before, &call.settings, |_| Ok(()), call.out)?;
+    let scenario = input::apply_overrides(imported.scenario, &args.before, &call.settings, |_| Ok(()), call.out)?;
     let explained = explain(&scenario, &before.1, &after.1, usize::from(args.max_events))?;
     let exit = match (explained.sequences.is_empty(), explained.is_cut) {
         (false, _) => Exit::Expected,
-        (true, true) => Exit::Unsettled,
+        (true, true) => Exit::Inconclusive,
         (true, false) => Exit::Unexpected,
     };
     call.answer(&Sequences { args, explained }, exit)

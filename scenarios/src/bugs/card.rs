@@ -1,4 +1,4 @@
-//! The card of a catalogued bug as data: its fields, their names, their defaults. `judge` validates it.
+//! The card of a catalogued bug as data: its fields, their names, their defaults. `validate` checks it.
 
 use std::collections::BTreeMap;
 use std::fmt;

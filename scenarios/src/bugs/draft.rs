@@ -27,11 +27,15 @@ use sim_formats::trace::{Run, TraceFile, what_is_spent};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::card::{Budgets, Layer};
-use super::judge::{ineffective, with_beyond};
+use super::validate::{ineffective, with_beyond};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::DraftInput as Given;
 
 /// Facts that the author of an entry gives, so that they are not guessed.
 #[derive(Clone, Debug, Default)]
-pub struct Given {
+pub struct DraftInput {
     /// Layer whose fault budget applies.
     pub layer: Option<Layer>,
     /// Switches and topic settings that prevent the bug.
@@ -58,7 +62,7 @@ pub struct Draft {
 /// # Errors
 /// Fails as [`draft_with`] does.
 pub fn draft(name: &str, trace: &TraceFile, budgets: &Budgets, tries_max: u64) -> Result<Draft, Refusal> {
-    draft_with(name, trace, budgets, &Given::default(), tries_max)
+    draft_with(name, trace, budgets, &DraftInput::default(), tries_max)
 }
 
 /// Creates the files of an entry from a trace that shows the bug.
@@ -70,7 +74,7 @@ pub fn draft_with(
     name: &str,
     trace: &TraceFile,
     budgets: &Budgets,
-    given: &Given,
+    given: &DraftInput,
     tries_max: u64,
 ) -> Result<Draft, Refusal> {
     let Some(violated) = &trace.header.violated else {
@@ -100,8 +104,8 @@ pub fn draft_with(
         ..trace.scenario.clone()
     };
     let built = build(&scenario, Some(TimeModel::Free))?;
-    let found = again(&built, &trace.decisions(), &violated.property)?;
-    let told = told(name, &scenario, &built, (trace.header.seed, &found), tries_max)?;
+    let found = replay_with_budget(&built, &trace.decisions(), &violated.property)?;
+    let told = shrink_and_explain(name, &scenario, &built, (trace.header.seed, &found), tries_max)?;
     let mut guesses = Vec::new();
     if let (None, Some(other)) = (given.layer, alternative) {
         guesses.push(format!("layer {layer}, but it may be {other}"));
@@ -141,7 +145,7 @@ fn faults(
         .filter(|command| !budget.admin.contains(command))
         .cloned()
         .collect();
-    let mut beyond = beyond(spent, |fault| budget.number(fault));
+    let mut beyond = faults_beyond_budget(spent, |fault| budget.number(fault));
     if !own.is_empty() {
         let number = u8::try_from(own.len()).unwrap_or(u8::MAX);
         beyond.insert(Fault::Admin.name().to_owned(), number);
@@ -187,14 +191,14 @@ fn layer(scenario: &Scenario, spent: &[(Fault, u8)], property: &str) -> (Layer, 
 }
 
 /// Returns the faults that a trace spends beyond a budget. Operator commands are listed separately.
-fn beyond(spent: &[(Fault, u8)], budget: impl Fn(Fault) -> u8) -> BTreeMap<String, u8> {
+fn faults_beyond_budget(spent: &[(Fault, u8)], budget: impl Fn(Fault) -> u8) -> BTreeMap<String, u8> {
     let more = spent.iter().filter(|(fault, _)| *fault != Fault::Admin);
     let more = more.map(|(fault, number)| (fault.name().to_owned(), number.saturating_sub(budget(*fault))));
     more.filter(|(_, number)| *number > 0).collect()
 }
 
 /// Replays the violation with the budget of the layer.
-fn again(built: &ClusterSetup, decisions: &[Decision<Kafka>], property: &str) -> Result<Found, Refusal> {
+fn replay_with_budget(built: &ClusterSetup, decisions: &[Decision<Kafka>], property: &str) -> Result<Found, Refusal> {
     let mut world = settled(&built.config);
     let watch = built.watch(&world);
     let mut scratch = Scratch::watching(built.step_properties.clone());
@@ -223,20 +227,20 @@ fn again(built: &ClusterSetup, decisions: &[Decision<Kafka>], property: &str) ->
 }
 
 /// The shrunk trace with its explanation.
-struct Told {
+struct ExplainedTrace {
     regression: TraceFile,
     story: String,
     causes: Option<Causes>,
 }
 
 /// Shrinks and explains the trace.
-fn told(
+fn shrink_and_explain(
     name: &str,
     scenario: &Scenario,
     built: &ClusterSetup,
     (seed, found): (u64, &Found),
     tries_max: u64,
-) -> Result<Told, Refusal> {
+) -> Result<ExplainedTrace, Refusal> {
     let world: World<'_> = settled(&built.config);
     let watch = built.watch(&world);
     let initial = world.into_values();
@@ -257,7 +261,7 @@ fn told(
     let finding = Finding::from(&small.violation);
     let explanation = explain(&tale, &Causality::of(&tale), &finding, tale.last());
     let causes = causes(&regression, &tale, &explanation);
-    Ok(Told {
+    Ok(ExplainedTrace {
         story: story(name, &tale, &explanation, causes.as_ref()),
         causes,
         regression,

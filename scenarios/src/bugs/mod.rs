@@ -5,7 +5,7 @@
 //! |---|---|
 //! | [`card`] | the card as data |
 //! | `read` | parses cards, budgets, scenarios and traces |
-//! | `judge` | checks that a card fits its scenario and its budget |
+//! | `validate` | checks that a card fits its scenario and its budget |
 //! | [`trial`] | tests one entry: by sampling, by search, and with its safeguard on |
 //! | [`quorum_trials`], [`guard_trials`] | test the rules that no entry can show, on the model of the quorum and on small models |
 //! | [`search`] | the exhaustive search of a trial |
@@ -17,9 +17,8 @@
 mod bug;
 pub mod card;
 pub mod draft;
-mod effort;
 pub mod guard_trials;
-mod judge;
+mod limits;
 mod presets;
 pub mod quorum_trials;
 mod read;
@@ -28,6 +27,7 @@ pub mod saved;
 pub mod search;
 pub mod small;
 pub mod trial;
+mod validate;
 
 use std::fs;
 use std::path::Path;
@@ -38,10 +38,10 @@ use crate::builtin::{Builtin, FOLDERS};
 
 pub use bug::Bug;
 use card::Budgets;
-pub use judge::control;
-use judge::judge;
 pub(crate) use read::{FileText, parse, scenario};
 use read::{budgets, card, regression};
+pub use validate::control;
+use validate::validate_entry;
 
 /// Folder of the catalogue in the repository.
 pub const FOLDER: &str = "scenarios/bugs";
@@ -130,7 +130,7 @@ impl Catalogue {
             match entry(folder, &budgets) {
                 Err(found) => problems.extend(found),
                 Ok((bug, file)) => match bugs.iter().find(|other| other.card.title == bug.card.title) {
-                    Some(other) => problems.push(judge::same_title(&file, &bug, other)),
+                    Some(other) => problems.push(validate::same_title(&file, &bug, other)),
                     None => bugs.push(bug),
                 },
             }
@@ -203,7 +203,7 @@ fn entry(folder: Folder, budgets: &Budgets) -> Result<(Bug, FileText), Vec<Diagn
         scenario,
         regression,
     };
-    let problems = judge(&bug, budgets, &folder.card, &folder.scenario);
+    let problems = validate_entry(&bug, budgets, &folder.card, &folder.scenario);
     if problems.is_empty() {
         Ok((bug, folder.card))
     } else {

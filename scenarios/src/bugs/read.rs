@@ -110,12 +110,12 @@ pub fn parse<T: DeserializeOwned>(file: &FileText, what: &str) -> Result<T, Box<
     match (outline.flaws.first(), parsed) {
         (None, Ok(value)) => Ok(value),
         (Some(flaw), _) => Err(Box::new(explain_flaw(&source, flaw))),
-        (None, Err(why)) => Err(Box::new(wrong(&source, &outline, &why, what))),
+        (None, Err(why)) => Err(Box::new(parse_error(&source, &outline, &why, what))),
     }
 }
 
 /// Describes a parse error.
-fn wrong(source: &Source<'_>, outline: &Outline, why: &SpannedError, what: &str) -> Diagnostic {
+fn parse_error(source: &Source<'_>, outline: &Outline, why: &SpannedError, what: &str) -> Diagnostic {
     let fault = Fault::of(why, source, source.text, outline);
     match (&fault.code, fault.path.segments().len()) {
         (ron::Error::MissingStructField { field, .. }, 0) => {

@@ -2,17 +2,24 @@
 
 use super::Bug;
 use super::card::{Layer, Releases};
-use super::judge::control;
 pub(super) use super::presets::has;
+use super::validate::control;
 use sim_cluster::compare::{Plane, under_preset};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::scenario::validate::needed_plane;
 
-use super::small::Small;
-use super::trial::{Checked, Effort, Explored, Unfinished, Watching, checked, explored, only, sampler};
+use super::small::SmallWorld;
+use super::trial::{
+    ProgressCallback, SamplingResult, SearchResult, TrialError, TrialLimits, explored, run_search, sampler,
+    with_only_property,
+};
 
 pub use models::rules::{plane, releases as presets};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ReleaseResult as Under;
 
 /// Returns the range on the card that contains this release, if there is one.
 pub fn named<'b>(bug: &'b Bug, preset: &str) -> Option<&'b Releases> {
@@ -36,17 +43,17 @@ pub enum Verdict {
 
 /// Results of an entry's scenario under the rules of a release.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Under {
+pub struct ReleaseResult {
     /// Result of sampling.
-    pub explore: Explored,
+    pub explore: SamplingResult,
     /// Result of the exhaustive search, which runs only if sampling finds no violation.
-    pub check: Option<Checked>,
+    pub check: Option<SearchResult>,
     /// Whether a violation is also found with the entry's safeguard on. The release then has another fault that
     /// violates the same property.
     pub despite_safeguard: bool,
 }
 
-impl Under {
+impl ReleaseResult {
     /// Whether sampling or search found a violation.
     pub fn is_found(&self) -> bool {
         self.explore.found > 0 || self.check.as_ref().is_some_and(|check| check.found)
@@ -76,46 +83,46 @@ pub const LONGER: u64 = 10;
 pub fn under(
     bug: &Bug,
     preset: &str,
-    effort: &Effort,
-    watching: &mut Watching<'_>,
-) -> Result<Option<Under>, Unfinished> {
-    let Some(scenario) = moved(bug, preset) else {
+    limits: &TrialLimits,
+    on_progress: &mut ProgressCallback<'_>,
+) -> Result<Option<ReleaseResult>, TrialError> {
+    let Some(scenario) = scenario_for_release(bug, preset) else {
         return Ok(None);
     };
     let mut other = bug.clone();
     other.scenario = scenario;
-    let mut explore = explored(&other, sampler(bug, effort), effort, watching)?;
-    let search = |bug: &Bug, small: &Small, watching: &mut Watching<'_>| {
-        let scenario = only(&bug.card.property, bug.scenario.clone());
-        checked(small.world(&scenario), effort, watching)
+    let mut explore = explored(&other, sampler(bug, limits), limits, on_progress)?;
+    let search = |bug: &Bug, small: &SmallWorld, on_progress: &mut ProgressCallback<'_>| {
+        let scenario = with_only_property(&bug.card.property, bug.scenario.clone());
+        run_search(small.world(&scenario), limits, on_progress)
     };
-    let small = Small::of(bug).map_err(Unfinished::Refused)?;
+    let small = SmallWorld::of(bug).map_err(TrialError::Refused)?;
     let check = match explore.found {
-        0 => Some(search(&other, &small, watching)?),
+        0 => Some(search(&other, &small, on_progress)?),
         _ => None,
     };
     let by_search = check.as_ref().is_some_and(|check| check.found);
     if explore.found == 0 && !by_search && named(bug, preset).is_some() {
-        let longer = Effort {
-            events: effort.events.saturating_mul(LONGER),
-            ..*effort
+        let longer = TrialLimits {
+            events: limits.events.saturating_mul(LONGER),
+            ..*limits
         };
-        explore = explored(&other, sampler(bug, effort), &longer, watching)?;
+        explore = explored(&other, sampler(bug, limits), &longer, on_progress)?;
     }
     let despite_safeguard = (explore.found > 0 || by_search) && !bug.card.safeguard.is_empty() && {
         other.scenario = control(&other);
         match by_search {
-            true => search(&other, &small, watching)?.found,
+            true => search(&other, &small, on_progress)?.found,
             false => {
-                let as_long = Effort {
+                let as_long = TrialLimits {
                     events: explore.events,
-                    ..*effort
+                    ..*limits
                 };
-                explored(&other, sampler(bug, effort), &as_long, watching)?.found > 0
+                explored(&other, sampler(bug, limits), &as_long, on_progress)?.found > 0
             }
         }
     };
-    Ok(Some(Under {
+    Ok(Some(ReleaseResult {
         explore,
         check,
         despite_safeguard,
@@ -124,7 +131,7 @@ pub fn under(
 
 /// Returns the scenario of an entry under the rules and on the control plane of a release. Returns `None` if the entry
 /// is about the other control plane.
-fn moved(bug: &Bug, preset: &str) -> Option<Scenario> {
+fn scenario_for_release(bug: &Bug, preset: &str) -> Option<Scenario> {
     let mut scenario = bug.scenario.clone();
     if needed_plane(&scenario.control, preset).is_some() {
         if matches!(bug.card.layer, Layer::Quorum | Layer::ZooKeeper) {

@@ -10,11 +10,11 @@ use serde::{Deserialize, Serialize};
 use sim_formats::build::build;
 
 use super::Bug;
-use super::judge::{control, fault};
-use super::releases::Under;
-use super::trial::{Checked, Controlled, Explored, Tried};
+use super::releases::ReleaseResult;
+use super::trial::{ControlResult, SamplingResult, SearchResult, TrialResult};
+use super::validate::{control, fault};
 
-/// The saved form of [`Tried`].
+/// The saved form of [`TrialResult`].
 #[derive(Serialize, Deserialize)]
 pub struct SavedTrial {
     explore: Samples,
@@ -24,7 +24,7 @@ pub struct SavedTrial {
     control: Option<Control>,
 }
 
-/// The saved form of [`Under`].
+/// The saved form of [`ReleaseResult`].
 #[derive(Serialize, Deserialize)]
 pub struct SavedCell {
     explore: Samples,
@@ -61,8 +61,8 @@ struct Control {
     search: Search,
 }
 
-impl From<&Explored> for Samples {
-    fn from(explored: &Explored) -> Self {
+impl From<&SamplingResult> for Samples {
+    fn from(explored: &SamplingResult) -> Self {
         Samples {
             found: explored.found,
             seeds: explored.seeds,
@@ -76,8 +76,8 @@ impl From<&Explored> for Samples {
     }
 }
 
-impl From<&Checked> for Search {
-    fn from(checked: &Checked) -> Self {
+impl From<&SearchResult> for Search {
+    fn from(checked: &SearchResult) -> Self {
         let named = |(fault, number): &(Fault, u8)| (fault.name().to_owned(), *number);
         Search {
             found: checked.found,
@@ -90,8 +90,8 @@ impl From<&Checked> for Search {
     }
 }
 
-impl From<&Tried> for SavedTrial {
-    fn from(tried: &Tried) -> Self {
+impl From<&TrialResult> for SavedTrial {
+    fn from(tried: &TrialResult) -> Self {
         let control = tried.control.as_ref().map(|control| Control {
             events: control.events,
             violated: control.violated.map(|(property, seed)| (property.to_owned(), seed)),
@@ -106,8 +106,8 @@ impl From<&Tried> for SavedTrial {
     }
 }
 
-impl From<&Under> for SavedCell {
-    fn from(under: &Under) -> Self {
+impl From<&ReleaseResult> for SavedCell {
+    fn from(under: &ReleaseResult) -> Self {
         SavedCell {
             explore: Samples::from(&under.explore),
             check: under.check.as_ref().map(Search::from),
@@ -117,8 +117,8 @@ impl From<&Under> for SavedCell {
 }
 
 impl Samples {
-    fn restored(self) -> Option<Explored> {
-        Some(Explored {
+    fn restored(self) -> Option<SamplingResult> {
+        Some(SamplingResult {
             found: self.found,
             seeds: self.seeds,
             median_events: self.median_events,
@@ -132,9 +132,9 @@ impl Samples {
 }
 
 impl Search {
-    fn restored(self) -> Option<Checked> {
+    fn restored(self) -> Option<SearchResult> {
         let known = |(name, number): (String, u8)| Some((fault(&name)?, number));
-        Some(Checked {
+        Some(SearchResult {
             found: self.found,
             shortest_steps: self.shortest_steps,
             distinct_states: self.distinct_states,
@@ -147,9 +147,9 @@ impl Search {
 
 impl SavedTrial {
     /// Returns the results of an entry. Returns `None` if a name in them is unknown.
-    pub fn restored(self, bug: &Bug) -> Option<Tried> {
+    pub fn restored(self, bug: &Bug) -> Option<TrialResult> {
         let control = match self.control {
-            Some(saved) => Some(Controlled {
+            Some(saved) => Some(ControlResult {
                 events: saved.events,
                 violated: match saved.violated {
                     Some((property, seed)) => Some((properties::find(&property)?.about.name, seed)),
@@ -160,7 +160,7 @@ impl SavedTrial {
             }),
             None => None,
         };
-        Some(Tried {
+        Some(TrialResult {
             explore: self.explore.restored()?,
             check: self.check.restored()?,
             first: match self.first {
@@ -174,12 +174,12 @@ impl SavedTrial {
 
 impl SavedCell {
     /// Returns the results under a release. Returns `None` if a name in them is unknown.
-    pub fn restored(self) -> Option<Under> {
+    pub fn restored(self) -> Option<ReleaseResult> {
         let check = match self.check {
             Some(saved) => Some(saved.restored()?),
             None => None,
         };
-        Some(Under {
+        Some(ReleaseResult {
             explore: self.explore.restored()?,
             check,
             despite_safeguard: self.despite_safeguard,

@@ -11,7 +11,7 @@ use sim_formats::build::ClusterSetup;
 use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_search::interned::Graph;
 
-use super::effort::{Effort, Reduction, Unfinished, Watching};
+use super::limits::{ProgressCallback, Reduction, TrialError, TrialLimits};
 
 /// Maximum number of replays that shorten the trace of a search.
 const TRIES_MAX: u64 = 2_000;
@@ -33,13 +33,13 @@ pub fn first_steps(built: &ClusterSetup) -> Result<FirstSteps<'_>, Uncovered> {
 /// Fails if the watcher interrupts the search, or if it cannot write to disk.
 pub fn search(
     built: &ClusterSetup,
-    effort: &Effort,
+    limits: &TrialLimits,
     what: &'static str,
-    watching: &mut Watching<'_>,
-) -> Result<SearchReport<Decision<Kafka>>, Unfinished> {
+    on_progress: &mut ProgressCallback<'_>,
+) -> Result<SearchReport<Decision<Kafka>>, TrialError> {
     let space = interned(&built.config, &built.properties, &built.step_properties);
     let space = space.resting(at_rest(&built.liveness));
-    let steps = match effort.check_reduction {
+    let steps = match limits.check_reduction {
         Reduction::None => None,
         Reduction::Eager | Reduction::First => Steps::new(&built.config, &built.properties).ok(),
     };
@@ -49,21 +49,21 @@ pub fn search(
         None => space,
     };
     let space = match first_steps(built) {
-        Ok(steps) if effort.check_reduction == Reduction::First => steps.reduce(space),
+        Ok(steps) if limits.check_reduction == Reduction::First => steps.reduce(space),
         Ok(_) | Err(_) => space,
     };
     let bounds = BfsOptions {
-        threads: effort.jobs,
-        max_states: Some(effort.check_states),
-        max_memory: Some(effort.check_memory),
+        threads: limits.jobs,
+        max_states: Some(limits.check_states),
+        max_memory: Some(limits.check_memory),
         ..BfsOptions::default()
     };
     let mut flow = ControlFlow::Continue(());
     let report = cluster::search(&bounds, &space, &mut |come| {
-        flow = watching(what, come.states as u64);
+        flow = on_progress(what, come.states as u64);
         flow
     });
-    let mut report = report.map_err(Unfinished::Trouble)?;
+    let mut report = report.map_err(TrialError::Trouble)?;
     if let (SearchVerdict::Violated { trace, .. }, true) = (&mut report.verdict, is_eager) {
         let watch = built.watch(&settled(&built.config));
         let found = shortened(&built.config, &watch, trace, TRIES_MAX);
@@ -74,9 +74,9 @@ pub fn search(
     // Cycles are only in the whole graph.
     let space = space.without_steps_at_once();
     if flow.is_continue() && matches!(report.verdict, SearchVerdict::Holds) && !built.liveness.is_empty() {
-        let most = Graph::capacity(&space, effort.check_memory);
+        let most = Graph::capacity(&space, limits.check_memory);
         let graph = cluster::graph(&space, most, &mut |states| {
-            flow = watching(what, states as u64);
+            flow = on_progress(what, states as u64);
             flow.is_continue()
         });
         // No quiescent state violates a liveness property, but some runs may repeat a cycle forever.
@@ -87,6 +87,6 @@ pub fn search(
     }
     match flow {
         ControlFlow::Continue(()) => Ok(report),
-        ControlFlow::Break(()) => Err(Unfinished::Interrupted),
+        ControlFlow::Break(()) => Err(TrialError::Interrupted),
     }
 }

@@ -16,11 +16,15 @@ use sim_formats::scenario::schema::{Client, Faults, NodeId, Scenario, Topic};
 use sim_formats::trace::{TraceFile, what_is_spent};
 
 use super::Bug;
-use super::judge::fault;
+use super::validate::fault;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::SmallWorld as Small;
 
 /// The parts of a scenario that stay in its small world.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Small {
+pub struct SmallWorld {
     faults: Faults,
     /// Number of records by producer. Others keep their records.
     records: BTreeMap<String, u32>,
@@ -28,13 +32,13 @@ pub struct Small {
     without: Vec<NodeId>,
 }
 
-impl Small {
+impl SmallWorld {
     /// Selects what the regression trace of an entry uses. The faults on the card replace those of the trace. Without a trace,
     /// everything stays.
     ///
     /// # Errors
     /// Fails if this build cannot simulate the scenario of the trace.
-    pub fn of(bug: &Bug) -> Result<Small, Refusal> {
+    pub fn of(bug: &Bug) -> Result<SmallWorld, Refusal> {
         let mut faults = bug.scenario.faults.clone();
         let on_card = bug.card.check.iter();
         let on_card = on_card.filter_map(|(word, number)| Some((fault(word)?, *number)));
@@ -42,7 +46,7 @@ impl Small {
             (_, false) => on_card.collect(),
             (Some(trace), true) => what_is_spent(trace)?.into_iter().collect(),
             (None, true) => {
-                return Ok(Small {
+                return Ok(SmallWorld {
                     faults,
                     records: BTreeMap::new(),
                     without: Vec::new(),
@@ -60,13 +64,13 @@ impl Small {
         let (mut records, mut without) = (BTreeMap::new(), Vec::new());
         if let Some(trace) = &bug.regression {
             let built = trace.built()?;
-            records = sent(trace, &built, &bug.scenario);
+            records = records_sent(trace, &built, &bug.scenario);
             faults.admin.retain(|command| is_used(command, trace, &built));
             if !faults.admin.iter().any(names_brokers) {
-                without = needless(bug, &faults, trace);
+                without = unneeded_brokers(bug, &faults, trace);
             }
         }
-        Ok(Small {
+        Ok(SmallWorld {
             faults,
             records,
             without,
@@ -110,7 +114,7 @@ fn names_brokers(command: &AdminCommand) -> bool {
 
 /// Returns the brokers that the violation of a trace does not need. Steps that are impossible without a broker are left out.
 /// Two brokers stay, because a single one replicates nothing.
-fn needless(bug: &Bug, faults: &Faults, trace: &TraceFile) -> Vec<NodeId> {
+fn unneeded_brokers(bug: &Bug, faults: &Faults, trace: &TraceFile) -> Vec<NodeId> {
     let mut scenario = Scenario {
         faults: faults.clone(),
         ..bug.scenario.clone()
@@ -169,7 +173,7 @@ fn is_used(command: &AdminCommand, trace: &TraceFile, built: &ClusterSetup) -> b
 }
 
 /// Returns the number of records that each producer of a single partition sends in a trace.
-fn sent(trace: &TraceFile, built: &ClusterSetup, scenario: &Scenario) -> BTreeMap<String, u32> {
+fn records_sent(trace: &TraceFile, built: &ClusterSetup, scenario: &Scenario) -> BTreeMap<String, u32> {
     let roster = built.config.clients.iter().enumerate();
     let sources: Vec<Option<&str>> = roster.map(|(at, _)| built.roster.source(ClientId(at as u16))).collect();
     let mut batches: BTreeMap<&str, u32> = BTreeMap::new();
@@ -202,7 +206,7 @@ mod tests {
         let mut lost = Vec::new();
         for bug in &catalogue.bugs {
             let Some(trace) = &bug.regression else { continue };
-            let small = Small::of(bug).expect("the scenario of the trace is valid");
+            let small = SmallWorld::of(bug).expect("the scenario of the trace is valid");
             let world = small.world(&bug.scenario);
             if bug.card.check.is_empty() && !still_violates(&world, trace, &bug.card.property) {
                 lost.push(format!("{}: {small:?}", bug.name));

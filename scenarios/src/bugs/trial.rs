@@ -13,20 +13,36 @@ use sim_search::engine::{SearchReport, SearchVerdict};
 
 use super::Bug;
 use super::card::Kind;
-pub use super::effort::{Effort, Reduction, Unfinished, Watching};
+pub use super::limits::{ProgressCallback, Reduction, TrialError, TrialLimits};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
-use super::judge::control;
 use super::search::{first_steps, search};
-use super::small::Small;
+use super::small::SmallWorld;
+use super::validate::control;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ControlResult as Controlled;
+#[doc(hidden)]
+pub use self::ProgressCallback as Watching;
+#[doc(hidden)]
+pub use self::SamplingResult as Explored;
+#[doc(hidden)]
+pub use self::SearchResult as Checked;
+#[doc(hidden)]
+pub use self::TrialError as Unfinished;
+#[doc(hidden)]
+pub use self::TrialLimits as Effort;
+#[doc(hidden)]
+pub use self::TrialResult as Tried;
 
 /// Number of series in the control runs, so that several threads can share the work.
 const CONTROL_SERIES: u64 = 16;
 
 /// Result of sampling.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Explored {
+pub struct SamplingResult {
     /// Number of series that found the bug.
     pub found: u64,
     /// Number of series.
@@ -45,7 +61,7 @@ pub struct Explored {
     pub took: Duration,
 }
 
-impl Explored {
+impl SamplingResult {
     /// Returns the estimated time of the median series with the same number of threads. Returns `None` if most series
     /// were given up.
     pub fn median_time(&self) -> Option<Duration> {
@@ -57,7 +73,7 @@ impl Explored {
 
 /// Result of an exhaustive search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Checked {
+pub struct SearchResult {
     /// Whether the property is violated.
     pub found: bool,
     /// Number of steps of the violation. It is the shortest one if the search has stored all states.
@@ -74,18 +90,18 @@ pub struct Checked {
 
 /// Results of the control runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Controlled {
+pub struct ControlResult {
     /// Number of sampled events, with the whole fault budget.
     pub events: u64,
     /// The violated property and its seed, if there is one.
     pub violated: Option<(&'static str, u64)>,
     /// Result of the search, with the same fault budget as the search of the entry.
-    pub search: Checked,
+    pub search: SearchResult,
     /// Requested properties that have no instance in the scenario.
     pub not_applicable: Vec<NotApplicable>,
 }
 
-impl Controlled {
+impl ControlResult {
     /// Whether no property is violated.
     pub fn is_clean(&self) -> bool {
         self.violated.is_none() && !self.search.found
@@ -94,18 +110,18 @@ impl Controlled {
 
 /// Results of a trial.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Tried {
+pub struct TrialResult {
     /// Result of sampling.
-    pub explore: Explored,
+    pub explore: SamplingResult,
     /// Result of the exhaustive search.
-    pub check: Checked,
+    pub check: SearchResult,
     /// Result of the same search if steps go first. `None` if that rule is off.
-    pub first: Option<Checked>,
+    pub first: Option<SearchResult>,
     /// Results with the safeguard on. `None` for an accepted risk without a safeguard.
-    pub control: Option<Controlled>,
+    pub control: Option<ControlResult>,
 }
 
-impl Tried {
+impl TrialResult {
     /// Whether sampling or search found the bug.
     pub fn is_caught(&self) -> bool {
         self.explore.found > 0 || self.check.found || self.first.as_ref().is_some_and(|first| first.found)
@@ -118,7 +134,7 @@ impl Tried {
 
     /// Whether the control runs are clean, if there are any.
     pub fn is_clean(&self) -> bool {
-        self.control.as_ref().is_none_or(Controlled::is_clean)
+        self.control.as_ref().is_none_or(ControlResult::is_clean)
     }
 }
 
@@ -126,30 +142,34 @@ impl Tried {
 ///
 /// # Errors
 /// Fails if the watcher interrupts the trial, or if a search cannot continue.
-pub fn trial(bug: &Bug, effort: &Effort, watching: &mut Watching<'_>) -> Result<Tried, Unfinished> {
-    let mutant = only(&bug.card.property, bug.scenario.clone());
-    let explore = explored(bug, sampler(bug, effort), effort, watching)?;
-    let small = Small::of(bug).map_err(Unfinished::Refused)?;
+pub fn trial(
+    bug: &Bug,
+    limits: &TrialLimits,
+    on_progress: &mut ProgressCallback<'_>,
+) -> Result<TrialResult, TrialError> {
+    let mutant = with_only_property(&bug.card.property, bug.scenario.clone());
+    let explore = explored(bug, sampler(bug, limits), limits, on_progress)?;
+    let small = SmallWorld::of(bug).map_err(TrialError::Refused)?;
     let world = small.world(&mutant);
-    let (first, effort) = match effort.check_reduction {
-        Reduction::None | Reduction::Eager => (None, effort),
+    let (first, limits) = match limits.check_reduction {
+        Reduction::None | Reduction::Eager => (None, limits),
         Reduction::First => (
-            first_steps(&built(&world)?)
+            first_steps(&cluster_setup(&world)?)
                 .is_ok()
-                .then(|| checked(world.clone(), effort, watching)),
-            &Effort {
+                .then(|| run_search(world.clone(), limits, on_progress)),
+            &TrialLimits {
                 check_reduction: Reduction::Eager,
-                ..*effort
+                ..*limits
             },
         ),
     };
     let first = first.transpose()?;
-    let check = checked(world, effort, watching)?;
+    let check = run_search(world, limits, on_progress)?;
     let control = match (&bug.card.kind, bug.card.safeguard.is_empty()) {
         (Kind::Accepted(_), true) => None,
-        (Kind::Entry | Kind::Mutation | Kind::Accepted(_), _) => Some(controlled(bug, &small, effort, watching)?),
+        (Kind::Entry | Kind::Mutation | Kind::Accepted(_), _) => Some(run_control(bug, &small, limits, on_progress)?),
     };
-    Ok(Tried {
+    Ok(TrialResult {
         explore,
         check,
         first,
@@ -158,13 +178,13 @@ pub fn trial(bug: &Bug, effort: &Effort, watching: &mut Watching<'_>) -> Result<
 }
 
 /// Returns the scenario with only this property.
-pub(super) fn only(property: &str, mut scenario: Scenario) -> Scenario {
+pub(super) fn with_only_property(property: &str, mut scenario: Scenario) -> Scenario {
     scenario.properties = vec![property.to_owned()];
     scenario
 }
 
-fn built(scenario: &Scenario) -> Result<ClusterSetup, Unfinished> {
-    build(scenario, Some(TimeModel::Free)).map_err(Unfinished::Refused)
+fn cluster_setup(scenario: &Scenario) -> Result<ClusterSetup, TrialError> {
+    build(scenario, Some(TimeModel::Free)).map_err(TrialError::Refused)
 }
 
 fn plan<'b>(built: &'b ClusterSetup, sampler: SamplerKind, steps: usize, jobs: usize) -> Plan<'b> {
@@ -184,37 +204,37 @@ fn plan<'b>(built: &'b ClusterSetup, sampler: SamplerKind, steps: usize, jobs: u
 }
 
 /// Returns the sampler of an entry. The card overrides the caller's choice.
-pub(super) fn sampler(bug: &Bug, effort: &Effort) -> SamplerKind {
+pub(super) fn sampler(bug: &Bug, limits: &TrialLimits) -> SamplerKind {
     let named = |name: &str| SAMPLERS.iter().find(|(known, ..)| *known == name);
     let own = bug.card.explore.sampler.as_deref().and_then(named);
-    own.map_or(effort.sampler, |(_, kind, _)| *kind)
+    own.map_or(limits.sampler, |(_, kind, _)| *kind)
 }
 
 /// Returns the name of a sampler.
-fn called(sampler: SamplerKind) -> &'static str {
+fn sampler_name(sampler: SamplerKind) -> &'static str {
     let known = SAMPLERS.iter().find(|(_, kind, _)| *kind == sampler);
     known.expect("all kinds are listed").0
 }
 
 /// Returns the maximum number of steps in a run, from the card or else from the scenario, so that `sim explore` makes
 /// the same runs.
-fn steps(bug: &Bug, effort: &Effort) -> usize {
+fn steps(bug: &Bug, limits: &TrialLimits) -> usize {
     let card = bug.card.explore.steps.map(|steps| steps as usize);
     let scenario = bug.scenario.bounds.steps.and_then(|steps| usize::try_from(steps).ok());
-    card.or(scenario).unwrap_or(effort.steps)
+    card.or(scenario).unwrap_or(limits.steps)
 }
 
-fn sampled(
+fn sample_series(
     built: &ClusterSetup,
     sampler: SamplerKind,
-    (bug, effort): (&Bug, &Effort),
+    (bug, limits): (&Bug, &TrialLimits),
     (count, events): (u64, u64),
-    (what, watching): (&'static str, &mut Watching<'_>),
-) -> Result<Vec<Series>, Unfinished> {
-    let plan = plan(built, sampler, steps(bug, effort), effort.jobs);
-    let made = series(&plan, count, events, &mut |_, events| watching(what, events));
+    (what, on_progress): (&'static str, &mut ProgressCallback<'_>),
+) -> Result<Vec<Series>, TrialError> {
+    let plan = plan(built, sampler, steps(bug, limits), limits.jobs);
+    let made = series(&plan, count, events, &mut |_, events| on_progress(what, events));
     if (made.len() as u64) < count {
-        return Err(Unfinished::Interrupted);
+        return Err(TrialError::Interrupted);
     }
     Ok(made)
 }
@@ -226,43 +246,47 @@ fn sampled(
 pub fn explored(
     bug: &Bug,
     sampler: SamplerKind,
-    effort: &Effort,
-    watching: &mut Watching<'_>,
-) -> Result<Explored, Unfinished> {
-    let built = built(&only(&bug.card.property, bug.scenario.clone()))?;
-    let events = bug.card.explore.events.unwrap_or(effort.events);
+    limits: &TrialLimits,
+    on_progress: &mut ProgressCallback<'_>,
+) -> Result<SamplingResult, TrialError> {
+    let built = cluster_setup(&with_only_property(&bug.card.property, bug.scenario.clone()))?;
+    let events = bug.card.explore.events.unwrap_or(limits.events);
     let begun = Instant::now();
-    let made = sampled(
+    let made = sample_series(
         &built,
         sampler,
-        (bug, effort),
-        (effort.seeds, events),
-        ("explore", watching),
+        (bug, limits),
+        (limits.seeds, events),
+        ("explore", on_progress),
     )?;
     let found = |series: &Series| series.found.as_ref().map(|(seed, _)| *seed);
-    Ok(Explored {
+    Ok(SamplingResult {
         found: made.iter().filter(|series| series.found.is_some()).count() as u64,
-        seeds: effort.seeds,
+        seeds: limits.seeds,
         median_events: median(&made),
         events,
-        sampler: called(sampler),
+        sampler: sampler_name(sampler),
         first_seed: made.iter().find_map(found),
         sampled: made.iter().map(|series| series.events).sum(),
         took: begun.elapsed(),
     })
 }
 
-pub(super) fn checked(mutant: Scenario, effort: &Effort, watching: &mut Watching<'_>) -> Result<Checked, Unfinished> {
-    let report = search(&built(&mutant)?, effort, "check", watching)?;
+pub(super) fn run_search(
+    mutant: Scenario,
+    limits: &TrialLimits,
+    on_progress: &mut ProgressCallback<'_>,
+) -> Result<SearchResult, TrialError> {
+    let report = search(&cluster_setup(&mutant)?, limits, "check", on_progress)?;
     Ok(outcome(&report, &mutant.faults))
 }
 
-fn outcome(report: &SearchReport<Decision<Kafka>>, faults: &Faults) -> Checked {
+fn outcome(report: &SearchReport<Decision<Kafka>>, faults: &Faults) -> SearchResult {
     let steps = match &report.verdict {
         SearchVerdict::Violated { trace, .. } => Some(trace.len()),
         SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     };
-    Checked {
+    SearchResult {
         found: steps.is_some(),
         shortest_steps: steps,
         distinct_states: report.states,
@@ -273,30 +297,30 @@ fn outcome(report: &SearchReport<Decision<Kafka>>, faults: &Faults) -> Checked {
 }
 
 /// Runs the scenario with its safeguard on, and checks all its properties.
-fn controlled(
+fn run_control(
     bug: &Bug,
-    small: &Small,
-    effort: &Effort,
-    watching: &mut Watching<'_>,
-) -> Result<Controlled, Unfinished> {
+    small: &SmallWorld,
+    limits: &TrialLimits,
+    on_progress: &mut ProgressCallback<'_>,
+) -> Result<ControlResult, TrialError> {
     let scenario = control(bug);
-    let whole = built(&scenario)?;
-    let events = effort.control_events.div_ceil(CONTROL_SERIES);
-    let sampler = sampler(bug, effort);
-    let made = sampled(
+    let whole = cluster_setup(&scenario)?;
+    let events = limits.control_events.div_ceil(CONTROL_SERIES);
+    let sampler = sampler(bug, limits);
+    let made = sample_series(
         &whole,
         sampler,
-        (bug, effort),
+        (bug, limits),
         (CONTROL_SERIES, events),
-        ("control", watching),
+        ("control", on_progress),
     )?;
     let violated = |series: &Series| {
         let (seed, Found { violation, .. }) = series.found.as_ref()?;
         Some((violation.property, *seed))
     };
     let scenario = small.world(&scenario);
-    let report = search(&built(&scenario)?, effort, "control", watching)?;
-    Ok(Controlled {
+    let report = search(&cluster_setup(&scenario)?, limits, "control", on_progress)?;
+    Ok(ControlResult {
         events: made.iter().map(|series| series.events).sum(),
         violated: made.iter().find_map(violated),
         search: outcome(&report, &scenario.faults),

@@ -2,9 +2,9 @@
 
 use sim_tools::tools::pasted::named_cells::{Cell, CellDifference, cells, differences};
 
+use super::embedded::LabFiles;
 use super::schema::{Found, Lab, Question, See};
-use super::shelf::OnShelf;
-use super::views::{Plays, Unplayable};
+use super::views::{LabError, Plays};
 
 /// Result of a check.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
@@ -21,7 +21,7 @@ pub struct LabReport {
 ///
 /// # Errors
 /// Fails if the lab cannot be played, or if the expected tables lack one that it shows.
-pub fn check(shelf: &OnShelf) -> Result<LabReport, Unplayable> {
+pub fn check(shelf: &LabFiles) -> Result<LabReport, LabError> {
     let lab = shelf.lab();
     let plays = Plays::of_shelf(shelf)?;
     let tables = shelf.tables();
@@ -36,7 +36,7 @@ pub fn check(shelf: &OnShelf) -> Result<LabReport, Unplayable> {
             .iter()
             .find(|(name, _)| *name == title)
             .map(|(_, text)| text.as_str())
-            .ok_or_else(|| Unplayable(format!("tables.txt has no table `{title}`")))?;
+            .ok_or_else(|| LabError(format!("tables.txt has no table `{title}`")))?;
         let (expected, got) = (cells(expected, see.style()), cells(&plays.show(see)?, see.style()));
         report.cells += expected.len();
         report.differ.extend(differences(&title, &expected, &got));
@@ -61,7 +61,7 @@ impl Lab {
 }
 
 /// Compares the answer to a question with the table of the model.
-fn answer(plays: &Plays, question: &Question, report: &mut LabReport) -> Result<(), Unplayable> {
+fn answer(plays: &Plays, question: &Question, report: &mut LabReport) -> Result<(), LabError> {
     let (found, expected, got) = match question {
         Question::Cell { found, answer, .. } => {
             let values: Vec<String> = matching(plays, found)?.into_iter().map(|cell| cell.value).collect();
@@ -102,7 +102,7 @@ fn answer(plays: &Plays, question: &Question, report: &mut LabReport) -> Result<
 }
 
 /// Returns the cells that contain the answer.
-fn matching(plays: &Plays, found: &Found) -> Result<Vec<Cell>, Unplayable> {
+fn matching(plays: &Plays, found: &Found) -> Result<Vec<Cell>, LabError> {
     let all = cells(&plays.show(&found.table)?, found.table.style());
     let row = |cell: &Cell| found.row.as_ref().is_none_or(|row| *row == cell.row);
     let value = |cell: &Cell| found.value.as_ref().is_none_or(|value| *value == cell.value);

@@ -4,19 +4,25 @@
 //! answer with the table that contains it.
 
 mod check;
+mod embedded;
+mod folder;
 mod grading;
 mod language;
 mod options;
-mod own;
 mod schema;
-mod shelf;
 mod views;
 
 pub use check::{LabReport, check};
+pub use embedded::{ALL, LabFiles, find};
+pub use folder::begin;
 pub use grading::{Grade, grade, items_as_shown};
 pub use language::Language;
-pub use own::begin;
 pub use schema::{Choosable, Claim, Found, Lab, Level, Playing, Question, See, Step, Words};
-pub use shelf::{ALL, OnShelf, find};
 pub use sim_tools::tools::pasted::named_cells::{Cell, CellDifference, Style, cells, differences};
-pub use views::{Plays, Unplayable};
+pub use views::{LabError, Plays};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::LabError as Unplayable;
+#[doc(hidden)]
+pub use self::LabFiles as OnShelf;

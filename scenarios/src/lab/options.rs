@@ -38,7 +38,7 @@ impl Lab {
                     .map(move |(at, question)| ((step, at), question))
             })
         };
-        let mut answers: Vec<String> = questions().filter_map(|(_, question)| typed(question)).collect();
+        let mut answers: Vec<String> = questions().filter_map(|(_, question)| typed_answer(question)).collect();
         let mut choices: Vec<((usize, usize), &[Choosable])> = questions()
             .filter_map(|(place, question)| match question {
                 Question::Choice { options, .. } => Some((place, options.as_slice())),
@@ -73,7 +73,7 @@ impl Lab {
 }
 
 /// Returns the answer that a learner types, if the question has no options.
-fn typed(question: &Question) -> Option<String> {
+fn typed_answer(question: &Question) -> Option<String> {
     match question {
         Question::Cell { answer, .. } => Some(answer.clone()),
         Question::Number { answer, .. } => Some(answer.to_string()),

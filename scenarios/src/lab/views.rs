@@ -20,17 +20,17 @@ use sim_tools::tools::describe::Filter;
 use sim_tools::tools::groups::{GroupTable, GroupView};
 use sim_tools::tools::pasted::named_cells::Style;
 
+use super::embedded::LabFiles;
 use super::schema::{Lab, Playing, See};
-use super::shelf::OnShelf;
 use crate::bugs;
 use crate::bugs::FileText;
 use crate::builtin;
 
 /// Reason why a lab cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unplayable(pub String);
+pub struct LabError(pub String);
 
-impl fmt::Display for Unplayable {
+impl fmt::Display for LabError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
@@ -46,7 +46,7 @@ impl Plays {
     ///
     /// # Errors
     /// Fails if a scenario does not exist, cannot be simulated, or does not meet its expectation.
-    pub fn of(lab: &Lab) -> Result<Self, Unplayable> {
+    pub fn of(lab: &Lab) -> Result<Self, LabError> {
         Self::in_folder(lab, None)
     }
 
@@ -54,11 +54,11 @@ impl Plays {
     ///
     /// # Errors
     /// As [`of`](Self::of).
-    pub fn of_shelf(shelf: &OnShelf) -> Result<Self, Unplayable> {
+    pub fn of_shelf(shelf: &LabFiles) -> Result<Self, LabError> {
         Self::in_folder(&shelf.lab(), Some(shelf.folder))
     }
 
-    fn in_folder(lab: &Lab, folder: Option<&str>) -> Result<Self, Unplayable> {
+    fn in_folder(lab: &Lab, folder: Option<&str>) -> Result<Self, LabError> {
         let mut plays = BTreeMap::new();
         for playing in &lab.plays {
             let scenario = scenario(playing, folder)?;
@@ -68,13 +68,13 @@ impl Plays {
             };
             // Stops at a violation, because the last tables of a lesson show it.
             let played = play_and(AfterViolation::Stop, &scenario, &options, None)
-                .map_err(|refusal| Unplayable(format!("{}: {}", playing.id, refusal.message)))?;
+                .map_err(|refusal| LabError(format!("{}: {}", playing.id, refusal.message)))?;
             let verdict = match &played.violation {
                 Some(violation) => Verdict::Violated(violation.property),
                 None => Verdict::NoneFound,
             };
             if meets(&scenario.expect, verdict) != Meeting::AsExpected {
-                return Err(Unplayable(format!("{}: {}", playing.id, played.verdict().trim_end())));
+                return Err(LabError(format!("{}: {}", playing.id, played.verdict().trim_end())));
             }
             plays.insert(playing.id.clone(), played);
         }
@@ -85,7 +85,7 @@ impl Plays {
     ///
     /// # Errors
     /// Fails if a scenario does not exist.
-    pub fn scenarios(shelf: &OnShelf) -> Result<BTreeMap<String, Scenario>, Unplayable> {
+    pub fn scenarios(shelf: &LabFiles) -> Result<BTreeMap<String, Scenario>, LabError> {
         let one = |playing: &Playing| Ok((playing.id.clone(), scenario(playing, Some(shelf.folder))?));
         shelf.lab().plays.iter().map(one).collect()
     }
@@ -94,7 +94,7 @@ impl Plays {
     ///
     /// # Errors
     /// Fails if there is no such play or moment.
-    pub fn show(&self, see: &See) -> Result<String, Unplayable> {
+    pub fn show(&self, see: &See) -> Result<String, LabError> {
         if let See::Commits {
             offsets, lags, silent, ..
         } = see
@@ -104,7 +104,7 @@ impl Plays {
         let played = self
             .played
             .get(see.play())
-            .ok_or_else(|| Unplayable(format!("`{see}`: there is no play `{}`", see.play())))?;
+            .ok_or_else(|| LabError(format!("`{see}`: there is no play `{}`", see.play())))?;
         let moment = |at: &str| moment(played, at).ok_or_else(|| no_moment(see, at));
         Ok(match see {
             See::Describe { at, topic, .. } => {
@@ -143,16 +143,16 @@ impl See {
     }
 }
 
-fn no_moment(see: &See, at: &str) -> Unplayable {
-    Unplayable(format!("`{see}`: the play has no moment `{at}`"))
+fn no_moment(see: &See, at: &str) -> LabError {
+    LabError(format!("`{see}`: the play has no moment `{at}`"))
 }
 
 /// Returns the scenario with the changes that this lab makes.
-fn scenario(playing: &Playing, folder: Option<&str>) -> Result<Scenario, Unplayable> {
+fn scenario(playing: &Playing, folder: Option<&str>) -> Result<Scenario, LabError> {
     let known = builtin::find(&playing.scenario).map(|builtin| builtin.scenario());
     let own = known.or_else(|| own_scenario(folder?, &playing.scenario).ok());
     let mut scenario =
-        own.ok_or_else(|| Unplayable(format!("{}: there is no scenario `{}`", playing.id, playing.scenario)))?;
+        own.ok_or_else(|| LabError(format!("{}: there is no scenario `{}`", playing.id, playing.scenario)))?;
     if let Some(plane) = playing.control {
         plane.apply(&mut scenario);
     }

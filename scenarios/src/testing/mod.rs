@@ -22,10 +22,18 @@ mod subject;
 use std::ops::Range;
 use std::path::Path;
 
-pub use replay::{Folder, Unfit, check_trace, replay_folder};
-pub use seeds::{Failed, Finding, Passed, Shrinking, Why, try_seeds};
+pub use replay::{FailedTrace, Folder, check_trace, replay_folder};
+pub use seeds::{Failed, FailureReason, Finding, Passed, Shrinking, try_seeds};
 use subject::package;
-pub use subject::{Subject, Unusable};
+pub use subject::{ScenarioErrors, Subject};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::FailedTrace as Unfit;
+#[doc(hidden)]
+pub use self::FailureReason as Why;
+#[doc(hidden)]
+pub use self::ScenarioErrors as Unusable;
 
 /// Runs these seeds of a scenario, and fails unless they meet its expectation.
 ///

@@ -23,12 +23,12 @@ pub struct Folder {
     /// Number of replayed traces.
     pub traces: usize,
     /// Traces that failed, ordered by name.
-    pub unfit: Vec<Unfit>,
+    pub unfit: Vec<FailedTrace>,
 }
 
 /// A trace that failed.
 #[derive(Clone, Debug)]
-pub struct Unfit {
+pub struct FailedTrace {
     /// Its file.
     pub path: PathBuf,
     /// The problem: of kind replay (exit code 5 of the program) if the trace could be read, otherwise of kind trace.
@@ -52,7 +52,7 @@ pub fn replay_folder(path: &Path) -> Folder {
     files.sort();
     let unfit = files.iter().filter_map(|file| {
         let problem = repeat(file).err()?;
-        Some(Unfit {
+        Some(FailedTrace {
             path: file.clone(),
             problem: *problem,
         })

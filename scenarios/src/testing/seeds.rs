@@ -20,7 +20,7 @@ use sim_formats::scenario::schema::{Expectation, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::quote::quoted;
 
-use super::{Subject, Unusable};
+use super::{ScenarioErrors, Subject};
 
 /// Default maximum number of steps in a run.
 const STEPS_MAX: u64 = 1_000;
@@ -45,14 +45,14 @@ pub struct Failed {
     pub subject: String,
     pub seeds: Range<u64>,
     /// Reason for the failure.
-    pub why: Why,
+    pub why: FailureReason,
 }
 
 /// Reason for a failure.
 #[derive(Clone, Debug)]
-pub enum Why {
+pub enum FailureReason {
     /// The scenario cannot be simulated.
-    Unusable(Unusable),
+    Unusable(ScenarioErrors),
     /// A seed violates a property.
     Violated(Box<Finding>),
     /// The expected violation did not occur.
@@ -106,13 +106,13 @@ pub fn try_seeds(subject: &Subject, seeds: Range<u64>, out: &Path) -> Result<Pas
     };
     let scenario = match &subject.scenario {
         Ok(scenario) => scenario,
-        Err(unusable) => return Err(failed(Why::Unusable(unusable.clone()))),
+        Err(unusable) => return Err(failed(FailureReason::Unusable(unusable.clone()))),
     };
-    judged(scenario, &seeds, out).map_err(failed)
+    compare_with_expectation(scenario, &seeds, out).map_err(failed)
 }
 
-fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed, Why> {
-    let refused = |refusal: Refusal| Why::Unusable(Unusable(vec![*refusal]));
+fn compare_with_expectation(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed, FailureReason> {
+    let refused = |refusal: Refusal| FailureReason::Unusable(ScenarioErrors(vec![*refusal]));
     let pace = if scenario.script.is_empty() && scenario.start == Start::Settled {
         TimeModel::Free
     } else {
@@ -120,8 +120,8 @@ fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed,
     };
     let built = build(scenario, Some(pace)).map_err(refused)?;
     let outcome = match pace {
-        TimeModel::Free => sampled(scenario, &built, seeds),
-        TimeModel::Clock => played(scenario, seeds),
+        TimeModel::Free => sample_seeds(scenario, &built, seeds),
+        TimeModel::Clock => play_seeds(scenario, seeds),
     };
     let outcome = outcome.map_err(refused)?;
     let property = outcome
@@ -134,9 +134,9 @@ fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed,
         (Meeting::AsExpected, ..) => {}
         (_, Some((seed, trace, found)), _) => {
             let finding = keep(scenario, &built, seed, trace, found, out).map_err(refused)?;
-            return Err(Why::Violated(Box::new(finding)));
+            return Err(FailureReason::Violated(Box::new(finding)));
         }
-        (_, None, Expectation::Violates(property)) => return Err(Why::NotFound(property.clone())),
+        (_, None, Expectation::Violates(property)) => return Err(FailureReason::NotFound(property.clone())),
         (_, None, Expectation::Holds | Expectation::Any) => {}
     }
     let missing: Vec<String> = built
@@ -146,7 +146,7 @@ fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed,
         .cloned()
         .collect();
     if seed.is_none() && !missing.is_empty() {
-        return Err(Why::Hollow(missing));
+        return Err(FailureReason::Hollow(missing));
     }
     Ok(Passed {
         runs: outcome.runs,
@@ -154,8 +154,8 @@ fn judged(scenario: &Scenario, seeds: &Range<u64>, out: &Path) -> Result<Passed,
     })
 }
 
-fn sampled(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
-    let (properties, step_properties, liveness) = watched(scenario, built);
+fn sample_seeds(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
+    let (properties, step_properties, liveness) = properties_to_check(scenario, built);
     let plan = Plan {
         config: &built.config,
         properties: &properties,
@@ -171,7 +171,7 @@ fn sampled(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Res
     };
     let tried = explore(&plan, &mut |_, _| ControlFlow::Continue(()));
     let first = match tried.first {
-        Some((seed, found)) => Some((seed, recorded(scenario, seed, &found)?, Some(found))),
+        Some((seed, found)) => Some((seed, record_trace(scenario, seed, &found)?, Some(found))),
         None => None,
     };
     Ok(SeedsResult {
@@ -183,7 +183,7 @@ fn sampled(scenario: &Scenario, built: &ClusterSetup, seeds: &Range<u64>) -> Res
 
 /// Returns the properties to check. With an expected violation, these are only its own, because others may fail
 /// earlier.
-fn watched(
+fn properties_to_check(
     scenario: &Scenario,
     built: &ClusterSetup,
 ) -> (Vec<Registered<Kafka>>, Vec<StepProperty<Kafka>>, Vec<Liveness>) {
@@ -201,7 +201,7 @@ fn watched(
     )
 }
 
-fn recorded(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, Refusal> {
+fn record_trace(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, Refusal> {
     let (decisions, violation) = (&found.decisions, Some(&found.violation));
     TraceFile::record(&Run {
         scenario,
@@ -212,7 +212,7 @@ fn recorded(scenario: &Scenario, seed: u64, found: &Found) -> Result<TraceFile, 
     })
 }
 
-fn played(scenario: &Scenario, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
+fn play_seeds(scenario: &Scenario, seeds: &Range<u64>) -> Result<SeedsResult, Refusal> {
     let mut outcome = SeedsResult {
         runs: 0,
         reached: Reached::default(),
@@ -252,17 +252,17 @@ fn keep(
     let mut shrinking = Shrinking::Whole;
     if let Some(found) = found {
         let world = built.initial();
-        let (properties, step_properties, liveness) = watched(scenario, built);
+        let (properties, step_properties, liveness) = properties_to_check(scenario, built);
         let watch = Watch::new(&world, &properties, &step_properties).ending(&liveness);
         let shrunk = Shrinker::new(&built.config, world.into_values(), &watch, TRIES_MAX).shrink(&found);
         shrinking = Shrinking::From(found.decisions.len(), shrunk.minimal);
-        trace = recorded(scenario, seed, &shrunk.found)?;
+        trace = record_trace(scenario, seed, &shrunk.found)?;
         kept = kept.and_then(|()| save(&trace, out, &path));
     }
     Ok(Finding {
         seed,
         expected: scenario.expect.clone(),
-        told: told(built, &trace),
+        told: trace_summary(built, &trace),
         trace,
         shrinking,
         kept: kept.map(|()| path),
@@ -277,7 +277,7 @@ fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {
 }
 
 /// Returns the first steps of a trace, one sentence each, and its end.
-fn told(built: &ClusterSetup, trace: &TraceFile) -> String {
+fn trace_summary(built: &ClusterSetup, trace: &TraceFile) -> String {
     let initial = built.initial().into_values();
     let (decisions, layout) = (trace.decisions(), Layout::default());
     let tale =
@@ -300,20 +300,20 @@ impl fmt::Display for Failed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (subject, seeds) = (&self.subject, format!("{}..{}", self.seeds.start, self.seeds.end));
         match &self.why {
-            Why::Unusable(unusable) => write!(f, "{unusable}"),
-            Why::NotFound(property) => {
+            FailureReason::Unusable(unusable) => write!(f, "{unusable}"),
+            FailureReason::NotFound(property) => {
                 writeln!(
                     f,
                     "{subject} is expected to violate {property}, and none of the seeds {seeds} does"
                 )?;
                 writeln!(f, "  try more of them, or a search: sim check {subject}")
             }
-            Why::Hollow(missing) => {
+            FailureReason::Hollow(missing) => {
                 let never = missing.join(", ");
                 writeln!(f, "{subject} holds hollowly: none of the seeds {seeds} reaches {never}")?;
                 writeln!(f, "  try more of them, or more faults")
             }
-            Why::Violated(finding) => {
+            FailureReason::Violated(finding) => {
                 let steps = finding.trace.steps.len();
                 let seed = finding.seed;
                 let wrong = finding.trace.header.violated.as_ref();

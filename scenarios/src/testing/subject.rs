@@ -14,16 +14,16 @@ use crate::builtin;
 /// Subject of [`check_seeds`](super::check_seeds): a scenario, the path of its file, or the name of an embedded scenario.
 #[derive(Clone, Debug)]
 pub struct Subject {
-    pub(super) scenario: Result<Scenario, Unusable>,
+    pub(super) scenario: Result<Scenario, ScenarioErrors>,
     /// Name or path as given, for messages.
     pub(super) given: String,
 }
 
 /// All problems of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unusable(pub Vec<Diagnostic>);
+pub struct ScenarioErrors(pub Vec<Diagnostic>);
 
-impl fmt::Display for Unusable {
+impl fmt::Display for ScenarioErrors {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.iter().try_for_each(|problem| problem.fmt(f))
     }
@@ -38,7 +38,7 @@ impl From<&Scenario> for Subject {
         Self {
             given: scenario.name.clone(),
             scenario: if wrong {
-                Err(Unusable(problems))
+                Err(ScenarioErrors(problems))
             } else {
                 Ok(scenario.clone())
             },
@@ -51,7 +51,7 @@ impl From<&Path> for Subject {
         let loaded = load_file(path, &names()).map(|loaded| loaded.scenario);
         Self {
             given: path.display().to_string(),
-            scenario: loaded.map_err(Unusable),
+            scenario: loaded.map_err(ScenarioErrors),
         }
     }
 }

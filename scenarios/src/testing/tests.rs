@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::trace::TraceFile;
 
-use super::{Subject, Why, check_seeds, replay_folder, try_seeds};
+use super::{FailureReason, Subject, check_seeds, replay_folder, try_seeds};
 use crate::builtin::{self, tour};
 
 /// Returns an empty folder for this test only.
@@ -34,7 +34,7 @@ const ENOUGH: u64 = 4_000;
 fn a_failing_seed_is_told_kept_and_repeated() {
     let out = folder("told");
     let failed = try_seeds(&Subject::from(&lossy()), 0..ENOUGH, &out).expect_err("the oldest rules lose a record");
-    let Why::Violated(finding) = &failed.why else {
+    let FailureReason::Violated(finding) = &failed.why else {
         panic!("{failed}")
     };
     let path = finding
@@ -75,7 +75,7 @@ fn an_expected_violation_passes_and_one_that_does_not_come_fails() {
     assert!(passed.seed.is_some());
     let failed = try_seeds(&Subject::from(&expected), 0..0, &out).expect_err("no seed, no loss");
     assert!(
-        matches!(&failed.why, Why::NotFound(property) if property == "no-committed-loss"),
+        matches!(&failed.why, FailureReason::NotFound(property) if property == "no-committed-loss"),
         "{failed}"
     );
     assert!(!out.exists(), "nothing is kept of what was expected");

@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 use sim_advisor::audit::{Answer, Question, Unit, Weakness};
 
-use super::{Answered, Audited};
+use super::{AuditReport, GroupResult};
 use crate::report::each;
 
 /// Number of partitions that a single failure lists.
 const NAMES_MAX: usize = 3;
 
-pub(super) fn json(audited: &Audited<'_>) -> Value {
+pub(super) fn json(audited: &AuditReport<'_>) -> Value {
     let single = &audited.single;
     let failures = each(&single.failures, |failure| {
         let (broker, rack) = match &failure.unit {
@@ -34,7 +34,7 @@ pub(super) fn json(audited: &Audited<'_>) -> Value {
     })
 }
 
-fn group(audited: &Audited<'_>, answered: &Answered) -> Value {
+fn group(audited: &AuditReport<'_>, answered: &GroupResult) -> Value {
     let condition = &answered.group.condition;
     let changes = each(&answered.changes, |changed| {
         json!({

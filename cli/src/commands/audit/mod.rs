@@ -20,23 +20,23 @@ use sim_text::input::diagnostic::Kind;
 
 use super::{Call, shell};
 use crate::args::Audit;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
 use crate::jobs::in_parallel;
-use crate::kind::File;
 use crate::output::Output;
 use crate::report::Report;
 use crate::{input, interrupt, pasted, traces};
-use results::{Answered, Audited, Changed, Layout};
+use results::{AuditReport, ChangeResult, GroupResult, Layout};
 
-pub fn run(call: &mut Call<'_>, args: &Audit) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
     let layout = layout(call, args)?;
     let single = single_failures(&layout.base, &layout.topics, args.min_isr(), &layout.racks)?;
     let release = Release::of(&layout.base)?;
     let groups = groups(&layout.topics, args.min_isr());
-    let answered = answered(call, args, &layout, groups, single.brokers.len())?;
-    let audited = Audited {
+    let answered = answer_questions(call, args, &layout, groups, single.brokers.len())?;
+    let audited = AuditReport {
         args,
         folder: call.settings.out().to_owned(),
         warnings: warnings(&layout.topics, args.min_isr()),
@@ -47,7 +47,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> Ended {
     };
     call.answer(
         &audited,
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             Exit::Interrupted
         } else {
             Exit::Expected
@@ -60,7 +60,7 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
     let given = args.layout.as_str();
     let text = input::tables(given)?;
     if let Some(large) = text.as_deref().and_then(large) {
-        let Large { base, topics } = large.map_err(|problem| input::placed(*problem, given))?;
+        let Large { base, topics } = large.map_err(|problem| input::with_position(*problem, given))?;
         let racks = racks(args, &base)?;
         let base = Scenario {
             racks: BTreeMap::new(),
@@ -70,13 +70,13 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
             topics,
             is_pasted: false,
             racks,
-            base: input::changed(base, given, &call.settings, |_| Ok(()), call.out)?,
+            base: input::apply_overrides(base, given, &call.settings, |_| Ok(()), call.out)?,
         });
     }
     match text.as_deref().map(|text| (text, kind(text))) {
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
-            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
+            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
             let world = built.initial();
             let topics = View::new(&built, &world, Seen::ByController).topics(dialect(&built));
             Ok(Layout {
@@ -125,13 +125,13 @@ fn racks(args: &Audit, base: &Scenario) -> Result<BTreeMap<u32, String>, CallErr
 }
 
 /// Answers all questions about each group, and about each change of it. Several threads take the next condition each.
-fn answered(
+fn answer_questions(
     call: &mut Call<'_>,
     args: &Audit,
     layout: &Layout,
     groups: Vec<Group>,
     brokers: usize,
-) -> Result<Vec<Answered>, CallError> {
+) -> Result<Vec<GroupResult>, CallError> {
     let limits = Limits {
         faults_max: usize::from(args.max_faults),
         kinds: args.kinds(),
@@ -166,16 +166,16 @@ fn answered(
         let changes = own.filter_map(|(change, answers)| {
             let change = change?;
             let effects = Effects::of(change, &as_it_is, &answers, brokers);
-            Some(Changed {
+            Some(ChangeResult {
                 change,
                 answers,
                 effects,
             })
         });
-        let mut changes: Vec<Changed> = changes.collect();
+        let mut changes: Vec<ChangeResult> = changes.collect();
         changes.sort_by(|one, other| one.effects.compare(&other.effects));
-        answered.push(Answered {
-            answers: saved(call, group, as_it_is)?,
+        answered.push(GroupResult {
+            answers: save_traces(call, group, as_it_is)?,
             group: group.clone(),
             changes,
         });
@@ -184,7 +184,11 @@ fn answered(
 }
 
 /// Saves the traces of the answers.
-fn saved(call: &Call<'_>, group: &Group, answers: Vec<Answer>) -> Result<Vec<(Answer, Option<String>)>, CallError> {
+fn save_traces(
+    call: &Call<'_>,
+    group: &Group,
+    answers: Vec<Answer>,
+) -> Result<Vec<(Answer, Option<String>)>, CallError> {
     let folder = call.settings.out().to_owned();
     let mut saved = Vec::new();
     for (question, answer) in Question::WITH_STOPS.into_iter().zip(answers) {
@@ -197,7 +201,7 @@ fn saved(call: &Call<'_>, group: &Group, answers: Vec<Answer>) -> Result<Vec<(An
     Ok(saved)
 }
 
-impl Report for Audited<'_> {
+impl Report for AuditReport<'_> {
     const SCHEMA: &'static str = "sim.audit/1";
 
     fn text(&self, out: &mut Output) {

@@ -5,7 +5,7 @@ use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
-use super::{Answered, Audited, Changed, Layout};
+use super::{AuditReport, ChangeResult, GroupResult, Layout};
 use crate::args::Audit;
 use crate::output::Output;
 use crate::output::counted;
@@ -24,8 +24,8 @@ const ROWS: [Question; 5] = [
     Question::LossOfDisks,
 ];
 
-pub(super) fn print(out: &mut Output, audited: &Audited<'_>) {
-    let Audited {
+pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
+    let AuditReport {
         args,
         layout,
         single,
@@ -74,7 +74,7 @@ pub(super) fn print(out: &mut Output, audited: &Audited<'_>) {
 }
 
 /// Prints the faults that were tried, and those that were not.
-fn print_bounds(out: &mut Output, args: &Audit, answered: &[Answered]) {
+fn print_bounds(out: &mut Output, args: &Audit, answered: &[GroupResult]) {
     let in_sync = || answered.iter().map(|one| one.group.condition.in_sync);
     let added = usize::from(args.fixes);
     writeln!(
@@ -100,7 +100,7 @@ fn print_bounds(out: &mut Output, args: &Audit, answered: &[Answered]) {
 }
 
 /// Suggests a page for the first loss, or else for the first trace.
-fn suggest(out: &mut Output, answered: &[Answered], folder: &str) {
+fn suggest(out: &mut Output, answered: &[GroupResult], folder: &str) {
     let of = |wanted: Question| {
         let answers = answered
             .iter()
@@ -132,8 +132,8 @@ fn topics_without_min_isr<'l>(layout: &'l Layout, args: &Audit) -> Vec<&'l str> 
 }
 
 /// Prints the answers for the partitions in the same condition.
-fn print_group(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
-    let Answered {
+fn print_group(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResult) {
+    let GroupResult {
         group,
         answers,
         changes,
@@ -194,13 +194,13 @@ fn in_sync(condition: &Condition) -> String {
 }
 
 /// Prints the changes, the best first: their numbers, then what each gives and costs.
-fn print_changes(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
+fn print_changes(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResult) {
     let head = ["  change", "writes", "leader", "loss (hard)", "loss during stops"];
     let as_it_is: Vec<&Answer> = answered.answers.iter().map(|(answer, _)| answer).collect();
-    let mut rows = vec![head.map(str::to_owned).to_vec(), figures("as it is", &as_it_is)];
+    let mut rows = vec![head.map(str::to_owned).to_vec(), change_row("as it is", &as_it_is)];
     rows.extend(answered.changes.iter().map(|changed| {
         let answers: Vec<&Answer> = changed.answers.iter().collect();
-        figures(&changed.change.name(), &answers)
+        change_row(&changed.change.name(), &answers)
     }));
     out.line("");
     out.columns(&rows);
@@ -209,7 +209,7 @@ fn print_changes(out: &mut Output, audited: &Audited<'_>, answered: &Answered) {
     }
 }
 
-fn print_effects(out: &mut Output, audited: &Audited<'_>, changed: &Changed) {
+fn print_effects(out: &mut Output, audited: &AuditReport<'_>, changed: &ChangeResult) {
     let effects = &changed.effects;
     writeln!(out, "\n  {}", changed.change.name());
     if effects.gives.is_empty() && effects.costs.is_empty() {
@@ -225,7 +225,7 @@ fn print_effects(out: &mut Output, audited: &Audited<'_>, changed: &Changed) {
 }
 
 /// Returns the row of a change: the number of faults for each question except the one about lost disks.
-fn figures(name: &str, answers: &[&Answer]) -> Vec<String> {
+fn change_row(name: &str, answers: &[&Answer]) -> Vec<String> {
     let [writes, leader, loss, _, during_stops] = answers else {
         return Vec::new();
     };

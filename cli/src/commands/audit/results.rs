@@ -20,22 +20,22 @@ pub(super) struct Layout {
 }
 
 /// A group of partitions with its answers.
-pub(super) struct Answered {
+pub(super) struct GroupResult {
     pub(super) group: Group,
     /// The answers in the order of `Question::WITH_STOPS`, with the files of their traces.
     pub(super) answers: Vec<(Answer, Option<String>)>,
     /// The changes of `--fixes`, the best first.
-    pub(super) changes: Vec<Changed>,
+    pub(super) changes: Vec<ChangeResult>,
 }
 
 /// The answers after a change.
-pub(super) struct Changed {
+pub(super) struct ChangeResult {
     pub(super) change: Change,
     pub(super) answers: Vec<Answer>,
     pub(super) effects: Effects,
 }
 
-pub(super) struct Audited<'a> {
+pub(super) struct AuditReport<'a> {
     pub(super) args: &'a Audit,
     /// The folder of the traces.
     pub(super) folder: String,
@@ -43,5 +43,5 @@ pub(super) struct Audited<'a> {
     pub(super) release: Release,
     pub(super) single: SingleFailures,
     pub(super) warnings: Vec<String>,
-    pub(super) answered: Vec<Answered>,
+    pub(super) answered: Vec<GroupResult>,
 }

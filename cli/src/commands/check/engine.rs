@@ -11,14 +11,14 @@ use models::state::slots::Slot;
 use sim_core::trace::Decision;
 use sim_formats::build::ClusterSetup;
 use sim_search::engine::{BfsOptions, Checkpointing, SearchReport, SearchVerdict, Stopped, Trouble};
-use sim_search::search::{OnViolation, Progress as Come, Search, Traces};
+use sim_search::search::{OnViolation, Progress as SearchProgress, Search, Traces};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
-pub use super::whole::Ends;
+pub use super::state_graph::LivenessCheck;
 use crate::args::{Check, Order};
 use crate::commands::Call;
 use crate::commands::check::reductions::{EAGER, Reductions};
-use crate::commands::check::whole;
+use crate::commands::check::state_graph;
 use crate::commands::check::workers::processes;
 use crate::exit::CallError;
 use crate::interrupt;
@@ -31,7 +31,7 @@ const WHOLE_STATES_MAX: usize = 2_000_000;
 const BETWEEN_CHECKPOINTS: Duration = Duration::from_secs(60);
 
 /// The result of a search in any order.
-pub struct Answer {
+pub struct SearchOutcome {
     pub report: SearchReport<Decision<Kafka>>,
     /// Whether the trace of a violation is the shortest.
     pub traces: Traces,
@@ -40,17 +40,17 @@ pub struct Answer {
     /// Why a selected reduction is off or limited.
     pub reductions_note: Option<String>,
     /// How liveness properties were judged.
-    pub ends: Ends,
+    pub ends: LivenessCheck,
     /// Number of values of each slot, the largest first.
     pub values: Vec<(Slot, usize)>,
     pub max_depth: Option<usize>,
     pub max_states: u64,
 }
 
-impl Answer {
+impl SearchOutcome {
     /// Whether the trace of a violation contains steps that the search has taken at once.
     pub fn has_steps_at_once(&self) -> bool {
-        self.reductions.contains(&EAGER) && !matches!(self.ends, Ends::Circle(_))
+        self.reductions.contains(&EAGER) && !matches!(self.ends, LivenessCheck::Cycle(_))
     }
 }
 
@@ -61,10 +61,10 @@ pub fn search(
     built: &ClusterSetup,
     name: &str,
     subject: &str,
-) -> Result<Answer, CallError> {
+) -> Result<SearchOutcome, CallError> {
     let order = args.search.unwrap_or(Order::Bfs);
     if order == Order::Bfs {
-        return on_ids(call, args, built, name, subject);
+        return breadth_first(call, args, built, name, subject);
     }
     for (given, flag) in [
         (args.exact, "--exact"),
@@ -86,13 +86,13 @@ pub fn search(
     Ok(in_order(call, args, built, order))
 }
 
-fn on_ids(
+fn breadth_first(
     call: &mut Call<'_>,
     args: &Check,
     built: &ClusterSetup,
     name: &str,
     subject: &str,
-) -> Result<Answer, CallError> {
+) -> Result<SearchOutcome, CallError> {
     let reductions = Reductions::of(&call.settings, args, built);
     let names = reductions.names();
     let mut search = bounds(call, args);
@@ -116,7 +116,7 @@ fn on_ids(
         space
     };
     if let Some(path) = &args.save_graph {
-        whole::save(call, &space, path)?;
+        state_graph::save(call, &space, path)?;
     }
     let is_eager = reductions.eager.is_some();
     let space = match reductions.eager {
@@ -127,26 +127,26 @@ fn on_ids(
         Some(steps) => steps.reduce(space),
         None => space,
     };
-    let mut progress = Progress::new(call.settings.talk);
-    let report = cluster::search(&search, &space, &mut |come| {
-        progress.tick(|seconds| told(come, seconds));
+    let mut progress = Progress::new(call.settings.verbosity);
+    let report = cluster::search(&search, &space, &mut |reached| {
+        progress.tick(|seconds| progress_text(reached, seconds));
         interrupt::flow()
     });
     let mut report = report.map_err(refusal)?;
-    finished(call, &search, &report, progress.elapsed());
+    finish_search(call, &search, &report, progress.elapsed());
     let values = space.values_per_slot();
     // Cycles are only in the whole graph.
     let space = space.without_steps_at_once();
     let ends = match args.process {
-        Some(1..) => Ends::NotJudged,
-        Some(0) | None => whole::ends(call, built, &space, &mut report),
+        Some(1..) => LivenessCheck::NotJudged,
+        Some(0) | None => state_graph::check_liveness(call, built, &space, &mut report),
     };
     let traces = match ends {
-        Ends::Circle(_) => Traces::AsFound,
+        LivenessCheck::Cycle(_) => Traces::AsFound,
         _ if reductions.coarse || is_eager => Traces::AsFound,
         _ => Traces::Shortest,
     };
-    Ok(Answer {
+    Ok(SearchOutcome {
         report,
         traces,
         reductions: names,
@@ -173,7 +173,7 @@ fn bounds(call: &Call<'_>, args: &Check) -> BfsOptions {
 }
 
 /// Prints the speed of the search. Then removes its checkpoint, or explains how to resume from it.
-fn finished(call: &mut Call<'_>, search: &BfsOptions, report: &SearchReport<Decision<Kafka>>, took: Duration) {
+fn finish_search(call: &mut Call<'_>, search: &BfsOptions, report: &SearchReport<Decision<Kafka>>, took: Duration) {
     let millis = (took.as_millis() as u64).max(1);
     call.out.note(format_args!(
         "{} distinct states and {} transitions a second, {} bytes a state, in {}.{:03} s",
@@ -319,17 +319,17 @@ fn refusal(trouble: Trouble) -> CallError {
     }
 }
 
-fn told(come: Come, seconds: u64) -> String {
-    let (states, frontier) = (grouped(come.states), grouped(come.frontier));
-    let speed = grouped(come.states as u64 / seconds);
+fn progress_text(reached: SearchProgress, seconds: u64) -> String {
+    let (states, frontier) = (grouped(reached.states), grouped(reached.frontier));
+    let speed = grouped(reached.states as u64 / seconds);
     format!(
         "{states} states, frontier {frontier}, depth {}, {speed} states/s, {} MiB",
-        come.depth,
-        grouped(come.memory >> 20)
+        reached.depth,
+        grouped(reached.memory >> 20)
     )
 }
 
-fn in_order(call: &Call<'_>, args: &Check, built: &ClusterSetup, order: Order) -> Answer {
+fn in_order(call: &Call<'_>, args: &Check, built: &ClusterSetup, order: Order) -> SearchOutcome {
     let search = match order {
         Order::Bfs => Search::breadth_first(),
         Order::Dfs => Search::depth_first(),
@@ -343,17 +343,17 @@ fn in_order(call: &Call<'_>, args: &Check, built: &ClusterSetup, order: Order) -
         ..search.max_states(max_states)
     };
     let space = interned(&built.config, &built.properties, &built.step_properties);
-    let mut progress = Progress::new(call.settings.talk);
-    let report = cluster::check_in_order(&search, &space, &mut |come| {
-        progress.tick(|seconds| told(come, seconds));
+    let mut progress = Progress::new(call.settings.verbosity);
+    let report = cluster::check_in_order(&search, &space, &mut |reached| {
+        progress.tick(|seconds| progress_text(reached, seconds));
         interrupt::flow()
     });
-    Answer {
+    SearchOutcome {
         traces: search.traces(),
         report,
         reductions: Vec::new(),
         reductions_note: None,
-        ends: Ends::NotJudged,
+        ends: LivenessCheck::NotJudged,
         values: space.values_per_slot(),
         max_depth: args.max_depth,
         max_states: max_states as u64,

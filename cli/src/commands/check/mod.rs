@@ -3,7 +3,7 @@
 mod engine;
 mod reductions;
 mod report;
-mod whole;
+mod state_graph;
 mod workers;
 
 use checker::explore::Found;
@@ -11,26 +11,26 @@ use checker::reduction;
 use models::config::TimeModel;
 use models::settle::settled;
 use scenarios::bugs::Catalogue;
-use scenarios::bugs::small::Small;
+use scenarios::bugs::small::SmallWorld;
 use sim_core::trace::Decision;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect;
 use sim_formats::scenario::schema::{Client, Scenario};
 use sim_search::engine::{SearchReport, SearchVerdict};
 
-use engine::Answer;
+use engine::SearchOutcome;
 
 use super::Call;
-use super::explore::{TOUR, expected_on_tour, suits_a_search};
+use super::explore::{TOUR, expected_on_tour, refuse_ignored_fields};
 use crate::args::Check;
-use crate::exit::{CallError, Ended, Exit};
-use crate::expected::Expected;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::expected::ExpectedVerdict;
 use crate::output::grouped;
 use crate::{crash, input, interrupt, overrides, traces};
-use report::{Counterexample, Searched};
+use report::{CheckReport, Counterexample};
 
 /// Searches one scenario, or a small version of the tour.
-pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     call.settings
         .flag("max-states", args.max_states.map(|states| states.to_string()));
     call.settings.flag("out", args.out.clone());
@@ -41,22 +41,22 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
     traces::check_folder(&call.settings)?;
     let (scenario, expected, name) = subject(call, args)?;
     let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
     crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
     call.out
         .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
     let answer = engine::search(call, args, &built, &name, &format!("{scenario:?}"))?;
     if let Some(own) = args.process.filter(|own| *own > 0) {
-        return Ok(helped(call, own, &answer));
+        return Ok(finish_worker(call, own, &answer));
     }
     let found = match &answer.report.verdict {
         SearchVerdict::Violated { trace, .. } => {
             let found = match answer.has_steps_at_once() {
-                true => shortened(call, &built, trace),
+                true => shorten_trace(call, &built, trace),
                 false => built.violation_of(trace),
             };
             let found = found.expect("a search replays its own trace to the violation");
-            Some(keep(call, &scenario, found, &name)?)
+            Some(save_counterexample(call, &scenario, found, &name)?)
         }
         SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     };
@@ -67,11 +67,11 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
         .cloned()
         .collect();
     let exit = match built.checks_nothing() {
-        true => Exit::Unsettled,
+        true => Exit::Inconclusive,
         false => exit(&answer.report, &expected, &missing),
     };
     let exit = traces::exit_with(found.as_ref().map(|found| &found.path), exit);
-    let searched = Searched {
+    let searched = CheckReport {
         args,
         settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults.")),
         scenario,
@@ -90,37 +90,37 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> Ended {
 }
 
 /// Ends a process that has taken part in a search. Process 0 prints the result.
-fn helped(call: &mut Call<'_>, own: usize, answer: &Answer) -> Exit {
+fn finish_worker(call: &mut Call<'_>, own: usize, answer: &SearchOutcome) -> Exit {
     let states = grouped(answer.report.states);
     writeln!(
         call.out,
         "Process {own} has finished: {states} states together. Process 0 prints the result."
     );
     match answer.report.verdict {
-        SearchVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
+        SearchVerdict::Inconclusive(_) if interrupt::is_requested() => Exit::Interrupted,
         _ => Exit::Expected,
     }
 }
 
-fn exit<A>(report: &SearchReport<A>, expected: &Expected, missing: &[String]) -> Exit {
+fn exit<A>(report: &SearchReport<A>, expected: &ExpectedVerdict, missing: &[String]) -> Exit {
     let verdict = match &report.verdict {
         SearchVerdict::Violated { property, .. } => expect::Verdict::Violated(property),
         SearchVerdict::Holds => expect::Verdict::Holds,
-        SearchVerdict::Inconclusive(_) if interrupt::asked() => return Exit::Interrupted,
+        SearchVerdict::Inconclusive(_) if interrupt::is_requested() => return Exit::Interrupted,
         SearchVerdict::Inconclusive(_) => expect::Verdict::Inconclusive,
     };
     match expected.judge(verdict) {
-        Exit::Expected if verdict == expect::Verdict::Holds && !missing.is_empty() => Exit::Unsettled,
+        Exit::Expected if verdict == expect::Verdict::Holds && !missing.is_empty() => Exit::Inconclusive,
         exit => exit,
     }
 }
 
 /// Returns the scenario, the claimed verdict, and the base name of its traces.
-fn subject(call: &mut Call<'_>, args: &Check) -> Result<(Scenario, Expected, String), CallError> {
+fn subject(call: &mut Call<'_>, args: &Check) -> Result<(Scenario, ExpectedVerdict, String), CallError> {
     let (mut scenario, given) = world(call, args.scenario.as_deref(), &args.faults, &args.property, args.small)?;
     let expected = match given {
         TOUR if args.scenario.is_some() => expected_on_tour(&mut scenario, args.expect).0,
-        _ => Expected::of(&scenario, args.expect),
+        _ => ExpectedVerdict::of(&scenario, args.expect),
     };
     let name = match call.settings.preset() {
         Some(preset) => format!("{}-{preset}-check", scenario.name),
@@ -150,7 +150,7 @@ pub fn world<'a>(
         overrides::properties(scenario, properties)
     };
     let scenario = input::scenario(given, &call.settings, change, call.out)?;
-    suits_a_search(&scenario, given)?;
+    refuse_ignored_fields(&scenario, given)?;
     overrides::applicable(&scenario, properties, TimeModel::Free)?;
     Ok((scenario, given))
 }
@@ -163,7 +163,7 @@ fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
         CallError::usage(problem)
             .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
     })?;
-    let small = Small::of(bug)?;
+    let small = SmallWorld::of(bug)?;
     Ok(small.world(scenario))
 }
 
@@ -191,7 +191,12 @@ fn make_smallest(tour: &mut Scenario) {
 }
 
 /// Saves the trace of a violation.
-fn keep(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> Result<Counterexample, CallError> {
+fn save_counterexample(
+    call: &mut Call<'_>,
+    scenario: &Scenario,
+    found: Found,
+    name: &str,
+) -> Result<Counterexample, CallError> {
     let trace = traces::record(scenario, 0, &found)?;
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, name, call.out);
@@ -203,7 +208,7 @@ fn keep(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> R
 }
 
 /// Returns the violation without the steps at once that it does not need.
-fn shortened(call: &Call<'_>, built: &ClusterSetup, decisions: &[Decision<models::Kafka>]) -> Option<Found> {
+fn shorten_trace(call: &Call<'_>, built: &ClusterSetup, decisions: &[Decision<models::Kafka>]) -> Option<Found> {
     let world = settled(&built.config);
     let watch = built.watch(&world);
     reduction::shortened(&built.config, &watch, decisions, call.settings.number("max-tries"))

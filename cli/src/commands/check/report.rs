@@ -18,16 +18,16 @@ use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
 use sim_text::input::quote::quoted;
 
-use super::engine::Answer;
+use super::engine::SearchOutcome;
 use super::reductions::FIRST;
-use super::whole::Ends;
+use super::state_graph::LivenessCheck;
 use crate::args::Check;
 use crate::commands::search_report::{
-    print_explored, print_properties, properties_json, verdict_word, witnesses_json, wrapped,
+    print_explored, print_properties, print_wrapped, properties_json, verdict_word, witnesses_json,
 };
 use crate::exit::CallError;
 use crate::exit::Exit;
-use crate::expected::Expected;
+use crate::expected::ExpectedVerdict;
 use crate::output::Output;
 use crate::output::{Tone, counted, grouped};
 use crate::report::{Report, sparse};
@@ -35,15 +35,15 @@ use crate::report::{Report, sparse};
 /// Maximum steps of a counterexample that fit on the first screen.
 const STEPS_SHOWN: usize = 12;
 
-impl Report for Searched<'_> {
+impl Report for CheckReport<'_> {
     const SCHEMA: &'static str = "sim.check/1";
 
     fn text(&self, out: &mut Output) {
         writeln!(out, "bounds     {}{}", Bounds::of(self).text(), self.settings);
-        explored(out, self);
+        print_extent(out, self);
         verdict(out, self);
-        reached(out, self);
-        judgement(out, self.args, self);
+        print_witnesses(out, self);
+        print_expectation(out, self.args, self);
         if self.args.coverage {
             coverage(out, self);
         }
@@ -70,8 +70,8 @@ impl Report for Searched<'_> {
             "property": found.map(|found| found.violation.property),
             "steps": found.map(|found| found.decisions.len()),
             "circle": match self.answer.ends {
-                Ends::Circle(steps) => Some(steps),
-                Ends::NotJudged | Ends::AtRest | Ends::TooLarge | Ends::Everywhere => None,
+                LivenessCheck::Cycle(steps) => Some(steps),
+                LivenessCheck::NotJudged | LivenessCheck::QuiescentOnly | LivenessCheck::TooLarge | LivenessCheck::Everywhere => None,
             },
             "trace": found.and_then(|found| found.path.as_deref().ok()),
         });
@@ -79,7 +79,7 @@ impl Report for Searched<'_> {
     }
 }
 
-fn explored(out: &mut Output, searched: &Searched<'_>) {
+fn print_extent(out: &mut Output, searched: &CheckReport<'_>) {
     let report = &searched.answer.report;
     print_explored(out, report);
     let widest = searched.answer.values.first();
@@ -90,7 +90,7 @@ fn explored(out: &mut Output, searched: &Searched<'_>) {
         some => some.join(", "),
     };
     if let Some(note) = &searched.answer.reductions_note {
-        wrapped(out, "           ", &format!("reductions {reductions} ({note})"));
+        print_wrapped(out, "           ", &format!("reductions {reductions} ({note})"));
         writeln!(out, "           most values of one slot: {widest}");
     } else {
         writeln!(
@@ -119,7 +119,7 @@ fn omissions(ppt: u64) -> String {
     }
 }
 
-fn verdict(out: &mut Output, searched: &Searched<'_>) {
+fn verdict(out: &mut Output, searched: &CheckReport<'_>) {
     let report = &searched.answer.report;
     let (tone, text) = match &report.verdict {
         _ if searched.built.checks_nothing() => (Tone::Open, "NOT APPLICABLE: no property was checked".to_owned()),
@@ -133,7 +133,7 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
         SearchVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
         SearchVerdict::Violated { property, trace } => {
             let shortest = match searched.answer.ends {
-                Ends::Circle(steps) => format!(", the last {steps} in an endless loop"),
+                LivenessCheck::Cycle(steps) => format!(", the last {steps} in an endless loop"),
                 _ if searched.answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
                 _ => String::new(),
             };
@@ -162,9 +162,9 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
         out.line("           for one order of the steps that no property observes (--reduce eager covers all)");
     }
     print_properties(out, report);
-    ends(out, searched);
+    print_liveness(out, searched);
     if !searched.built.not_applicable.is_empty() {
-        wrapped(out, "           ", &summary(&searched.built.not_applicable));
+        print_wrapped(out, "           ", &summary(&searched.built.not_applicable));
     }
     if let (None, Some(sentence)) = (&searched.found, uncounted_losses(&searched.scenario)) {
         writeln!(out, "           {sentence}");
@@ -172,30 +172,30 @@ fn verdict(out: &mut Output, searched: &Searched<'_>) {
 }
 
 /// Prints where liveness properties were judged.
-fn ends(out: &mut Output, searched: &Searched<'_>) {
+fn print_liveness(out: &mut Output, searched: &CheckReport<'_>) {
     let ends = &searched.built.liveness;
     let names: Vec<&str> = ends.iter().map(|property| property.name).collect();
     let names = names.join(", ");
     match searched.answer.ends {
         _ if ends.is_empty() => {}
-        Ends::NotJudged => writeln!(
+        LivenessCheck::NotJudged => writeln!(
             out,
             "           not checked: {names} (liveness properties need --search bfs)"
         ),
-        Ends::TooLarge => writeln!(
+        LivenessCheck::TooLarge => writeln!(
             out,
             "           checked in quiescent states, not in cycles (too many states for --max-mem): {names}"
         ),
-        Ends::Everywhere => writeln!(
+        LivenessCheck::Everywhere => writeln!(
             out,
             "           checked in quiescent states and in fair cycles: {names}"
         ),
-        Ends::AtRest | Ends::Circle(_) => {}
+        LivenessCheck::QuiescentOnly | LivenessCheck::Cycle(_) => {}
     }
 }
 
 /// Explains how the verdict relates to the claim, if that is not obvious.
-fn judgement(out: &mut Output, args: &Check, searched: &Searched<'_>) {
+fn print_expectation(out: &mut Output, args: &Check, searched: &CheckReport<'_>) {
     if searched.exit == Exit::Unexpected {
         let claim = searched.expected.claim();
         writeln!(out, "           NOT expected: the expected result is {claim}");
@@ -209,7 +209,7 @@ fn judgement(out: &mut Output, args: &Check, searched: &Searched<'_>) {
     }
 }
 
-fn reached(out: &mut Output, searched: &Searched<'_>) {
+fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
     let never: Vec<&str> = searched.answer.report.unreached().collect();
     let all = witness::ALL.len();
     let names = witness::ALL
@@ -223,7 +223,7 @@ fn reached(out: &mut Output, searched: &Searched<'_>) {
         format!(": {}", names.join(", "))
     };
     let text = format!("{} of {all} witnesses{list}", all - never.len());
-    wrapped(out, "reached    ", &text);
+    print_wrapped(out, "reached    ", &text);
     if !searched.missing.is_empty() {
         writeln!(
             out,
@@ -233,7 +233,7 @@ fn reached(out: &mut Output, searched: &Searched<'_>) {
     }
 }
 
-fn coverage(out: &mut Output, searched: &Searched<'_>) {
+fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
     for (at, (kind, count)) in searched.answer.report.kinds.iter().enumerate() {
         let heading = if at == 0 { "taken" } else { "" };
         let count = if *count == 0 {
@@ -255,7 +255,7 @@ fn coverage(out: &mut Output, searched: &Searched<'_>) {
     }
 }
 
-fn counterexample(out: &mut Output, searched: &Searched<'_>, found: &Counterexample) {
+fn counterexample(out: &mut Output, searched: &CheckReport<'_>, found: &Counterexample) {
     let config = &searched.built.config;
     let initial = settled(config).into_values();
     let tale = ReplayedTrace::of(config, &initial, &found.decisions).expect("a search replays its own trace");
@@ -286,7 +286,7 @@ struct Bounds<'s> {
 }
 
 impl<'s> Bounds<'s> {
-    fn of(searched: &'s Searched<'_>) -> Self {
+    fn of(searched: &'s CheckReport<'_>) -> Self {
         let config = &searched.built.config;
         let records = config.clients.iter().map(|client| match &client.kind {
             ClientKind::Producer(producer) => u64::from(producer.batches) * u64::from(producer.batch_records),
@@ -325,15 +325,15 @@ impl<'s> Bounds<'s> {
 }
 
 /// A search with the data for its report.
-pub(super) struct Searched<'b> {
+pub(super) struct CheckReport<'b> {
     pub(super) args: &'b Check,
     /// The changes of the command line, each behind a comma.
     pub(super) settings: String,
     pub(super) scenario: Scenario,
     pub(super) built: &'b ClusterSetup,
-    pub(super) answer: Answer,
+    pub(super) answer: SearchOutcome,
     /// The claimed verdict.
-    pub(super) expected: Expected,
+    pub(super) expected: ExpectedVerdict,
     /// Witnesses that the scenario demands and the search did not reach.
     pub(super) missing: Vec<String>,
     /// The first violation with its saved trace.

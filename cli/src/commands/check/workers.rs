@@ -14,7 +14,7 @@ const MAX: usize = 16;
 /// Maximum size of the file in bytes.
 const BYTES_MAX: u64 = 1 << 16;
 /// Maximum time until all processes have started.
-const PATIENCE: Duration = Duration::from_secs(60);
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 /// Maximum time without a heartbeat of another process.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
 /// The fewest states of a level that the processes share.
@@ -47,7 +47,7 @@ pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Call
             .map(password)
             .transpose()?
             .unwrap_or_default(),
-        patience: PATIENCE,
+        patience: STARTUP_TIMEOUT,
         silence_max: SILENCE_MAX,
         shared_min: SHARED_MIN,
     }))

@@ -11,10 +11,10 @@ use real::cluster::{Cluster, Runtime};
 use real::confirm::{Confirmation, Live, Plan, Timeouts, drive};
 use real::{Kafka, WaitLimit};
 
-use self::report::{Confirmed, Run};
+use self::report::{ConfirmReport, Run};
 use super::Call;
 use crate::args::Confirm;
-use crate::exit::{CallError, Ended, Exit, reason};
+use crate::exit::{CallError, CommandResult, Exit, reason};
 use crate::{interrupt, traces};
 
 /// Maximum number of further runs in place of disturbed ones.
@@ -30,7 +30,7 @@ impl From<real::Error> for CallError {
 }
 
 /// Prints the plan, or plays it.
-pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Confirm) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     let session = args.session;
     if session < SESSION_MIN || args.wait <= session {
@@ -38,7 +38,7 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
             "--session must be at least 2s, and shorter than --wait",
         ));
     }
-    let mut report = Confirmed::default();
+    let mut report = ConfirmReport::default();
     match (source::plan(call, &args.counterexample)?, &args.kafka) {
         (Err(obstacle), _) => report.obstacle = Some(obstacle),
         (Ok(plan), None) => {
@@ -47,7 +47,7 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
             return Ok(Exit::Expected);
         }
         (Ok(plan), Some(kafka)) => {
-            let patience = patience(args.wait);
+            let patience = wait_limit(args.wait);
             let played = runtime(call, kafka, patience).and_then(|runtime| {
                 report.kafka = Some(runtime.kafka().version().to_owned());
                 report.claim = Some(plan.claim.clone());
@@ -59,14 +59,14 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
                     &mut report,
                 )
             });
-            if !interrupt::asked() {
+            if !interrupt::is_requested() {
                 played?;
             }
         }
     }
     call.answer(
         &report,
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             Exit::Interrupted
         } else {
             report.exit()
@@ -75,10 +75,10 @@ pub fn run(call: &mut Call<'_>, args: &Confirm) -> Ended {
 }
 
 /// Returns the limit of waits, which Ctrl-C ends.
-pub fn patience(limit: Duration) -> WaitLimit {
+pub fn wait_limit(limit: Duration) -> WaitLimit {
     WaitLimit {
         limit,
-        is_interrupted: interrupt::asked,
+        is_interrupted: interrupt::is_requested,
     }
 }
 
@@ -90,7 +90,7 @@ pub fn runtime(call: &mut Call<'_>, kafka: &str, patience: WaitLimit) -> Result<
 }
 
 /// Writes the transcript of a cluster under a free name, and returns its path.
-pub fn keep(call: &Call<'_>, cluster: &Cluster) -> Result<String, CallError> {
+pub fn save_transcript(call: &Call<'_>, cluster: &Cluster) -> Result<String, CallError> {
     let name = cluster.head().name.replace(['/', '\\'], "-");
     let further = (2_u64..).map(|number| format!("{name}-{number}"));
     let names = [name.clone()].into_iter().chain(further);
@@ -111,7 +111,7 @@ fn play_all(
     runtime: &Runtime,
     (plan, runs): (&Plan, usize),
     timeouts: Timeouts,
-    report: &mut Confirmed,
+    report: &mut ConfirmReport,
 ) -> Result<(), CallError> {
     while report.counted() < runs && report.runs.len() < runs + SPARE_RUNS {
         let number = report.runs.len() + 1;
@@ -125,7 +125,7 @@ fn play_all(
                 .hint(format_args!("run {number}: step {}: {}", step.number, step.title));
         })?;
         let cluster = live.finish();
-        let transcript = keep(call, &cluster)?;
+        let transcript = save_transcript(call, &cluster)?;
         let logs = (!matches!(outcome, Confirmation::Seen(_)))
             .then(|| format!("{}-logs", transcript.trim_end_matches(".txt")));
         for (folder, (process, text)) in logs.iter().cycle().zip(cluster.logs()) {

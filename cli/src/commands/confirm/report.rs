@@ -17,7 +17,7 @@ pub struct Run {
 }
 
 #[derive(Default)]
-pub struct Confirmed {
+pub struct ConfirmReport {
     pub kafka: Option<String>,
     pub claim: Option<String>,
     /// The step for which there is no plan.
@@ -25,7 +25,7 @@ pub struct Confirmed {
     pub runs: Vec<Run>,
 }
 
-impl Confirmed {
+impl ConfirmReport {
     /// Returns the number of runs that the machine has not disturbed.
     pub fn counted(&self) -> usize {
         self.count(|outcome| !matches!(outcome, Confirmation::Disturbed(_)))
@@ -36,7 +36,7 @@ impl Confirmed {
             self.seen(),
             self.count(|outcome| matches!(outcome, Confirmation::NotSeen(_))),
         ) {
-            (0, 0) => Exit::Unsettled,
+            (0, 0) => Exit::Inconclusive,
             (0, _) => Exit::Unexpected,
             _ => Exit::Expected,
         }
@@ -51,7 +51,7 @@ impl Confirmed {
     }
 }
 
-impl Report for Confirmed {
+impl Report for ConfirmReport {
     const SCHEMA: &'static str = "sim.confirm/1";
 
     fn text(&self, out: &mut Output) {

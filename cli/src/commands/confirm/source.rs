@@ -14,7 +14,7 @@ use sim_text::input::quote::quoted;
 
 use crate::commands::{Call, replay};
 use crate::exit::CallError;
-use crate::kind::File;
+use crate::file_kind::File;
 use crate::{input, interrupt, traces};
 
 /// Returns the plan, or the step that no plan can force.
@@ -39,7 +39,7 @@ pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, 
         _ => search(call, given)?,
     };
     if File::of(&text) == Some(File::Trace) {
-        traces::keeps_its_rules(call, &trace, given);
+        traces::warn_about_rule_flags(call, &trace, given);
     }
     let opened = replay::repeat(trace, given)?.whole()?;
     Ok(Plan::of(&opened.trace, &opened.outline()?))
@@ -60,7 +60,7 @@ fn search(call: &mut Call<'_>, given: &str) -> Result<TraceFile, CallError> {
             "explore",
         ));
     }
-    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
     let plan = checker::explore::Plan {
         runs: call.settings.number("runs"),
         jobs: call.settings.jobs(),

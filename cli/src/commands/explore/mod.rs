@@ -1,15 +1,15 @@
 //! `sim explore`: runs many seeds, then shrinks and saves the trace of the lowest seed with a violation. If the runs miss a
 //! catalogued bug, searches its small world.
 
-mod keep;
+mod control_plane;
+mod control_plane_report;
+mod findings;
 mod limits;
 mod parts;
-mod plane;
-mod plane_report;
 mod report;
 mod rules;
 mod session;
-mod small;
+mod small_world;
 
 use std::fmt::Display;
 use std::time::Duration;
@@ -24,7 +24,7 @@ use sim_text::input::diagnostic::Diagnostic;
 
 use super::Call;
 use crate::args::Explore;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::worst;
 use crate::output::grouped;
 use crate::parts::Parts;
@@ -36,15 +36,15 @@ use rules::RuleSet;
 
 use limits::apply_flags;
 use limits::{STEPS_MAX, sampler, seeds};
-pub use rules::{TOUR, expected_on_tour, suits_a_search};
+pub use rules::{TOUR, expected_on_tour, refuse_ignored_fields};
 
 /// Number of runs before a small world is searched, if the call limits the time and not the runs.
 const RUNS_BEFORE_SEARCH: u64 = 1_000;
 
 /// Explores one scenario, or the tour.
-pub fn run(call: &mut Call<'_>, args: &Explore) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
     if let Some(name) = &args.control_plane {
-        return plane::run(call, args, name);
+        return control_plane::run(call, args, name);
     }
     if let Some(given) = args
         .scenario
@@ -62,8 +62,8 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> Ended {
 }
 
 /// Prints the answer for the runs of all parts.
-pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> Ended {
-    let mut saved = parts::Saved::of(parts)?;
+pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> CommandResult {
+    let mut saved = parts::SavedRuns::of(parts)?;
     let sets = prepare(call, args)?;
     answer(call, args, sets, &mut Runs::Saved(&mut saved)).map(|(exit, _)| exit)
 }
@@ -73,7 +73,7 @@ enum Runs<'p> {
     /// They run now.
     Sampled,
     /// They are in files.
-    Saved(&'p mut parts::Saved),
+    Saved(&'p mut parts::SavedRuns),
 }
 
 /// Applies the flags, and returns the sets of rules to explore.
@@ -89,17 +89,17 @@ fn answer(
     sets: Vec<RuleSet>,
     runs: &mut Runs<'_>,
 ) -> Result<(Exit, Vec<Row>), CallError> {
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     let mut rows = Vec::new();
     for set in sets {
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             break;
         }
         rows.push(row(call, args, set, runs, &mut progress)?);
     }
     let elapsed = progress.elapsed();
     drop(progress);
-    let exit = match interrupt::asked() {
+    let exit = match interrupt::is_requested() {
         true => Exit::Interrupted,
         false => worst(rows.iter().map(|row| row.exit)),
     };
@@ -107,7 +107,7 @@ fn answer(
     let missing = kept().find(|trace| trace.is_err());
     let exit = traces::exit_with(missing, exit);
     let settings = &call.settings;
-    let sampled = report::Sampled {
+    let sampled = report::ExploreReport {
         args,
         settings,
         rows: &rows,
@@ -134,7 +134,7 @@ fn row(
         TimeModel::Free
     };
     let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let built = build(&set.scenario, Some(pace)).map_err(|problem| input::placed(*problem, given))?;
+    let built = build(&set.scenario, Some(pace)).map_err(|problem| input::with_position(*problem, given))?;
     crash::working_on(format!("{}, rules {}", set.scenario.name, set.label));
     call.out
         .note(format_args!("exploring {} under {}", set.scenario.name, set.label));
@@ -142,7 +142,7 @@ fn row(
     let script = set
         .has_script()
         .then(|| Script::new(&set.scenario, plan.sampler, args.seed));
-    let script = script.transpose().map_err(|problem| refused(args, *problem))?;
+    let script = script.transpose().map_err(|problem| script_error(args, *problem))?;
     let initial = match script {
         None => settled(&built.config).into_values(),
         Some(_) => Vec::new(),
@@ -157,8 +157,8 @@ fn row(
         &script,
         searched.as_ref().and_then(|all| all.found.as_ref()),
     ) {
-        (Some((seed, _)), Some(script), _) => Some(keep::play(call, args, script, &file(seed), *seed)?),
-        (Some((seed, found)), None, _) => Some(keep::run(
+        (Some((seed, _)), Some(script), _) => Some(findings::play(call, args, script, &file(seed), *seed)?),
+        (Some((seed, found)), None, _) => Some(findings::run(
             call,
             args,
             (&set.scenario, &built),
@@ -167,12 +167,12 @@ fn row(
             found,
         )?),
         (None, _, Some((world, built, found))) => {
-            Some(keep::run(call, args, (world, built), &file(&"check"), None, found)?)
+            Some(findings::run(call, args, (world, built), &file(&"check"), None, found)?)
         }
         (None, _, None) => None,
     };
     let counted = &part.runs[..tried.runs as usize];
-    let notable = script.map(|script| keep::notable(call, &script, &set.file, args.seed, counted));
+    let notable = script.map(|script| findings::save_notable(call, &script, &set.file, args.seed, counted));
     let verdict = match &lost {
         None if built.checks_nothing() => Verdict::Inconclusive,
         Some(lost) => Verdict::Violated(lost.property),
@@ -193,14 +193,14 @@ fn row(
 }
 
 /// Refuses a script that cannot have its faults. It is an error of the call if they come from `--faults`.
-fn refused(args: &Explore, problem: Diagnostic) -> CallError {
+fn script_error(args: &Explore, problem: Diagnostic) -> CallError {
     let is_about_faults = problem
         .path
         .as_ref()
         .is_some_and(|path| path.to_string().starts_with("faults."));
     match is_about_faults && !args.faults.is_empty() {
         true => CallError::usage(problem.message.to_string()).help("remove it from --faults"),
-        false => input::placed(problem, args.scenario.as_deref().unwrap_or(TOUR)),
+        false => input::with_position(problem, args.scenario.as_deref().unwrap_or(TOUR)),
     }
 }
 
@@ -212,23 +212,23 @@ fn sample_or_search(
     (plan, source): (&Plan<'_>, &dyn Source),
     runs: &mut Runs<'_>,
     progress: &mut Progress,
-) -> Result<(Part, Option<small::Searched>), CallError> {
+) -> Result<(Part, Option<small_world::SmallWorldSearch>), CallError> {
     let end = args.budget.map(|budget| progress.elapsed() + budget / set.of);
-    let bug = small::due(args, set).filter(|_| plan.runs > 0 && !set.has_script());
+    let bug = small_world::bug_to_search(args, set).filter(|_| plan.runs > 0 && !set.has_script());
     let mut part = match runs {
         Runs::Sampled if end.is_some() && bug.is_some() => {
             let runs = RUNS_BEFORE_SEARCH;
-            sampled(set, (&Plan { runs, ..*plan }, source), end, progress)
+            sample(set, (&Plan { runs, ..*plan }, source), end, progress)
         }
-        Runs::Sampled => sampled(set, (plan, source), end, progress),
+        Runs::Sampled => sample(set, (plan, source), end, progress),
         Runs::Saved(saved) => Part::joined_from(plan, source, saved.runs_of(set)?),
     };
     let Some(bug) = bug.filter(|_| part.first.is_none()) else {
         return Ok((part, None));
     };
-    let searched = small::searched(call, (&bug, set), end, progress)?;
+    let searched = small_world::search_small_world(call, (&bug, set), end, progress)?;
     if end.is_some() && searched.as_ref().is_none_or(|searched| searched.found.is_none()) {
-        part = sampled(set, (plan, source), end, progress);
+        part = sample(set, (plan, source), end, progress);
     }
     Ok((part, searched))
 }
@@ -255,7 +255,7 @@ fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b ClusterSe
     }
 }
 
-fn sampled(
+fn sample(
     set: &RuleSet,
     (plan, source): (&Plan<'_>, &dyn Source),
     end: Option<Duration>,

@@ -13,7 +13,7 @@ use crate::exit::CallError;
 use crate::parts::{Part, Parts, damaged};
 
 /// The runs of several files. By label: the scenario as JSON, and its runs.
-pub struct Saved(BTreeMap<String, (String, Vec<Run>)>);
+pub struct SavedRuns(BTreeMap<String, (String, Vec<Run>)>);
 
 fn scenario(set: &RuleSet) -> String {
     serde_json::to_string(&set.scenario).expect("a scenario can be written as JSON")
@@ -87,9 +87,9 @@ fn run(line: &str) -> Option<(usize, Run)> {
     fields.next().is_none().then_some((rules, run))
 }
 
-impl Saved {
+impl SavedRuns {
     /// Reads the runs of all parts.
-    pub fn of(parts: Parts) -> Result<Saved, CallError> {
+    pub fn of(parts: Parts) -> Result<SavedRuns, CallError> {
         let rules: Vec<(String, String)> = serde_json::from_value(parts.common)
             .map_err(|_| CallError::io("the parts have no rules of `sim explore`".to_owned()))?;
         let mut runs: Vec<Vec<Run>> = rules.iter().map(|_| Vec::new()).collect();
@@ -103,7 +103,9 @@ impl Saved {
             }
         }
         let runs = rules.into_iter().zip(runs);
-        Ok(Saved(runs.map(|((label, text), runs)| (label, (text, runs))).collect()))
+        Ok(SavedRuns(
+            runs.map(|((label, text), runs)| (label, (text, runs))).collect(),
+        ))
     }
 
     /// Returns the runs of a set of rules.

@@ -14,9 +14,9 @@ use sim_formats::build::{corrected, uncounted_losses};
 use sim_formats::scenario::load::event_to_ron;
 use sim_text::input::quote::quoted;
 
-use super::keep::{Lost, Notable, SavedPlay, is_loss};
+use super::findings::{FoundViolation, NotablePlays, SavedPlay, is_loss};
 use super::rules::CLAIMED;
-use super::small::Searched;
+use super::small_world::SmallWorldSearch;
 use super::{RuleSet, seeds};
 use crate::args::Explore;
 use crate::exit::Exit;
@@ -32,13 +32,13 @@ pub struct Row {
     pub set: RuleSet,
     pub tried: Tried,
     /// The search of the small world, if the runs have missed a catalogued bug.
-    pub searched: Option<Searched>,
+    pub searched: Option<SmallWorldSearch>,
     /// The runs, if they will be saved.
     pub runs: Vec<Run>,
     /// The first violation, if there is one.
-    pub lost: Option<Lost>,
+    pub lost: Option<FoundViolation>,
     /// The plays with most lost or repeated records.
-    pub notable: Notable,
+    pub notable: NotablePlays,
     /// Whether no property was checked, because none applies to the scenario.
     pub checks_nothing: bool,
     /// Properties of `--property` that do not apply to the scenario.
@@ -56,14 +56,14 @@ impl Row {
 }
 
 /// The results for all sets of rules.
-pub struct Sampled<'r> {
+pub struct ExploreReport<'r> {
     pub args: &'r Explore,
     pub settings: &'r Settings,
     pub rows: &'r [Row],
     pub elapsed: Duration,
 }
 
-impl Sampled<'_> {
+impl ExploreReport<'_> {
     /// Returns the milliseconds of the runs, if the call asks for them.
     fn milliseconds(&self) -> Option<u64> {
         (self.settings.timing == Timing::Shown).then_some(self.elapsed.as_millis() as u64)
@@ -74,7 +74,7 @@ impl Sampled<'_> {
     }
 }
 
-impl Report for Sampled<'_> {
+impl Report for ExploreReport<'_> {
     const SCHEMA: &'static str = "sim.explore/1";
 
     fn text(&self, out: &mut Output) {
@@ -84,7 +84,7 @@ impl Report for Sampled<'_> {
         rows.iter().for_each(|row| needed_faults(out, row));
         verdicts(out, rows);
         rows.iter().for_each(|row| notable_plays(out, row));
-        thoroughness(out, rows);
+        print_coverage(out, rows);
         if let Some(milliseconds) = self.milliseconds() {
             let speed = grouped(self.events() * 1000 / milliseconds.max(1));
             writeln!(
@@ -300,7 +300,7 @@ fn verdicts(out: &mut Output, rows: &[Row]) {
             writeln!(out, "{}: none found; {sentence}.", row.set.label);
         }
     }
-    let unsettled = |row: &&Row| row.exit == Exit::Unsettled && !row.checks_nothing;
+    let unsettled = |row: &&Row| row.exit == Exit::Inconclusive && !row.checks_nothing;
     for row in rows.iter().filter(unsettled) {
         writeln!(
             out,
@@ -339,7 +339,7 @@ fn subject(row: &Row) -> &str {
     }
 }
 
-fn thoroughness(out: &mut Output, rows: &[Row]) {
+fn print_coverage(out: &mut Output, rows: &[Row]) {
     let has = |fault: &Fault, fired: bool| {
         let listed = |row: &Row| {
             row.tried
@@ -387,9 +387,9 @@ fn next(out: &mut Output, args: &Explore, rows: &[Row]) {
     let first = rows.iter().find_map(|row| Some((row, row.lost.as_ref()?)));
     let mut commands = match first {
         Some((row, lost)) => about_violation(args, row, lost),
-        None => search_for_sure(args, rows).into_iter().collect(),
+        None => suggest_exhaustive_search(args, rows).into_iter().collect(),
     };
-    for Notable { lost, repeated, .. } in rows.iter().map(|row| &row.notable) {
+    for NotablePlays { lost, repeated, .. } in rows.iter().map(|row| &row.notable) {
         if let Some((play, _, trace)) = lost {
             commands.extend(
                 trace
@@ -416,7 +416,7 @@ fn next(out: &mut Output, args: &Explore, rows: &[Row]) {
     }
 }
 
-fn about_violation(args: &Explore, row: &Row, lost: &Lost) -> Vec<(&'static str, String)> {
+fn about_violation(args: &Explore, row: &Row, lost: &FoundViolation) -> Vec<(&'static str, String)> {
     let Ok(trace) = lost.trace.as_deref().map(quoted) else {
         return Vec::new();
     };
@@ -443,12 +443,12 @@ fn run_command(play: &SavedPlay) -> Option<String> {
 }
 
 /// Suggests an exhaustive search if no run showed a bug of the catalogue.
-fn search_for_sure(args: &Explore, rows: &[Row]) -> Option<(&'static str, String)> {
+fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static str, String)> {
     let name = args.scenario.as_ref()?;
     let is_complete = |row: &Row| row.searched.as_ref().is_some_and(|searched| searched.is_complete);
     let is_missed = rows
         .iter()
-        .any(|row| row.exit == Exit::Unsettled && !row.checks_nothing && !is_complete(row));
+        .any(|row| row.exit == Exit::Inconclusive && !row.checks_nothing && !is_complete(row));
     let is_open = is_missed && Catalogue::embedded().is_ok_and(|catalogue| catalogue.find(name).is_some());
     is_open.then(|| ("for sure", format!("sim check {} --small", quoted(name))))
 }
@@ -456,7 +456,8 @@ fn search_for_sure(args: &Explore, rows: &[Row]) -> Option<(&'static str, String
 fn row_json(row: &Row) -> Value {
     let lost = row.lost.as_ref();
     let (play, most_lost) = (lost.and_then(|lost| lost.play.as_ref()), row.notable.lost.as_ref());
-    let search = |searched: &Searched| json!({ "distinct_states": searched.states, "complete": searched.is_complete });
+    let search =
+        |searched: &SmallWorldSearch| json!({ "distinct_states": searched.states, "complete": searched.is_complete });
     let json = json!({
         "rule_set": row.set.label,
         "verdict": match lost {

@@ -10,7 +10,7 @@ use sim_text::input::quote::quoted;
 use super::Call;
 use crate::args::{Expect, Explore};
 use crate::exit::CallError;
-use crate::expected::Expected;
+use crate::expected::ExpectedVerdict;
 use crate::{input, overrides};
 
 /// The default scenario.
@@ -25,7 +25,7 @@ pub struct RuleSet {
     /// The scenario with the changes of the command line.
     pub scenario: Scenario,
     /// The claimed verdict.
-    pub expected: Expected,
+    pub expected: ExpectedVerdict,
     /// Why a violation is expected. The text continues a sentence after the label.
     pub why: &'static str,
     /// Number of sets in this call.
@@ -54,7 +54,7 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
     let scenario = input::scenario(given, &call.settings, changes(args), call.out)?;
     let pace = match scenario.script.is_empty() {
         true => {
-            suits_a_search(&scenario, given)?;
+            refuse_ignored_fields(&scenario, given)?;
             TimeModel::Free
         }
         false => {
@@ -69,7 +69,7 @@ pub fn of(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError
 /// Reads a scenario that has no script.
 pub fn searchable(call: &mut Call<'_>, args: &Explore, given: &str) -> Result<Scenario, CallError> {
     let scenario = input::scenario(given, &call.settings, changes(args), call.out)?;
-    suits_a_search(&scenario, given).map(|()| scenario)
+    refuse_ignored_fields(&scenario, given).map(|()| scenario)
 }
 
 /// Refuses a script without a fault budget.
@@ -81,7 +81,7 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
             "`sim run {file}` plays it once; `sim explore {file} --faults kill=1` allows one fault",
             file = quoted(given)
         );
-        return Err(input::placed(problem.help(help), given));
+        return Err(input::with_position(problem.help(help), given));
     }
     Ok(())
 }
@@ -91,7 +91,7 @@ fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
     let own = call.settings.preset().is_none();
     let (expected, why) = match given {
         TOUR => expected_on_tour(&mut scenario, args.expect),
-        _ => (Expected::of(&scenario, args.expect), CLAIMED),
+        _ => (ExpectedVerdict::of(&scenario, args.expect), CLAIMED),
     };
     let file = match (given, own) {
         (TOUR, _) => scenario.preset.clone(),
@@ -117,9 +117,9 @@ fn stop_of_the_tour(
     stop: builtin::RuleSet,
     of: u32,
 ) -> Result<RuleSet, CallError> {
-    let scenario = input::changed(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
+    let scenario = input::apply_overrides(stop.scenario, TOUR, &call.settings, changes(args), call.out)?;
     overrides::applicable(&scenario, &args.property, TimeModel::Free)?;
-    let expected = Expected::of(&scenario, args.expect);
+    let expected = ExpectedVerdict::of(&scenario, args.expect);
     let (label, file) = (stop.name.to_owned(), stop.name.to_owned());
     Ok(RuleSet {
         label,
@@ -143,7 +143,7 @@ pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallE
 const LOSS: &str = "no-committed-loss";
 
 /// Sets the claim for the tour. Rules that truncate logs to the high watermark lose records; all others hold.
-pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (Expected, &'static str) {
+pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (ExpectedVerdict, &'static str) {
     let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
     let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
     scenario.expect = if loses {
@@ -151,14 +151,14 @@ pub fn expected_on_tour(scenario: &mut Scenario, flag: Option<Expect>) -> (Expec
     } else {
         Expectation::Holds
     };
-    (Expected::of(scenario, flag), "has the rules before KIP-101")
+    (ExpectedVerdict::of(scenario, flag), "has the rules before KIP-101")
 }
 
 /// Refuses fields of a scenario that a search would ignore.
-pub fn suits_a_search(scenario: &Scenario, given: &str) -> Result<(), CallError> {
+pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), CallError> {
     let refuse = |message: &str, path: &str, help: &str| {
         let problem = Diagnostic::error(Kind::Scenario, message.to_owned()).about(path);
-        Err(input::placed(problem.help(help.to_owned()), given))
+        Err(input::with_position(problem.help(help.to_owned()), given))
     };
     if !scenario.script.is_empty() {
         let help = format!(

@@ -2,7 +2,7 @@
 
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::{Ended, Exit};
+use crate::exit::{CommandResult, Exit};
 use crate::output::counted;
 use crate::{interrupt, traces};
 
@@ -10,7 +10,7 @@ use crate::{interrupt, traces};
 const RUNS: u64 = 30;
 
 /// Prints each new outcome with the move that causes it. Stops at the first violation, and writes its session.
-pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> CommandResult {
     call.text_only("sim explore with a session")?;
     call.settings.flag("out", args.out.clone());
     let refused = |why| traces::of_session(given, &why);
@@ -20,7 +20,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, given: &str) -> Ended {
         .take(args.runs.unwrap_or(RUNS) as usize);
     let (mut known, mut runs) = (Vec::new(), 0);
     for (what, moved) in [("as recorded".to_owned(), session.clone())].into_iter().chain(moves) {
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             return Ok(Exit::Interrupted);
         }
         let outcome = moved.outcome().map_err(refused)?;

@@ -4,13 +4,13 @@ mod rust_test;
 
 use page::report::export;
 
-use super::replay::Opened;
+use super::replay::LoadedTrace;
 use super::{Call, replay, report};
 use crate::args::{Export, Target};
-use crate::exit::{CallError, Ended};
+use crate::exit::{CallError, CommandResult};
 
 /// Prints the trace to standard output.
-pub fn run(call: &mut Call<'_>, args: &Export) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Export) -> CommandResult {
     call.text_only("sim export")?;
     let opened = replay::open(call, &args.trace)?;
     let text = match args.to {
@@ -30,7 +30,7 @@ pub fn run(call: &mut Call<'_>, args: &Export) -> Ended {
     Ok(opened.end(call))
 }
 
-fn shell_script(opened: &Opened) -> Result<String, CallError> {
+fn shell_script(opened: &LoadedTrace) -> Result<String, CallError> {
     let script = real::script::of_trace(&opened.name, &opened.trace.scenario, &opened.outline()?);
     script.ok_or_else(|| {
         CallError::usage("no Kafka tool repeats the requests of the members and producers of this trace")

@@ -1,9 +1,9 @@
 //! A Rust test that repeats a trace.
 
-use crate::commands::replay::Opened;
+use crate::commands::replay::LoadedTrace;
 
 /// Returns the test with the whole trace in it.
-pub fn text(opened: &Opened) -> String {
+pub fn text(opened: &LoadedTrace) -> String {
     let letters = opened.name.chars();
     let name: String = letters
         .map(|letter| {

@@ -1,22 +1,22 @@
 //! `sim lab`: lists the labs, plays one with the learner, prints one with its answers, and checks every cell of the tables.
 
 mod html;
+mod language;
 mod page;
 mod play;
 mod progress;
-mod words;
 
 use std::path::Path;
 
 use ::page::lesson::{self, Course};
-use scenarios::lab::{ALL, Lab as Lesson, LabReport, OnShelf, Plays, begin, check, find};
+use scenarios::lab::{ALL, Lab as Lesson, LabFiles, LabReport, Plays, begin, check, find};
 use serde_json::{Value, json};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::{Report, each};
@@ -27,12 +27,12 @@ use play::Answers;
 const SHEET_BYTES_MAX: u64 = 1 << 16;
 
 pub use html::html;
-use words::{level, said, unplayable};
+use language::{lab_error, level, localized};
 
-pub fn run(call: &mut Call<'_>, args: &Lab) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Lab) -> CommandResult {
     match &args.verb {
         LabVerb::List => {
-            let (labs, lang) = (ALL.iter().map(OnShelf::lab).collect(), call.settings.lang());
+            let (labs, lang) = (ALL.iter().map(LabFiles::lab).collect(), call.settings.lang());
             call.answer(&LabList { labs, lang }, Exit::Expected)
         }
         LabVerb::Show { lab } => show(call, lab),
@@ -52,7 +52,7 @@ pub fn run(call: &mut Call<'_>, args: &Lab) -> Ended {
             if *write {
                 write_tables(labs)?;
             }
-            let labs: Result<Vec<_>, CallError> = labs.iter().map(|lab| on_shelf(lab)).collect();
+            let labs: Result<Vec<_>, CallError> = labs.iter().map(|lab| find_lab(lab)).collect();
             check_some(call, &labs?)
         }
         LabVerb::New { folder } => new(call, folder),
@@ -75,7 +75,7 @@ impl Numbers {
 }
 
 /// Returns the lab with its options in the order in which learners see them. Labs of the user keep the order of their file.
-fn shown(shelf: &OnShelf, numbers: Numbers) -> Lesson {
+fn as_shown(shelf: &LabFiles, numbers: Numbers) -> Lesson {
     let lab = shelf.lab();
     match numbers {
         Numbers::Shuffled if is_built_in(shelf) => lab.with_shuffled_options(),
@@ -83,7 +83,7 @@ fn shown(shelf: &OnShelf, numbers: Numbers) -> Lesson {
     }
 }
 
-fn is_built_in(shelf: &OnShelf) -> bool {
+fn is_built_in(shelf: &LabFiles) -> bool {
     ALL.contains(shelf)
 }
 
@@ -107,7 +107,7 @@ impl Report for LabList {
             let done = progress.get(&lab.number);
             let row = [
                 lab.number.to_string(),
-                said(&lab.title, self.lang).to_owned(),
+                localized(&lab.title, self.lang).to_owned(),
                 level(lab.level, self.lang),
                 lab.minutes.to_string(),
                 done.map_or_else(|| "-".to_owned(), |(done, of)| format!("{done}/{of}")),
@@ -119,7 +119,7 @@ impl Report for LabList {
 
     fn json(&self) -> Value {
         let labs = each(&self.labs, |lab| {
-            let (title, level) = (said(&lab.title, self.lang), level(lab.level, Lang::En));
+            let (title, level) = (localized(&lab.title, self.lang), level(lab.level, Lang::En));
             json!({ "number": lab.number, "title": title, "level": level, "minutes": lab.minutes })
         });
         json!({ "labs": labs })
@@ -127,12 +127,12 @@ impl Report for LabList {
 }
 
 /// Returns the lab with this number or in this folder.
-pub fn on_shelf(given: &str) -> Result<&'static OnShelf, CallError> {
+pub fn find_lab(given: &str) -> Result<&'static LabFiles, CallError> {
     if let Some(known) = given.parse().ok().and_then(find) {
         return Ok(known);
     }
     if Path::new(given).is_dir() {
-        return OnShelf::read(given).map_err(CallError);
+        return LabFiles::read(given).map_err(CallError);
     }
     let numbers: Vec<String> = ALL.iter().map(|lab| lab.lab().number.to_string()).collect();
     let refusal = CallError::from(Diagnostic::error(Kind::Usage, format!("there is no lab {given}")));
@@ -144,14 +144,14 @@ pub fn on_shelf(given: &str) -> Result<&'static OnShelf, CallError> {
 
 /// Returns the lab with this number or in this folder, with the clusters of its plays.
 pub fn course(given: &str) -> Result<Course, CallError> {
-    Course::of(on_shelf(given)?).map_err(unplayable)
+    Course::of(find_lab(given)?).map_err(lab_error)
 }
 
 /// Begins a lab, and plays it for the first time.
-fn new(call: &mut Call<'_>, folder: &str) -> Ended {
+fn new(call: &mut Call<'_>, folder: &str) -> CommandResult {
     call.text_only("sim lab new")?;
     begin(folder).map_err(|error| CallError::io(format!("cannot create {folder}: {error}")))?;
-    on_shelf(folder)?.write_tables().map_err(unplayable)?;
+    find_lab(folder)?.write_tables().map_err(lab_error)?;
     writeln!(
         call.out,
         "{folder} has lab.ron, scenario.ron and tables.txt. Change the first two."
@@ -170,27 +170,27 @@ fn write_tables(labs: &[String]) -> Result<(), CallError> {
                 "--write needs a folder, and {lab} is a lab of the program"
             )));
         }
-        on_shelf(lab)?.write_tables().map_err(unplayable)?;
+        find_lab(lab)?.write_tables().map_err(lab_error)?;
     }
     Ok(())
 }
 
-fn show(call: &mut Call<'_>, given: &str) -> Ended {
-    let shelf = on_shelf(given)?;
+fn show(call: &mut Call<'_>, given: &str) -> CommandResult {
+    let shelf = find_lab(given)?;
     crash::working_on(format!("lab {given}"));
-    let plays = Plays::of_shelf(shelf).map_err(unplayable)?;
-    let page = page::page(&shown(shelf, Numbers::Shuffled), &plays, call.settings.lang()).map_err(unplayable)?;
-    let lesson = lesson::Lesson::of(shelf).map_err(unplayable)?;
-    call.answer(&Solved { page, lesson }, Exit::Expected)
+    let plays = Plays::of_shelf(shelf).map_err(lab_error)?;
+    let page = page::page(&as_shown(shelf, Numbers::Shuffled), &plays, call.settings.lang()).map_err(lab_error)?;
+    let lesson = lesson::Lesson::of(shelf).map_err(lab_error)?;
+    call.answer(&LabWithAnswers { page, lesson }, Exit::Expected)
 }
 
 /// A lab with its answers.
-struct Solved {
+struct LabWithAnswers {
     page: String,
     lesson: lesson::Lesson,
 }
 
-impl Report for Solved {
+impl Report for LabWithAnswers {
     const SCHEMA: &'static str = "sim.lab/1";
 
     fn text(&self, out: &mut Output) {
@@ -203,13 +203,13 @@ impl Report for Solved {
 }
 
 /// Plays a lab in the terminal, or with the answers of a file.
-fn play(call: &mut Call<'_>, given: &str, answers: Option<&str>, keeps: bool, numbers: Numbers) -> Ended {
+fn play(call: &mut Call<'_>, given: &str, answers: Option<&str>, keeps: bool, numbers: Numbers) -> CommandResult {
     call.text_only("sim lab play")?;
-    let shelf = on_shelf(given)?;
-    let lab = shown(shelf, numbers);
+    let shelf = find_lab(given)?;
+    let lab = as_shown(shelf, numbers);
     crash::working_on(format!("lab {given}"));
     let answers = match answers {
-        Some(file) => Answers::Sheet(sheet(file)?),
+        Some(file) => Answers::Sheet(read_answer_file(file)?),
         None if play::has_terminal() => Answers::Terminal,
         None => {
             let refusal = CallError::usage("sim lab play needs a terminal");
@@ -220,29 +220,29 @@ fn play(call: &mut Call<'_>, given: &str, answers: Option<&str>, keeps: bool, nu
     };
     // Progress is stored by number, and your own labs may share theirs.
     let keeps = keeps && matches!(answers, Answers::Terminal) && find(lab.number) == Some(shelf);
-    let plays = Plays::of_shelf(shelf).map_err(unplayable)?;
-    play::play(call, &lab, &plays, answers, keeps).map_err(unplayable)
+    let plays = Plays::of_shelf(shelf).map_err(lab_error)?;
+    play::play(call, &lab, &plays, answers, keeps).map_err(lab_error)
 }
 
 /// Reads a file with one answer in each line.
-fn sheet(file: &str) -> Result<Vec<String>, CallError> {
+fn read_answer_file(file: &str) -> Result<Vec<String>, CallError> {
     let text = input::text(file, Kind::Io, SHEET_BYTES_MAX)?;
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
     Ok(lines.map(str::to_owned).collect())
 }
 
 /// Prints how many answers of each sheet are right.
-fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) -> Ended {
+fn grade(call: &mut Call<'_>, given: &str, sheets: &[String], numbers: Numbers) -> CommandResult {
     call.text_only("sim lab grade")?;
-    let (lab, lang) = (shown(on_shelf(given)?, numbers), call.settings.lang());
+    let (lab, lang) = (as_shown(find_lab(given)?, numbers), call.settings.lang());
     let questions: Vec<_> = lab.steps.iter().flat_map(|step| &step.predict).collect();
     let mut rows = vec![["sheet", "right", "of", "wrong"].map(str::to_owned).to_vec()];
     for file in sheets {
-        let mut answers = sheet(file)?.into_iter();
+        let mut answers = read_answer_file(file)?.into_iter();
         let mut wrong = Vec::new();
         for (at, question) in (1..).zip(&questions) {
             let given = answers.next().unwrap_or_default();
-            if !scenarios::lab::grade(question, &given, words::language(lang)).is_right {
+            if !scenarios::lab::grade(question, &given, language::language(lang)).is_right {
                 wrong.push(at.to_string());
             }
         }
@@ -264,7 +264,10 @@ struct LabChecks(Vec<LabReport>);
 impl LabChecks {
     /// Returns the numbers of all cells and of the equal ones.
     fn totals(&self) -> (usize, usize) {
-        (self.0.iter().map(|lab| lab.cells).sum(), self.0.iter().map(equal).sum())
+        (
+            self.0.iter().map(|lab| lab.cells).sum(),
+            self.0.iter().map(equal_cells).sum(),
+        )
     }
 }
 
@@ -278,7 +281,7 @@ impl Report for LabChecks {
                 "lab {:>2}   cells {:>4}   equal {:>4}",
                 lab.number,
                 lab.cells,
-                equal(lab)
+                equal_cells(lab)
             );
             lab.differ.iter().for_each(|cell| writeln!(out, "  {cell}"));
         }
@@ -293,14 +296,14 @@ impl Report for LabChecks {
 }
 
 /// Plays these labs and compares every cell.
-fn check_some(call: &mut Call<'_>, labs: &[&'static OnShelf]) -> Ended {
+fn check_some(call: &mut Call<'_>, labs: &[&'static LabFiles]) -> CommandResult {
     let mut reports = Vec::new();
     for shelf in labs {
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             return Ok(Exit::Interrupted);
         }
         crash::working_on(shelf.folder.to_owned());
-        reports.push(check(shelf).map_err(unplayable)?);
+        reports.push(check(shelf).map_err(lab_error)?);
     }
     let same = reports.iter().all(|report| report.differ.is_empty());
     let exit = if same { Exit::Expected } else { Exit::Unexpected };
@@ -308,6 +311,6 @@ fn check_some(call: &mut Call<'_>, labs: &[&'static OnShelf]) -> Ended {
 }
 
 /// Counts the expected cells that are equal. Ignores unexpected extra cells.
-fn equal(lab: &LabReport) -> usize {
+fn equal_cells(lab: &LabReport) -> usize {
     lab.cells - lab.differ.iter().filter(|cell| cell.expected.is_some()).count()
 }

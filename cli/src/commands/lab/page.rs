@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use scenarios::lab::{Lab, Plays, Question, See, Step, Unplayable};
+use scenarios::lab::{Lab, LabError, Plays, Question, See, Step};
 use unicode_width::UnicodeWidthStr;
 
-use super::{level, said};
+use super::{level, localized};
 use crate::args::Lang;
 
 /// Maximum width of a line of prose in columns.
@@ -62,12 +62,12 @@ pub(super) fn head(lab: &Lab, lang: Lang) -> String {
         "{} {} · {}   ({}, {}{})\n\n",
         labels.lab,
         lab.number,
-        said(&lab.title, lang),
+        localized(&lab.title, lang),
         level(lab.level, lang),
         lab.minutes,
         labels.minutes
     );
-    prose(&mut out, "", said(&lab.story, lang));
+    prose(&mut out, "", localized(&lab.story, lang));
     out
 }
 
@@ -75,9 +75,9 @@ pub(super) fn head(lab: &Lab, lang: Lang) -> String {
 ///
 /// # Errors
 /// If the step names a table that its plays do not have.
-pub(super) fn put_task(number: usize, step: &Step, plays: &Plays, lang: Lang) -> Result<String, Unplayable> {
+pub(super) fn put_task(number: usize, step: &Step, plays: &Plays, lang: Lang) -> Result<String, LabError> {
     let mut out = String::from("\n");
-    prose(&mut out, &format!("{number}. "), said(&step.action, lang));
+    prose(&mut out, &format!("{number}. "), localized(&step.action, lang));
     for command in &step.commands {
         let _ = writeln!(out, "   $ {command}");
     }
@@ -85,7 +85,7 @@ pub(super) fn put_task(number: usize, step: &Step, plays: &Plays, lang: Lang) ->
     Ok(out)
 }
 
-fn put_tables(out: &mut String, tables: &[See], plays: &Plays, lang: Lang) -> Result<(), Unplayable> {
+fn put_tables(out: &mut String, tables: &[See], plays: &Plays, lang: Lang) -> Result<(), LabError> {
     for see in tables {
         let _ = write!(out, "\n   {}: {see}\n\n", labels(lang).see);
         out.push_str(&plays.show(see)?);
@@ -97,11 +97,11 @@ fn put_tables(out: &mut String, tables: &[See], plays: &Plays, lang: Lang) -> Re
 ///
 /// # Errors
 /// If the step names a table that its plays do not have.
-pub(super) fn put_results(step: &Step, plays: &Plays, lang: Lang) -> Result<String, Unplayable> {
+pub(super) fn put_results(step: &Step, plays: &Plays, lang: Lang) -> Result<String, LabError> {
     let (labels, mut out) = (labels(lang), String::new());
     put_tables(&mut out, &step.see, plays, lang)?;
     out.push('\n');
-    prose(&mut out, &format!("   {}: ", labels.why), said(&step.why, lang));
+    prose(&mut out, &format!("   {}: ", labels.why), localized(&step.why, lang));
     Ok(out)
 }
 
@@ -109,16 +109,24 @@ pub(super) fn put_results(step: &Step, plays: &Plays, lang: Lang) -> Result<Stri
 ///
 /// # Errors
 /// If the lab names a table that its plays do not have.
-pub(super) fn page(lab: &Lab, plays: &Plays, lang: Lang) -> Result<String, Unplayable> {
+pub(super) fn page(lab: &Lab, plays: &Plays, lang: Lang) -> Result<String, LabError> {
     let labels = labels(lang);
     let mut out = head(lab, lang);
     for (at, step) in lab.steps.iter().enumerate() {
         put_step(&mut out, at + 1, step, plays, lang)?;
     }
     out.push('\n');
-    prose(&mut out, &format!("{}: ", labels.what_if), said(&lab.what_if, lang));
+    prose(
+        &mut out,
+        &format!("{}: ", labels.what_if),
+        localized(&lab.what_if, lang),
+    );
     out.push('\n');
-    prose(&mut out, &format!("{}: ", labels.check), said(&lab.property.text, lang));
+    prose(
+        &mut out,
+        &format!("{}: ", labels.check),
+        localized(&lab.property.text, lang),
+    );
     let _ = writeln!(out, "  {}", lab.property.names.join(", "));
     for command in &lab.property.commands {
         let _ = writeln!(out, "  $ {command}");
@@ -130,11 +138,11 @@ pub(super) fn page(lab: &Lab, plays: &Plays, lang: Lang) -> Result<String, Unpla
     Ok(out)
 }
 
-fn put_step(out: &mut String, number: usize, step: &Step, plays: &Plays, lang: Lang) -> Result<(), Unplayable> {
+fn put_step(out: &mut String, number: usize, step: &Step, plays: &Plays, lang: Lang) -> Result<(), LabError> {
     let labels = labels(lang);
     out.push_str(&put_task(number, step, plays, lang)?);
     for question in &step.predict {
-        let (ask, answer) = asked(question, lang);
+        let (ask, answer) = question_and_answer(question, lang);
         out.push('\n');
         prose(out, &format!("   {}: ", labels.predict), ask);
         match answer {
@@ -159,22 +167,26 @@ enum Answer {
 }
 
 /// Returns the text of a question and its answer.
-fn asked(question: &Question, lang: Lang) -> (&str, Answer) {
+fn question_and_answer(question: &Question, lang: Lang) -> (&str, Answer) {
     match question {
-        Question::Cell { ask, answer, .. } => (said(ask, lang), Answer::Is(answer.clone())),
-        Question::Number { ask, answer, .. } => (said(ask, lang), Answer::Is(answer.to_string())),
-        Question::Set { ask, answer, .. } => (said(ask, lang), Answer::Is(answer.join(", "))),
+        Question::Cell { ask, answer, .. } => (localized(ask, lang), Answer::Is(answer.clone())),
+        Question::Number { ask, answer, .. } => (localized(ask, lang), Answer::Is(answer.to_string())),
+        Question::Set { ask, answer, .. } => (localized(ask, lang), Answer::Is(answer.join(", "))),
         Question::Order { ask, answer } => {
-            let steps: Vec<&str> = answer.iter().map(|step| said(step, lang)).collect();
-            (said(ask, lang), Answer::Is(steps.join(" → ")))
+            let steps: Vec<&str> = answer.iter().map(|step| localized(step, lang)).collect();
+            (localized(ask, lang), Answer::Is(steps.join(" → ")))
         }
         Question::Choice { ask, options } => {
             let lines = options.iter().map(|option| {
                 let mark = if option.right { "[x]" } else { "[ ]" };
-                let text = format!("{}. {}", said(&option.text, lang), said(&option.because, lang));
+                let text = format!(
+                    "{}. {}",
+                    localized(&option.text, lang),
+                    localized(&option.because, lang)
+                );
                 (mark, text)
             });
-            (said(ask, lang), Answer::OneOf(lines.collect()))
+            (localized(ask, lang), Answer::OneOf(lines.collect()))
         }
     }
 }

@@ -3,11 +3,11 @@
 use std::io::{self, BufRead, IsTerminal};
 use std::{iter, vec};
 
-use scenarios::lab::{Grade, Lab, Plays, Question, Unplayable, grade, items_as_shown};
+use scenarios::lab::{Grade, Lab, LabError, Plays, Question, grade, items_as_shown};
 
+use super::language::language;
 use super::page::{head, prose, put_results, put_task};
-use super::words::language;
-use super::{progress, said};
+use super::{localized, progress};
 use crate::args::Lang;
 use crate::commands::Call;
 use crate::exit::Exit;
@@ -50,7 +50,7 @@ pub enum Answers {
 }
 
 /// Plays a lab from the first step that the learner has not finished.
-pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, keeps: bool) -> Result<Exit, Unplayable> {
+pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, keeps: bool) -> Result<Exit, LabError> {
     let lang = call.settings.lang();
     let labels = match lang {
         Lang::Ko => &KOREAN,
@@ -75,12 +75,12 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
         call.out.text(put_task(at + 1, step, plays, lang)?);
         for question in &step.predict {
             call.out.text(self::question(question, lang));
-            let Some(given) = given(call, sheet.as_mut()) else {
+            let Some(given) = next_answer(call, sheet.as_mut()) else {
                 return Ok(Exit::Expected);
             };
             asked += 1;
             missing += usize::from(given.trim().is_empty());
-            right += usize::from(tell(call, labels, &grade(question, &given, language(lang))));
+            right += usize::from(print_grade(call, labels, &grade(question, &given, language(lang))));
         }
         call.out.text(put_results(step, plays, lang)?);
         at += 1;
@@ -108,7 +108,7 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
 }
 
 /// Returns the next answer. An answer of a sheet is printed like a typed one; a line that it does not have is an empty answer.
-fn given(call: &mut Call<'_>, sheet: Option<&mut vec::IntoIter<String>>) -> Option<String> {
+fn next_answer(call: &mut Call<'_>, sheet: Option<&mut vec::IntoIter<String>>) -> Option<String> {
     const PROMPT: &str = "   > ";
     let Some(sheet) = sheet else {
         return read(call, PROMPT);
@@ -119,7 +119,7 @@ fn given(call: &mut Call<'_>, sheet: Option<&mut vec::IntoIter<String>>) -> Opti
 }
 
 /// Prints whether an answer is right, and why. Returns whether it is.
-fn tell(call: &mut Call<'_>, labels: &Labels, grade: &Grade) -> bool {
+fn print_grade(call: &mut Call<'_>, labels: &Labels, grade: &Grade) -> bool {
     let verdict = match grade.is_right {
         true => labels.right.to_owned(),
         false => format!("{}: {}", labels.wrong, grade.right),
@@ -137,14 +137,17 @@ fn tell(call: &mut Call<'_>, labels: &Labels, grade: &Grade) -> bool {
 fn question(question: &Question, lang: Lang) -> String {
     let (ask, options): (_, Vec<&str>) = match question {
         Question::Cell { ask, .. } | Question::Number { ask, .. } | Question::Set { ask, .. } => (ask, Vec::new()),
-        Question::Choice { ask, options } => (ask, options.iter().map(|option| said(&option.text, lang)).collect()),
+        Question::Choice { ask, options } => (
+            ask,
+            options.iter().map(|option| localized(&option.text, lang)).collect(),
+        ),
         Question::Order { ask, answer } => {
             let items = items_as_shown(answer, language(lang)).into_iter();
-            (ask, items.map(|item| said(item, lang)).collect())
+            (ask, items.map(|item| localized(item, lang)).collect())
         }
     };
     let mut text = String::from("\n");
-    prose(&mut text, "   ? ", said(ask, lang));
+    prose(&mut text, "   ? ", localized(ask, lang));
     for (number, option) in (1..).zip(options) {
         prose(&mut text, &format!("     {number}  "), option);
     }

@@ -1,6 +1,6 @@
 //! `sim mutants`: checks that each bug of the catalogue is found, and that its scenario is clean with the safeguard on.
 
-mod first;
+mod partial_order;
 mod report;
 mod row;
 mod rule_tables;
@@ -13,12 +13,12 @@ use checker::explore::{SAMPLERS, SamplerKind};
 use scenarios::bugs::card::Layer;
 use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
-use scenarios::bugs::trial::{Effort, Reduction, Unfinished, trial};
+use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
 use crate::progress::Progress;
@@ -31,18 +31,18 @@ use samplers::KnownSampler;
 const SAMPLER: SamplerKind = SamplerKind::Pct;
 
 /// Tries the named bugs.
-pub fn run(call: &mut Call<'_>, args: &Mutants) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Mutants) -> CommandResult {
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
     if let Some(sampler) = &args.sampler {
         input::known("sampler", "samplers", sampler, sim_formats::build::names().samplers)?;
     }
     let catalogue = catalogue(args.folder.as_deref())?;
-    let bugs = share(wanted(&catalogue, &args.names, args.layer.as_deref())?, args.shard);
-    let effort = of_args(call, args);
+    let bugs = share(select_bugs(&catalogue, &args.names, args.layer.as_deref())?, args.shard);
+    let limits = limits_of_call(call, args);
     if !args.samplers.is_empty() {
-        return samplers::run(call, &bugs, &compared(&args.samplers)?, &effort);
+        return samplers::run(call, &bugs, &select_samplers(&args.samplers)?, &limits);
     }
-    let rows = tried(call, &bugs, &effort)?;
+    let rows = run_trials(call, &bugs, &limits)?;
     let is_whole = rows.len() == bugs.len();
     let Some(file) = &args.save else {
         return answer(call, args, &catalogue, &rows, is_whole);
@@ -59,21 +59,21 @@ pub fn run(call: &mut Call<'_>, args: &Mutants) -> Ended {
 }
 
 /// Prints the answer for the rows of all parts.
-pub fn merge(call: &mut Call<'_>, args: &Mutants, parts: &Parts) -> Ended {
+pub fn merge(call: &mut Call<'_>, args: &Mutants, parts: &Parts) -> CommandResult {
     let catalogue = catalogue(args.folder.as_deref())?;
-    let wanted = wanted(&catalogue, &args.names, args.layer.as_deref())?;
+    let wanted = select_bugs(&catalogue, &args.names, args.layer.as_deref())?;
     let mut rows = parts.rows(|line| Row::restored(line, &catalogue))?;
     rows.sort_by_key(|row| wanted.iter().position(|bug| bug.name == row.bug.name));
     answer(call, args, &catalogue, &rows, true)
 }
 
 /// Returns the limits that the call sets.
-fn of_args(call: &Call<'_>, args: &Mutants) -> Effort {
+fn limits_of_call(call: &Call<'_>, args: &Mutants) -> TrialLimits {
     let named = SAMPLERS
         .iter()
         .find(|(name, ..)| args.sampler.as_deref() == Some(*name));
-    let usual = effort(call);
-    Effort {
+    let usual = default_limits(call);
+    TrialLimits {
         seeds: args.seeds,
         events: args.events,
         steps: usize::try_from(args.steps).unwrap_or(usize::MAX),
@@ -89,8 +89,8 @@ fn of_args(call: &Call<'_>, args: &Mutants) -> Effort {
 }
 
 /// Tries these bugs. Stops early on Ctrl-C.
-fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<Row<'c>>, CallError> {
-    let mut progress = Progress::new(call.settings.talk);
+fn run_trials<'c>(call: &Call<'_>, bugs: &[&'c Bug], limits: &TrialLimits) -> Result<Vec<Row<'c>>, CallError> {
+    let mut progress = Progress::new(call.settings.verbosity);
     let mut rows = Vec::new();
     for (at, bug) in bugs.iter().enumerate() {
         crash::working_on(format!("the bug {}", bug.name));
@@ -106,11 +106,11 @@ fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<R
             });
             interrupt::flow()
         };
-        match trial(bug, effort, &mut told) {
+        match trial(bug, limits, &mut told) {
             Ok(tried) => rows.push(Row { bug, tried }),
-            Err(Unfinished::Interrupted) => break,
-            Err(Unfinished::Refused(problem)) => return Err(problem.into()),
-            Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
+            Err(TrialError::Interrupted) => break,
+            Err(TrialError::Refused(problem)) => return Err(problem.into()),
+            Err(TrialError::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
         }
         if interrupt::flow() != ControlFlow::Continue(()) {
             break;
@@ -120,7 +120,13 @@ fn tried<'c>(call: &Call<'_>, bugs: &[&'c Bug], effort: &Effort) -> Result<Vec<R
 }
 
 /// Tries the rules without a bug in the catalogue, and prints the whole answer.
-fn answer(call: &mut Call<'_>, args: &Mutants, catalogue: &Catalogue, rows: &[Row<'_>], is_whole: bool) -> Ended {
+fn answer(
+    call: &mut Call<'_>,
+    args: &Mutants,
+    catalogue: &Catalogue,
+    rows: &[Row<'_>],
+    is_whole: bool,
+) -> CommandResult {
     let quorum = run_quorum_trials(call, catalogue, args)?;
     let guards = run_guard_trials(args);
     let surprise = rows.iter().any(|row| row.is_survivor() || !row.tried.is_clean());
@@ -151,7 +157,7 @@ fn run_quorum_trials(call: &Call<'_>, catalogue: &Catalogue, args: &Mutants) -> 
     }
     let mut trials = Vec::new();
     for test in uncovered_rules(catalogue) {
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             break;
         }
         crash::working_on(format!("the rule {} of the metadata quorum", test.switch));
@@ -176,7 +182,7 @@ fn trials<'r>(call: &Call<'_>, args: &'r Mutants, rows: &'r [Row<'r>]) -> Trials
         rows,
         quorum: Vec::new(),
         guards: Vec::new(),
-        effort: of_args(call, args),
+        limits: limits_of_call(call, args),
         timing: call.settings.timing,
     }
 }
@@ -190,7 +196,11 @@ pub fn catalogue(folder: Option<&str>) -> Result<Catalogue, CallError> {
 }
 
 /// Selects bugs by name and by layer. Without either, returns all bugs.
-pub fn wanted<'c>(catalogue: &'c Catalogue, names: &[String], word: Option<&str>) -> Result<Vec<&'c Bug>, CallError> {
+pub fn select_bugs<'c>(
+    catalogue: &'c Catalogue,
+    names: &[String],
+    word: Option<&str>,
+) -> Result<Vec<&'c Bug>, CallError> {
     let known: Vec<&str> = catalogue.bugs.iter().map(|bug| bug.name.as_str()).collect();
     for name in names {
         input::known("bug", "bugs", name, &known)?;
@@ -217,7 +227,7 @@ pub fn layer(word: &str) -> Result<Layer, CallError> {
 }
 
 /// Returns the samplers to compare; `all` selects every sampler.
-fn compared(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
+fn select_samplers(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
     if words.iter().any(|word| word == "all") {
         return Ok(SAMPLERS.to_vec());
     }
@@ -229,8 +239,8 @@ fn compared(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
 }
 
 /// Returns the default limits of a trial.
-pub fn effort(call: &Call<'_>) -> Effort {
-    Effort {
+pub fn default_limits(call: &Call<'_>) -> TrialLimits {
+    TrialLimits {
         seeds: 100,
         events: 200_000,
         steps: 1_000,

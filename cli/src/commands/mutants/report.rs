@@ -7,12 +7,12 @@ use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::{Card, Kind};
 use scenarios::bugs::guard_trials::GuardTrial;
 use scenarios::bugs::quorum_trials::QuorumTrial;
-use scenarios::bugs::trial::{Checked, Controlled, Effort, Explored};
+use scenarios::bugs::trial::{ControlResult, SamplingResult, SearchResult, TrialLimits};
 use serde_json::{Value, json};
 use sim_text::input::quote::quoted;
 
 use super::Row;
-use super::first;
+use super::partial_order;
 use super::rule_tables;
 use crate::output::Output;
 use crate::output::{Tone, grouped};
@@ -25,7 +25,7 @@ pub struct Trials<'r> {
     pub rows: &'r [Row<'r>],
     pub quorum: Vec<QuorumTrial>,
     pub guards: Vec<GuardTrial>,
-    pub effort: Effort,
+    pub limits: TrialLimits,
     pub timing: Timing,
 }
 
@@ -33,7 +33,7 @@ impl Report for Trials<'_> {
     const SCHEMA: &'static str = "sim.mutants/1";
 
     fn text(&self, out: &mut Output) {
-        let (folder, rows, effort) = (self.folder, self.rows, &self.effort);
+        let (folder, rows, limits) = (self.folder, self.rows, &self.limits);
         let (counted, accepted): (Vec<&Row<'_>>, Vec<&Row<'_>>) = rows.iter().partition(|row| row.counts());
         table(out, &counted, self.timing);
         if !accepted.is_empty() {
@@ -49,18 +49,18 @@ impl Report for Trials<'_> {
         writeln!(
             out,
             "Sampled: runs of at most {} steps; a series stops after {} events, unless the card of the bug has another limit.",
-            grouped(effort.steps),
-            grouped(effort.events)
+            grouped(limits.steps),
+            grouped(limits.events)
         );
         writeln!(
             out,
             "Searched: every interleaving of a part of the faults, up to {} states. Control: {} events with all faults.",
-            grouped(effort.check_states),
-            grouped(effort.control_events)
+            grouped(limits.check_states),
+            grouped(limits.control_events)
         );
         conclusion(out, &counted);
-        quicker(out, &counted);
-        first::print(out, rows);
+        print_faster_engine(out, &counted);
+        partial_order::print(out, rows);
         rule_tables::print_quorum(out, &self.quorum);
         rule_tables::print_guards(out, &self.guards);
         for row in rows {
@@ -70,7 +70,7 @@ impl Report for Trials<'_> {
                 writeln!(out, "{name}: {summary}.");
             }
             if let Some(control) = row.tried.control.as_ref().filter(|control| !control.is_clean()) {
-                unclean(out, folder, row, control);
+                print_control_violation(out, folder, row, control);
             }
         }
         next(out, folder, rows);
@@ -119,7 +119,7 @@ fn table(out: &mut Output, rows: &[&Row<'_>], timing: Timing) {
             steps(&tried.check),
             grouped(tried.check.distinct_states),
             tried.control.as_ref().map_or_else(|| "-".to_owned(), control),
-            beyond(card),
+            extra_faults(card),
             card.affected.clone(),
         ]);
         cells
@@ -128,7 +128,7 @@ fn table(out: &mut Output, rows: &[&Row<'_>], timing: Timing) {
 }
 
 /// Returns the median number of events, or the limit if the median exceeds it.
-pub fn events(explored: &Explored) -> String {
+pub fn events(explored: &SamplingResult) -> String {
     match explored.median_events {
         Some(events) => grouped(events),
         None => format!("> {}", grouped(explored.events)),
@@ -136,7 +136,7 @@ pub fn events(explored: &Explored) -> String {
 }
 
 /// Returns the duration of the median series in seconds.
-fn time_of(explored: &Explored) -> String {
+fn time_of(explored: &SamplingResult) -> String {
     match explored.median_time() {
         Some(time) => format!("{}.{:03} s", time.as_secs(), time.subsec_millis()),
         None => "longer".to_owned(),
@@ -144,7 +144,7 @@ fn time_of(explored: &Explored) -> String {
 }
 
 /// Returns the faults that a bug needs beyond the budget of its layer.
-fn beyond(card: &Card) -> String {
+fn extra_faults(card: &Card) -> String {
     let needs: Vec<String> = card
         .beyond
         .iter()
@@ -157,7 +157,7 @@ fn beyond(card: &Card) -> String {
     }
 }
 
-fn steps(checked: &Checked) -> String {
+fn steps(checked: &SearchResult) -> String {
     match (checked.shortest_steps, checked.exhausted) {
         (Some(steps), _) => steps.to_string(),
         (None, true) => "none".to_owned(),
@@ -165,7 +165,7 @@ fn steps(checked: &Checked) -> String {
     }
 }
 
-fn control(control: &Controlled) -> String {
+fn control(control: &ControlResult) -> String {
     let verdict = if control.is_clean() { "clean" } else { "NOT CLEAN" };
     let faults: Vec<String> = control
         .search
@@ -211,7 +211,7 @@ fn is_search_quicker(row: &Row<'_>) -> bool {
 }
 
 /// Prints which engine was quicker. Unlike their times, states and events are the same on every machine.
-fn quicker(out: &mut Output, counted: &[&Row<'_>]) {
+fn print_faster_engine(out: &mut Output, counted: &[&Row<'_>]) {
     let quicker = counted.iter().filter(|row| is_search_quicker(row));
     let caught = counted.iter().filter(|row| row.tried.is_caught()).count();
     writeln!(
@@ -222,7 +222,7 @@ fn quicker(out: &mut Output, counted: &[&Row<'_>]) {
 }
 
 /// Prints the violation of a control run, and the command that reproduces it.
-fn unclean(out: &mut Output, folder: Option<&str>, row: &Row<'_>, control: &Controlled) {
+fn print_control_violation(out: &mut Output, folder: Option<&str>, row: &Row<'_>, control: &ControlResult) {
     let name = &row.bug.name;
     let scenario = scenario(folder, name);
     let safe: Vec<String> = row
@@ -313,7 +313,7 @@ fn row_json(row: &Row<'_>, timing: Timing) -> Value {
             "complete_to": check.complete_to,
             "faults": numbers(&check.faults),
         },
-        "first": first::json(tried),
+        "first": partial_order::json(tried),
         "control": tried.control.as_ref().map(control_json),
         "layer": card.layer.name(),
         "kind": card.kind.name(),
@@ -328,7 +328,7 @@ fn row_json(row: &Row<'_>, timing: Timing) -> Value {
     sparse(&["first", "why"], json)
 }
 
-fn control_json(control: &Controlled) -> Value {
+fn control_json(control: &ControlResult) -> Value {
     let json = json!({
         "clean": control.is_clean(),
         "bounds": {

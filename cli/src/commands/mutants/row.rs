@@ -2,13 +2,13 @@
 
 use scenarios::bugs::card::Kind;
 use scenarios::bugs::saved::SavedTrial;
-use scenarios::bugs::trial::Tried;
+use scenarios::bugs::trial::TrialResult;
 use scenarios::bugs::{Bug, Catalogue};
 
 /// One bug with its result.
 pub(super) struct Row<'c> {
     pub(super) bug: &'c Bug,
-    pub(super) tried: Tried,
+    pub(super) tried: TrialResult,
 }
 
 impl<'c> Row<'c> {

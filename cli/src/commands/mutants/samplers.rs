@@ -2,11 +2,11 @@
 
 use checker::explore::SamplerKind;
 use scenarios::bugs::Bug;
-use scenarios::bugs::trial::{Effort, Explored, Unfinished, explored};
+use scenarios::bugs::trial::{SamplingResult, TrialError, TrialLimits, explored};
 use serde_json::{Value, json};
 
 use super::{Call, report};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::grouped;
 use crate::progress::Progress;
@@ -14,46 +14,46 @@ use crate::report::{Report, each};
 use crate::{crash, interrupt};
 
 /// Tries each bug with each sampler.
-pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], effort: &Effort) -> Ended {
-    let mut progress = Progress::new(call.settings.talk);
-    let mut rows: Vec<(&Bug, Vec<Explored>)> = Vec::new();
+pub fn run(call: &mut Call<'_>, bugs: &[&Bug], samplers: &[KnownSampler], limits: &TrialLimits) -> CommandResult {
+    let mut progress = Progress::new(call.settings.verbosity);
+    let mut rows: Vec<(&Bug, Vec<SamplingResult>)> = Vec::new();
     for bug in bugs {
         crash::working_on(format!("the bug {}", bug.name));
         let mut cells = Vec::new();
         for (name, kind, _) in samplers {
-            let effort = Effort {
+            let limits = TrialLimits {
                 sampler: *kind,
-                ..*effort
+                ..*limits
             };
             let mut told = |_: &'static str, events: u64| {
                 progress.tick(|_| format!("{} with {name}: {} events", bug.name, grouped(events)));
                 interrupt::flow()
             };
-            match explored(bug, *kind, &effort, &mut told) {
+            match explored(bug, *kind, &limits, &mut told) {
                 Ok(explored) => cells.push(explored),
-                Err(Unfinished::Interrupted) => return Ok(Exit::Interrupted),
-                Err(Unfinished::Refused(problem)) => return Err(problem.into()),
-                Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
+                Err(TrialError::Interrupted) => return Ok(Exit::Interrupted),
+                Err(TrialError::Refused(problem)) => return Err(problem.into()),
+                Err(TrialError::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
             }
         }
         rows.push((bug, cells));
     }
     drop(progress);
-    call.answer(&SamplerTable { rows, samplers, effort }, Exit::Expected)
+    call.answer(&SamplerTable { rows, samplers, limits }, Exit::Expected)
 }
 
 /// The results of each sampler for each bug.
 struct SamplerTable<'r> {
-    rows: Vec<(&'r Bug, Vec<Explored>)>,
+    rows: Vec<(&'r Bug, Vec<SamplingResult>)>,
     samplers: &'r [KnownSampler],
-    effort: &'r Effort,
+    limits: &'r TrialLimits,
 }
 
 impl Report for SamplerTable<'_> {
     const SCHEMA: &'static str = "sim.samplers/1";
 
     fn text(&self, out: &mut Output) {
-        let SamplerTable { rows, samplers, effort } = self;
+        let SamplerTable { rows, samplers, limits } = self;
         let mut table = vec![vec!["entry".to_owned(), "bug".to_owned()]];
         table[0].extend(samplers.iter().map(|(name, ..)| (*name).to_owned()));
         table.extend(rows.iter().map(|(bug, cells)| {
@@ -69,12 +69,12 @@ impl Report for SamplerTable<'_> {
         writeln!(
             out,
             "\nSeries that found it, and the median of their events; a series stops after {} events, and still counts.",
-            grouped(effort.events)
+            grouped(limits.events)
         );
     }
 
     fn json(&self) -> Value {
-        let cell = |cell: &Explored| {
+        let cell = |cell: &SamplingResult| {
             json!({
                 "sampler": cell.sampler,
                 "found": cell.found,

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use scenarios::bugs::draft::{Draft, Given, draft_with};
+use scenarios::bugs::draft::{Draft, DraftInput, draft_with};
 use scenarios::bugs::{BUDGETS, BUDGETS_FILE};
 use serde_json::{Value, json};
 use sim_formats::scenario::config_value::ConfigValue;
@@ -11,7 +11,7 @@ use sim_text::input::quote::quoted;
 use super::files::{check_name, refused, write_file};
 use crate::args::New;
 use crate::commands::{Call, mutants, replay};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::Report;
@@ -21,7 +21,7 @@ use crate::traces;
 const CATALOGUE: &str = "scenarios/bugs";
 const FILES: [&str; 4] = ["bug.ron", "scenario.ron", "story.md", "regression.trace.ron"];
 
-pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     call.settings
         .flag("max-tries", args.max_tries.map(|tries| tries.to_string()));
     check_name(args)?;
@@ -33,7 +33,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
     if Path::new(&folder).exists() {
         return Err(CallError::io(format!("{folder} is there already")).help("choose another name"));
     }
-    let given = given(args)?;
+    let given = draft_input(args)?;
     let opened = replay::load(call, from)?;
     // A folder without its own budgets gets the built-in ones.
     let budgets = format!("{catalogue}/{BUDGETS_FILE}");
@@ -84,14 +84,14 @@ impl Report for NewBug {
 }
 
 /// Reads `--layer` and `--safeguard`.
-fn given(args: &New) -> Result<Given, CallError> {
+fn draft_input(args: &New) -> Result<DraftInput, CallError> {
     let safeguard = args.safeguard.iter().map(|word| {
         let (key, value) = word.split_once('=').ok_or_else(|| {
             CallError::usage(format!("a safeguard is KEY=VALUE, got `{word}`")).help("such as isr_eligible=on")
         })?;
         Ok((key.to_owned(), ConfigValue::of_text(value)))
     });
-    Ok(Given {
+    Ok(DraftInput {
         layer: args.layer.as_deref().map(mutants::layer).transpose()?,
         safeguard: safeguard.collect::<Result<_, CallError>>()?,
     })

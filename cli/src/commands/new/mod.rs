@@ -5,12 +5,12 @@ mod files;
 mod scenario;
 
 use super::Call;
-use crate::args::{New, Thing};
-use crate::exit::Ended;
+use crate::args::{New, NewKind};
+use crate::exit::CommandResult;
 
-pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     match args.what {
-        Thing::Bug => bug::run(call, args),
-        Thing::Scenario => scenario::run(call, args),
+        NewKind::Bug => bug::run(call, args),
+        NewKind::Scenario => scenario::run(call, args),
     }
 }

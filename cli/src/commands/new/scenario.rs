@@ -14,15 +14,15 @@ use sim_text::input::quote::quoted;
 use super::files::{check_name, write_file};
 use crate::args::New;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
-use crate::kind::File;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
 use crate::output::Output;
 use crate::output::counted;
 use crate::report::{Report, sparse};
 use crate::traces::has_folder;
 use crate::{input, pasted};
 
-pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     check_name(args)?;
     let given = [
         ("--layer", args.layer.is_some()),
@@ -49,7 +49,7 @@ pub fn run(call: &mut Call<'_>, args: &New) -> Ended {
     let imported = files
         .scenario(&args.name)
         .map_err(|why| CallError::io(why).help("add server.properties or a table of topics"))?;
-    let scenario = input::changed(imported.scenario.clone(), &path, &call.settings, |_| Ok(()), call.out)?;
+    let scenario = input::apply_overrides(imported.scenario.clone(), &path, &call.settings, |_| Ok(()), call.out)?;
     check(&scenario, &args.from)?;
     write_file(&path, &to_ron(&scenario))?;
     call.answer(&NewScenario { path, imported }, Exit::Expected)

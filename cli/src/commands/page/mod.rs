@@ -18,13 +18,13 @@ use sim_text::whole_file;
 use super::report::{can_write, refused};
 use super::{Call, lab, shell};
 use crate::args::{self, Lang};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::input;
 use crate::output::grouped;
 use crate::settings::Source;
 
 /// Writes the page.
-pub fn run(call: &mut Call<'_>, args: &args::Page) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &args::Page) -> CommandResult {
     call.text_only("sim page")?;
     can_write(&args.out)?;
     let course = args.lab.as_deref().map(lab::course).transpose()?;
@@ -60,7 +60,7 @@ pub fn first_session(
 ) -> Result<Session, CallError> {
     if is_default {
         scenario.topics.push(orders_topic(&scenario));
-        scenario = input::changed(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)?;
+        scenario = input::apply_overrides(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)?;
     }
     Ok(Session::new(&scenario, seed))
 }

@@ -10,7 +10,7 @@ use page::{Session, Simulator};
 use sim_text::input::diagnostic::Kind;
 
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::input;
 
 /// Maximum size of a session in bytes.
@@ -34,7 +34,7 @@ pub fn read(given: &str) -> Result<Option<Session>, CallError> {
 }
 
 /// Prints each command with its time and its output, then the sentence about the end.
-pub fn play(call: &mut Call<'_>, mut session: Session) -> Ended {
+pub fn play(call: &mut Call<'_>, mut session: Session) -> CommandResult {
     call.text_only("a session of the page")?;
     session.preset = call.settings.preset_flag().map(str::to_owned).or(session.preset);
     let show = Simulator::default().play(&session).map_err(CallError::io)?;

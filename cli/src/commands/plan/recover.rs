@@ -9,11 +9,11 @@ use sim_advisor::plan::recover::{Case, Recovery, Start, recover};
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
-use super::given::read;
+use super::cluster::read;
 use crate::args::Recover;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
-use crate::kind::File;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
 use crate::output::Output;
 use crate::output::{counted, grouped};
 use crate::report::{Report, each};
@@ -24,7 +24,7 @@ const NAMES_MAX: usize = 3;
 /// Number of groups of partitions that the answer lists.
 const ROWS_MAX: usize = 20;
 
-pub fn run(call: &mut Call<'_>, args: &Recover) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
     let (topics, imported) = outage(call, &args.layout)?;
     let plan = recover(&topics, &imported.scenario)?;
     let warnings = warnings(&plan);

@@ -7,10 +7,10 @@ use sim_advisor::plan::Layout;
 use sim_advisor::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
 use sim_text::input::spelling::listed;
 
-use super::given::{Given, read};
+use super::cluster::{PlanInput, read};
 use crate::args::Restart;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::{counted, grouped};
 use crate::report::{Report, each};
@@ -48,7 +48,7 @@ impl Commands {
 }
 
 /// A plan with everything that is said about it.
-struct Planned {
+struct RestartReport {
     layout: Layout,
     plan: Plan,
     proof: Proof,
@@ -59,15 +59,15 @@ struct Planned {
     risks: Vec<String>,
 }
 
-pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     let given = read(call, &args.layout)?;
     let mut layout = Layout::of(&given.topics, args.min_isr.map(usize::from));
     if !given.is_table {
         layout = layout.with(&given.base);
         layout.controller = given.controller;
     }
-    known(&layout, "--brokers", &args.brokers)?;
-    known(&layout, "--controllers", &args.controllers)?;
+    check_broker_id(&layout, "--brokers", &args.brokers)?;
+    check_broker_id(&layout, "--controllers", &args.controllers)?;
     layout.voters.extend(&args.controllers);
     let request = Request {
         brokers: match args.brokers.is_empty() {
@@ -84,9 +84,9 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
         true => Exit::Expected,
         false => Exit::Unexpected,
     };
-    let planned = Planned {
+    let planned = RestartReport {
         preset: given.base.preset.clone(),
-        assumed: assumed(args, &given, &layout),
+        assumed: assumptions(args, &given, &layout),
         warnings: warnings(&given, &layout, &plan),
         risks: risks(&layout, &plan),
         layout,
@@ -97,7 +97,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> Ended {
 }
 
 /// Refuses the id of a broker that the cluster does not have.
-fn known(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), CallError> {
+fn check_broker_id(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), CallError> {
     match ids.iter().find(|id| !layout.brokers.contains(id)) {
         None => Ok(()),
         Some(unknown) => {
@@ -108,7 +108,7 @@ fn known(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), CallError> {
     }
 }
 
-fn assumed(args: &Restart, given: &Given, layout: &Layout) -> Vec<String> {
+fn assumptions(args: &Restart, given: &PlanInput, layout: &Layout) -> Vec<String> {
     let mut assumed = vec![format!(
         "release {}; brokers stop by a controlled shutdown (SIGTERM)",
         given.base.preset
@@ -160,7 +160,7 @@ fn risks(layout: &Layout, plan: &Plan) -> Vec<String> {
     risks
 }
 
-fn warnings(given: &Given, layout: &Layout, plan: &Plan) -> Vec<String> {
+fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Vec<String> {
     let mut warnings = Vec::new();
     if plan.is_quorum_too_small {
         warnings.push(
@@ -179,8 +179,8 @@ fn warnings(given: &Given, layout: &Layout, plan: &Plan) -> Vec<String> {
     warnings
 }
 
-fn print(out: &mut Output, planned: &Planned) {
-    let Planned { layout, plan, .. } = planned;
+fn print(out: &mut Output, planned: &RestartReport) {
+    let RestartReport { layout, plan, .. } = planned;
     if !plan.is_possible() {
         print_obstacles(out, planned);
     }
@@ -312,8 +312,8 @@ fn proof(proof: &Proof, partitions: usize) -> String {
 }
 
 /// Prints the partitions that allow no order, with the changes to make first.
-fn print_obstacles(out: &mut Output, planned: &Planned) {
-    let Planned { layout, plan, .. } = planned;
+fn print_obstacles(out: &mut Output, planned: &RestartReport) {
+    let RestartReport { layout, plan, .. } = planned;
     if !plan.missing_voters.is_empty() {
         writeln!(
             out,
@@ -370,7 +370,7 @@ fn change(change: &Change) -> String {
     }
 }
 
-impl Report for Planned {
+impl Report for RestartReport {
     const SCHEMA: &'static str = "sim.plan.restart/1";
 
     fn text(&self, out: &mut Output) {

@@ -9,26 +9,26 @@ use sim_shell::terminal::Pause;
 use sim_shell::{Shell, commands};
 use sim_text::input::diagnostic::Kind;
 
-use super::confirm::{keep, patience, runtime};
+use super::confirm::{runtime, save_transcript, wait_limit};
 use super::{Call, shell};
 use crate::args::Record;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, interrupt};
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;
 
 /// Does what the flags ask for.
-pub fn run(call: &mut Call<'_>, args: &Record) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Record) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     let kafka = args.kafka.as_deref().unwrap_or_default();
     let ended = match (args.changes, &args.files[..]) {
         (Some(releases), files) => recordings::changes(call, releases, files),
-        (None, files) if args.again => recordings::again(call, kafka, files, patience(args.wait)),
+        (None, files) if args.again => recordings::record_again(call, kafka, files, wait_limit(args.wait)),
         (None, [file]) => notes(call, args, kafka, file),
         (None, _) => Err(CallError::usage("one recording takes one file with commands")),
     };
-    if interrupt::asked() {
+    if interrupt::is_requested() {
         Ok(Exit::Interrupted)
     } else {
         ended
@@ -36,7 +36,7 @@ pub fn run(call: &mut Call<'_>, args: &Record) -> Ended {
 }
 
 /// Runs the commands of a file, and prints them with their output.
-fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
+fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> CommandResult {
     call.text_only("a file with commands")?;
     let text = input::text(file, Kind::Io, NOTES_BYTES_MAX)?;
     if sim_formats::recording::Recording::parse(&text).is_ok() {
@@ -50,29 +50,29 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Ended {
     let stem = Path::new(file).file_stem().filter(|_| file != "-");
     scenario.name = stem.map_or("notes".into(), |stem| stem.to_string_lossy().into_owned());
     let pause = if args.no_wait { Pause::No } else { Pause::UntilSettled };
-    let runtime = runtime(call, kafka, patience(args.wait))?;
+    let runtime = runtime(call, kafka, wait_limit(args.wait))?;
     call.out
         .hint(format_args!("starting {} brokers", scenario.brokers.len()));
-    let mut recorder = Recorder::start(&runtime, &scenario, pause, patience(args.wait))?;
+    let mut recorder = Recorder::start(&runtime, &scenario, pause, wait_limit(args.wait))?;
     let mut shell = Shell::new(&scenario, |name| input::text(name, Kind::Io, NOTES_BYTES_MAX).ok());
     let mut exit = Exit::Expected;
     for command in entered.iter().filter(|command| !command.is_remark()) {
         writeln!(call.out, "$ {}", command.lines.join("\n"));
         call.out.flush();
         let shown = shell.run(command, &mut recorder);
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             break;
         }
         shown.lines.iter().for_each(|line| call.out.line(line));
         if !shown.is_understood {
             recorder.remark(&format!("not run: {}", command.lines.join(" ")));
-            exit = Exit::Unusable;
+            exit = Exit::UnusableInput;
         }
         if shown.is_end {
             break;
         }
     }
-    let path = keep(call, &recorder.finish())?;
+    let path = save_transcript(call, &recorder.finish())?;
     writeln!(call.out, "\nrecording  {path}");
     call.out
         .hint(format_args!("`sim conform {path}` compares it with the model"));

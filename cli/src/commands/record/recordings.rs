@@ -11,23 +11,23 @@ use serde_json::Value;
 use serde_json::json;
 use sim_formats::recording::Recording;
 
-use crate::commands::confirm::{keep, runtime};
+use crate::commands::confirm::{runtime, save_transcript};
 use crate::commands::{Call, conform};
-use crate::exit::{CallError, Ended, Exit, reason};
+use crate::exit::{CallError, CommandResult, Exit, reason};
 use crate::interrupt;
 use crate::output::Output;
 use crate::report::{Report, each};
 
 /// A recording with its text.
-type Read = (Recording, String);
+type ParsedRecording = (Recording, String);
 
 /// Repeats recordings. Without names, it takes the newest built-in recording of each experiment.
-pub fn again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: WaitLimit) -> Ended {
+pub fn record_again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: WaitLimit) -> CommandResult {
     let chosen = match given {
         [] => {
             let mut all = built_in();
             all.sort_by_key(|(recording, _)| recording.head.version);
-            let newest: BTreeMap<String, Read> = all
+            let newest: BTreeMap<String, ParsedRecording> = all
                 .into_iter()
                 .map(|read| (experiment(&read.0.head).to_owned(), read))
                 .collect();
@@ -37,34 +37,34 @@ pub fn again(call: &mut Call<'_>, kafka: &str, given: &[String], patience: WaitL
     };
     let runtime = runtime(call, kafka, patience)?;
     let (mut rows, mut exit) = (Vec::new(), Exit::Expected);
-    for (recording, text) in chosen.iter().take_while(|_| !interrupt::asked()) {
+    for (recording, text) in chosen.iter().take_while(|_| !interrupt::is_requested()) {
         let name = &recording.head.name;
         let (outcome, detail) = match repeat::obstacle(recording, runtime.kafka().release()) {
             Some(why) => ("skipped", why),
             None => {
                 call.out.hint(format_args!("repeating {name}"));
                 match repeat::run(&runtime, recording, text, patience) {
-                    Ok(cluster) => ("recorded", keep(call, &cluster)?),
+                    Ok(cluster) => ("recorded", save_transcript(call, &cluster)?),
                     Err(why) => ("failed", why.message),
                 }
             }
         };
         if outcome == "failed" || outcome == "skipped" && !given.is_empty() {
-            exit = Exit::Unsettled;
+            exit = Exit::Inconclusive;
         }
         rows.push(vec![name.clone(), outcome.to_owned(), detail]);
     }
     let kafka = runtime.kafka().version().to_owned();
-    call.answer(&Recorded { kafka, rows }, exit)
+    call.answer(&RecordReport { kafka, rows }, exit)
 }
 
 /// The name, the outcome and the details of each experiment on a release.
-struct Recorded {
+struct RecordReport {
     kafka: String,
     rows: Vec<Vec<String>>,
 }
 
-impl Report for Recorded {
+impl Report for RecordReport {
     const SCHEMA: &'static str = "sim.record.again/1";
 
     fn text(&self, out: &mut Output) {
@@ -81,8 +81,8 @@ impl Report for Recorded {
 }
 
 /// Compares the experiments that were recorded on both releases. A given recording replaces a built-in one.
-pub fn changes(call: &mut Call<'_>, releases: [(u32, u32); 2], given: &[String]) -> Ended {
-    let all: Vec<Read> = built_in().into_iter().chain(read(given)?).collect();
+pub fn changes(call: &mut Call<'_>, releases: [(u32, u32); 2], given: &[String]) -> CommandResult {
+    let all: Vec<ParsedRecording> = built_in().into_iter().chain(read(given)?).collect();
     let [old, new] = releases.map(|release| {
         let of_release = all
             .iter()
@@ -144,7 +144,7 @@ impl Report for Changes {
     }
 }
 
-fn built_in() -> Vec<Read> {
+fn built_in() -> Vec<ParsedRecording> {
     let parsed = RECORDINGS
         .iter()
         .map(|recorded| Some((Recording::parse(recorded.text).ok()?, recorded.text.to_owned())));
@@ -152,7 +152,7 @@ fn built_in() -> Vec<Read> {
 }
 
 /// Reads recordings by name, file or folder.
-fn read(given: &[String]) -> Result<Vec<Read>, CallError> {
+fn read(given: &[String]) -> Result<Vec<ParsedRecording>, CallError> {
     let mut files = Vec::new();
     for name in given {
         if !Path::new(name).is_dir() {

@@ -1,8 +1,8 @@
 //! `sim replay`: replays a trace step by step with the changes of each step, and can continue from any step.
 
-mod only;
-mod onward;
-mod opened;
+mod continuation;
+mod filter;
+mod loaded;
 mod renew;
 mod report;
 pub mod window;
@@ -13,31 +13,31 @@ use sim_formats::trace::TraceFile;
 use wire::Purpose;
 
 use super::Call;
-use crate::args::{OnOff, Onward, Replay, WindowFlags};
-use crate::exit::{CallError, Ended};
+use crate::args::{Continuation, OnOff, Replay, WindowFlags};
+use crate::exit::{CallError, CommandResult};
 use crate::output::Format;
 use crate::settings::Source;
-use crate::{place, traces};
+use crate::{trace_position, traces};
 
-pub use only::Only;
-pub use onward::{QUIET_STEPS_MAX, harmless_step};
-pub use opened::{Opened, load, open, repeat};
+pub use continuation::{QUIET_STEPS_MAX, harmless_step};
+pub use filter::StepFilter;
+pub use loaded::{LoadedTrace, load, open, repeat};
 pub use window::open_window;
 
 /// Parses the `--only` filters.
-pub fn only(words: &[String]) -> Result<Only, CallError> {
-    Only::parse(words)
+pub fn only(words: &[String]) -> Result<StepFilter, CallError> {
+    StepFilter::parse(words)
 }
 
 /// Replays a trace.
-pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
     let mut places = [&args.at, &args.from, &args.to].into_iter().flatten();
     if args.record.is_some() || places.any(|word| window::is_time(word)) && traces::is_session(&args.trace) {
         return run_window(call, args);
     }
     let mut trace = traces::read(&args.trace)?;
-    traces::keeps_its_rules(call, &trace, &args.trace);
-    let only = Only::parse(&args.only)?;
+    traces::warn_about_rule_flags(call, &trace, &args.trace);
+    let only = StepFilter::parse(&args.only)?;
     let (from, to) = range(&trace, args)?;
     if args.verify == OnOff::Off {
         trace.steps.iter_mut().for_each(|step| step.digest = None);
@@ -51,9 +51,9 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
                 "remove --format",
             );
         }
-        cut(&mut trace, to);
+        truncate_trace(&mut trace, to);
     }
-    let mut opened = opened::repeat(trace, &args.trace)?;
+    let mut opened = loaded::repeat(trace, &args.trace)?;
     if args.renew {
         call.text_only("--renew")?;
         return renew::run(call, &opened);
@@ -62,17 +62,17 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> Ended {
         opened = opened.whole()?;
     }
     let tale = opened.outline()?;
-    let shown = shown(args, (from, to), &only);
+    let shown = step_selection(args, (from, to), &only);
     match args.onward {
         None => print(call, &opened, &tale, &shown),
-        Some(Onward::Quiet) => return onward::quiet(call, &opened, &tale, &shown),
-        Some(Onward::Explore) => return onward::explore(call, &opened, &tale, &shown),
+        Some(Continuation::Quiet) => return continuation::until_quiescent(call, &opened, &tale, &shown),
+        Some(Continuation::Explore) => return continuation::explore(call, &opened, &tale, &shown),
     }
     Ok(opened.end(call))
 }
 
 /// Replays a window of a session. For a record, it prints the steps that name it or its batch.
-fn run_window(call: &mut Call<'_>, args: &Replay) -> Ended {
+fn run_window(call: &mut Call<'_>, args: &Replay) -> CommandResult {
     if args.onward.is_some() {
         return Err(CallError::usage("--continue needs a step of a session, not a time"));
     }
@@ -86,19 +86,19 @@ fn run_window(call: &mut Call<'_>, args: &Replay) -> Ended {
         .followed()
         .filter(|_| args.only.is_empty() && args.record.is_some())
     {
-        Some(followed) => Only::following(followed),
-        None => Only::parse(&args.only)?,
+        Some(followed) => StepFilter::following(followed),
+        None => StepFilter::parse(&args.only)?,
     };
     let tale = opened.outline()?;
-    print(call, &opened, &tale, &shown(args, (1, tale.last()), &only));
+    print(call, &opened, &tale, &step_selection(args, (1, tale.last()), &only));
     Ok(opened.end(call))
 }
 
-fn print(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, shown: &report::Shown<'_>) {
+fn print(call: &mut Call<'_>, opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &report::StepSelection<'_>) {
     crate::report::print(call.out, &report::Steps { opened, tale, shown }, Some(opened.exit()));
 }
 
-fn shown<'s>(args: &Replay, (from, to): (usize, usize), only: &'s Only) -> report::Shown<'s> {
+fn step_selection<'s>(args: &Replay, (from, to): (usize, usize), only: &'s StepFilter) -> report::StepSelection<'s> {
     let layout = Layout {
         diff: if args.diff { Diff::Shown } else { Diff::Hidden },
         messages: if args.messages {
@@ -108,7 +108,7 @@ fn shown<'s>(args: &Replay, (from, to): (usize, usize), only: &'s Only) -> repor
         },
         glyphs: Glyphs::Ascii,
     };
-    report::Shown {
+    report::StepSelection {
         from,
         to,
         only,
@@ -118,14 +118,18 @@ fn shown<'s>(args: &Replay, (from, to): (usize, usize), only: &'s Only) -> repor
 }
 
 /// Drops the steps after `to`. `--continue` does not need them, and they may no longer replay.
-fn cut(trace: &mut TraceFile, to: usize) {
+fn truncate_trace(trace: &mut TraceFile, to: usize) {
     trace.steps.truncate(to);
     trace.header.labels.retain(|_, step| *step <= to);
     trace.header.violated = trace.header.violated.take().filter(|violated| violated.step <= to);
 }
 
 fn range(trace: &TraceFile, args: &Replay) -> Result<(usize, usize), CallError> {
-    let place = |flag: &str, word: &Option<String>| word.as_ref().map(|word| place::of(trace, flag, word)).transpose();
+    let place = |flag: &str, word: &Option<String>| {
+        word.as_ref()
+            .map(|word| trace_position::of(trace, flag, word))
+            .transpose()
+    };
     let at = place("--at", &args.at)?;
     let from = place("--from", &args.from)?.unwrap_or(1);
     let to = at.or(place("--to", &args.to)?).unwrap_or(trace.steps.len());

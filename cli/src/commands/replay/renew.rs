@@ -8,9 +8,9 @@ use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::quote::quoted;
 
-use super::Opened;
+use super::LoadedTrace;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::counted;
 use crate::{input, interrupt, traces};
 
@@ -25,7 +25,7 @@ struct Search {
 
 /// Searches from the last step that this build repeats, then from earlier ones, and stores a trace with the same
 /// violation.
-pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
+pub fn run(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(CallError::usage("--renew needs a trace with a violation"));
     };
@@ -43,7 +43,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
         return Ok(Exit::Expected);
     }
     let search = Search::of(&opened.trace.scenario, property)?;
-    let tale = opened.tale()?;
+    let tale = opened.replayed()?;
     let repeated = tale.decisions().len();
     let mut runs = 0;
     for from in places(repeated) {
@@ -56,7 +56,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
             let found = Found { decisions, ..found };
             return search.store(call, opened, (seed, &found), from, runs);
         }
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             return Ok(Exit::Interrupted);
         }
     }
@@ -67,7 +67,7 @@ pub fn run(call: &mut Call<'_>, opened: &Opened) -> Ended {
         places(repeated).count(),
         opened.trace.header.preset
     );
-    Ok(Exit::Unsettled)
+    Ok(Exit::Inconclusive)
 }
 
 /// Returns the places at which a search starts: the last repeated step, then half as many steps each time, and the start.
@@ -105,11 +105,11 @@ impl Search {
     fn store(
         &self,
         call: &mut Call<'_>,
-        opened: &Opened,
+        opened: &LoadedTrace,
         (seed, found): (u64, &Found),
         from: usize,
         runs: u64,
-    ) -> Ended {
+    ) -> CommandResult {
         let world = self.built.initial();
         let watch = self.built.watch(&world);
         let tries = call.settings.number("max-tries");

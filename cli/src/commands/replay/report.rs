@@ -9,26 +9,26 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use sim_formats::trace::{Parting, TraceStep};
 
-use super::Opened;
-use super::only::Only;
+use super::LoadedTrace;
+use super::filter::StepFilter;
 use crate::commands::history::History;
 use crate::output::Output;
 use crate::output::{Tone, counted};
 use crate::report::{Report, sparse};
 
 /// Selects the steps to show, and their layout.
-pub struct Shown<'s> {
+pub struct StepSelection<'s> {
     /// The first step to show.
     pub from: usize,
     /// The last step to show.
     pub to: usize,
-    pub only: &'s Only,
+    pub only: &'s StepFilter,
     pub layout: Layout,
     /// Whether the history of the clients is shown.
     pub history: bool,
 }
 
-impl Shown<'_> {
+impl StepSelection<'_> {
     pub fn history(&self, tale: &ReplayedTrace<'_>) -> Option<History> {
         self.history.then(|| History::of(tale, self.to))
     }
@@ -36,9 +36,9 @@ impl Shown<'_> {
 
 /// The shown part of a trace.
 pub struct Steps<'a> {
-    pub opened: &'a Opened,
+    pub opened: &'a LoadedTrace,
     pub tale: &'a ReplayedTrace<'a>,
-    pub shown: &'a Shown<'a>,
+    pub shown: &'a StepSelection<'a>,
 }
 
 impl Report for Steps<'_> {
@@ -101,7 +101,7 @@ impl Report for Steps<'_> {
 }
 
 /// Prints `NAME   preset P   13 steps   violates no-committed-loss`.
-pub fn head(out: &mut Output, opened: &Opened) {
+pub fn head(out: &mut Output, opened: &LoadedTrace) {
     let violates = match &opened.trace.header.violated {
         Some(violated) => format!("violates {}", violated.property),
         None => "violates nothing".to_owned(),
@@ -118,9 +118,9 @@ pub fn head(out: &mut Output, opened: &Opened) {
 /// Prints the shown steps of a range.
 pub fn steps(
     out: &mut Output,
-    opened: &Opened,
+    opened: &LoadedTrace,
     tale: &ReplayedTrace<'_>,
-    shown: &Shown<'_>,
+    shown: &StepSelection<'_>,
     range: RangeInclusive<usize>,
 ) {
     let mut requests = requests(opened, shown);
@@ -141,7 +141,7 @@ pub fn steps(
 }
 
 /// Returns the shown lines of groups and transactions behind each step. `--messages` adds the heartbeats.
-fn requests(opened: &Opened, shown: &Shown<'_>) -> BTreeMap<usize, Vec<String>> {
+fn requests(opened: &LoadedTrace, shown: &StepSelection<'_>) -> BTreeMap<usize, Vec<String>> {
     let mut all = opened.requests(shown.layout.messages == Messages::Shown);
     all.values_mut()
         .for_each(|lines| lines.retain(|line| shown.only.shows_line(line)));
@@ -149,12 +149,12 @@ fn requests(opened: &Opened, shown: &Shown<'_>) -> BTreeMap<usize, Vec<String>> 
 }
 
 /// Prints the steps of a range that this build does not repeat, with their recorded descriptions.
-fn recorded(out: &mut Output, opened: &Opened, shown: &Shown<'_>, range: RangeInclusive<usize>) {
+fn recorded(out: &mut Output, opened: &LoadedTrace, shown: &StepSelection<'_>, range: RangeInclusive<usize>) {
     let width = opened.trace.steps.len().to_string().len().max(2);
     let first = opened.reach.steps + 1;
     let is_said = *range.start() > first.max(shown.from);
     let mut heading = (!is_said).then_some(first);
-    for (number, step) in later(opened, shown).filter(|(number, _)| range.contains(number)) {
+    for (number, step) in recorded_steps(opened, shown).filter(|(number, _)| range.contains(number)) {
         if let Some(first) = heading.take() {
             writeln!(
                 out,
@@ -166,7 +166,10 @@ fn recorded(out: &mut Output, opened: &Opened, shown: &Shown<'_>, range: RangeIn
 }
 
 /// Returns the shown steps that exist only as recorded.
-fn later<'o>(opened: &'o Opened, shown: &'o Shown<'_>) -> impl Iterator<Item = (usize, &'o TraceStep)> {
+fn recorded_steps<'o>(
+    opened: &'o LoadedTrace,
+    shown: &'o StepSelection<'_>,
+) -> impl Iterator<Item = (usize, &'o TraceStep)> {
     let within = |number: usize| (shown.from..=shown.to).contains(&number);
     let config = &opened.built.config;
     opened
@@ -197,7 +200,7 @@ struct JsonStep {
 }
 
 /// Returns the shown steps: first those that this build repeats, then the recorded ones.
-fn all(opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
+fn all(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &StepSelection<'_>) -> Vec<JsonStep> {
     let as_recorded = |(number, step): (usize, &TraceStep)| JsonStep {
         step: number,
         action: step.decision.action.to_string(),
@@ -209,12 +212,12 @@ fn all(opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Vec<Json
         digest: step.digest.map_or_else(String::new, |digest| digest.to_string()),
         requests: Vec::new(),
     };
-    let mut steps = picked(opened, tale, shown);
-    steps.extend(later(opened, shown).map(as_recorded));
+    let mut steps = selected_steps(opened, tale, shown);
+    steps.extend(recorded_steps(opened, shown).map(as_recorded));
     steps
 }
 
-fn picked(opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Vec<JsonStep> {
+fn selected_steps(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &StepSelection<'_>) -> Vec<JsonStep> {
     let object = |tale: &ReplayedTrace<'_>, step: &checker::narrate::Step, requests| {
         let told = entry(tale, step);
         JsonStep {

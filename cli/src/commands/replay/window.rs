@@ -4,7 +4,7 @@ use sim_core::Span;
 use sim_text::input::time_span::TimeSpan;
 use wire::{Extent, Purpose, Session, Window};
 
-use super::opened::{self, Opened};
+use super::loaded::{self, LoadedTrace};
 use crate::args::WindowFlags;
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -17,13 +17,13 @@ pub fn open_window(
     given: &str,
     flags: &WindowFlags,
     purpose: Purpose,
-) -> Result<Opened, CallError> {
+) -> Result<LoadedTrace, CallError> {
     if !traces::is_session(given) {
         if flags.from.is_some() || flags.to.is_some() || flags.record.is_some() {
             let refusal = CallError::usage(format!("{given} is no session file, so it has no window"));
             return Err(refusal.help("--from, --to and --record select a part of a file of `sim serve --session`"));
         }
-        return opened::open(call, given);
+        return loaded::open(call, given);
     }
     let session = traces::session(given)?;
     let place = |flag, word: &Option<String>| word.as_ref().map(|word| time(&session, flag, word)).transpose();
@@ -36,7 +36,7 @@ pub fn open_window(
     let excerpt = session
         .excerpt(&window)
         .map_err(|why| traces::of_session(given, &why))?;
-    traces::keeps_its_rules(call, &excerpt.trace, given);
+    traces::warn_about_rule_flags(call, &excerpt.trace, given);
     let (extent, steps) = (&excerpt.extent, excerpt.trace.steps.len());
     if extent.skipped > 0 || extent.to.is_some() {
         call.out.hint(format_args!(
@@ -48,7 +48,7 @@ pub fn open_window(
     }
     call.out
         .hint("a session repeats the cluster's side of a run; its clients do not run again");
-    opened::of_excerpt(excerpt, given)
+    loaded::of_excerpt(excerpt, given)
 }
 
 /// Returns true if a place is a virtual time, such as `12.5s`.

@@ -14,20 +14,20 @@ use page::{Session, Simulator};
 use super::page::{first_session, language};
 use super::{Call, shell};
 use crate::args::Serve;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::interrupt;
 use http::{foreign, refused};
 use simulated::PATIENCE;
-use simulated::Simulated;
+use simulated::SimulatedPage;
 
 /// Serves the page until Ctrl-C.
-pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Serve) -> CommandResult {
     call.text_only("sim serve")?;
     let scenario = shell::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
     if let Some(listeners) = &args.kafka.listeners {
         return kafka::run(call, args, listeners, scenario);
     }
-    let mut simulated = Simulated {
+    let mut simulated = SimulatedPage {
         simulator: Simulator::default(),
         bare: Session {
             orders: None,
@@ -46,11 +46,11 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> Ended {
     writeln!(call.out, "http://127.0.0.1:{port}/");
     call.out.flush();
     if call.out.failure().is_some() {
-        return Ok(Exit::Unusable);
+        return Ok(Exit::UnusableInput);
     }
     call.out.hint("open this address in a browser; Ctrl-C ends it");
     let requests = http::listen(listener);
-    while !interrupt::asked() {
+    while !interrupt::is_requested() {
         match requests.recv_timeout(PATIENCE) {
             Ok(waiting) => match foreign(&waiting.request, port) {
                 Some(refusal) => waiting.respond(refusal),

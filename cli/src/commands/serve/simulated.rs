@@ -13,7 +13,7 @@ use super::{plain, refused};
 pub const API: &str = "/api";
 
 /// The first page, and the simulator of all pages.
-pub struct Simulated {
+pub struct SimulatedPage {
     pub simulator: Simulator,
     /// The session of a new page.
     pub first: Session,
@@ -22,7 +22,7 @@ pub struct Simulated {
     pub lang: Option<&'static str>,
 }
 
-impl Simulated {
+impl SimulatedPage {
     pub fn answer(&mut self, waiting: PendingRequest) {
         let Request { method, path, body, .. } = &waiting.request;
         let answer = match (method.as_str(), path.split('?').next().unwrap_or_default()) {

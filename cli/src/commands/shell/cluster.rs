@@ -25,5 +25,5 @@ pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Broke
         false => Control::kraft([ids.iter().max().unwrap_or(&0).saturating_add(100)]),
     };
     let scenario = Scenario::new("shell", control, ids);
-    input::changed(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)
+    input::apply_overrides(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)
 }

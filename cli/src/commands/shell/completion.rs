@@ -22,12 +22,12 @@ fn commands() -> Vec<String> {
 
 /// Completes commands, flags, and words of earlier lines, such as the names of topics.
 #[derive(Default)]
-pub struct Words {
+pub struct WordCompleter {
     /// The words of the session, in order.
     pub known: Vec<String>,
 }
 
-impl Words {
+impl WordCompleter {
     /// Notes the words of a line. Flags and short words are not worth a completion.
     pub fn learn(&mut self, line: &str) {
         for word in line
@@ -64,7 +64,7 @@ impl Words {
     }
 }
 
-impl Completer for Words {
+impl Completer for WordCompleter {
     type Candidate = String;
 
     fn complete(&self, line: &str, at: usize, _: &Context<'_>) -> rustyline::Result<(usize, Vec<String>)> {
@@ -72,13 +72,13 @@ impl Completer for Words {
     }
 }
 
-impl Hinter for Words {
+impl Hinter for WordCompleter {
     type Hint = String;
 }
 
-impl Highlighter for Words {}
-impl Validator for Words {}
-impl Helper for Words {}
+impl Highlighter for WordCompleter {}
+impl Validator for WordCompleter {}
+impl Helper for WordCompleter {}
 
 #[cfg(test)]
 mod tests {
@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn commands_flags_and_known_words_are_completed() {
-        let mut words = Words::default();
+        let mut words = WordCompleter::default();
         words.learn("kafka-topics --create --topic orders --partitions 2");
         for (line, expected) in [
             ("kafka-to", (0, vec!["kafka-topics"])),

@@ -24,11 +24,11 @@ pub struct History {
     shell: Shell,
     done: Vec<Entered>,
     /// The states before the last commands, the oldest first.
-    before: VecDeque<Before>,
+    before: VecDeque<Snapshot>,
 }
 
 /// The state before a command.
-struct Before {
+struct Snapshot {
     /// The number of earlier lines.
     lines: usize,
     terminal: Saved,
@@ -66,7 +66,7 @@ impl History {
             if self.before.len() == UNDO_MAX {
                 self.before.pop_front();
             }
-            self.before.push_back(Before {
+            self.before.push_back(Snapshot {
                 lines: self.done.len(),
                 terminal: self.terminal.save(),
                 shell: self.shell.clone(),

@@ -7,7 +7,7 @@ use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use sim_shell::{Entered, Lines};
 
-use super::completion::Words;
+use super::completion::WordCompleter;
 use crate::exit::CallError;
 
 /// The source of the commands.
@@ -20,7 +20,7 @@ pub enum Source {
 
 /// A terminal with line editing, history and completion.
 pub struct Prompt {
-    editor: Option<Editor<Words, DefaultHistory>>,
+    editor: Option<Editor<WordCompleter, DefaultHistory>>,
     lines: Lines,
     /// Complete commands of a pasted block.
     ready: VecDeque<Entered>,
@@ -33,7 +33,7 @@ impl Prompt {
     pub fn new() -> Self {
         let mut editor = Editor::new().ok();
         if let Some(editor) = &mut editor {
-            editor.set_helper(Some(Words::default()));
+            editor.set_helper(Some(WordCompleter::default()));
         }
         Self {
             editor,

@@ -26,15 +26,15 @@ use self::lines::{Prompt, Source};
 use self::session::Session;
 use super::Call;
 use crate::args::{Run, Shell};
-use crate::exit::{CallError, Ended};
+use crate::exit::{CallError, CommandResult};
+use crate::file_kind::{File, begins_with_a_tool};
 use crate::input;
-use crate::kind::{File, begins_with_a_tool};
 
 /// Maximum size of a file with commands in bytes.
 const NOTES_BYTES_MAX: u64 = 1 << 20;
 
 /// Runs the lines of standard input.
-pub fn run(call: &mut Call<'_>, args: &Shell) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Shell) -> CommandResult {
     call.text_only("sim shell")?;
     let scenario = cluster::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
     let source = if std::io::stdin().is_terminal() {
@@ -67,7 +67,7 @@ fn has_ending(file: &str, end: &str) -> bool {
 }
 
 /// Runs the commands of `--then` behind the script of the scenario, and prints the transcript.
-pub fn then(call: &mut Call<'_>, args: &Run) -> Ended {
+pub fn run_after_script(call: &mut Call<'_>, args: &Run) -> CommandResult {
     call.text_only("--then")?;
     if let Some((flag, _)) = unused(args).iter().find(|(_, is_set)| *is_set) {
         return Err(CallError::usage(format!("{flag} and --then cannot be used together")));
@@ -107,7 +107,7 @@ pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), CallError> 
 }
 
 /// Runs the commands of a file, and prints the transcript.
-pub fn play(call: &mut Call<'_>, args: &Run) -> Ended {
+pub fn play(call: &mut Call<'_>, args: &Run) -> CommandResult {
     call.text_only("a file with commands")?;
     if let Some((flag, _)) = unused(args).iter().find(|(_, is_set)| *is_set) {
         return Err(CallError::usage(format!(

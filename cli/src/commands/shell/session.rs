@@ -11,7 +11,7 @@ use sim_text::whole_file;
 
 use super::history::{History, Undo};
 use super::lines::Source;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::input::{self};
 use crate::interrupt;
 use crate::output::{Output, counted};
@@ -39,7 +39,7 @@ impl Session {
     }
 
     /// Runs all lines of a source.
-    pub fn run(mut self, out: &mut Output, mut source: Source) -> Ended {
+    pub fn run(mut self, out: &mut Output, mut source: Source) -> CommandResult {
         let mut undo = Undo::Possible;
         if let Source::Notes(lines) = &mut source {
             self.pending = std::mem::take(lines);
@@ -69,9 +69,9 @@ impl Session {
     }
 
     /// Runs lines until the source or the session ends.
-    fn run_lines(&mut self, out: &mut Output, source: &mut Source, undo: Undo) -> Ended {
+    fn run_lines(&mut self, out: &mut Output, source: &mut Source, undo: Undo) -> CommandResult {
         while let Some(line) = self.next(source)? {
-            if interrupt::asked() {
+            if interrupt::is_requested() {
                 return Ok(Exit::Interrupted);
             }
             if !source.is_notes() {
@@ -113,7 +113,7 @@ impl Session {
     /// Prints a command of a file, or of several that were pasted together.
     fn repeat(&self, out: &mut Output, source: &Source, line: &Entered) {
         if source.is_notes() || source.is_pasted() {
-            out.verbatim(repeated(line));
+            out.verbatim(with_prompts(line));
         }
     }
 
@@ -146,7 +146,7 @@ fn file(name: &str) -> Option<String> {
 }
 
 /// Returns the lines of a command with prompts. Comments and empty lines have none.
-fn repeated(entered: &Entered) -> String {
+fn with_prompts(entered: &Entered) -> String {
     let mut text = String::new();
     for (at, line) in entered.lines.iter().enumerate() {
         let is_command = !line.trim().is_empty() && !line.trim_start().starts_with('#');

@@ -11,7 +11,7 @@ use scenarios::small_models;
 
 use super::Call;
 use crate::args::{OnOff, Spec};
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::grouped;
 use crate::progress::Progress;
@@ -44,7 +44,7 @@ pub fn all() -> Vec<(&'static str, &'static str)> {
 }
 
 /// Counts the states of a specification.
-pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let names: Vec<&str> = all().into_iter().map(|(name, _)| name).collect();
     input::known("specification", "specs", &args.variant, &names)?;
     call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
@@ -54,10 +54,10 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     if let Some(model) = small_models::find(&args.variant) {
         return small_model::run(call, args, model);
     }
-    refuse_foreign(&args.variant, &quorum::given(args))?;
+    refuse_foreign(&args.variant, &quorum::quorum_flags(args))?;
     let spec = specification(args)?;
     call.out.note(format_args!("counting {}", args.variant));
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     let report = run_spec_on(call.settings.jobs(), &spec, &mut |at| {
         progress.tick(|seconds| {
             let speed = grouped(at.states as u64 / seconds);
@@ -72,7 +72,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
     drop(progress);
     call.answer(
         &report,
-        if interrupt::asked() {
+        if interrupt::is_requested() {
             Exit::Interrupted
         } else {
             Exit::Expected

@@ -10,10 +10,10 @@ use sim_text::input::spelling::did_you_mean;
 
 use super::flags::refuse_foreign;
 use super::quorum_report::QuorumReport;
-use super::quorum_report::{Bounds, Off, properties};
+use super::quorum_report::{Bounds, ChangedSwitches, properties};
 use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::interrupt;
 use crate::output::grouped;
 use crate::progress::Progress;
@@ -34,7 +34,7 @@ pub const ALL: [(&str, &str); 2] = [
 const MEMBERS_MAX: usize = 8;
 
 /// Returns the flags of the call that apply only to a quorum.
-pub fn given(args: &Spec) -> Vec<(&'static str, Option<()>)> {
+pub fn quorum_flags(args: &Spec) -> Vec<(&'static str, Option<()>)> {
     let is = |given: bool| given.then_some(());
     vec![
         ("--voters", args.voters.map(drop)),
@@ -51,7 +51,7 @@ pub fn given(args: &Spec) -> Vec<(&'static str, Option<()>)> {
 }
 
 /// Searches a quorum.
-pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let foreign = [
         ("--replicas", args.replicas),
         ("--log-size", args.log_size),
@@ -77,7 +77,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> Ended {
         max_states: Some(bounds.max_states),
         ..BfsOptions::default()
     };
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     let searched = subject.search(args.property.as_deref(), bounds.reduced, &search, &mut |come| {
         progress.tick(|seconds| {
             let (states, frontier) = (grouped(come.states), grouped(come.frontier));
@@ -108,8 +108,8 @@ fn exit<A>(report: &SearchReport<A>) -> Exit {
     match report.verdict {
         SearchVerdict::Holds => Exit::Expected,
         SearchVerdict::Violated { .. } => Exit::Unexpected,
-        SearchVerdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
-        SearchVerdict::Inconclusive(_) => Exit::Unsettled,
+        SearchVerdict::Inconclusive(_) if interrupt::is_requested() => Exit::Interrupted,
+        SearchVerdict::Inconclusive(_) => Exit::Inconclusive,
     }
 }
 
@@ -151,7 +151,7 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
     }
     refuse_foreign("raft", &[("--client", args.client.then_some(()))])?;
     let mut rules = raft::Rules::NEWEST;
-    let off = switched(args, |name, value| rules.set(name, value), &raft::Rules::values())?;
+    let off = apply_switches(args, |name, value| rules.set(name, value), &raft::Rules::values())?;
     // Only controllers read how much metadata a process considers committed.
     let controllers = match args.controllers || needs_controllers(&rules) {
         true => Layer::Attached,
@@ -180,9 +180,9 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
 }
 
 /// Returns the configuration of a ZooKeeper ensemble.
-fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, Off), CallError> {
+fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, ChangedSwitches), CallError> {
     let mut rules = zab::Rules::ALL_ON;
-    let off = switched(args, |name, value| rules.set(name, value), &zab::Rules::values())?;
+    let off = apply_switches(args, |name, value| rules.set(name, value), &zab::Rules::values())?;
     let client = match args.client || needs_client(args, &rules) {
         true => Layer::Attached,
         false => Layer::Absent,
@@ -236,11 +236,11 @@ fn needs_client(args: &Spec, rules: &zab::Rules) -> bool {
 }
 
 /// Sets the switches of `--off`. Without a value, a switch gets the value from before the fix.
-fn switched(
+fn apply_switches(
     args: &Spec,
     mut set: impl FnMut(&str, &str) -> Result<(), NotASwitch>,
     values: &[(&'static str, Vec<&'static str>)],
-) -> Result<Off, CallError> {
+) -> Result<ChangedSwitches, CallError> {
     let mut off = Vec::new();
     for word in &args.off {
         let (name, value) = word

@@ -10,7 +10,7 @@ use sim_core::Budget;
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 
 use crate::commands::search_report::{
-    print_explored, print_properties, properties_json, verdict_word, witnesses_json, wrapped,
+    print_explored, print_properties, print_wrapped, properties_json, verdict_word, witnesses_json,
 };
 use crate::output::Output;
 use crate::output::{Tone, counted, grouped};
@@ -22,7 +22,7 @@ pub(super) struct Bounds {
     pub(super) observers: usize,
     pub(super) entries: u8,
     pub(super) faults: Faults,
-    pub(super) off: Off,
+    pub(super) off: ChangedSwitches,
     pub(super) reduced: Reduced,
     pub(super) flushing: Flushing,
     pub(super) client: Layer,
@@ -38,7 +38,7 @@ pub(super) fn properties(variant: &str) -> &'static [(&'static str, &'static str
 }
 
 /// Switches that differ from the newest rules, with their values.
-pub(super) type Off = Vec<(String, String)>;
+pub(super) type ChangedSwitches = Vec<(String, String)>;
 
 impl Bounds {
     pub(super) fn text(&self) -> String {
@@ -117,7 +117,7 @@ impl Report for QuorumReport<'_> {
             .filter(|name| !never.contains(name));
         let names: Vec<String> = names.map(|name| format!("\"{}\"", name.replace('-', " "))).collect();
         let (some, all) = (names.len(), report.witnesses.len());
-        wrapped(
+        print_wrapped(
             out,
             "reached    ",
             &format!("{some} of {all} witnesses: {}", names.join(", ")),

@@ -7,18 +7,18 @@ use sim_search::Verdict;
 use super::flags::refuse_foreign;
 use crate::args::Spec;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::interrupt;
 use crate::output::grouped;
 use crate::progress::Progress;
 
 /// Searches all states, and prints the report below the bounds.
-pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> CommandResult {
     let parameters = read_parameters(args, model)?;
     call.text_only(&format!("sim spec {}", model.name))?;
     call.out.note(format_args!("searching {}", model.name));
     let system = model.system(&parameters);
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     let report = system.search(call.settings.jobs(), args.max_states, &mut |at| {
         progress.tick(|_| format!("{} states, depth {}", grouped(at.states), at.depth));
         interrupt::flow()
@@ -27,8 +27,8 @@ pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> Ended {
     let exit = match report.verdict {
         Verdict::Holds => Exit::Expected,
         Verdict::Violated { .. } => Exit::Unexpected,
-        Verdict::Inconclusive(_) if interrupt::asked() => Exit::Interrupted,
-        Verdict::Inconclusive(_) => Exit::Unsettled,
+        Verdict::Inconclusive(_) if interrupt::is_requested() => Exit::Interrupted,
+        Verdict::Inconclusive(_) => Exit::Inconclusive,
     };
     writeln!(call.out, "bounds     {}", model.bounds_text(&parameters));
     if !args.off.is_empty() {

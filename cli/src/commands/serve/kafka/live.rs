@@ -9,14 +9,14 @@ use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Error};
 
 /// The state that the requests of pages share.
-pub struct Live {
+pub struct LivePage {
     scenario: Scenario,
     lang: Option<&'static str>,
     /// The groups of real clients, as earlier requests have seen them.
     groups: Mutex<Track<Vec<Group>>>,
 }
 
-impl Live {
+impl LivePage {
     pub fn new(scenario: Scenario, lang: Option<&'static str>) -> Self {
         let groups = Mutex::default();
         Self { scenario, lang, groups }

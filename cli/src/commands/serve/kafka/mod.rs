@@ -19,9 +19,9 @@ use super::{PATIENCE, foreign};
 use crate::args::Serve;
 use crate::commands::Call;
 use crate::commands::page::language;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, interrupt};
-use live::Live;
+use live::LivePage;
 
 /// Maximum number of lines that wait for standard output. The cluster drops further ones, and so never waits for a reader.
 const LINES_MAX: usize = 10_000;
@@ -31,16 +31,16 @@ const PLAN_BYTES_MAX: u64 = 1 << 20;
 const TEXT: &str = "text/plain; charset=utf-8";
 
 /// A message to the thread that prints.
-enum Printed {
+enum PrinterMessage {
     Line(String),
     /// A command has ended the server.
     End,
 }
 
 /// Serves clients until Ctrl-C or `.exit`. Ends with 1 after a violation.
-pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenario) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenario) -> CommandResult {
     let (printer, printed) = sync_channel(LINES_MAX);
-    let live = Arc::new(Live::new(scenario.clone(), language(call)));
+    let live = Arc::new(LivePage::new(scenario.clone(), language(call)));
     let options = options(args, listeners, scenario, printer.clone())?;
     // Without --port, the page has the port below that of the first broker.
     let wanted = if args.port == 0 {
@@ -83,10 +83,10 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
         call.out.verbatim(line + "\n");
         call.out.flush();
     };
-    while !interrupt::asked() {
+    while !interrupt::is_requested() {
         match printed.recv_timeout(PATIENCE) {
-            Ok(Printed::Line(line)) => print(line),
-            Ok(Printed::End) | Err(RecvTimeoutError::Disconnected) => break,
+            Ok(PrinterMessage::Line(line)) => print(line),
+            Ok(PrinterMessage::End) | Err(RecvTimeoutError::Disconnected) => break,
             Err(RecvTimeoutError::Timeout) if cluster.has_failed() => return Ok(Exit::Defect),
             Err(RecvTimeoutError::Timeout) => {}
         }
@@ -99,7 +99,7 @@ fn options(
     args: &Serve,
     listeners: &str,
     scenario: Scenario,
-    printer: SyncSender<Printed>,
+    printer: SyncSender<PrinterMessage>,
 ) -> Result<Options, CallError> {
     let (flags, usual) = (&args.kafka, Options::default());
     let mut listeners = Listener::parse(listeners).map_err(|why| CallError::usage(format!("--kafka: {why}")))?;
@@ -123,7 +123,7 @@ fn options(
             .map_or(usual.memory, |mib| (mib as usize).saturating_mul(1 << 20)),
         plan: plan.transpose()?.unwrap_or_default(),
         chaos: flags.chaos,
-        log: Box::new(move |line| drop(printer.try_send(Printed::Line(line.to_owned())))),
+        log: Box::new(move |line| drop(printer.try_send(PrinterMessage::Line(line.to_owned())))),
     })
 }
 
@@ -138,7 +138,7 @@ fn simulator() -> Sender<PendingRequest> {
 }
 
 /// Answers a request. A command that waits keeps only its own thread.
-fn answer(cluster: &Cluster, live: &Live, waiting: PendingRequest, printer: &SyncSender<Printed>) {
+fn answer(cluster: &Cluster, live: &LivePage, waiting: PendingRequest, printer: &SyncSender<PrinterMessage>) {
     let Request { method, path, body, .. } = &waiting.request;
     let (kind, result) = match (method.as_str(), path.as_str()) {
         ("POST", "/ctl") if body.trim() == ".exit" => {
@@ -150,7 +150,7 @@ fn answer(cluster: &Cluster, live: &Live, waiting: PendingRequest, printer: &Syn
                     body: String::new(),
                 },
             );
-            return drop(printer.send(Printed::End));
+            return drop(printer.send(PrinterMessage::End));
         }
         ("POST", "/ctl") => (TEXT, cluster.run(body)),
         ("GET", "/status") => (JSON, cluster.status().map(json)),

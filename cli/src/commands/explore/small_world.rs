@@ -7,8 +7,8 @@ use std::time::Duration;
 use checker::explore::Found;
 use models::config::TimeModel;
 use scenarios::bugs::search::search;
-use scenarios::bugs::small::Small;
-use scenarios::bugs::trial::{Effort, Unfinished};
+use scenarios::bugs::small::SmallWorld;
+use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
@@ -17,7 +17,7 @@ use sim_search::engine::SearchVerdict;
 
 use super::{Call, RuleSet};
 use crate::args::Explore;
-use crate::commands::mutants::effort;
+use crate::commands::mutants::default_limits;
 use crate::exit::{CallError, Exit};
 use crate::interrupt;
 use crate::output::grouped;
@@ -27,7 +27,7 @@ use crate::progress::Progress;
 const STATES_MAX: u64 = 20_000_000;
 
 /// The result of a search.
-pub struct Searched {
+pub struct SmallWorldSearch {
     /// Number of distinct states.
     pub states: u64,
     /// Whether the search has seen all states.
@@ -37,7 +37,7 @@ pub struct Searched {
 }
 
 /// Prints the result as a sentence.
-impl Display for Searched {
+impl Display for SmallWorldSearch {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let states = grouped(self.states);
         match (&self.found, self.is_complete) {
@@ -55,8 +55,8 @@ impl Display for Searched {
 }
 
 /// Returns the bug to search if no run violates a property. It needs the faults of the catalogue.
-pub fn due(args: &Explore, set: &RuleSet) -> Option<Bug> {
-    let should_violate = set.expected.judge(Verdict::NoneFound) == Exit::Unsettled;
+pub fn bug_to_search(args: &Explore, set: &RuleSet) -> Option<Bug> {
+    let should_violate = set.expected.judge(Verdict::NoneFound) == Exit::Inconclusive;
     let is_whole = args.shard.is_none() && args.faults.is_empty();
     if !should_violate || !is_whole {
         return None;
@@ -66,20 +66,20 @@ pub fn due(args: &Explore, set: &RuleSet) -> Option<Bug> {
 }
 
 /// Searches the small world of a bug until `end`. Returns `None` if it was interrupted.
-pub fn searched(
+pub fn search_small_world(
     call: &Call<'_>,
     (bug, set): (&Bug, &RuleSet),
     end: Option<Duration>,
     progress: &mut Progress,
-) -> Result<Option<Searched>, CallError> {
+) -> Result<Option<SmallWorldSearch>, CallError> {
     let refused = |problem: sim_formats::build::Refusal| CallError(vec![*problem]);
-    let world = Small::of(bug).map_err(refused)?.world(&set.scenario);
+    let world = SmallWorld::of(bug).map_err(refused)?.world(&set.scenario);
     let built = build(&world, Some(TimeModel::Free)).map_err(refused)?;
-    let effort = Effort {
+    let limits = TrialLimits {
         check_states: STATES_MAX.min(call.settings.number("max-states")),
-        ..effort(call)
+        ..default_limits(call)
     };
-    let report = search(&built, &effort, "search", &mut |_, states| {
+    let report = search(&built, &limits, "search", &mut |_, states| {
         progress.tick(|_| format!("{}: searching its small world, {} states", set.label, grouped(states)));
         match end {
             Some(end) if progress.elapsed() >= end => ControlFlow::Break(()),
@@ -88,15 +88,15 @@ pub fn searched(
     });
     let report = match report {
         Ok(report) => report,
-        Err(Unfinished::Interrupted) => return Ok(None),
-        Err(Unfinished::Refused(problem)) => return Err(refused(problem)),
-        Err(Unfinished::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
+        Err(TrialError::Interrupted) => return Ok(None),
+        Err(TrialError::Refused(problem)) => return Err(refused(problem)),
+        Err(TrialError::Trouble(trouble)) => return Err(CallError::io(trouble.to_string())),
     };
     let found = match &report.verdict {
         SearchVerdict::Violated { trace, .. } => built.violation_of(trace),
         SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
     };
-    Ok(Some(Searched {
+    Ok(Some(SmallWorldSearch {
         states: report.states,
         is_complete: matches!(report.verdict, SearchVerdict::Holds),
         found: found.map(|found| (world, built, found)),

@@ -1,6 +1,6 @@
 //! Compares the searches of `sim mutants` with those in which steps go first.
 
-use scenarios::bugs::trial::Tried;
+use scenarios::bugs::trial::TrialResult;
 use serde_json::{Value, json};
 
 use super::Row;
@@ -39,7 +39,7 @@ pub fn print(out: &mut Output, rows: &[Row<'_>]) {
 }
 
 /// Returns the search of a bug in which steps go first, unless the rule is off for this bug.
-pub fn json(tried: &Tried) -> Option<Value> {
+pub fn json(tried: &TrialResult) -> Option<Value> {
     let first = tried.first.as_ref()?;
     Some(json!({
         "found": first.found,

@@ -2,7 +2,7 @@
 
 use scenarios::bugs::releases::plane;
 
-use crate::args::{Lang, Lists, Verb};
+use crate::args::{Lang, ListKind, Verb};
 use crate::call::Call;
 use crate::settings::Source;
 
@@ -21,14 +21,14 @@ pub fn warn(verb: &Verb, call: &mut Call<'_>) {
     let sets = settings.overrides.iter().map(|word| Rules::Set(word));
     let mut ignored = Vec::new();
     for flag in preset.into_iter().chain(sets) {
-        if let Some(why) = unused(verb, flag) {
+        if let Some(why) = reason_to_ignore(verb, flag) {
             let typed = match flag {
                 Rules::Preset(name) => format!("--preset {name}"),
                 Rules::Set(word) => format!("--set {word}"),
             };
             ignored.push((
                 format!("{typed} has no effect here: {why}"),
-                instead(verb, flag, &typed),
+                suggest_command(verb, flag, &typed),
             ));
         }
     }
@@ -37,7 +37,7 @@ pub fn warn(verb: &Verb, call: &mut Call<'_>) {
     }
     let settings = &call.settings;
     if let (Some(name), Source::Variable(variable)) = (settings.preset(), settings.source("preset"))
-        && unused(verb, Rules::Preset(name)).is_some()
+        && reason_to_ignore(verb, Rules::Preset(name)).is_some()
     {
         call.out.hint(format_args!("{variable}={name} has no effect here"));
     }
@@ -57,7 +57,7 @@ pub fn english_only(verb: &Verb, call: &mut Call<'_>) {
 }
 
 /// Returns why a command ignores a flag. Returns `None` if the command uses the flag, or prints its own warning.
-fn unused(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
+fn reason_to_ignore(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
     match (verb, flag) {
         (Verb::Confirm(_) | Verb::Record(_), _) => None,
         (Verb::Ctl(_), _) => Some("the cluster keeps the rules that `sim serve` has given it"),
@@ -81,7 +81,9 @@ fn unused(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
         (Verb::Compare(_) | Verb::New(_), _) => None,
         (Verb::Matrix(_) | Verb::Autopsy(_), Rules::Preset(_)) => None,
         (Verb::Autopsy(_), Rules::Set(_)) => Some("the files have the settings of their cluster"),
-        (Verb::List(args), Rules::Preset(_)) if matches!(args.what, Some(Lists::Switches | Lists::Settings)) => None,
+        (Verb::List(args), Rules::Preset(_)) if matches!(args.what, Some(ListKind::Switches | ListKind::Settings)) => {
+            None
+        }
         (Verb::List(_), Rules::Preset(_)) => Some("this list is the same for all presets"),
         (Verb::List(_), Rules::Set(_)) => Some("a list has no scenario to change"),
         (Verb::Conform(_), _) => Some("a recording names its release and its settings"),
@@ -96,7 +98,7 @@ fn unused(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
 }
 
 /// Suggests a command that uses the flag.
-fn instead(verb: &Verb, flag: Rules<'_>, typed: &str) -> String {
+fn suggest_command(verb: &Verb, flag: Rules<'_>, typed: &str) -> String {
     match (verb, flag) {
         (Verb::List(_), Rules::Preset(name)) => format!("`sim list presets {name}` shows the preset"),
         (Verb::Mutants(args), Rules::Preset(name)) if plane(name).is_some() => {

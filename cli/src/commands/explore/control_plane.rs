@@ -13,12 +13,12 @@ use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{Run, TraceFile};
 
+use super::control_plane_report::{Differences, FirstDifference, SearchExtent};
 use super::limits::{STEPS_MAX, apply_flags, sampler};
-use super::plane_report::{Differences, Found, Searched};
 use super::rules;
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::{CallError, Ended};
+use crate::exit::{CallError, CommandResult};
 use crate::output::{Verbosity, grouped};
 use crate::progress::Progress;
 use crate::{input, interrupt, traces};
@@ -40,7 +40,7 @@ struct Comparison<'a> {
 }
 
 /// Compares the controller in the runs of a scenario. Without one, compares all parts in random worlds.
-pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
+pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
     apply_flags(call, args)?;
     let given = args
         .scenario
@@ -56,7 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
     let mut comparison = Comparison {
         args,
         plane: Processes::of(kafka.clone())?,
-        progress: Progress::new(call.settings.talk),
+        progress: Progress::new(call.settings.verbosity),
         report: Differences {
             kafka: kafka.version().to_owned(),
             preset: given
@@ -66,7 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
             searched: None,
             decisions: BTreeMap::new(),
             differences: Vec::new(),
-            shows_known: call.settings.talk >= Verbosity::Verbose,
+            shows_known: call.settings.verbosity >= Verbosity::Verbose,
         },
     };
     let compared = match args.exhaustive {
@@ -74,7 +74,7 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> Ended {
         false => comparison.sample(call, given.as_ref(), release),
     };
     // Ctrl-C also ends the Java processes.
-    if !interrupt::asked() {
+    if !interrupt::is_requested() {
         compared?;
     }
     drop(comparison.progress);
@@ -98,12 +98,12 @@ fn preset(call: &Call<'_>, (major, minor): (u32, u32)) -> Result<String, CallErr
 
 impl Comparison<'_> {
     /// Shows the progress, and returns false if the comparison must end.
-    fn goes_on(&mut self) -> bool {
+    fn should_continue(&mut self) -> bool {
         let report = &self.report;
         self.progress
             .tick(|_| format!("{} decisions", grouped(report.decisions.values().sum::<u64>())));
         let is_late = self.args.budget.is_some_and(|budget| self.progress.elapsed() >= budget);
-        !is_late && !interrupt::asked() && (self.args.keep_going || !report.has_new_difference())
+        !is_late && !interrupt::is_requested() && (self.args.keep_going || !report.has_new_difference())
     }
 
     fn sample(&mut self, call: &mut Call<'_>, given: Option<&Scenario>, release: (u32, u32)) -> Result<(), CallError> {
@@ -115,7 +115,7 @@ impl Comparison<'_> {
                 None => self.all(call, release, seed)?,
             }
             self.report.runs += 1;
-            if !self.goes_on() {
+            if !self.should_continue() {
                 break;
             }
         }
@@ -124,11 +124,12 @@ impl Comparison<'_> {
 
     fn search(&mut self, call: &mut Call<'_>, given: Option<Scenario>, release: (u32, u32)) -> Result<(), CallError> {
         let steps = (given.is_none() && release >= groups::OLDEST).then(|| self.args.steps.unwrap_or(HISTORY));
-        self.report.searched = Some(Searched {
+        self.report.searched = Some(SearchExtent {
             steps,
-            ..Searched::default()
+            ..SearchExtent::default()
         });
-        let changed = |world| input::changed(world, RANDOM, &call.settings, rules::changes(self.args), call.out);
+        let changed =
+            |world| input::apply_overrides(world, RANDOM, &call.settings, rules::changes(self.args), call.out);
         let worlds: Vec<Scenario> = match given {
             Some(scenario) => vec![scenario],
             None => worlds::small(&self.report.preset)
@@ -149,7 +150,7 @@ impl Comparison<'_> {
 
     /// Returns true if the search has ended by itself.
     fn search_cluster(&mut self, call: &mut Call<'_>, scenario: &Scenario) -> Result<bool, CallError> {
-        let built = self.built(scenario)?;
+        let built = self.cluster_setup(scenario)?;
         let runs = controller::Runs::of(&built.config)?;
         let (mut graph, mut counted) = (Graph::new(&runs), 0);
         while let Some(new) = graph.expand() {
@@ -182,12 +183,12 @@ impl Comparison<'_> {
     /// Adds the new states of a search to the report, and returns false if the search must end.
     fn count_states(&mut self, states: u64, counted: &mut u64) -> bool {
         self.report.searched.get_or_insert_default().states += states - std::mem::replace(counted, states);
-        states < STATES_MAX && self.goes_on()
+        states < STATES_MAX && self.should_continue()
     }
 
-    fn built(&self, scenario: &Scenario) -> Result<ClusterSetup, CallError> {
+    fn cluster_setup(&self, scenario: &Scenario) -> Result<ClusterSetup, CallError> {
         let given = self.args.scenario.as_deref().unwrap_or(RANDOM);
-        build(scenario, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))
+        build(scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))
     }
 
     fn note_history(
@@ -203,7 +204,7 @@ impl Comparison<'_> {
 
     fn all(&mut self, call: &mut Call<'_>, release: (u32, u32), seed: u64) -> Result<(), CallError> {
         let world = worlds::world(seed, &self.report.preset);
-        let world = input::changed(world, RANDOM, &call.settings, rules::changes(self.args), call.out)?;
+        let world = input::apply_overrides(world, RANDOM, &call.settings, rules::changes(self.args), call.out)?;
         self.controller(call, &world, seed)?;
         if release >= groups::OLDEST {
             let histories = Histories::of(release);
@@ -218,7 +219,7 @@ impl Comparison<'_> {
     }
 
     fn controller(&mut self, call: &mut Call<'_>, scenario: &Scenario, seed: u64) -> Result<(), CallError> {
-        let built = self.built(scenario)?;
+        let built = self.cluster_setup(scenario)?;
         let runs = controller::Runs::of(&built.config)?;
         // A violation does not end a run, because the decisions after it count, too.
         let plan = Plan {
@@ -286,7 +287,7 @@ impl Comparison<'_> {
                     true => keep(&mut self.plane, found)?,
                     false => (found.1.clone(), None),
                 };
-                report.differences.push(Found {
+                report.differences.push(FirstDifference {
                     seed,
                     count: 1,
                     difference,

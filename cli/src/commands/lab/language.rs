@@ -1,14 +1,14 @@
 //! Chooses the texts of a lab in the language of the call.
 
 use ::page::lesson;
-use scenarios::lab::{Language, Level, Unplayable, Words};
+use scenarios::lab::{LabError, Language, Level, Words};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::args::Lang;
 use crate::exit::CallError;
 
 /// Returns the text in the language of the call.
-pub(super) fn said(words: &Words, lang: Lang) -> &str {
+pub(super) fn localized(words: &Words, lang: Lang) -> &str {
     words.in_language(language(lang))
 }
 
@@ -22,9 +22,9 @@ pub(super) fn language(lang: Lang) -> Language {
 
 /// Returns the name of a level.
 pub(super) fn level(level: Level, lang: Lang) -> String {
-    said(&lesson::level(level), lang).to_owned()
+    localized(&lesson::level(level), lang).to_owned()
 }
 
-pub(super) fn unplayable(why: Unplayable) -> CallError {
+pub(super) fn lab_error(why: LabError) -> CallError {
     Diagnostic::error(Kind::Lab, why.to_string()).into()
 }

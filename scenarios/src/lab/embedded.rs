@@ -4,9 +4,9 @@ use sim_formats::scenario::syntax::ron_options;
 
 use super::schema::Lab;
 
-/// An embedded lab.
+/// The texts of a lab that is embedded in the program, or that was read from a folder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct OnShelf {
+pub struct LabFiles {
     /// Folder below `scenarios/`.
     pub folder: &'static str,
     /// Content of `lab.ron`.
@@ -18,7 +18,7 @@ pub struct OnShelf {
 macro_rules! labs {
     ($($folder:literal,)*) => {
         /// All labs, ordered by number.
-        pub const ALL: &[OnShelf] = &[$(OnShelf {
+        pub const ALL: &[LabFiles] = &[$(LabFiles {
             folder: $folder,
             text: include_str!(concat!("../../", $folder, "/lab.ron")),
             tables: include_str!(concat!("../../", $folder, "/tables.txt")),
@@ -55,7 +55,7 @@ labs! {
     "labs/30-one-copy-of-the-offsets",
 }
 
-impl OnShelf {
+impl LabFiles {
     /// Parses the lab.
     pub fn lab(&self) -> Lab {
         match ron_options().from_str(self.text) {
@@ -85,6 +85,6 @@ impl OnShelf {
 }
 
 /// Returns the lab with this number.
-pub fn find(number: u16) -> Option<&'static OnShelf> {
+pub fn find(number: u16) -> Option<&'static LabFiles> {
     ALL.iter().find(|lab| lab.lab().number == number)
 }

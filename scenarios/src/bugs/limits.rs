@@ -8,7 +8,7 @@ use sim_search::engine::Trouble;
 
 /// Limits of a trial.
 #[derive(Clone, Copy, Debug)]
-pub struct Effort {
+pub struct TrialLimits {
     /// Number of series, each with its own seeds.
     pub seeds: u64,
     /// Maximum number of events in a series.
@@ -42,7 +42,7 @@ pub enum Reduction {
 
 /// Reason why a trial did not finish.
 #[derive(Debug)]
-pub enum Unfinished {
+pub enum TrialError {
     /// The caller interrupted it.
     Interrupted,
     /// The scenario cannot be simulated.
@@ -52,4 +52,4 @@ pub enum Unfinished {
 }
 
 /// Progress callback. It gets the current phase with its number of events or states, and can interrupt the trial.
-pub type Watching<'w> = dyn FnMut(&'static str, u64) -> ControlFlow<()> + Send + 'w;
+pub type ProgressCallback<'w> = dyn FnMut(&'static str, u64) -> ControlFlow<()> + Send + 'w;

@@ -22,7 +22,7 @@ const STATES_WRITTEN: usize = 1_000_000;
 
 /// Writes all states and steps to a file.
 pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Result<(), CallError> {
-    let graph = explored(call, space, STATES_WRITTEN).map_err(|TooLarge| {
+    let graph = build_graph(call, space, STATES_WRITTEN).map_err(|TooLarge| {
         let most = grouped(STATES_WRITTEN);
         let refusal = CallError::usage(format!("--save-graph writes at most {most} states, and there are more"));
         refusal.help("give fewer faults or records; `sim graph --max-nodes 100` draws the states nearest to the start")
@@ -46,40 +46,40 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
 }
 
 /// Judges liveness properties in fair cycles. The search has judged them in quiescent states.
-pub fn ends(
+pub fn check_liveness(
     call: &mut Call<'_>,
     built: &ClusterSetup,
     space: &Interned<'_, Kafka>,
     report: &mut SearchReport<Decision<Kafka>>,
-) -> Ends {
+) -> LivenessCheck {
     if built.liveness.is_empty() {
-        return Ends::NotJudged;
+        return LivenessCheck::NotJudged;
     }
     if !matches!(report.verdict, SearchVerdict::Holds) {
-        return Ends::AtRest;
+        return LivenessCheck::QuiescentOnly;
     }
     let most = Graph::capacity(space, call.settings.memory());
     if report.states > most as u64 {
-        return Ends::TooLarge;
+        return LivenessCheck::TooLarge;
     }
-    let Ok(graph) = explored(call, space, most) else {
-        return Ends::TooLarge;
+    let Ok(graph) = build_graph(call, space, most) else {
+        return LivenessCheck::TooLarge;
     };
     let Some((property, lasso)) = in_a_circle(&graph, &built.liveness) else {
-        return Ends::Everywhere;
+        return LivenessCheck::Everywhere;
     };
     let circle = lasso.cycle.len();
     let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
     report.verdict = SearchVerdict::Violated { property, trace };
-    Ends::Circle(circle)
+    LivenessCheck::Cycle(circle)
 }
 
-fn explored<'s, 'c>(
+fn build_graph<'s, 'c>(
     call: &Call<'_>,
     space: &'s Interned<'c, Kafka>,
     most: usize,
 ) -> Result<Graph<'s, 'c, Kafka>, TooLarge> {
-    let mut progress = Progress::new(call.settings.talk);
+    let mut progress = Progress::new(call.settings.verbosity);
     cluster::graph(space, most, &mut |states| {
         progress.tick(|_| format!("{} states kept with their steps", grouped(states)));
         interrupt::flow().is_continue()
@@ -88,15 +88,15 @@ fn explored<'s, 'c>(
 
 /// How liveness properties were judged. They can fail in a quiescent state, or in a fair cycle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ends {
+pub enum LivenessCheck {
     /// The scenario has no liveness properties, or this search does not support them.
     NotJudged,
     /// Only in quiescent states, because there is a violation or the search is incomplete.
-    AtRest,
+    QuiescentOnly,
     /// Only in quiescent states, because the graph of all states and steps does not fit into memory.
     TooLarge,
     /// In quiescent states and in cycles. All properties hold.
     Everywhere,
     /// A cycle violates a property. Its length is the number of steps at the end of the trace.
-    Circle(usize),
+    Cycle(usize),
 }

@@ -12,10 +12,10 @@ use sim_core::trace::Decision;
 use sim_core::{Offer, Scratch};
 use sim_text::input::quote::quoted;
 
-use super::Opened;
-use super::report::{self, Shown};
+use super::LoadedTrace;
+use super::report::{self, StepSelection};
 use crate::commands::Call;
-use crate::exit::{CallError, Ended, Exit};
+use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::counted;
 use crate::{interrupt, traces};
 
@@ -23,7 +23,12 @@ use crate::{interrupt, traces};
 pub const QUIET_STEPS_MAX: usize = 10_000;
 
 /// Continues after the last shown step until the cluster is quiescent, without further faults.
-pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Ended {
+pub fn until_quiescent(
+    call: &mut Call<'_>,
+    opened: &LoadedTrace,
+    tale: &ReplayedTrace<'_>,
+    shown: &StepSelection<'_>,
+) -> CommandResult {
     needs_no_clock(opened)?;
     let (mut decisions, broken) = settle(opened, tale, shown.to);
     let added = decisions.len();
@@ -31,7 +36,7 @@ pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, sho
     all.append(&mut decisions);
     let longer =
         ReplayedTrace::of(tale.config(), tale.initial(), &all).expect("each of these decisions was performed just now");
-    let shown = Shown {
+    let shown = StepSelection {
         to: all.len(),
         ..*shown
     };
@@ -50,7 +55,7 @@ pub fn quiet(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, sho
     Ok(Exit::Expected)
 }
 
-fn settle(opened: &Opened, tale: &ReplayedTrace<'_>, from: usize) -> (Vec<Decision<Kafka>>, Option<Violation>) {
+fn settle(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, from: usize) -> (Vec<Decision<Kafka>>, Option<Violation>) {
     let mut world = tale.world_after(from);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
@@ -82,7 +87,12 @@ pub fn harmless_step(
 }
 
 /// Searches for a violation after the last shown step.
-pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, shown: &Shown<'_>) -> Ended {
+pub fn explore(
+    call: &mut Call<'_>,
+    opened: &LoadedTrace,
+    tale: &ReplayedTrace<'_>,
+    shown: &StepSelection<'_>,
+) -> CommandResult {
     needs_no_clock(opened)?;
     let world = tale.world_after(shown.to);
     let initial: Vec<Value> = world.values().to_vec();
@@ -101,10 +111,10 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, s
             "      searched onward from step {}: none found in {runs}",
             shown.to
         );
-        return Ok(if interrupt::asked() {
+        return Ok(if interrupt::is_requested() {
             Exit::Interrupted
         } else {
-            Exit::Unsettled
+            Exit::Inconclusive
         });
     };
     let mut decisions = tale.decisions()[..shown.to].to_vec();
@@ -127,7 +137,7 @@ pub fn explore(call: &mut Call<'_>, opened: &Opened, tale: &ReplayedTrace<'_>, s
 }
 
 /// Refuses a trace with a clock, because `--continue` picks every event without one.
-fn needs_no_clock(opened: &Opened) -> Result<(), CallError> {
+fn needs_no_clock(opened: &LoadedTrace) -> Result<(), CallError> {
     match opened.trace.pace() {
         TimeModel::Free => Ok(()),
         TimeModel::Clock => {

@@ -10,11 +10,11 @@ use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
 
 use crate::commands::{Call, shell};
 use crate::exit::CallError;
-use crate::kind::File;
+use crate::file_kind::File;
 use crate::{input, pasted};
 
 /// The cluster of a plan.
-pub(super) struct Given {
+pub(super) struct PlanInput {
     pub(super) topics: Vec<TopicView>,
     /// The preset, the control plane and the settings.
     pub(super) base: Scenario,
@@ -27,16 +27,16 @@ pub(super) struct Given {
 }
 
 /// Reads a table, or builds the topics of a scenario.
-pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<Given, CallError> {
+pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallError> {
     let text = input::tables(given)?;
     match text.as_deref().map(|text| (text, File::of(text))) {
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
-            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::placed(*problem, given))?;
+            let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
             let world = built.initial();
             let view = View::new(&built, &world, Seen::ByController);
             let leader = quorum(&world, "", |_| String::new()).map(|quorum| quorum.leader.0.unsigned_abs());
-            Ok(Given {
+            Ok(PlanInput {
                 topics: view.topics(dialect(&built)),
                 controller: leader.or(view.cluster().controller().map(|id| id.0)),
                 base,
@@ -47,7 +47,7 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<Given, CallError>
         Some((text, Some(File::Table) | None)) => {
             let read = pasted::topics(given, text)?;
             let without_settings = read.topics.iter().filter(|topic| topic.head.is_none());
-            Ok(Given {
+            Ok(PlanInput {
                 without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),
                 topics: read.topics.into_iter().map(cautious).collect(),
                 base: shell::scenario(call, None, None)?,

@@ -22,7 +22,7 @@ use crate::exit::{CallError, Exit};
 use crate::{crash, traces};
 
 /// A trace with its cluster.
-pub struct Opened {
+pub struct LoadedTrace {
     pub trace: TraceFile,
     /// The name of the file without folder and ending.
     pub name: String,
@@ -43,19 +43,19 @@ pub struct Opened {
 }
 
 /// Reads a trace and replays it as far as this build repeats it.
-pub fn open(call: &mut Call<'_>, given: &str) -> Result<Opened, CallError> {
+pub fn open(call: &mut Call<'_>, given: &str) -> Result<LoadedTrace, CallError> {
     let trace = traces::read(given)?;
-    traces::keeps_its_rules(call, &trace, given);
+    traces::warn_about_rule_flags(call, &trace, given);
     repeat(trace, given)
 }
 
 /// Like [`open`], but returns an error if this build does not repeat the whole trace.
-pub fn load(call: &mut Call<'_>, given: &str) -> Result<Opened, CallError> {
+pub fn load(call: &mut Call<'_>, given: &str) -> Result<LoadedTrace, CallError> {
     open(call, given)?.whole()
 }
 
 /// Replays a trace as far as this build repeats it.
-pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
+pub fn repeat(trace: TraceFile, given: &str) -> Result<LoadedTrace, CallError> {
     crash::working_on(format!(
         "{} of the trace {given}, rules {}",
         trace.scenario.name, trace.header.preset
@@ -71,7 +71,7 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
     };
     let is_about_clients = reach.parting.take_if(is_confirmed).is_some();
     let initial = built.initial().into_values();
-    Ok(Opened {
+    Ok(LoadedTrace {
         name: traces::stem(given).to_owned(),
         given: given.to_owned(),
         trace,
@@ -85,8 +85,8 @@ pub fn repeat(trace: TraceFile, given: &str) -> Result<Opened, CallError> {
 }
 
 /// Opens the steps of a window, which this build has just performed.
-pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &str) -> Result<Opened, CallError> {
-    Ok(Opened {
+pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &str) -> Result<LoadedTrace, CallError> {
+    Ok(LoadedTrace {
         name: traces::stem(given).to_owned(),
         given: given.to_owned(),
         built: trace.built()?,
@@ -102,7 +102,7 @@ pub(super) fn of_excerpt(Excerpt { trace, initial, extent }: Excerpt, given: &st
     })
 }
 
-impl Opened {
+impl LoadedTrace {
     /// Returns the first difference between the trace and this build.
     pub fn problem(&self) -> Option<Diagnostic> {
         let parting = self.reach.parting.as_ref()?;
@@ -119,7 +119,7 @@ impl Opened {
     }
 
     /// Returns the trace, or an error if this build does not repeat all of it.
-    pub fn whole(self) -> Result<Opened, CallError> {
+    pub fn whole(self) -> Result<LoadedTrace, CallError> {
         match self.problem() {
             None => Ok(self),
             Some(problem) => {
@@ -136,7 +136,7 @@ impl Opened {
     pub fn exit(&self) -> Exit {
         match self.reach.parting {
             None => Exit::Expected,
-            Some(_) => Exit::Misfit,
+            Some(_) => Exit::ReplayMismatch,
         }
     }
 
@@ -149,16 +149,16 @@ impl Opened {
     }
 
     /// Returns the steps that this build repeats.
-    pub fn tale(&self) -> Result<ReplayedTrace<'_>, CallError> {
-        ReplayedTrace::of(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
+    pub fn replayed(&self) -> Result<ReplayedTrace<'_>, CallError> {
+        ReplayedTrace::of(&self.built.config, &self.initial, &self.repeated_decisions()).map_err(replay_error)
     }
 
     /// Returns these steps as an [outline](ReplayedTrace::outline).
     pub fn outline(&self) -> Result<ReplayedTrace<'_>, CallError> {
-        ReplayedTrace::outline(&self.built.config, &self.initial, &self.repeated()).map_err(refused)
+        ReplayedTrace::outline(&self.built.config, &self.initial, &self.repeated_decisions()).map_err(replay_error)
     }
 
-    fn repeated(&self) -> Vec<Decision<Kafka>> {
+    fn repeated_decisions(&self) -> Vec<Decision<Kafka>> {
         let mut decisions = self.trace.decisions();
         decisions.truncate(self.reach.steps);
         decisions
@@ -236,6 +236,6 @@ impl Opened {
     }
 }
 
-fn refused(stuck: Stuck) -> CallError {
+fn replay_error(stuck: Stuck) -> CallError {
     Diagnostic::error(Kind::Replay, stuck.to_string()).into()
 }

@@ -8,10 +8,10 @@ use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::whole_file;
 
+use super::embedded::LabFiles;
 use super::schema::Lab;
-use super::shelf::OnShelf;
 use super::views::own_scenario;
-use super::views::{Plays, Unplayable};
+use super::views::{LabError, Plays};
 use crate::bugs::{FileText, parse};
 use crate::builtin;
 
@@ -23,12 +23,12 @@ const TEMPLATE: [(&str, &str); 2] = [
 /// The file with the expected tables.
 const TABLES_FILE: &str = "tables.txt";
 
-impl OnShelf {
+impl LabFiles {
     /// Reads a lab from a folder. Its texts stay in memory until the program ends.
     ///
     /// # Errors
     /// Returns the problems of `lab.ron` and of its scenarios.
-    pub fn read(folder: &str) -> Result<&'static OnShelf, Vec<Diagnostic>> {
+    pub fn read(folder: &str) -> Result<&'static LabFiles, Vec<Diagnostic>> {
         let path = Path::new(folder);
         let file = FileText::on_disk(&path.join("lab.ron"));
         let lab: Lab = parse(&file, "lab").map_err(|problem| vec![*problem])?;
@@ -40,7 +40,7 @@ impl OnShelf {
         let text = file.text().map_err(|problem| vec![*problem])?;
         let text = encoding::ron(&file.file, Kind::Scenario, text).map_err(|problem| vec![*problem])?;
         let kept = |text: String| &*Box::leak(text.into_boxed_str());
-        Ok(Box::leak(Box::new(OnShelf {
+        Ok(Box::leak(Box::new(LabFiles {
             folder: kept(folder.to_owned()),
             text: kept(text.into_owned()),
             tables: kept(fs::read_to_string(path.join(TABLES_FILE)).unwrap_or_default()),
@@ -51,7 +51,7 @@ impl OnShelf {
     ///
     /// # Errors
     /// Fails if the lab cannot be played, or if the file cannot be written.
-    pub fn write_tables(&self) -> Result<(), Unplayable> {
+    pub fn write_tables(&self) -> Result<(), LabError> {
         let lab = self.lab();
         let plays = Plays::of_shelf(self)?;
         let mut text = String::new();
@@ -59,7 +59,7 @@ impl OnShelf {
             text += &format!("== {see}\n{}", plays.show(see)?);
         }
         let path = Path::new(self.folder).join(TABLES_FILE);
-        whole_file::write(&path, text).map_err(|error| Unplayable(format!("{}: {error}", path.display())))
+        whole_file::write(&path, text).map_err(|error| LabError(format!("{}: {error}", path.display())))
     }
 }
 

@@ -26,12 +26,12 @@ use super::read::FileText;
 use crate::builtin;
 
 /// Returns all problems of an entry, each with its position in the card or the scenario.
-pub fn judge(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &FileText) -> Vec<Diagnostic> {
+pub fn validate_entry(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &FileText) -> Vec<Diagnostic> {
     let on_card = [
         property(bug).or_else(|| of_trace(bug)),
         safeguard(bug),
         sampler(bug),
-        part(bug),
+        check_search_budget(bug),
         releases(bug),
     ];
     let on_card = on_card.into_iter().flatten().map(|problem| card.placed(problem));
@@ -48,21 +48,21 @@ pub fn judge(bug: &Bug, budgets: &Budgets, card: &FileText, scenario: &FileText)
     on_card.chain(in_scenario).chain(budget).collect()
 }
 
-fn wrong(path: impl Into<String>, sentence: impl Into<String>) -> Diagnostic {
+fn card_error(path: impl Into<String>, sentence: impl Into<String>) -> Diagnostic {
     Diagnostic::error(Kind::Scenario, sentence.into()).about(path.into())
 }
 
 /// Reports two entries with the same title.
 pub fn same_title(card: &FileText, bug: &Bug, other: &Bug) -> Diagnostic {
     let sentence = format!("{} and {} have the same title", other.name, bug.name);
-    card.placed(wrong("title", sentence).help("say what is different about this one"))
+    card.placed(card_error("title", sentence).help("say what is different about this one"))
 }
 
 /// Checks that the scenario has the name of its folder, and that no builtin scenario has the same name.
 fn name(bug: &Bug) -> Option<Diagnostic> {
     let Bug { name, scenario, .. } = bug;
     if scenario.name != *name {
-        let problem = wrong(
+        let problem = card_error(
             "name",
             format!(
                 "this scenario lies in the folder {name}, but is called {}",
@@ -72,20 +72,20 @@ fn name(bug: &Bug) -> Option<Diagnostic> {
         return Some(problem.help(format!("call it {name:?}")));
     }
     let taken = builtin::ALL.iter().find(|other| other.name() == name)?;
-    Some(wrong("name", format!("{} is called {name}, too", taken.file())).help("give the folder another name"))
+    Some(card_error("name", format!("{} is called {name}, too", taken.file())).help("give the folder another name"))
 }
 
 /// Checks that a search can play the scenario: it has no script and starts from a settled cluster.
 fn search(bug: &Bug) -> Option<Diagnostic> {
     if !bug.scenario.script.is_empty() {
-        let problem = wrong(
+        let problem = card_error(
             "script",
             "a bug has to be found, but this scenario has a script that may walk to it",
         );
         return Some(problem.help("leave the script out; the budget of faults says what may happen"));
     }
     (bug.scenario.start == Start::Cold).then(|| {
-        let problem = wrong("start", "a search begins with a settled cluster, not with a cold one");
+        let problem = card_error("start", "a search begins with a settled cluster, not with a cold one");
         problem.help("leave `start` out")
     })
 }
@@ -93,11 +93,11 @@ fn search(bug: &Bug) -> Option<Diagnostic> {
 fn property(bug: &Bug) -> Option<Diagnostic> {
     let property = &bug.card.property;
     if let Some(unknown) = unknown_name("property", Listing::Command("properties"), property, names().properties) {
-        return Some(wrong("property", unknown.message.to_string()).help(unknown.help));
+        return Some(card_error("property", unknown.message.to_string()).help(unknown.help));
     }
     let without = not_applicable(&bug.scenario, TimeModel::Free);
     if let Some(none) = without.iter().find(|none| none.name == property) {
-        let problem = wrong("property", format!("`{property}` is not applicable: {}", none.reason));
+        let problem = card_error("property", format!("`{property}` is not applicable: {}", none.reason));
         return Some(problem.help("change the scenario, or name the property that the bug violates there"));
     }
     let checked = properties(&bug.scenario).iter().any(|known| known.name == property)
@@ -108,7 +108,7 @@ fn property(bug: &Bug) -> Option<Diagnostic> {
             .iter()
             .any(|known| known.name == property);
     (!checked).then(|| {
-        let problem = wrong("property", format!("the scenario does not check `{property}`"));
+        let problem = card_error("property", format!("the scenario does not check `{property}`"));
         problem.help("name it in the scenario's `properties`, too")
     })
 }
@@ -117,11 +117,11 @@ fn sampler(bug: &Bug) -> Option<Diagnostic> {
     let named = bug.card.explore.sampler.as_ref()?;
     let samplers: Vec<&str> = SAMPLERS.iter().map(|(name, ..)| *name).collect();
     let unknown = unknown_name("sampler", Listing::Command("samplers"), named, &samplers)?;
-    Some(wrong("explore.sampler", unknown.message.to_string()).help(unknown.help))
+    Some(card_error("explore.sampler", unknown.message.to_string()).help(unknown.help))
 }
 
 /// Checks that the budget of the exhaustive search is within the scenario's budget.
-fn part(bug: &Bug) -> Option<Diagnostic> {
+fn check_search_budget(bug: &Bug) -> Option<Diagnostic> {
     bug.card.check.iter().find_map(|(word, number)| {
         let path = format!("check.{word}");
         let Some(fault) = fault(word) else {
@@ -130,7 +130,7 @@ fn part(bug: &Bug) -> Option<Diagnostic> {
         let all = bug.scenario.faults.number(fault);
         (*number > all).then(|| {
             let sentence = format!("the exhaustive search gets {number} of {fault}, but the scenario has {all}");
-            wrong(path, sentence).help("it gets a part of the budget")
+            card_error(path, sentence).help("it gets a part of the budget")
         })
     })
 }
@@ -142,13 +142,16 @@ fn releases(bug: &Bug) -> Option<Diagnostic> {
         let ends = [("from", Some(&named.from)), ("to", named.to.as_ref())];
         let unknown = ends.into_iter().find_map(|(end, name)| {
             let name = name.filter(|name| !rules::releases().any(|preset| preset.name == **name))?;
-            Some(wrong(format!("{path}.{end}"), format!("there is no release `{name}`")))
+            Some(card_error(
+                format!("{path}.{end}"),
+                format!("there is no release `{name}`"),
+            ))
         });
         if let Some(problem) = unknown {
             return Some(problem.help("`sim list presets` has them: zk-2.5, kraft-4.0"));
         }
         (!rules::releases().any(|preset| has(named, preset.name))).then(|| {
-            let problem = wrong(path, format!("no release lies in `{named}`"));
+            let problem = card_error(path, format!("no release lies in `{named}`"));
             problem.help("the older one comes first, and both have the same control plane")
         })
     })
@@ -172,7 +175,7 @@ fn of_trace(bug: &Bug) -> Option<Diagnostic> {
     let property = &bug.card.property;
     if recorded != Some(property) {
         let shown = recorded.unwrap_or("nothing");
-        return Some(wrong(
+        return Some(card_error(
             "property",
             format!("the regression trace violates {shown}, not {property}"),
         ));
@@ -182,7 +185,7 @@ fn of_trace(bug: &Bug) -> Option<Diagnostic> {
     (!same || !are_alike(&then.preset, &now.preset)).then(|| {
         let sentence = "the regression trace was recorded with other rules than those of the scenario";
         let help = format!("record it again: sim explore {}, and keep the trace", bug.name);
-        wrong("entry", sentence).help(help)
+        card_error("entry", sentence).help(help)
     })
 }
 
@@ -196,7 +199,7 @@ fn unknown_fault(path: String, word: &str) -> Diagnostic {
     let known: Vec<&str> = Fault::ALL.iter().map(|fault| fault.name()).collect();
     let unknown = unknown_name("fault", Listing::Command("faults"), word, &known);
     let unknown = unknown.expect("a fault that was not found has no known name");
-    wrong(path, unknown.message.to_string()).help(unknown.help)
+    card_error(path, unknown.message.to_string()).help(unknown.help)
 }
 
 /// The file that causes a mismatch between a scenario and its budget.
@@ -209,7 +212,7 @@ enum Mismatch {
 fn budget(bug: &Bug, budgets: &Budgets) -> Result<(), Mismatch> {
     let layer = bug.card.layer;
     let Some(published) = budgets.get(&layer) else {
-        let problem = wrong("layer", format!("budgets.ron has no budget for {layer}"));
+        let problem = card_error("layer", format!("budgets.ron has no budget for {layer}"));
         let problem = problem.help("add one there: it is the same for all bugs of the layer");
         return Err(Mismatch::OnCard(Box::new(problem)));
     };
@@ -234,7 +237,7 @@ fn budget(bug: &Bug, budgets: &Budgets) -> Result<(), Mismatch> {
     let text = ron_options().to_string(&wanted);
     let text = text.expect("a budget holds numbers and commands only");
     let text = text.replace(',', ", ").replace(':', ": ");
-    let problem = wrong("faults", sentence);
+    let problem = card_error("faults", sentence);
     let help = format!("write `faults: {text}`, or say on the card what it needs beyond the budget");
     Err(Mismatch::InScenario(Box::new(problem.help(help))))
 }
@@ -248,7 +251,7 @@ pub fn with_beyond(budget: &Faults, beyond: &BTreeMap<String, u8>) -> Result<Fau
             return Err(Box::new(unknown_fault(path, word)));
         };
         if *more == 0 {
-            let problem = wrong(path, "nothing more is nothing beyond the budget");
+            let problem = card_error(path, "nothing more is nothing beyond the budget");
             return Err(Box::new(problem.help("leave it out")));
         }
         if let Some(number) = wanted.number_mut(fault) {
@@ -268,7 +271,7 @@ fn without(mut budget: Faults, left_out: &[String]) -> Result<Faults, Box<Diagno
         match budget.number_mut(fault) {
             Some(number) if *number > 0 => *number = 0,
             _ => {
-                let problem = wrong(path, format!("the budget has no {fault}"));
+                let problem = card_error(path, format!("the budget has no {fault}"));
                 return Err(Box::new(problem.help("leave it out")));
             }
         }
@@ -283,7 +286,7 @@ fn safeguard(bug: &Bug) -> Option<Diagnostic> {
         if matches!(bug.card.kind, BugKind::Accepted(_)) {
             return None;
         }
-        let problem = wrong("safeguard", "without a safeguard there is no control run");
+        let problem = card_error("safeguard", "without a safeguard there is no control run");
         return Some(problem.help("write `safeguard: {\"switch\": \"on\"}`"));
     }
     ineffective(&bug.scenario, guarded)
@@ -301,7 +304,7 @@ pub fn ineffective(scenario: &Scenario, safeguard: &BTreeMap<String, ConfigValue
     let first = problems
         .into_iter()
         .find(|problem| problem.severity == Severity::Error)?;
-    let mut problem = wrong(
+    let mut problem = card_error(
         "safeguard",
         format!("the control run cannot be played: {}", first.message),
     );
@@ -319,14 +322,14 @@ fn no_change(scenario: &Scenario, key: &str, value: &ConfigValue) -> Option<Diag
         scenario.topics.iter().all(now)
     } else {
         let known = switches();
-        let problem = wrong(path, format!("there is no switch and no topic setting `{key}`"));
+        let problem = card_error(path, format!("there is no switch and no topic setting `{key}`"));
         return Some(match did_you_mean(key, known) {
             Some(name) => problem.help(format!("did you mean `{name}`?")),
             None => problem.help("write `sim list switches` for all switches"),
         });
     };
     same.then(|| {
-        let problem = wrong(
+        let problem = card_error(
             path,
             format!("`{key}` is {value} in the scenario, too: the control run is the same run"),
         );

@@ -19,7 +19,7 @@ use crate::exit::CallError;
 use crate::traces;
 
 /// A violation that was found.
-pub struct Lost {
+pub struct FoundViolation {
     /// The lowest seed with a violation. `None` if a search found it.
     pub seed: Option<u64>,
     /// The violated property.
@@ -58,7 +58,7 @@ pub struct SavedPlay {
 
 /// The plays that are worth a look without a violation of their own.
 #[derive(Default)]
-pub struct Notable {
+pub struct NotablePlays {
     /// The play in which most acknowledged records are gone, and its trace for `no-acked-loss`.
     pub lost: Option<(SavedPlay, Vec<Loss>, Option<String>)>,
     /// The play in which a group has read most records again, with the group, their number, and its trace.
@@ -80,7 +80,7 @@ pub fn run(
     file: &str,
     seed: Option<u64>,
     found: &Found,
-) -> Result<Lost, CallError> {
+) -> Result<FoundViolation, CallError> {
     let world = settled(&built.config);
     let (watch, initial) = (built.watch(&world), world.into_values());
     let mut small = found.clone();
@@ -92,15 +92,15 @@ pub fn run(
     }
     let trace = traces::record(scenario, seed.unwrap_or(0), &small)?;
     let folder = call.settings.out().to_owned();
-    let tale =
-        ReplayedTrace::of(&built.config, &initial, &small.decisions).map_err(|stuck| internal(&stuck.to_string()))?;
-    Ok(Lost {
+    let tale = ReplayedTrace::of(&built.config, &initial, &small.decisions)
+        .map_err(|stuck| internal_error(&stuck.to_string()))?;
+    Ok(FoundViolation {
         seed,
         property: small.violation.property,
         steps_before: found.decisions.len(),
         steps: small.decisions.len(),
         shrunk: !args.no_shrink,
-        what: what(&tale, &small),
+        what: violation_text(&tale, &small),
         trace: traces::keep(&trace, &folder, file, call.out),
         play: None,
     })
@@ -113,16 +113,16 @@ pub fn play(
     script: &Script<'_>,
     file: &str,
     seed: u64,
-) -> Result<Lost, CallError> {
+) -> Result<FoundViolation, CallError> {
     let first = script.play(seed);
-    let mut small = FailingPlay::of(&first.scenario, seed).ok_or_else(|| internal("it has no violation"))?;
+    let mut small = FailingPlay::of(&first.scenario, seed).ok_or_else(|| internal_error("it has no violation"))?;
     if !args.no_shrink {
         let shrunk = small.shrink(Removable::Faults, call.settings.number("max-tries"));
         hint_at_more_tries(call, shrunk.minimal);
         small = shrunk.found;
     }
     let played = small.play();
-    Ok(Lost {
+    Ok(FoundViolation {
         seed: Some(seed),
         property: small.violation.property,
         steps_before: first.decisions.len(),
@@ -140,7 +140,13 @@ pub fn play(
 }
 
 /// Plays the notable ones of these runs again, and saves them. The first one wins a tie.
-pub fn notable(call: &mut Call<'_>, script: &Script<'_>, file: &str, first_seed: u64, runs: &[Run]) -> Notable {
+pub fn save_notable(
+    call: &mut Call<'_>,
+    script: &Script<'_>,
+    file: &str,
+    first_seed: u64,
+    runs: &[Run],
+) -> NotablePlays {
     let most = |number: fn(&Run) -> u64, word: &str| {
         let run = runs
             .iter()
@@ -165,7 +171,7 @@ pub fn notable(call: &mut Call<'_>, script: &Script<'_>, file: &str, first_seed:
         let trace = save_trace(call, &played, &name).ok();
         Some((save_scenario(call, &played, &name), group.clone(), trace))
     });
-    Notable {
+    NotablePlays {
         lost,
         repeated,
         restless: runs.iter().filter(|run| run.is_restless).count() as u64,
@@ -195,13 +201,13 @@ fn hint_at_more_tries(call: &mut Call<'_>, minimal: Minimal) {
     }
 }
 
-fn internal(why: &str) -> CallError {
+fn internal_error(why: &str) -> CallError {
     let message = format!("a trace does not replay right after it was found: {why}");
     Diagnostic::error(Kind::Internal, message).into()
 }
 
 /// Describes a lost record as `m1 at offset 0, acknowledged at step 6`. Returns the reason of any other violation.
-fn what(tale: &ReplayedTrace<'_>, found: &Found) -> String {
+fn violation_text(tale: &ReplayedTrace<'_>, found: &Found) -> String {
     let failure = &found.violation.failure;
     let story = loss_of(tale, &Causality::of(tale), &failure.about);
     match story.filter(|_| is_loss(found.violation.property)) {

@@ -15,9 +15,9 @@ use sim_formats::trace::TraceStep;
 use crate::exit::CallError;
 
 /// Subjects of the steps to show. Without subjects, all steps are shown.
-pub struct Only(Vec<About>);
+pub struct StepFilter(Vec<FilterSubject>);
 
-enum About {
+enum FilterSubject {
     Broker(u32),
     Partition(String),
     Record(String),
@@ -26,29 +26,29 @@ enum About {
     Fault,
 }
 
-impl Only {
+impl StepFilter {
     /// Parses `broker:2`, `partition:t-0`, `message:m1` and `client:shop`.
-    pub fn parse(words: &[String]) -> Result<Only, CallError> {
+    pub fn parse(words: &[String]) -> Result<StepFilter, CallError> {
         let about = |word: &String| {
             let known = word.split_once(':').and_then(|(kind, name)| match kind {
-                "broker" => name.parse().ok().map(About::Broker),
-                "partition" => Some(About::Partition(name.to_owned())),
-                "message" => Some(About::Record(name.to_owned())),
-                "client" => Some(About::Client(name.to_owned())),
+                "broker" => name.parse().ok().map(FilterSubject::Broker),
+                "partition" => Some(FilterSubject::Partition(name.to_owned())),
+                "message" => Some(FilterSubject::Record(name.to_owned())),
+                "client" => Some(FilterSubject::Client(name.to_owned())),
                 _ => None,
             });
             let expected = "broker:2, partition:t-0, message:m1 or client:shop";
             known.ok_or_else(|| CallError::usage(format!("--only expects {expected}, got `{word}`")))
         };
-        words.iter().map(about).collect::<Result<_, _>>().map(Only)
+        words.iter().map(about).collect::<Result<_, _>>().map(StepFilter)
     }
 
     /// Shows the faults, and the steps that name a record or the first one of its batch.
-    pub fn following((record, first): (RecordId, RecordId)) -> Only {
+    pub fn following((record, first): (RecordId, RecordId)) -> StepFilter {
         let named = BTreeSet::from([record, first])
             .into_iter()
-            .map(|id| About::Record(id.to_string()));
-        Only([About::Fault].into_iter().chain(named).collect())
+            .map(|id| FilterSubject::Record(id.to_string()));
+        StepFilter([FilterSubject::Fault].into_iter().chain(named).collect())
     }
 
     /// Returns true if the filter shows a step.
@@ -58,10 +58,12 @@ impl Only {
 
     /// Returns true if the filter shows a line of a group or a transaction.
     pub fn shows_line(&self, line: &str) -> bool {
-        let names = |about: &About| match about {
-            About::Broker(id) => play::has_word(line, &format!("broker {id}")),
-            About::Partition(name) | About::Record(name) | About::Client(name) => play::has_word(line, name),
-            About::Fault => false,
+        let names = |about: &FilterSubject| match about {
+            FilterSubject::Broker(id) => play::has_word(line, &format!("broker {id}")),
+            FilterSubject::Partition(name) | FilterSubject::Record(name) | FilterSubject::Client(name) => {
+                play::has_word(line, name)
+            }
+            FilterSubject::Fault => false,
         };
         self.0.is_empty() || self.0.iter().any(names)
     }
@@ -79,15 +81,15 @@ impl Only {
     }
 }
 
-impl About {
+impl FilterSubject {
     /// Returns true if the action or the description of a recorded step names the subject.
     fn is_in_record(&self, config: &Config, step: &TraceStep) -> bool {
         let action = &step.decision.action;
         match self {
-            About::Broker(id) => {
-                acts(action) == Some(Node::Broker(BrokerId(*id))) || step.what.contains(&format!("broker {id}"))
+            FilterSubject::Broker(id) => {
+                acting_node(action) == Some(Node::Broker(BrokerId(*id))) || step.what.contains(&format!("broker {id}"))
             }
-            About::Partition(name) => {
+            FilterSubject::Partition(name) => {
                 let slot = match action {
                     Action::Deliver(slot) | Action::DeliverOverdue(slot) => Some(*slot),
                     Action::Fire(..) | Action::Command(..) | Action::Environment(_) => None,
@@ -96,28 +98,32 @@ impl About {
                 let concerned = partition.is_some_and(|partition| config.partition_name(partition) == *name);
                 concerned || has_word(&step.what, name)
             }
-            About::Record(name) => has_word(&step.what, name),
-            About::Fault | About::Client(_) => matches!(action, Action::Environment(_)),
+            FilterSubject::Record(name) => has_word(&step.what, name),
+            FilterSubject::Fault | FilterSubject::Client(_) => matches!(action, Action::Environment(_)),
         }
     }
 
     fn is_in(&self, tale: &ReplayedTrace<'_>, step: &Step) -> bool {
         match self {
-            About::Broker(id) => brokers(tale.config(), step).contains(&BrokerId(*id)),
-            About::Partition(name) => {
+            FilterSubject::Broker(id) => brokers(tale.config(), step).contains(&BrokerId(*id)),
+            FilterSubject::Partition(name) => {
                 let mut partitions = partitions(step).into_iter();
                 partitions.any(|partition| tale.config().partition_name(partition) == *name)
             }
-            About::Record(name) => mentions(tale, step, name),
-            About::Client(name) => step.is_fault() || clients(step).any(|id| is_called(tale.config(), id, name)),
-            About::Fault => step.is_fault(),
+            FilterSubject::Record(name) => mentions(tale, step, name),
+            FilterSubject::Client(name) => step.is_fault() || clients(step).any(|id| has_name(tale.config(), id, name)),
+            FilterSubject::Fault => step.is_fault(),
         }
     }
 }
 
 /// Returns the brokers that act in a step, or whose state it changes.
 fn brokers(config: &Config, step: &Step) -> BTreeSet<BrokerId> {
-    let acting = step.inputs.iter().map(|(node, _)| *node).chain(acts(&step.action));
+    let acting = step
+        .inputs
+        .iter()
+        .map(|(node, _)| *node)
+        .chain(acting_node(&step.action));
     let nodes = acting.chain(slots(step).filter_map(|slot| owner(config, slot)));
     let broker = |node| if let Node::Broker(id) = node { Some(id) } else { None };
     nodes.filter_map(broker).collect()
@@ -132,7 +138,7 @@ fn clients(step: &Step) -> impl Iterator<Item = ClientId> + '_ {
 }
 
 /// Returns true if a client or its group has this name.
-fn is_called(config: &Config, id: ClientId, name: &str) -> bool {
+fn has_name(config: &Config, id: ClientId, name: &str) -> bool {
     let group = config
         .coordination
         .as_ref()
@@ -152,7 +158,7 @@ fn slots(step: &Step) -> impl Iterator<Item = Slot> + '_ {
         .chain(step.ops.iter().map(|(slot, _)| *slot))
 }
 
-fn acts(action: &Action<models::Kafka>) -> Option<Node> {
+fn acting_node(action: &Action<models::Kafka>) -> Option<Node> {
     match action {
         Action::Deliver(slot) | Action::DeliverOverdue(slot) => match slot {
             Slot::Queue(_, to, _) => Some(*to),

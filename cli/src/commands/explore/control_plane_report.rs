@@ -17,9 +17,9 @@ pub(super) struct Differences {
     pub(super) preset: String,
     pub(super) runs: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) searched: Option<Searched>,
+    pub(super) searched: Option<SearchExtent>,
     pub(super) decisions: BTreeMap<Part, u64>,
-    pub(super) differences: Vec<Found>,
+    pub(super) differences: Vec<FirstDifference>,
     /// Whether known differences are shrunk and printed in full, too.
     #[serde(skip)]
     pub(super) shows_known: bool,
@@ -27,7 +27,7 @@ pub(super) struct Differences {
 
 /// The extent of an exhaustive comparison.
 #[derive(Default, Serialize)]
-pub(super) struct Searched {
+pub(super) struct SearchExtent {
     pub(super) states: u64,
     /// The number of steps in the histories of groups. `None` if there are none.
     pub(super) steps: Option<u8>,
@@ -37,7 +37,7 @@ pub(super) struct Searched {
 
 /// The first difference of its kind.
 #[derive(Serialize)]
-pub(super) struct Found {
+pub(super) struct FirstDifference {
     pub(super) seed: u64,
     /// The number of differences of this kind.
     pub(super) count: u64,
@@ -55,9 +55,9 @@ impl Differences {
 
     pub(super) fn exit(&self) -> Exit {
         match self.has_new_difference() {
-            _ if interrupt::asked() => Exit::Interrupted,
+            _ if interrupt::is_requested() => Exit::Interrupted,
             true => Exit::Unexpected,
-            false if self.searched.as_ref().is_some_and(|searched| !searched.complete) => Exit::Unsettled,
+            false if self.searched.as_ref().is_some_and(|searched| !searched.complete) => Exit::Inconclusive,
             false => Exit::Expected,
         }
     }
@@ -118,8 +118,8 @@ impl Report for Differences {
     }
 }
 
-pub(super) fn print_difference(out: &mut Output, found: &Found, shows_known: bool, has_seed: bool) {
-    let Found {
+pub(super) fn print_difference(out: &mut Output, found: &FirstDifference, shows_known: bool, has_seed: bool) {
+    let FirstDifference {
         seed,
         count,
         difference,
