@@ -192,7 +192,7 @@ Here the cluster grows: each topic is created, written, described, asked for its
 | What breaks without each rule of a quorum? | `cargo run --release -p checker --example quorum_needs` |
 | How much of a small world does a sampler visit? | `cargo run --release -p checker --example coverage 20` |
 | How quick is the search beside Stateright and SPIN, on two threads, and on several processes? | see [benches](../benches/README.md) |
-| Do the newest rules stay clean over a hundred million events with every fault? | `.ci/nightly` |
+| Do the newest rules stay clean over a hundred million events with every fault? | `.ci/nightly controls` |
 """
 
 
