@@ -32,10 +32,6 @@ const EXCEPTIONS: &[&str] = &[
     //
     "crates/advisor",
     //
-    "crates/cluster",
-    //
-    "crates/conform",
-    //
     "crates/search",
     //
     "crates/shell",

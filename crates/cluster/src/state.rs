@@ -1,13 +1,21 @@
 //! Reads the state of a cluster: processes, metadata, links, and the control plane.
 
-use models::World;
 use models::broker::{Life, Stage};
+use models::client::{Client, Work};
 use models::consensus::net::NodeId as Member;
 use models::control::zookeeper::ZooKeeper;
+use models::message::Msg;
 use models::metadata::Cluster;
-use models::replication::Replica;
+use models::replication::{Leadership, Replica};
+use models::state::log::Log;
 use models::state::slots::{Links, Slot, Value};
-use models::terms::ids::{BrokerId, Node, Partition};
+use models::terms::Disk;
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
+use models::{World, authority};
+use sim_core::Queue;
+
+/// A broker, and a partition that it has a replica of.
+pub(crate) type Place = (BrokerId, Partition);
 
 /// Returns the process of a broker.
 pub fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {
@@ -86,4 +94,89 @@ pub(crate) fn has_controller(world: &World<'_>) -> bool {
     };
     let config = world.config();
     !config.has_quorum() || config.roster().controllers().any(|(id, _)| active(id))
+}
+
+/// Returns the committed metadata of the controller.
+pub fn controlled<'w>(world: &'w World<'_>) -> &'w Cluster {
+    authority(world)
+}
+
+/// Returns the log of a replica.
+pub fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> &'w Log {
+    match world.get(Slot::Log(id, partition)) {
+        Value::Log(log) => log,
+        other => panic!("the slot of a log holds {other:?}"),
+    }
+}
+
+/// Returns the live brokers of this metadata, which are those that are not fenced.
+pub fn live(cluster: &Cluster) -> impl Iterator<Item = BrokerId> {
+    let known = cluster.brokers().iter();
+    known
+        .filter(|(_, registration)| !registration.is_fenced())
+        .map(|(id, _)| *id)
+}
+
+/// Returns the log of a replica, if the broker may have one.
+pub fn replica_log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
+    world.has(Slot::Log(id, partition)).then(|| log(world, id, partition))
+}
+
+pub(crate) fn client_state<'w>(world: &'w World<'_>, client: ClientId) -> &'w Client {
+    match world.get(Slot::Client(client)) {
+        Value::Client(client) => client,
+        other => panic!("the slot of a client holds {other:?}"),
+    }
+}
+
+/// Returns true if a broker handles requests and timers now.
+pub(crate) fn serves(world: &World<'_>, id: BrokerId) -> bool {
+    is_working(world, id) && life(world, id).disk != Disk::Stalled
+}
+
+pub(crate) fn leadership(world: &World<'_>, (id, partition): Place) -> Option<Leadership> {
+    Leadership::of(world, id, partition)
+}
+
+pub(crate) fn log_end(world: &World<'_>, (id, partition): Place) -> Offset {
+    replica_log(world, id, partition).expect("a leader has a log").end()
+}
+
+pub(crate) fn is_cut(world: &World<'_>, from: BrokerId, to: BrokerId) -> bool {
+    links(world).is_cut(Node::Broker(from), Node::Broker(to))
+}
+
+/// Returns the broker that gets a client's request for metadata with this number.
+///
+/// Differs from Kafka: a client asks the brokers that serve in turn. Kafka draws one of those with the fewest requests in flight.
+pub(crate) fn broker_in_turn(world: &World<'_>, count: usize) -> Option<BrokerId> {
+    let brokers = || world.config().broker_ids().filter(|id| serves(world, *id));
+    brokers().nth(count % brokers().count().max(1))
+}
+
+/// Returns true if a producer has something left to send.
+pub(crate) fn has_records_to_send(world: &World<'_>) -> bool {
+    let works = |client| match &client_state(world, client).work {
+        Work::Producer { left, sending } => *left > 0 || sending.is_some(),
+        Work::Sender(sender) => sender.left > 0 || !sender.is_idle(),
+        Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => false,
+    };
+    world.config().client_ids().any(works)
+}
+
+/// Returns the client with this name.
+pub(crate) fn client_named(world: &World<'_>, name: &str) -> Option<Node> {
+    let config = world.config();
+    let mut clients = config.client_ids();
+    let writer = clients.find(|id| config.clients[usize::from(id.0)].name == name);
+    writer.map(Node::Client)
+}
+
+/// Returns the message that a lane delivers next.
+pub fn next_message<'w>(world: &'w World<'_>, lane: Slot) -> Option<&'w Msg> {
+    let queue: &Queue<Msg> = match world.get(lane) {
+        Value::Queue(queue) => queue,
+        other => panic!("the slot of a queue holds {other:?}"),
+    };
+    queue.head().and_then(Result::ok)
 }

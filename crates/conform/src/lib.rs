@@ -10,6 +10,7 @@ mod cells;
 mod changes;
 mod hints;
 mod history;
+mod joining;
 mod output_rows;
 mod plain;
 mod recorded;

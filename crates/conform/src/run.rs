@@ -4,14 +4,13 @@
 //! recording, all later steps are delayed by the same time.
 
 mod clients;
-pub(crate) mod members;
+mod members;
 mod readings;
 mod tools;
 
 use std::collections::BTreeMap;
 
-use sim_cluster::execute::{NotModelled, Reply, Ticket};
-use sim_cluster::sending::Producing;
+use sim_cluster::{NotModelled, Reply, SentRecords, Ticket};
 use sim_core::Span;
 use sim_formats::preset::Preset;
 use sim_formats::recording::{
@@ -50,7 +49,7 @@ pub fn conform(file: &str, recording: &Recording, only: &Kinds, cluster: &mut Si
         jobs: BTreeMap::new(),
     };
     // The first call starts the collection.
-    run.cluster.callbacks();
+    run.cluster.applications_mut().callbacks();
     let blocks = &recording.blocks;
     let mut i = 0;
     while i < blocks.len() {
@@ -130,7 +129,7 @@ struct Pending<'a> {
 /// A request in progress, or processes that start or stop.
 enum Awaited<'a> {
     Command { command: &'a ToolRun, ticket: Ticket },
-    Client { run: &'a ClientRun, sent: Producing },
+    Client { run: &'a ClientRun, sent: SentRecords },
     Up(Vec<Process>),
     Ended(Vec<Process>),
 }
@@ -200,7 +199,7 @@ impl<'a> Run<'a, '_, '_> {
                 }
                 Awaited::Client { run, sent } => {
                     let has_none = run.result == [ProduceResult::NoAnswer.to_string()];
-                    self.compare_replies(line, run, &sent, if has_none { due } else { begun + sent.patience });
+                    self.compare_replies(line, run, &sent, if has_none { due } else { begun + sent.timeout });
                 }
             }
         }
@@ -211,7 +210,7 @@ impl<'a> Run<'a, '_, '_> {
     /// Waits for a response, at most until `limit`.
     fn reply(&mut self, ticket: Ticket, limit: Span) -> Option<Reply> {
         self.cluster.run_until(&Until::Answered(ticket), limit);
-        self.cluster.reply(ticket).cloned()
+        self.cluster.replies().get(ticket).cloned()
     }
 
     fn change(&mut self, block: &Block, command: &ProcessCommand) {

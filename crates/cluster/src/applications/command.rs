@@ -7,57 +7,62 @@ use sim_tools::groups::Library;
 use sim_tools::tools::transactions::{Answer, TxnResult};
 use sim_tools::tools::{ToolOutput, TopicPartition};
 
-use crate::driver::Guide;
-use crate::{Cluster, NotModelled};
+use super::context::ApplicationContext;
+use super::producer::{add_offset, end_transaction, init_transactions_of, produce_in_transaction};
+use crate::execution::NotModelled;
 
 /// `transaction.timeout.ms`
 const TRANSACTION_TIMEOUT: Span = Span::from_s(60);
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Lets a transactional producer do something.
-    pub fn transact(&mut self, client: &str, does: &Transacting, set: &Properties) -> Result<Answer, NotModelled> {
-        let (mut library, mut limit) = (Library::Java, TRANSACTION_TIMEOUT);
-        for (name, value) in set {
-            match (name.as_str(), value.as_str(), value.parse::<u32>()) {
-                ("library", "java", _) => library = Library::Java,
-                ("library", "librdkafka", _) => library = Library::Librdkafka,
-                ("max.block.ms", _, Ok(ms)) => limit = Span::from_ms(ms.into()),
-                _ => {
-                    let valid = "library=java, library=librdkafka and max.block.ms=MILLISECONDS are";
-                    return Err(NotModelled(format!("{name}={value} is not modelled: {valid}")));
-                }
+/// Lets a transactional producer do something.
+pub(crate) fn transact(
+    context: &mut dyn ApplicationContext<'_>,
+    client: &str,
+    does: &Transacting,
+    set: &Properties,
+) -> Result<Answer, NotModelled> {
+    let mut library = Library::Java;
+    let mut limit = TRANSACTION_TIMEOUT;
+    for (name, value) in set {
+        match (name.as_str(), value.as_str(), value.parse::<u32>()) {
+            ("library", "java", _) => library = Library::Java,
+            ("library", "librdkafka", _) => library = Library::Librdkafka,
+            ("max.block.ms", _, Ok(ms)) => limit = Span::from_ms(ms.into()),
+            _ => {
+                let valid = "library=java, library=librdkafka and max.block.ms=MILLISECONDS are";
+                return Err(NotModelled(format!("{name}={value} is not modelled: {valid}")));
             }
         }
-        match does {
-            Transacting::Init { id, timeout } => {
-                let timeout = timeout.map_or(TRANSACTION_TIMEOUT, |time| Span::from_us(time.micros()));
-                self.init_transactions_of(library, client, id, timeout)
-            }
-            Transacting::Write {
-                topic,
-                partition,
-                value,
-            } => {
-                let place = TopicPartition::new(topic, *partition);
-                self.produce_in_transaction(client, &place, value)
-            }
-            Transacting::Offset {
-                group,
-                topic,
-                partition,
-                offset,
-            } => {
-                let place = TopicPartition::new(topic, *partition);
-                self.add_offset(client, group, place, i64::from(*offset))
-            }
-            Transacting::Commit => self.end_transaction(client, TxnResult::Commit, limit),
-            Transacting::Abort => self.end_transaction(client, TxnResult::Abort, limit),
+    }
+    match does {
+        Transacting::Init { id, timeout } => {
+            let timeout = timeout.map_or(TRANSACTION_TIMEOUT, |time| Span::from_us(time.micros()));
+            init_transactions_of(context, library, client, id, timeout)
         }
+        Transacting::Write {
+            topic,
+            partition,
+            value,
+        } => {
+            let place = TopicPartition::new(topic, *partition);
+            produce_in_transaction(context, client, &place, value)
+        }
+        Transacting::Offset {
+            group,
+            topic,
+            partition,
+            offset,
+        } => {
+            let place = TopicPartition::new(topic, *partition);
+            add_offset(context, client, group, place, i64::from(*offset))
+        }
+        Transacting::Commit => end_transaction(context, client, TxnResult::Commit, limit),
+        Transacting::Abort => end_transaction(context, client, TxnResult::Abort, limit),
     }
 }
 
 /// Returns the output of `.transaction`, which prints only an error.
-pub(crate) fn problem(client: &str, answer: Answer) -> ToolOutput {
+pub(crate) fn transaction_output(client: &str, answer: Answer) -> ToolOutput {
     let problem = match answer {
         Answer::Done => return ToolOutput::default(),
         Answer::Fenced => {

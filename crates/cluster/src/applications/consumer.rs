@@ -5,59 +5,34 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::coordinator::TopicPartition as Requested;
 use models::coordinator::group::{Membership, Request};
 use models::library::consumer::{Consumer, Delivery, Found, Host, Leader, Notice, Purpose, Query, Question};
-use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
+use models::terms::ids::{Offset, RecordId};
 use sim_core::Instant;
-use sim_formats::names::{self, responded};
+use sim_formats::names;
+use sim_formats::names::responded;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::groups::Protocol;
 use sim_tools::tools::TopicPartition;
 
-use super::{ConsumerSettings, Hosted, TIMEOUT};
-use crate::Cluster;
-use crate::coordinators::{Call, Sender, Tries};
-use crate::driver::Guide;
+use super::registry::{Applications, ConsumerProcess, Received, reached_coordinator};
+use crate::context::Context;
+use crate::coordinators;
+use crate::coordinators::{Call, CoordinatorContext, Coordinators, Retries, Sender, TIMEOUT};
+use crate::metadata::{leader_at, partition_count};
+use crate::state::{broker_in_turn, serves};
 
-/// A record that a consumer has read.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Received {
-    pub partition: TopicPartition,
-    pub offset: i64,
-    pub key: Option<String>,
-    pub value: String,
+/// The process of a consumer in its cluster, during one call of its library.
+pub(super) struct ConsumerHost<'h, 'c> {
+    pub(super) applications: &'h mut Applications,
+    pub(super) coordinators: &'h mut Coordinators,
+    pub(super) context: &'h mut dyn CoordinatorContext<'c>,
+    pub(super) process: &'h mut ConsumerProcess,
 }
 
-#[derive(Clone, Debug)]
-pub(super) struct Process {
-    /// Unique among all clients of the run.
-    pub(super) number: u32,
-    pub(super) settings: ConsumerSettings,
-    /// The partition of `__consumer_offsets` with its group.
-    pub(super) home: Partition,
-    /// The last coordinator that it has found.
-    pub(super) coordinator: Option<BrokerId>,
-    /// The number of its requests for metadata.
-    pub(super) lookups: usize,
-    pub(super) is_paused: bool,
-    pub(super) received: Vec<Received>,
-}
-
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Returns a record with its key and its value.
-    pub(crate) fn content_at(&self, partition: TopicPartition, offset: Offset, record: RecordId) -> Received {
-        Received {
-            partition,
-            offset: offset.0.into(),
-            key: self.clients.key(record).map(str::to_owned),
-            value: self.text(record),
-        }
-    }
-}
-
-impl<'c, G: Guide<'c>> Hosted<'_, 'c, G, Process> {
+impl ConsumerHost<'_, '_> {
     /// Adds a line about this consumer to the journal.
     pub(super) fn log(&mut self, text: &str) {
         let line = format!("consumer {}: {text}", self.process.settings.client);
-        self.cluster.guide.noted(self.cluster.timed.now(), line);
+        self.context.note(line);
     }
 
     /// Lets the consumer poll, and adds a line about its records: `reads 3 records of t-0, 1 record of t-2`.
@@ -80,19 +55,28 @@ impl<'c, G: Guide<'c>> Hosted<'_, 'c, G, Process> {
 
     /// Notes a call of the application, if a caller collects them.
     pub(super) fn call_back(&mut self, text: String) {
-        if let Some(callbacks) = &mut self.cluster.applications.callbacks {
+        if let Some(callbacks) = &mut self.applications.callbacks {
             callbacks.push((self.process.settings.client.clone(), text));
         }
     }
 
     /// Notes the committed offset that a new owner has found, unless the replication of a commit is open.
     fn note_beginning(&mut self, partition: &Requested, stored: Option<i64>, first: Offset) {
-        let (cluster, group, shown) = (&mut *self.cluster, &self.process.settings.group, responded(partition));
-        if !cluster.has_unconfirmed(group) {
-            let current = cluster.committed(group).get(&shown).copied();
-            cluster.applications.ledger.found(group, partition, stored, current);
+        let group = &self.process.settings.group;
+        let shown = responded(partition);
+        if !self.coordinators.has_unconfirmed(self.context.world(), group) {
+            let current = self
+                .coordinators
+                .committed(self.context.world(), group)
+                .get(&shown)
+                .copied();
+            self.context.ledger_mut().found(group, partition, stored, current);
         }
-        if stored.is_none() && Some(first.0.into()) > cluster.offset_at(&shown, Position::Start) {
+        let log_start = self
+            .context
+            .files()
+            .offset_at(self.context.world(), &shown, Position::Start);
+        if stored.is_none() && Some(first.0.into()) > log_start {
             self.log(&format!(
                 "has no offset for {partition}, and skips the records before {first}"
             ));
@@ -100,19 +84,21 @@ impl<'c, G: Guide<'c>> Hosted<'_, 'c, G, Process> {
     }
 }
 
-impl<'c, G: Guide<'c>> Host for Hosted<'_, 'c, G, Process> {
+impl Host for ConsumerHost<'_, '_> {
     fn now(&self) -> Instant {
-        self.cluster.now()
+        self.context.now()
     }
 
     fn partition_count(&self, topic: &str) -> u32 {
-        self.cluster.partition_count(topic)
+        partition_count(self.context.world(), topic)
     }
 
     fn find_coordinator(&mut self) -> bool {
-        let found = self
-            .cluster
-            .find_leader(Sender::Client(self.process.number), self.process.home);
+        let found = self.coordinators.requests_mut().find_leader(
+            self.context.core(),
+            Sender::Client(self.process.number),
+            self.process.home,
+        );
         match found {
             Ok(broker)
                 if self
@@ -121,22 +107,28 @@ impl<'c, G: Guide<'c>> Host for Hosted<'_, 'c, G, Process> {
                     .replace(broker)
                     .is_none_or(|last| last == broker) => {}
             Ok(broker) => self.log(&format!("finds its coordinator on broker {broker}")),
-            Err(at) => self.cluster.applications.next = self.cluster.applications.next.min(Some(at)),
+            Err(at) => self.applications.next = self.applications.next.min(Some(at)),
         }
         found.is_ok()
     }
 
     fn reaches_coordinator(&self) -> bool {
-        self.cluster.reached_coordinator(self.process).is_some()
+        reached_coordinator(self.context.world(), self.coordinators, self.process).is_some()
     }
 
     fn draw_id(&mut self) -> String {
-        let (cluster, settings) = (&mut *self.cluster, &self.process.settings);
-        let membership = cluster.current_group(&settings.group).map(|own| &own.membership);
+        let settings = &self.process.settings;
+        let membership = self
+            .coordinators
+            .current_group(self.context.world(), &settings.group)
+            .map(|group| &group.membership);
         let is_upgraded = matches!(membership, Some(Membership::Consumer(group)) if !group.members.is_empty());
-        cluster.applications.ids += 1;
-        let number = cluster.applications.ids;
-        let rank = cluster.guide.member_rank(&settings.group, &settings.client);
+        self.applications.ids += 1;
+        let number = self.applications.ids;
+        let rank = self
+            .context
+            .choices_mut()
+            .member_rank(&settings.group, &settings.client);
         match settings.protocol == Protocol::Classic && !is_upgraded {
             true => uuid(number, rank),
             false => base64(number, rank.unwrap_or(number)),
@@ -144,49 +136,53 @@ impl<'c, G: Guide<'c>> Host for Hosted<'_, 'c, G, Process> {
     }
 
     fn send(&mut self, purpose: Purpose, request: Request, delivery: Delivery) {
-        let tries = match delivery {
-            Delivery::Once => Tries::Once,
-            Delivery::Repeated => Tries::Until(self.now() + TIMEOUT),
+        let retries = match delivery {
+            Delivery::Once => Retries::Once,
+            Delivery::Repeated => Retries::Until(self.now() + TIMEOUT),
         };
-        let (sender, call) = (
-            Sender::Client(self.process.number),
-            Call::Group(self.process.settings.group.clone(), request),
-        );
-        let number = self.cluster.request(sender, self.process.home, call, tries);
-        self.cluster.applications.purposes.insert(number, purpose);
+        let sender = Sender::Client(self.process.number);
+        let call = Call::Group(self.process.settings.group.clone(), request);
+        let number = self
+            .coordinators
+            .request(self.context.now(), sender, self.process.home, call, retries);
+        self.applications.purposes.insert(number, purpose);
     }
 
     fn look_up(&mut self, topics: &BTreeSet<String>) -> Vec<(Requested, Leader)> {
-        let asked = self.cluster.broker_in_turn(self.process.lookups);
+        let asked = broker_in_turn(self.context.world(), self.process.lookups);
         self.process.lookups += 1;
-        let config = self.cluster.timed.world.config();
+        let config = self.context.world().config();
         let known = topics.iter().filter_map(|topic| names::topic(config, topic));
         let partitions = known.flat_map(|topic| config.partitions_of(topic));
-        let leader = |one| Some((config.topic_partition(one), self.cluster.leader_at(asked?, one)?));
+        let leader = |one| {
+            Some((
+                config.topic_partition(one),
+                leader_at(self.context.world(), asked?, one)?,
+            ))
+        };
         partitions.filter_map(leader).collect()
     }
 
     fn ask_leader(&mut self, name: &Requested, question: Question) -> bool {
-        let (cluster, isolation) = (&mut *self.cluster, self.process.settings.isolation);
-        let Some(partition) = names::partition(cluster.timed.world.config(), &responded(name)) else {
+        let isolation = self.process.settings.isolation;
+        let Some(partition) = names::partition(self.context.world().config(), &responded(name)) else {
             return false;
         };
         let place = (question.broker, partition);
         let is_empty = matches!(question.query, Query::Records(_))
-            && cluster.serves(question.broker)
-            && cluster.serve_read(place, question, isolation) == Found::Records(Vec::new());
+            && serves(self.context.world(), question.broker)
+            && coordinators::serve_read(self.context.core(), self.context.files(), place, question, isolation)
+                == Found::Records(Vec::new());
         if !is_empty {
             let call = Call::Read(name.clone(), question, isolation);
-            cluster.request_once(Sender::Client(self.process.number), place, call);
+            self.coordinators
+                .request_once(self.context, Sender::Client(self.process.number), place, call);
         }
         !is_empty
     }
 
     fn notice(&mut self, notice: Notice) {
-        self.cluster
-            .applications
-            .ledger
-            .noticed(&self.process.settings.group, &notice);
+        self.context.ledger_mut().noticed(&self.process.settings.group, &notice);
         match notice {
             Notice::Listener(verb, partitions) => {
                 let partitions: Vec<String> = partitions.iter().map(ToString::to_string).collect();
@@ -199,7 +195,7 @@ impl<'c, G: Guide<'c>> Host for Hosted<'_, 'c, G, Process> {
                     "offset {from} of {partition} is out of range, continues at {to}"
                 ));
             }
-            Notice::CommitFailed => self.cluster.applications.refused += 1,
+            Notice::CommitFailed => self.applications.refused += 1,
             Notice::Truncated { partition, from, to } => {
                 self.log(&format!(
                     "the log of {partition} is truncated below offset {from}, continues at {to}"
@@ -212,10 +208,26 @@ impl<'c, G: Guide<'c>> Host for Hosted<'_, 'c, G, Process> {
             } => self.note_beginning(&partition, stored, first),
             Notice::Read(partition, records) => {
                 let shown = records.iter().filter(|record| !record.is_hidden);
-                let received = shown.map(|one| self.cluster.content_at(responded(&partition), one.offset, one.id));
+                let received =
+                    shown.map(|one| received_record(self.context, responded(&partition), one.offset, one.id));
                 self.process.received.extend(received);
             }
         }
+    }
+}
+
+/// Returns a record with its key and its value.
+pub(crate) fn received_record(
+    context: &dyn Context<'_>,
+    partition: TopicPartition,
+    offset: Offset,
+    record: RecordId,
+) -> Received {
+    Received {
+        partition,
+        offset: offset.0.into(),
+        key: context.records().key(record).map(str::to_owned),
+        value: context.record_value(record),
     }
 }
 
@@ -231,7 +243,8 @@ fn base64(number: u32, rank: u32) -> String {
 /// Returns the random part of a member id in a classic group. Ids with ranks are in their order.
 fn uuid(number: u32, rank: Option<u32>) -> String {
     let mixed = u64::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    let (first, rest) = (rank.unwrap_or(number.wrapping_mul(0x0d35_79b1)), mixed >> 16);
+    let first = rank.unwrap_or(number.wrapping_mul(0x0d35_79b1));
+    let rest = mixed >> 16;
     format!(
         "{first:08x}-{:04x}-4{:03x}-9{:03x}-{rest:012x}",
         mixed & 0xffff,

@@ -1,41 +1,53 @@
 //! Shows the coordinators and the leaders of a quiescent cluster to the properties of clients.
 
 use checker::clients::{Observed, Readable};
-use checker::watch::Violation;
 use models::coordinator::TopicPartition;
 use models::coordinator::group::Group;
 use models::terms::ids::Offset;
 use sim_formats::names::responded;
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::journal::Journal;
+use super::context::ApplicationContext;
+use crate::metadata::{is_all_readable, leader_of, partition_count, partition_of_group};
+use crate::state::replica_log;
 
-impl<'c, G: Guide<'c>> Observed for Cluster<'c, G> {
+/// A quiescent cluster, as the properties of clients read it.
+struct ClusterObserved<'a, 'c> {
+    context: &'a dyn ApplicationContext<'c>,
+}
+
+/// Compares the promises to consumers and transactional producers with the state. The cluster must be quiescent.
+pub(crate) fn observe_clients(context: &dyn ApplicationContext<'_>) -> checker::clients::Clients {
+    context.core().ledger.clients(&ClusterObserved { context })
+}
+
+impl Observed for ClusterObserved<'_, '_> {
     fn groups(&self) -> Vec<(&str, Option<&Group>)> {
+        let world = self.context.world();
+        let coordinators = self.context.coordinators();
         let is_judged = |name: &&String| {
-            let home = self.partition_of_group(name);
-            home.is_some_and(|home| self.current(home).is_some() && self.is_all_readable(home))
+            let home = partition_of_group(world, name);
+            home.is_some_and(|home| coordinators.current(world, home).is_some() && is_all_readable(world, home))
         };
-        let names = self.coordinators.groups.keys().filter(is_judged);
-        names.map(|name| (name.as_str(), self.current_group(name))).collect()
+        let names = coordinators.group_names().filter(is_judged);
+        names
+            .map(|name| (name.as_str(), coordinators.current_group(world, name)))
+            .collect()
     }
 
     fn known_partitions(&self, group: &str, topic: &str) -> u32 {
-        let all = self.applications.consumers.values();
-        let own = all.filter(|one| one.process.settings.group == group);
-        let known = own.filter_map(|one| one.consumer.metadata.get(topic).copied());
-        known.fold(self.partition_count(topic), u32::min)
+        let all = self.context.applications().consumers.values();
+        let members = all.filter(|running| running.process.settings.group == group);
+        let known = members.filter_map(|running| running.consumer.metadata.get(topic).copied());
+        known.fold(partition_count(self.context.world(), topic), u32::min)
     }
 
     fn readable(&self, name: &TopicPartition) -> Option<Readable<'_>> {
-        let (leader, partition) = self.leader_of(&responded(name))?;
-        let log = self
-            .log(leader, partition)
-            .filter(|_| self.is_all_readable(partition))?;
-        let mut records = Cluster::readable(self, leader, partition, Offset::ZERO);
-        records.retain(|(_, record)| !self.clients.is_marker(*record));
-        let transactions = self.transactional_batches((leader, partition));
+        let world = self.context.world();
+        let (leader, partition) = leader_of(world, &responded(name))?;
+        let log = replica_log(world, leader, partition).filter(|_| is_all_readable(world, partition))?;
+        let mut records = self.context.files().readable(world, leader, partition, Offset::ZERO);
+        records.retain(|(_, record)| !self.context.records().is_marker(*record));
+        let transactions = self.context.records().transactional_batches(world, (leader, partition));
         Some(Readable {
             log,
             records,
@@ -44,24 +56,8 @@ impl<'c, G: Guide<'c>> Observed for Cluster<'c, G> {
     }
 
     fn may_end(&self, producer: i64, partition: &TopicPartition) -> bool {
-        self.has_open(producer, partition)
-    }
-}
-
-impl<'c> Cluster<'c, Journal<'c, '_>> {
-    /// Checks the properties of clients. The cluster must be quiescent.
-    pub(crate) fn check_clients(&mut self) {
-        let built = self.guide.built.clone();
-        if built.client_properties.is_empty() {
-            return;
-        }
-        let clients = self.applications.ledger.clients(self);
-        for property in &built.client_properties {
-            if let Err(failure) = (property.check)(&clients) {
-                let property = property.name;
-                self.guide
-                    .violated(&self.timed.world, self.timed.now(), Violation { property, failure });
-            }
-        }
+        self.context
+            .coordinators()
+            .has_open_transaction(self.context.world(), producer, partition)
     }
 }

@@ -6,7 +6,7 @@ use sim_formats::scenario::event::Isolation;
 use sim_tools::command::client::Properties;
 use sim_tools::groups::{Assignor, Library, Protocol};
 
-use super::ConsumerSettings;
+use super::settings::ConsumerSettings;
 
 /// The default of `auto.commit.interval.ms`.
 const COMMIT_INTERVAL: Span = Span::from_s(5);
@@ -69,7 +69,8 @@ impl ConsumerSettings {
             ("auto.offset.reset", policy) => {
                 let age = policy.strip_prefix("by_duration:").and_then(duration);
                 self.reset_age = Some(age.ok_or("earliest, latest, none, or a duration such as by_duration:PT1H")?);
-                (self.from_beginning, self.requires_offset) = (false, false);
+                self.from_beginning = false;
+                self.requires_offset = false;
             }
             ("isolation.level", "read_committed") => self.isolation = Isolation::ReadCommitted,
             ("isolation.level", "read_uncommitted") => self.isolation = Isolation::ReadUncommitted,

@@ -1,15 +1,15 @@
-//! The settings of consumers and of the group coordinator, with the defaults of each release.
+//! The settings of consumers, with the defaults of each release.
 
-use models::coordinator::group::member::{self, Strategy};
-use models::coordinator::group::{Client, Config, Expiry, Migration, Release};
+use models::coordinator::group::member::Strategy;
+use models::coordinator::group::{Client, member};
 use models::library::consumer::{ResetPolicy, Settings};
 use sim_core::Span;
 use sim_formats::scenario::event::Isolation;
 use sim_tools::groups::{Assignor, Library, Protocol, Times};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::execute::NotModelled;
+use crate::context::Core;
+use crate::execution::NotModelled;
+use crate::settings::ClusterSettings;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsumerSettings {
@@ -82,115 +82,73 @@ impl ConsumerSettings {
     }
 }
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Returns the settings of a consumer for its handlers, unless the release lacks one of its features.
-    pub(super) fn effective_settings(&self, settings: &ConsumerSettings) -> Result<Settings, NotModelled> {
-        let is_java = settings.library == Library::Java;
-        Ok(Settings {
-            member: self.member_settings(settings)?,
-            heartbeat: settings.times.heartbeat,
-            auto_commit: settings.auto_commit,
-            commits_records: settings.commits_records,
-            reset: match settings.reset_age {
-                _ if settings.requires_offset => ResetPolicy::Fail,
-                Some(age) => ResetPolicy::Age(age),
-                None if settings.from_beginning => ResetPolicy::Earliest,
-                None => ResetPolicy::Latest,
-            },
-            metadata_age: settings.metadata_age,
-            // KIP-447
-            require_stable: is_java && self.version() >= (2, 5) || settings.isolation == Isolation::ReadCommitted,
-            has_epochs: self.timed.world.config().client_rules().consumer_epoch().is_on(),
-            retention: self.group_config().retention,
-        })
-    }
+/// Returns the settings of a consumer for its handlers, unless the release lacks one of its features.
+pub(super) fn effective_settings(core: &Core<'_>, settings: &ConsumerSettings) -> Result<Settings, NotModelled> {
+    let is_java = settings.library == Library::Java;
+    Ok(Settings {
+        member: member_settings(&core.settings, settings)?,
+        heartbeat: settings.times.heartbeat,
+        auto_commit: settings.auto_commit,
+        commits_records: settings.commits_records,
+        reset: match settings.reset_age {
+            _ if settings.requires_offset => ResetPolicy::Fail,
+            Some(age) => ResetPolicy::Age(age),
+            None if settings.from_beginning => ResetPolicy::Earliest,
+            None => ResetPolicy::Latest,
+        },
+        metadata_age: settings.metadata_age,
+        // KIP-447
+        require_stable: is_java && core.settings.version() >= (2, 5) || settings.isolation == Isolation::ReadCommitted,
+        has_epochs: core.world().config().client_rules().consumer_epoch().is_on(),
+        retention: core.settings.group_config().retention,
+    })
+}
 
-    fn member_settings(&self, settings: &ConsumerSettings) -> Result<member::Settings, NotModelled> {
-        let assignors: Vec<Assignor> = [settings.assignor].iter().chain(&settings.fallbacks).copied().collect();
-        let features = [
-            (true, "a group with a coordinator", (0, 9)),
-            (assignors.contains(&Assignor::Sticky), "the assignor sticky", (0, 11)),
-            (settings.instance.is_some(), "group.instance.id", (2, 3)),
-            (settings.reset_age.is_some(), "auto.offset.reset=by_duration", (4, 0)),
-            (
-                assignors.contains(&Assignor::CooperativeSticky),
-                "the assignor cooperative-sticky",
-                (2, 4),
-            ),
-            (
-                settings.protocol == Protocol::Consumer,
-                "group.protocol=consumer",
-                (4, 0),
-            ),
-        ];
-        for (_, feature, since) in features.into_iter().filter(|(is_used, ..)| *is_used) {
-            self.require(feature, since)?;
-        }
-        // Kafka: `ConsumerConfig`, KIP-62 and KIP-735.
-        let session = match self.version() {
-            _ if !settings.follows_release || settings.times.session != Times::default().session => {
-                settings.times.session
-            }
-            version if version < (0, 11) => Span::from_s(30),
-            version if version < (3, 0) => Span::from_s(10),
-            _ => settings.times.session,
-        };
-        Ok(member::Settings {
-            client: Client {
-                id: settings.client.clone(),
-                host: String::new(),
-                instance: settings.instance.clone(),
-            },
-            topics: settings.topics.iter().cloned().collect(),
-            strategy: match settings.protocol {
-                Protocol::Classic => Strategy::Classic(assignors),
-                Protocol::Consumer => Strategy::Consumer(Some(settings.assignor)),
-            },
-            library: settings.library,
-            session,
-            rebalance: settings.times.rebalance,
-            join_version: 9,
-        })
+fn member_settings(
+    cluster_settings: &ClusterSettings,
+    settings: &ConsumerSettings,
+) -> Result<member::Settings, NotModelled> {
+    let assignors: Vec<Assignor> = [settings.assignor].iter().chain(&settings.fallbacks).copied().collect();
+    let features = [
+        (true, "a group with a coordinator", (0, 9)),
+        (assignors.contains(&Assignor::Sticky), "the assignor sticky", (0, 11)),
+        (settings.instance.is_some(), "group.instance.id", (2, 3)),
+        (settings.reset_age.is_some(), "auto.offset.reset=by_duration", (4, 0)),
+        (
+            assignors.contains(&Assignor::CooperativeSticky),
+            "the assignor cooperative-sticky",
+            (2, 4),
+        ),
+        (
+            settings.protocol == Protocol::Consumer,
+            "group.protocol=consumer",
+            (4, 0),
+        ),
+    ];
+    for (_, feature, since) in features.into_iter().filter(|(is_used, ..)| *is_used) {
+        cluster_settings.require(feature, since)?;
     }
-
-    /// Returns the settings of all group coordinators.
-    pub fn group_config(&self) -> Config {
-        let (version, today) = (self.version(), Config::default());
-        let since = |first, new: Span, old: u64| if version >= first { new } else { Span::from_s(old) };
-        let minutes = self.given.of_file("offsets.retention.minutes");
-        let minutes = minutes.and_then(|minutes| minutes.parse::<u64>().ok());
-        let retention = minutes.map(|minutes| Span::from_s(60) * minutes.min(u32::MAX.into()));
-        let policy = self.given.of_file("group.consumer.migration.policy");
-        Config {
-            initial_delay: self.millis(
-                "group.initial.rebalance.delay.ms",
-                since((0, 11), today.initial_delay, 0),
-            ),
-            session_min: self.millis("group.min.session.timeout.ms", today.session_min),
-            session_max: self.millis("group.max.session.timeout.ms", since((2, 3), today.session_max, 300)),
-            consumer_session: self.millis("group.consumer.session.timeout.ms", today.consumer_session),
-            consumer_heartbeat: self.millis("group.consumer.heartbeat.interval.ms", today.consumer_heartbeat),
-            assignment_interval: self.millis(
-                "group.consumer.assignment.interval.ms",
-                since((4, 3), today.assignment_interval, 0),
-            ),
-            migration: match policy.map(str::to_lowercase).as_deref() {
-                Some("upgrade") => Migration::Upgrade,
-                Some("downgrade") => Migration::Downgrade,
-                Some("disabled") => Migration::Disabled,
-                _ => Migration::Bidirectional,
-            },
-            release: Release::of(version),
-            // KIP-186
-            retention: retention.unwrap_or(since((2, 0), today.retention, 86_400)),
-            expiry: if version >= (2, 1) { Expiry::Unused } else { Expiry::All },
-            safeguards: today.safeguards,
-        }
-    }
-
-    /// `offsets.retention.check.interval.ms`
-    pub(crate) fn retention_check(&self) -> Span {
-        let interval = self.millis("offsets.retention.check.interval.ms", Span::from_s(600));
-        interval.max(Span::from_ms(1))
-    }
+    // Kafka: `ConsumerConfig`, KIP-62 and KIP-735.
+    let session = match cluster_settings.version() {
+        _ if !settings.follows_release || settings.times.session != Times::default().session => settings.times.session,
+        version if version < (0, 11) => Span::from_s(30),
+        version if version < (3, 0) => Span::from_s(10),
+        _ => settings.times.session,
+    };
+    Ok(member::Settings {
+        client: Client {
+            id: settings.client.clone(),
+            host: String::new(),
+            instance: settings.instance.clone(),
+        },
+        topics: settings.topics.iter().cloned().collect(),
+        strategy: match settings.protocol {
+            Protocol::Classic => Strategy::Classic(assignors),
+            Protocol::Consumer => Strategy::Consumer(Some(settings.assignor)),
+        },
+        library: settings.library,
+        session,
+        rebalance: settings.times.rebalance,
+        join_version: 9,
+    })
 }

@@ -1,46 +1,26 @@
 //! Writes entries, records and markers into the log of a leader, as one action of the world.
 
-use models::coordinator::TxnResult;
 use models::coordinator::group::{Entry, Membership};
-use models::coordinator::txn::{Marker, Producer};
 use models::hosting::runtime::Record;
 use models::message::{Acks, Command, Relayed, Sequence};
-use models::terms::{Batch, Header, LeaderEpoch, Node, Offset, RecordId, Stamp};
-use sim_core::{Action, Instant};
+use models::terms::{Node, Offset, RecordId};
+use sim_core::Action;
 use sim_formats::internal_topics::{COORDINATOR, TRANSACTIONS};
 
-use super::Place;
-use super::groups::Unconfirmed;
-use crate::Cluster;
-use crate::driver::Guide;
+use super::context::CoordinatorContext;
+use super::shards::{Coordinators, Unconfirmed};
+use crate::context::Context;
+use crate::records::Mark;
+use crate::state::{Place, client_named, leadership, log_end, replica_log};
 
-/// The part of a record that belongs to a transaction. The batches of a play have no headers, because stored traces have their digests.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mark {
-    /// A record of a transaction, with its sequence number.
-    Written(Producer, u32, Instant),
-    /// The end of a transaction, with the epoch of its coordinator.
-    Ended(Producer, TxnResult, i32, Instant),
-}
-
-impl Mark {
-    fn header(self) -> Header {
-        match self {
-            Self::Written(producer, sequence, _) => Header::Data(Stamp {
-                producer,
-                sequence: sequence.cast_signed(),
-                transactional: true,
-            }),
-            Self::Ended(producer, outcome, epoch, _) => {
-                Header::Marker(Marker { producer, outcome }, LeaderEpoch(epoch as u16))
-            }
-        }
-    }
-}
-
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
+impl Coordinators {
     /// Appends a batch of a coordinator to its own log.
-    pub(super) fn append_entries(&mut self, place: Place, record: Record<String, String>) {
+    pub(super) fn append_entries(
+        &mut self,
+        context: &mut dyn CoordinatorContext<'_>,
+        place: Place,
+        record: Record<String, String>,
+    ) {
         let (writer, texts): (_, Vec<(String, Option<String>)>) = match &record {
             Record::Group(name, entries) => (COORDINATOR, entries.iter().map(|entry| text(name, entry)).collect()),
             Record::Transaction(id, entry) => {
@@ -51,13 +31,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         let mut records = Vec::new();
         for (key, value) in texts {
             let text = format!("{key}: {}", value.as_deref().unwrap_or("deleted"));
-            let id = self.clients.record(Some(key), value);
-            self.guide.named(id, &text);
+            let id = context.records_mut().record(Some(key), value);
+            context.observer_mut().on_record(id, &text);
             records.push(id);
         }
-        let base = self.log_end(place);
+        let base = log_end(context.world(), place);
         if let Record::Group(name, entries) = &record {
-            self.coordinators.unconfirmed.push(Unconfirmed {
+            self.unconfirmed.push(Unconfirmed {
                 home: place.1,
                 base,
                 first: records[0],
@@ -65,63 +45,60 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
                 entries: entries.clone(),
             });
         }
-        self.coordinators.stored.insert(records[0], record);
-        self.append(writer, place, &records, Sequence::Next);
-    }
-
-    /// Returns a new record of a transaction with its value, or a marker without one.
-    pub(crate) fn transactional_record(&mut self, value: Option<&str>, mark: Mark) -> RecordId {
-        let record = self.clients.record(None, value.map(str::to_owned));
-        self.clients.mark(record, mark);
-        let text = match mark {
-            Mark::Written(..) => value.unwrap_or_default(),
-            Mark::Ended(_, outcome, ..) => outcome.marker(),
-        };
-        self.guide.named(record, text);
-        record
-    }
-
-    /// Returns the records and the markers of transactions in a replica, with the headers that the rules for producers read.
-    pub(crate) fn transactional_batches(&self, (id, partition): Place) -> Vec<Batch> {
-        let log = self.log(id, partition).into_iter();
-        let kept = log.flat_map(|log| log.batches().iter().filter(|batch| batch.end() > log.start()));
-        let with_header = |batch: &Batch| {
-            let header = Some(Box::new(self.clients.marked(*batch.records.first()?)?.header()));
-            Some(Batch {
-                header,
-                ..batch.clone()
-            })
-        };
-        kept.filter_map(with_header).collect()
+        self.stored.insert(records[0], record);
+        self.append(context, writer, place, &records, Sequence::Next);
     }
 
     /// Appends a record of a transaction or a marker, unless the log has it. Returns its offset.
-    pub(super) fn append_once(&mut self, place: Place, record: RecordId) -> Offset {
-        let known = self.log(place.0, place.1).and_then(|log| log.base_of(record));
-        let end = self.log_end(place);
-        self.append(TRANSACTIONS, place, &[record], Sequence::Repeated);
+    pub(super) fn append_once(
+        &mut self,
+        context: &mut dyn CoordinatorContext<'_>,
+        place: Place,
+        record: RecordId,
+    ) -> Offset {
+        let known = replica_log(context.world(), place.0, place.1).and_then(|log| log.base_of(record));
+        let end = log_end(context.world(), place);
+        self.append(context, TRANSACTIONS, place, &[record], Sequence::Repeated);
         known.unwrap_or(end)
     }
 
-    pub(super) fn log_end(&self, (id, partition): Place) -> Offset {
-        self.log(id, partition).expect("a leader has a log").end()
-    }
-
     /// Appends consecutive records. `writer` gets the acknowledgement, so that the ledger has the promise of `acks=all`.
-    fn append(&mut self, writer: &str, place: Place, records: &[RecordId], sequence: Sequence) {
-        let Some(node @ Node::Client(relay)) = self.writer(writer) else {
+    pub(crate) fn append(
+        &mut self,
+        context: &mut dyn CoordinatorContext<'_>,
+        writer: &str,
+        place: Place,
+        records: &[RecordId],
+        sequence: Sequence,
+    ) {
+        let Some(node @ Node::Client(relay)) = client_named(context.world(), writer) else {
             unreachable!("a cluster with an internal topic has the client `{writer}`")
         };
         // A leader refuses `acks=all` with too few replicas, but the entry of a timer waits in the log.
-        let accepts = self.leadership(place).is_some_and(|own| own.accepts_writes);
+        let accepts = leadership(context.world(), place).is_some_and(|leadership| leadership.accepts_writes);
         let request = Relayed::Produce {
             first: records[0],
             count: records.len() as u32,
             acks: if accepts { Acks::All } else { Acks::None },
             sequence,
         };
-        self.perform(&Action::Command(node, Command::Relay(relay, place.0, place.1, request)));
+        context.perform(
+            self,
+            &Action::Command(node, Command::Relay(relay, place.0, place.1, request)),
+        );
     }
+}
+
+/// Returns a new record of a transaction with its value, or a marker without one.
+pub(crate) fn transactional_record(context: &mut dyn Context<'_>, value: Option<&str>, mark: Mark) -> RecordId {
+    let record = context.records_mut().record(None, value.map(str::to_owned));
+    context.records_mut().mark(record, mark);
+    let text = match mark {
+        Mark::Written(..) => value.unwrap_or_default(),
+        Mark::Ended(_, outcome, ..) => outcome.marker(),
+    };
+    context.observer_mut().on_record(record, text);
+    record
 }
 
 /// Returns the key and the value of an entry as text.

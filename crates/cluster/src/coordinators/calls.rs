@@ -4,9 +4,22 @@ use models::coordinator::{RequestId, TopicPartition, group, txn};
 use models::library::consumer::{Found, Question};
 use models::message::Code;
 use models::terms::ids::{Offset, RecordId};
+use sim_core::Instant;
 use sim_formats::scenario::event::Isolation;
 
-use super::Place;
+use crate::state::Place;
+
+/// Identifies a request over all its attempts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RequestNumber(pub(super) u64);
+
+/// Whether a sender repeats a request after a retriable error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Retries {
+    Once,
+    /// It repeats the request until this time. Its next request of this kind waits meanwhile.
+    Until(Instant),
+}
 
 /// The process that sends a request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,4 +90,18 @@ impl Reply {
         let is_passing = matches!(self, Self::Appended(Err(code)) if !code.fails_transaction());
         self.misses_leader() || is_passing || matches!(self, Self::Transaction(Err(error)) if error.is_retriable())
     }
+}
+
+/// Something that a client must learn from the coordinators.
+#[derive(Clone, Debug)]
+pub(crate) enum ClientNotice {
+    /// The result of a request of the client with this number.
+    Response {
+        client: u32,
+        number: RequestNumber,
+        call: Box<Call>,
+        reply: Reply,
+    },
+    /// The coordinator of this group may have lost offsets, so that its consumers commit all their positions again.
+    OffsetsInDoubt(String),
 }

@@ -4,36 +4,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::World;
 use models::coordinator::{RequestId, group};
-use models::library::consumer::Leader;
 use models::message::Code;
-use models::terms::ids::{BrokerId, Node, Offset, Partition};
+use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Instant, Span};
 use sim_formats::internal_topics::TRANSACTION_STATE;
 
-use super::{Call, Place, Reply, Sender};
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::state::{has_ended, image, links};
+use super::calls::{Call, Reply, RequestNumber, Retries, Sender};
+use super::recording::{record_request, record_response};
+use crate::context::{Context, Core};
+use crate::metadata::{is_writable, leader_at, partition_for, working_leader};
+use crate::state::{Place, broker_in_turn, has_ended, is_cut, leadership, serves};
 
 /// `retry.backoff.ms`
 const BACKOFF: Span = Span::from_ms(100);
+
 /// `request.timeout.ms`
 const REQUEST_TIMEOUT: Span = Span::from_s(30);
+
 /// The time by which a client waits longer for `JoinGroup` than the rebalance timeout.
 const JOIN_MARGIN: Span = Span::from_s(5);
-
-/// Identifies a request over all its attempts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Number(u64);
-
-/// Whether a sender repeats a request after a retriable error.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tries {
-    Once,
-    /// It repeats the request until this time. Its next request of this kind waits meanwhile.
-    Until(Instant),
-}
 
 #[derive(Clone, Debug)]
 enum Stage {
@@ -46,7 +37,7 @@ enum Stage {
     /// Its record is at this offset, and waits for the followers.
     Replicating(Offset),
     /// The response arrives at this time.
-    Answered(Instant, Reply),
+    Responded(Instant, Reply),
 }
 
 #[derive(Clone, Debug)]
@@ -54,7 +45,7 @@ struct Request {
     sender: Sender,
     partition: Partition,
     call: Call,
-    tries: Tries,
+    retries: Retries,
     stage: Stage,
     /// The broker of the current attempt, and the time at which that times out.
     connection: Option<(BrokerId, Instant)>,
@@ -71,166 +62,164 @@ enum Lookup {
     Known(BrokerId),
 }
 
+/// An attempt that its sender has given up before its broker read it.
+#[derive(Clone, Debug)]
+pub(super) struct LateAttempt {
+    number: RequestNumber,
+    request: Request,
+}
+
+/// An attempt that its broker reads now.
+pub(super) struct Arrival {
+    pub(super) place: Place,
+    pub(super) id: RequestId,
+    pub(super) call: Call,
+}
+
+/// A request with its result.
+pub(super) struct Completion {
+    pub(super) number: RequestNumber,
+    pub(super) sender: Sender,
+    pub(super) call: Call,
+    /// The replica that got its last attempt. `None` if it timed out between two attempts.
+    pub(super) receiver: Option<Place>,
+    pub(super) reply: Reply,
+}
+
+/// A step of a request that concerns its receiver or its sender.
+pub(super) enum Progress {
+    Arrived(Arrival),
+    Completed(Completion),
+}
+
+/// Keeps the requests of a sender to one leader in their order, during one pass over all requests.
+#[derive(Default)]
+pub(super) struct SendOrder {
+    /// The senders with an earlier request that was not sent yet.
+    unsent: BTreeSet<(Sender, Partition)>,
+    /// The senders with an earlier request that they may repeat.
+    repeated: BTreeSet<(Sender, Partition)>,
+}
+
 /// All requests without a result.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Requests {
-    open: BTreeMap<Number, Request>,
-    /// The attempts that their senders have given up before their brokers read them.
-    late: Vec<(Number, Request)>,
+pub(crate) struct Requests {
+    open: BTreeMap<RequestNumber, Request>,
+    late: Vec<LateAttempt>,
     count: u64,
     /// The lookup of each sender, with the number of its lookups so far.
     leaders: BTreeMap<(Sender, Partition), (Lookup, usize)>,
+    /// The name of each client, with its group or its `transactional.id`.
+    names: BTreeMap<Sender, (String, String)>,
 }
 
 impl Requests {
-    /// Returns true if a request is for the leader of this partition.
-    pub(super) fn concern(&self, partition: Partition) -> bool {
-        self.open.values().any(|request| request.partition == partition)
-    }
-
-    /// Keeps the current attempt of a request for its broker, if that has not read it yet.
-    fn give_up(&mut self, number: Number) {
-        let unread = self.open.get(&number).filter(|own| matches!(own.stage, Stage::Sent(_)));
-        self.late.extend(unread.map(|own| (number, own.clone())));
-    }
-
-    /// Lets a sender look the leader up again, if it takes this broker for it.
-    fn forget(&mut self, sender: &Sender, (broker, partition): Place, again: Instant) {
-        if let Some((lookup, _)) = self.leaders.get_mut(&(sender.clone(), partition))
-            && matches!(*lookup, Lookup::Known(known) if known == broker)
-        {
-            *lookup = Lookup::Pending(again);
-        }
-    }
-}
-
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Sends a request to the leader of a partition. The sender gets exactly one result.
-    pub(crate) fn request(&mut self, sender: Sender, partition: Partition, call: Call, tries: Tries) -> Number {
-        if matches!(call, Call::Group(..) | Call::Transaction(..)) {
-            self.use_home(partition);
-        }
+    /// Adds a request that is due now.
+    pub(super) fn add(
+        &mut self,
+        now: Instant,
+        sender: Sender,
+        partition: Partition,
+        call: Call,
+        retries: Retries,
+    ) -> RequestNumber {
         let request = Request {
             sender,
             partition,
             call,
-            tries,
-            stage: Stage::Due(self.timed.now()),
+            retries,
+            stage: Stage::Due(now),
             connection: None,
             attempts: 0,
             exchange: None,
         };
-        let own = &mut self.coordinators;
-        own.requests.count += 1;
-        own.has_news = true;
-        let number = Number(own.requests.count);
-        own.requests.open.insert(number, request);
+        self.count += 1;
+        let number = RequestNumber(self.count);
+        self.open.insert(number, request);
         number
     }
 
-    /// Sends a request to the broker that the metadata of its sender names.
-    pub(crate) fn request_once(&mut self, sender: Sender, (broker, partition): Place, call: Call) {
-        let number = self.request(sender, partition, call, Tries::Once);
-        self.transmit(number, broker);
+    /// Notes the name of a client, and its group or its `transactional.id`.
+    pub(crate) fn name_sender(&mut self, sender: Sender, client: &str, subject: &str) {
+        self.names.insert(sender, (client.to_owned(), subject.to_owned()));
     }
 
     /// Drops the requests of a sender that `is_meant` selects. They get no result.
-    pub(crate) fn cancel_requests(&mut self, sender: &Sender, is_meant: impl Fn(&Call) -> bool) {
-        let own = &mut self.coordinators.requests;
-        let meant = own
+    pub(crate) fn cancel(&mut self, sender: &Sender, is_meant: impl Fn(&Call) -> bool) {
+        let meant = self
             .open
             .iter()
-            .filter(|(_, one)| one.sender == *sender && is_meant(&one.call));
+            .filter(|(_, request)| request.sender == *sender && is_meant(&request.call));
         for number in meant.map(|(number, _)| *number).collect::<Vec<_>>() {
-            own.give_up(number);
-            own.open.remove(&number);
+            self.give_up(number);
+            self.open.remove(&number);
         }
     }
 
     /// Ends the requests of a process that was killed. Each one that can leave it now still arrives, but is not repeated.
     pub(crate) fn drop_unsent(&mut self, sender: &Sender) {
-        self.advance_coordinators();
-        let open = &mut self.coordinators.requests.open;
+        let open = &mut self.open;
         open.retain(|_, request| request.sender != *sender || request.connection.is_some());
         let sent = open.values_mut().filter(|request| request.sender == *sender);
-        sent.for_each(|request| request.tries = Tries::Once);
+        sent.for_each(|request| request.retries = Retries::Once);
     }
 
     /// Returns true if a request has no result yet, and `is_meant` accepts it.
-    pub(crate) fn has_request(&self, is_meant: impl Fn(&Sender, &Call, Tries) -> bool) -> bool {
-        let mut open = self.coordinators.requests.open.values();
-        open.any(|one| is_meant(&one.sender, &one.call, one.tries))
+    pub(super) fn has_request(&self, is_meant: impl Fn(&Sender, &Call, Retries) -> bool) -> bool {
+        let mut open = self.open.values();
+        open.any(|one| is_meant(&one.sender, &one.call, one.retries))
+    }
+
+    /// Returns true if a request is for the leader of this partition.
+    pub(super) fn concern(&self, partition: Partition) -> bool {
+        self.open.values().any(|request| request.partition == partition)
     }
 
     /// Returns true if a client waits for a leader that can write. The timers of a group stand for its members in a rebalance.
-    pub(crate) fn awaits_a_response(&self) -> bool {
-        self.coordinators.requests.open.values().any(|one| {
+    pub(crate) fn awaits_a_response(&self, world: &World<'_>) -> bool {
+        self.open.values().any(|one| {
             let is_joining = matches!(
                 (&one.call, &one.stage),
                 (Call::Group(_, group::Request::Join(_)), Stage::Handled)
             );
-            let is_stuck = matches!(&one.call, Call::Produce(batch) if !self.reaches_home(one.partition, &batch.id));
-            !is_joining && !is_stuck && !matches!(one.sender, Sender::Broker(..)) && self.is_writable(one.partition)
+            let is_stuck = matches!(&one.call, Call::Produce(batch) if !reaches_home(world, one.partition, &batch.id));
+            !is_joining && !is_stuck && !matches!(one.sender, Sender::Broker(..)) && is_writable(world, one.partition)
         })
     }
 
-    /// Returns true if the leader of a partition reaches a coordinator of this `transactional.id` that can write.
-    fn reaches_home(&self, partition: Partition, id: &str) -> bool {
-        let home = self
-            .partition_for(TRANSACTION_STATE, id)
-            .filter(|home| self.is_writable(*home));
-        let ends = self
-            .working_leader(partition)
-            .zip(home.and_then(|home| self.working_leader(home)));
-        ends.is_some_and(|(from, to)| !self.is_cut((from, to)) && !self.is_cut((to, from)))
-    }
-
     /// Returns the partition of a request without a result.
-    pub(crate) fn awaited(&self, number: Number) -> Option<Partition> {
-        Some(self.coordinators.requests.open.get(&number)?.partition)
+    pub(crate) fn awaited(&self, number: RequestNumber) -> Option<Partition> {
+        Some(self.open.get(&number)?.partition)
     }
 
     /// Returns the broker that a sender takes for the leader of a partition.
     pub(crate) fn known_leader(&self, sender: Sender, partition: Partition) -> Option<BrokerId> {
-        match self.coordinators.requests.leaders.get(&(sender, partition))? {
+        match self.leaders.get(&(sender, partition))? {
             (Lookup::Known(broker), _) => Some(*broker),
             (Lookup::Pending(_), _) => None,
         }
     }
 
-    /// Returns the broker that gets a client's request for metadata with this number.
-    ///
-    /// Differs from Kafka: a client asks the brokers that serve in turn. Kafka draws one of those with the fewest requests in flight.
-    pub(crate) fn broker_in_turn(&self, count: usize) -> Option<BrokerId> {
-        let brokers = || self.timed.world.config().broker_ids().filter(|id| self.serves(*id));
-        brokers().nth(count % brokers().count().max(1))
-    }
-
-    /// Returns a partition in the metadata of a broker. A leader that refuses connections is left out.
-    pub(crate) fn leader_at(&self, asked: BrokerId, partition: Partition) -> Option<Leader> {
-        let (world, known) = (&self.timed.world, image(&self.timed.world, asked));
-        known.partition(partition).map(|state| Leader {
-            topic: known.topic_id(world.config().placed(partition).topic),
-            broker: state.leader.filter(|id| !has_ended(world, *id)),
-            epoch: state.leader_epoch,
-        })
-    }
-
     /// Returns the broker that a sender takes for the leader. Otherwise looks it up, and returns the time of the next response.
-    pub(crate) fn find_leader(&mut self, sender: Sender, partition: Partition) -> Result<BrokerId, Instant> {
-        let (now, key) = (self.timed.now(), (sender, partition));
-        let first = (Lookup::Pending(now + self.latency(None) * 2), 0);
-        let (mut lookup, mut count) = self.coordinators.requests.leaders.get(&key).copied().unwrap_or(first);
+    pub(crate) fn find_leader(
+        &mut self,
+        core: &Core<'_>,
+        sender: Sender,
+        partition: Partition,
+    ) -> Result<BrokerId, Instant> {
+        let now = core.now();
+        let key = (sender, partition);
+        let first = (Lookup::Pending(now + base_latency(core.world()) * 2), 0);
+        let (mut lookup, mut count) = self.leaders.get(&key).copied().unwrap_or(first);
         if matches!(lookup, Lookup::Pending(at) if at <= now) {
-            let listening = self
-                .broker_in_turn(count)
-                .and_then(|id| self.leader_at(id, partition)?.broker);
+            let listening =
+                broker_in_turn(core.world(), count).and_then(|id| leader_at(core.world(), id, partition)?.broker);
             (lookup, count) = (
                 listening.map_or(Lookup::Pending(now + BACKOFF), Lookup::Known),
                 count + 1,
             );
         }
-        self.coordinators.requests.leaders.insert(key, (lookup, count));
+        self.leaders.insert(key, (lookup, count));
         match lookup {
             Lookup::Known(broker) => Ok(broker),
             Lookup::Pending(at) => Err(at),
@@ -238,10 +227,10 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// Sends the response to an attempt, unless the sender has given that up.
-    pub(super) fn respond(&mut self, id: RequestId, reply: Reply) {
+    pub(super) fn respond(&mut self, context: &dyn Context<'_>, id: RequestId, reply: Reply) {
         if let Some((number, between)) = self.waiting(id) {
-            let arrival = self.timed.now() + self.latency(between);
-            self.set_stage(number, Stage::Answered(arrival, reply));
+            let arrival = context.now() + latency(context, between);
+            self.set_stage(number, Stage::Responded(arrival, reply));
         }
     }
 
@@ -253,210 +242,273 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     }
 
     /// Returns the request and the link of an attempt, if its sender waits for the broker's response.
-    fn waiting(&self, id: RequestId) -> Option<(Number, Option<(BrokerId, BrokerId)>)> {
-        let number = Number(id.0 >> u16::BITS);
-        let request = self.coordinators.requests.open.get(&number)?;
+    fn waiting(&self, id: RequestId) -> Option<(RequestNumber, Option<(BrokerId, BrokerId)>)> {
+        let number = RequestNumber(id.0 >> u16::BITS);
+        let request = self.open.get(&number)?;
         let is_handled = matches!(request.stage, Stage::Handled | Stage::Replicating(_));
         (request.attempts == id.0 as u16 && is_handled).then(|| (number, link(request)))
     }
 
     /// Fails the attempts at a broker whose process has ended, and drops its own requests.
-    pub(super) fn break_connections(&mut self, broker: BrokerId) {
-        let arrival = self.timed.now() + self.latency(None);
-        let Requests { open, late, .. } = &mut self.coordinators.requests;
-        late.retain(|(_, request)| request.connection.is_some_and(|(to, _)| to != broker));
-        open.retain(|_, request| !matches!(request.sender, Sender::Broker((own, _), _) if own == broker));
-        for request in open.values_mut() {
+    pub(super) fn break_connections(&mut self, core: &Core<'_>, broker: BrokerId) {
+        let arrival = core.now() + base_latency(core.world());
+        self.late
+            .retain(|attempt| attempt.request.connection.is_some_and(|(to, _)| to != broker));
+        self.open
+            .retain(|_, request| !matches!(request.sender, Sender::Broker((from, _), _) if from == broker));
+        for request in self.open.values_mut() {
             let is_lost = request.connection.is_some_and(|(to, _)| to == broker);
-            if is_lost && !matches!(request.stage, Stage::Answered(_, Reply::Missing)) {
-                request.stage = Stage::Answered(arrival, Reply::Missing);
+            if is_lost && !matches!(request.stage, Stage::Responded(_, Reply::Missing)) {
+                request.stage = Stage::Responded(arrival, Reply::Missing);
             }
         }
     }
 
     /// Returns the times at which requests move on by themselves.
-    pub(super) fn next_of_requests(&self) -> impl Iterator<Item = Instant> {
-        let Requests { open, late, .. } = &self.coordinators.requests;
-        open.values()
-            .chain(late.iter().map(|(_, own)| own))
-            .flat_map(|request| {
-                let stage = match request.stage {
-                    Stage::Due(at) | Stage::Sent(at) | Stage::Answered(at, _) => Some(at),
-                    Stage::Handled | Stage::Replicating(_) => None,
-                };
-                let end = match request.tries {
-                    Tries::Until(end) => Some(end),
-                    Tries::Once => None,
-                };
-                [stage, request.connection.map(|(_, timeout)| timeout), end]
-                    .into_iter()
-                    .flatten()
-            })
-    }
-
-    /// Moves each request on by one stage, if that is due. The requests of a sender to one leader keep their order.
-    pub(super) fn advance_requests(&mut self) {
-        let now = self.timed.now();
-        for (number, request) in std::mem::take(&mut self.coordinators.requests.late) {
-            match request.connection.filter(|_| self.has_arrived(&request)) {
-                Some((broker, _)) => self.serve((broker, request.partition), attempt(number, &request), request.call),
-                None => self.coordinators.requests.late.push((number, request)),
-            }
-        }
-        let (mut unsent, mut repeated) = (BTreeSet::new(), BTreeSet::new());
-        for number in self.coordinators.requests.open.keys().copied().collect::<Vec<_>>() {
-            let Some(request) = self.coordinators.requests.open.get(&number) else {
-                continue;
+    pub(super) fn deadlines(&self) -> impl Iterator<Item = Instant> {
+        let late = self.late.iter().map(|attempt| &attempt.request);
+        self.open.values().chain(late).flat_map(|request| {
+            let stage = match request.stage {
+                Stage::Due(at) | Stage::Sent(at) | Stage::Responded(at, _) => Some(at),
+                Stage::Handled | Stage::Replicating(_) => None,
             };
-            let key = (request.sender.clone(), request.partition);
-            let is_behind = unsent.contains(&key) || request.tries != Tries::Once && !repeated.insert(key.clone());
-            match (&request.stage, request.connection) {
-                _ if matches!(request.tries, Tries::Until(end) if end <= now) => {
-                    self.coordinators.requests.give_up(number);
-                    self.finish(number, Reply::Missing);
-                }
-                (Stage::Due(at), _) if is_behind || now < *at => drop(unsent.insert(key)),
-                (Stage::Due(_), _) => match self.find_leader(key.0.clone(), key.1) {
-                    Ok(broker) => self.transmit(number, broker),
-                    Err(at) => {
-                        self.set_stage(number, Stage::Due(at));
-                        unsent.insert(key);
-                    }
-                },
-                (_, Some((broker, timeout))) => self.advance_attempt(number, broker, timeout),
-                (_, None) => unreachable!("a request that was sent has a connection"),
+            let end = match request.retries {
+                Retries::Until(end) => Some(end),
+                Retries::Once => None,
+            };
+            [stage, request.connection.map(|(_, timeout)| timeout), end]
+                .into_iter()
+                .flatten()
+        })
+    }
+
+    /// Removes all late attempts, for [`Self::advance_late`].
+    pub(super) fn take_late(&mut self) -> Vec<LateAttempt> {
+        std::mem::take(&mut self.late)
+    }
+
+    /// Returns a late attempt if its broker reads it now. Otherwise keeps it for later.
+    pub(super) fn advance_late(&mut self, core: &Core<'_>, late: LateAttempt) -> Option<Arrival> {
+        let Some((broker, _)) = late.request.connection.filter(|_| has_arrived(core, &late.request)) else {
+            self.late.push(late);
+            return None;
+        };
+        Some(Arrival {
+            place: (broker, late.request.partition),
+            id: attempt(late.number, &late.request),
+            call: late.request.call,
+        })
+    }
+
+    /// Returns the numbers of all requests, oldest first.
+    pub(super) fn numbers(&self) -> Vec<RequestNumber> {
+        self.open.keys().copied().collect()
+    }
+
+    /// Moves a request on by one stage, if it is still open and that is due.
+    pub(super) fn advance(
+        &mut self,
+        context: &mut dyn Context<'_>,
+        number: RequestNumber,
+        order: &mut SendOrder,
+    ) -> Option<Progress> {
+        let now = context.now();
+        let request = self.open.get(&number)?;
+        let key = (request.sender.clone(), request.partition);
+        let is_behind =
+            order.unsent.contains(&key) || request.retries != Retries::Once && !order.repeated.insert(key.clone());
+        match (&request.stage, request.connection) {
+            _ if matches!(request.retries, Retries::Until(end) if end <= now) => {
+                self.give_up(number);
+                return Some(self.complete(number, Reply::Missing));
             }
+            (Stage::Due(at), _) if is_behind || now < *at => drop(order.unsent.insert(key)),
+            (Stage::Due(_), _) => match self.find_leader(context.core(), key.0.clone(), key.1) {
+                Ok(broker) => self.transmit(context, number, broker),
+                Err(at) => {
+                    self.set_stage(number, Stage::Due(at));
+                    order.unsent.insert(key);
+                }
+            },
+            (_, Some((broker, timeout))) => return self.advance_attempt(context, number, broker, timeout),
+            (_, None) => unreachable!("a request that was sent has a connection"),
         }
+        None
     }
 
-    /// Returns true if the broker of an attempt reads it now.
-    fn has_arrived(&self, request: &Request) -> bool {
-        matches!(request.stage, Stage::Sent(at) if at <= self.timed.now())
-            && request.connection.is_some_and(|(broker, _)| self.serves(broker))
-            && !link(request).is_some_and(|ends| self.is_cut(ends))
-    }
-
-    fn is_cut(&self, (from, to): (BrokerId, BrokerId)) -> bool {
-        links(&self.timed.world).is_cut(Node::Broker(from), Node::Broker(to))
-    }
-
-    fn advance_attempt(&mut self, number: Number, broker: BrokerId, timeout: Instant) {
-        let (now, request) = (self.timed.now(), &self.coordinators.requests.open[&number]);
-        let (id, place) = (attempt(number, request), (broker, request.partition));
+    fn advance_attempt(
+        &mut self,
+        context: &mut dyn Context<'_>,
+        number: RequestNumber,
+        broker: BrokerId,
+        timeout: Instant,
+    ) -> Option<Progress> {
+        let now = context.now();
+        let request = &self.open[&number];
+        let id = attempt(number, request);
+        let place = (broker, request.partition);
         let between = link(request);
         // A suspended broker reads no response, and its timeouts stand still.
-        let listens = between.is_none_or(|(own, _)| self.serves(own));
+        let listens = between.is_none_or(|(from, _)| serves(context.world(), from));
         match &request.stage {
-            Stage::Sent(_) if self.has_arrived(request) => {
+            Stage::Sent(_) if has_arrived(context.core(), request) => {
                 let call = request.call.clone();
                 self.set_stage(number, Stage::Handled);
-                self.serve(place, id, call);
+                return Some(Progress::Arrived(Arrival { place, id, call }));
             }
-            Stage::Answered(at, reply)
-                if *at <= now && listens && !between.is_some_and(|(own, to)| self.is_cut((to, own))) =>
+            Stage::Responded(at, reply)
+                if *at <= now && listens && !between.is_some_and(|(from, to)| is_cut(context.world(), to, from)) =>
             {
-                self.receive(number, place, reply.clone());
+                return self.receive(context, number, place, reply.clone());
             }
             _ if timeout <= now && listens => {
-                self.coordinators.requests.give_up(number);
-                self.receive(number, place, Reply::Missing);
+                self.give_up(number);
+                return self.receive(context, number, place, Reply::Missing);
             }
-            Stage::Replicating(offset) if self.serves(broker) => match self.leadership(place) {
-                None => self.respond(id, Reply::Appended(Err(Code::NotLeaderOrFollower))),
-                Some(own) if own.has_replicated(offset.plus(1)) => self.respond(id, Reply::Appended(Ok(*offset))),
+            Stage::Replicating(offset) if serves(context.world(), broker) => match leadership(context.world(), place) {
+                None => self.respond(context, id, Reply::Appended(Err(Code::NotLeaderOrFollower))),
+                Some(leadership) if leadership.has_replicated(offset.plus(1)) => {
+                    self.respond(context, id, Reply::Appended(Ok(*offset)))
+                }
                 Some(_) => {}
             },
-            Stage::Due(_) | Stage::Sent(_) | Stage::Handled | Stage::Replicating(_) | Stage::Answered(..) => {}
+            Stage::Due(_) | Stage::Sent(_) | Stage::Handled | Stage::Replicating(_) | Stage::Responded(..) => {}
         }
+        None
     }
 
-    fn transmit(&mut self, number: Number, broker: BrokerId) {
-        let now = self.timed.now();
-        let exchange = self
-            .guide
-            .exchanges(now)
-            .is_some()
-            .then(|| self.open_request(number).clone());
-        let exchange = exchange.and_then(|own| self.record_request(&own.sender, (broker, own.partition), &own.call));
-        let request = self.open_request(number);
-        request.exchange = exchange;
+    /// Sends the next attempt of a request to this broker.
+    pub(super) fn transmit(&mut self, context: &mut dyn Context<'_>, number: RequestNumber, broker: BrokerId) {
+        let now = context.now();
+        let request = self.open.get_mut(&number).expect("the request has no result yet");
+        let names = self.names.get(&request.sender);
+        request.exchange = record_request(
+            context,
+            &request.sender,
+            names,
+            (broker, request.partition),
+            &request.call,
+        );
         let timeout = match &request.call {
             Call::Group(_, group::Request::Join(join)) => REQUEST_TIMEOUT.max(join.rebalance + JOIN_MARGIN),
             _ => REQUEST_TIMEOUT,
         };
-        (request.connection, request.attempts) = (Some((broker, now + timeout)), request.attempts.wrapping_add(1));
-        let between = link(request);
-        let arrival = now + self.latency(between);
-        let stage = match has_ended(&self.timed.world, broker) {
-            true => Stage::Answered(arrival, Reply::Missing),
+        request.connection = Some((broker, now + timeout));
+        request.attempts = request.attempts.wrapping_add(1);
+        let arrival = now + latency(context, link(request));
+        request.stage = match has_ended(context.world(), broker) {
+            true => Stage::Responded(arrival, Reply::Missing),
             false => Stage::Sent(arrival),
         };
-        self.set_stage(number, stage);
     }
 
     /// Ends an attempt. The sender repeats the request, or gets the result.
-    fn receive(&mut self, number: Number, place: Place, reply: Reply) {
-        let again = self.timed.now() + BACKOFF;
+    fn receive(
+        &mut self,
+        context: &mut dyn Context<'_>,
+        number: RequestNumber,
+        place: Place,
+        reply: Reply,
+    ) -> Option<Progress> {
+        let again = context.now() + BACKOFF;
         if let Some(index) = self.open_request(number).exchange {
-            self.record_response(index, &reply);
+            record_response(context, index, &reply);
         }
         let request = self.open_request(number);
-        let (sender, repeats) = (request.sender.clone(), request.tries != Tries::Once);
+        let sender = request.sender.clone();
+        let repeats = request.retries != Retries::Once;
         if reply.misses_leader() {
-            self.coordinators.requests.forget(&sender, place, again);
+            self.forget(&sender, place, again);
         }
         if !repeats || !reply.is_retriable() {
-            return self.finish(number, reply);
+            return Some(self.complete(number, reply));
         }
         let request = self.open_request(number);
-        (request.stage, request.connection) = (Stage::Due(again), None);
+        request.stage = Stage::Due(again);
+        request.connection = None;
+        None
     }
 
-    /// Gives a sender the result of its request.
-    fn finish(&mut self, number: Number, reply: Reply) {
-        let own = &mut self.coordinators;
-        let request = own.requests.open.remove(&number).expect("only an open request ends");
-        own.has_news = true;
-        match (request.sender, request.call) {
-            (Sender::Client(client), call) => self.client_gets(client, number, call, reply),
-            // Each call of a tool is a new process.
-            (Sender::Tool, _) => drop(own.requests.leaders.remove(&(Sender::Tool, request.partition))),
-            (Sender::Broker(place, id), Call::Mark(marker, epoch)) => {
-                let (leader, _) = request.connection.expect("a marker is sent at once");
-                self.marker_answered((place, epoch), &id, (leader, request.partition), marker, &reply);
-            }
-            (Sender::Broker(place, _), Call::Verify(asked)) => self.verified(place, &asked, reply),
-            (Sender::Broker(..), call) => unreachable!("a broker sends only markers and verifications, not {call:?}"),
+    /// Removes a request that has its result.
+    fn complete(&mut self, number: RequestNumber, reply: Reply) -> Progress {
+        let request = self.open.remove(&number).expect("only an open request ends");
+        // Each call of a tool is a new process, which looks the leader up again.
+        if request.sender == Sender::Tool {
+            self.leaders.remove(&(Sender::Tool, request.partition));
+        }
+        Progress::Completed(Completion {
+            number,
+            receiver: request.connection.map(|(broker, _)| (broker, request.partition)),
+            sender: request.sender,
+            call: request.call,
+            reply,
+        })
+    }
+
+    /// Keeps the current attempt of a request for its broker, if that has not read it yet.
+    fn give_up(&mut self, number: RequestNumber) {
+        let unread = self
+            .open
+            .get(&number)
+            .filter(|request| matches!(request.stage, Stage::Sent(_)));
+        self.late
+            .extend(unread.cloned().map(|request| LateAttempt { number, request }));
+    }
+
+    /// Lets a sender look the leader up again, if it takes this broker for it.
+    fn forget(&mut self, sender: &Sender, (broker, partition): Place, again: Instant) {
+        if let Some((lookup, _)) = self.leaders.get_mut(&(sender.clone(), partition))
+            && matches!(*lookup, Lookup::Known(known) if known == broker)
+        {
+            *lookup = Lookup::Pending(again);
         }
     }
 
-    /// Returns the time that a message takes from a client, or between two brokers.
-    fn latency(&self, between: Option<(BrokerId, BrokerId)>) -> Span {
-        let ends = between.map(|(one, other)| (Node::Broker(one.min(other)), Node::Broker(one.max(other))));
-        let detour = ends.and_then(|ends| self.slow_links.get(&ends)).copied();
-        let base = self.timed.world.config().times.latency.base_us.max(1);
-        Span::from_us(base.into()) + detour.unwrap_or_default()
-    }
-
-    fn open_request(&mut self, number: Number) -> &mut Request {
-        let found = self.coordinators.requests.open.get_mut(&number);
+    fn open_request(&mut self, number: RequestNumber) -> &mut Request {
+        let found = self.open.get_mut(&number);
         found.expect("the request has no result yet")
     }
 
-    fn set_stage(&mut self, number: Number, stage: Stage) {
+    fn set_stage(&mut self, number: RequestNumber, stage: Stage) {
         self.open_request(number).stage = stage;
     }
 }
 
+/// Returns true if the broker of an attempt reads it now.
+fn has_arrived(core: &Core<'_>, request: &Request) -> bool {
+    matches!(request.stage, Stage::Sent(at) if at <= core.now())
+        && request
+            .connection
+            .is_some_and(|(broker, _)| serves(core.world(), broker))
+        && !link(request).is_some_and(|(from, to)| is_cut(core.world(), from, to))
+}
+
+/// Returns true if the leader of a partition reaches a coordinator of this `transactional.id` that can write.
+fn reaches_home(world: &World<'_>, partition: Partition, id: &str) -> bool {
+    let home = partition_for(world, TRANSACTION_STATE, id).filter(|home| is_writable(world, *home));
+    let ends = working_leader(world, partition).zip(home.and_then(|home| working_leader(world, home)));
+    ends.is_some_and(|(from, to)| !is_cut(world, from, to) && !is_cut(world, to, from))
+}
+
+/// Returns the time that a message takes from a client, or between two brokers.
+fn latency(context: &dyn Context<'_>, between: Option<(BrokerId, BrokerId)>) -> Span {
+    let delay = between.map_or(Span::ZERO, |(one, other)| context.link_delay(one, other));
+    base_latency(context.world()) + delay
+}
+
+fn base_latency(world: &World<'_>) -> Span {
+    Span::from_us(world.config().times.latency.base_us.max(1).into())
+}
+
 /// Returns the number of a request's current attempt at the broker.
-fn attempt(number: Number, request: &Request) -> RequestId {
+fn attempt(number: RequestNumber, request: &Request) -> RequestId {
     RequestId(number.0 << u16::BITS | u64::from(request.attempts))
 }
 
 /// Returns the sender and the receiver of a request between brokers.
 fn link(request: &Request) -> Option<(BrokerId, BrokerId)> {
     match request.sender {
-        Sender::Broker((own, _), _) => Some((own, request.connection?.0)),
+        Sender::Broker((from, _), _) => Some((from, request.connection?.0)),
         Sender::Client(_) | Sender::Tool => None,
     }
 }

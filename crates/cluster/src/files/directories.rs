@@ -8,26 +8,26 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names::{name, partition};
 use sim_formats::recording::NodeId;
 use sim_tools::command::tools::values::FolderMove;
-use sim_tools::tools::log_dirs::{self, Directory, ReplicaSize};
-use sim_tools::tools::{self, ToolOutput, TopicPartition};
+use sim_tools::tools;
+use sim_tools::tools::log_dirs::{Directory, ReplicaSize};
+use sim_tools::tools::{ToolOutput, TopicPartition, log_dirs};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::view::{controlled, live};
+use super::segments::LogManager;
+use crate::metadata::replicas_of;
+use crate::state::{controlled, live};
 
-/// The directory of each replica, by its place in `log.dirs`.
-pub(super) type Places = BTreeMap<(BrokerId, Partition), usize>;
-
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
+impl LogManager<'_, '_> {
     /// Returns the log directories of a broker.
     pub(super) fn directories(&self, id: BrokerId) -> Vec<String> {
-        let several = self.given.of_file("log.dirs").map(|all| {
+        let several = self.core.settings.configs().of_file("log.dirs").map(|all| {
             let paths = all.split(',').map(|path| path.trim().trim_end_matches('/'));
             paths.filter(|path| !path.is_empty()).map(str::to_owned).collect()
         });
         several.unwrap_or_else(|| {
             let further = self.files.further.get(&id).cloned().unwrap_or_default();
-            std::iter::once((self.folder)(id)).chain(further).collect()
+            std::iter::once(self.core.settings.log_directory(id))
+                .chain(further)
+                .collect()
         })
     }
 
@@ -43,10 +43,12 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the partitions of a broker with the places of their directories. A new replica gets the directory with the fewest.
     ///
     /// Kafka: `LogManager.nextLogDirs`.
-    pub(super) fn places(&mut self, id: BrokerId) -> BTreeMap<Partition, usize> {
+    pub(crate) fn places(&mut self, id: BrokerId) -> BTreeMap<Partition, usize> {
         let count = self.directories(id).len();
-        let config = self.timed.world.config();
-        let hosted = config.hosted(id).filter(|place| self.replicas_of(*place).contains(&id));
+        let config = self.core.world().config();
+        let hosted = config
+            .hosted(id)
+            .filter(|place| replicas_of(self.core.world(), *place).contains(&id));
         let hosted: Vec<Partition> = hosted.collect();
         self.files
             .places
@@ -55,27 +57,27 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             if self.files.places.contains_key(&(id, *place)) {
                 continue;
             }
-            let own = self.files.places.iter().filter(|((broker, _), _)| *broker == id);
+            let of_broker = self.files.places.iter().filter(|((broker, _), _)| *broker == id);
             let mut used = vec![0; count];
-            own.for_each(|(_, at)| used[*at] += 1);
+            of_broker.for_each(|(_, at)| used[*at] += 1);
             let least = (0..count).min_by_key(|at| used[*at]).unwrap_or(0);
             self.files.places.insert((id, *place), least);
         }
-        let own = self.files.places.iter().filter(|((broker, _), _)| *broker == id);
-        own.map(|((_, place), at)| (*place, *at)).collect()
+        let of_broker = self.files.places.iter().filter(|((broker, _), _)| *broker == id);
+        of_broker.map(|((_, place), at)| (*place, *at)).collect()
     }
 
     /// Returns the log directory of each replica, if brokers have several.
     pub(crate) fn folder_names(&mut self) -> BTreeMap<(tools::BrokerId, TopicPartition), String> {
         let mut names = BTreeMap::new();
-        let brokers: Vec<BrokerId> = self.timed.world.config().broker_ids().collect();
+        let brokers: Vec<BrokerId> = self.core.world().config().broker_ids().collect();
         for id in brokers {
             let folders = self.directories(id);
             if folders.len() < 2 {
                 continue;
             }
             for (place, at) in self.places(id) {
-                let partition = name(self.timed.world.config(), place);
+                let partition = name(self.core.world().config(), place);
                 names.insert((id, partition), folders[at].clone());
             }
         }
@@ -86,27 +88,29 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     pub(crate) fn move_between_folders(&mut self, mut output: ToolOutput, moves: &[FolderMove]) -> ToolOutput {
         for (topic_partition, node, folder) in moves {
             let name = topic_partition.clone();
-            let (id, Some(place)) = (*node, partition(self.timed.world.config(), &name)) else {
+            let (id, Some(place)) = (*node, partition(self.core.world().config(), &name)) else {
                 continue;
             };
             self.places(id);
             let folders = self.directories(id);
             let Some(at) = folders.iter().position(|known| known == folder.trim_end_matches('/')) else {
-                output.stdout.extend(log_dirs::not_moved(self.edition, &name, id));
+                output
+                    .stdout
+                    .extend(log_dirs::not_moved(self.core.settings.release(), &name, id));
                 output.exit_code = 1;
                 return output;
             };
             self.files.places.insert((id, place), at);
             output
                 .stdout
-                .push(log_dirs::moved(self.edition, &name, id, &folders[at]));
+                .push(log_dirs::moved(self.core.settings.release(), &name, id, &folders[at]));
         }
         output
     }
 
     /// `kafka-log-dirs --describe`. Without brokers or topics, it lists all of them.
     pub(crate) fn describe_log_dirs(&mut self, nodes: &[NodeId], topics: &[String]) -> ToolOutput {
-        let known: Vec<BrokerId> = live(controlled(&self.timed.world)).collect();
+        let known: Vec<BrokerId> = live(controlled(self.core.world())).collect();
         let asked: Vec<BrokerId> = nodes.to_vec();
         let unknown: Vec<_> = asked.iter().filter(|id| !known.contains(id)).copied().collect();
         if !unknown.is_empty() {
@@ -117,7 +121,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
         for id in asked {
             let mut folders: Vec<Directory> = self.directories(id).into_iter().map(Directory::new).collect();
             for (place, at) in self.places(id) {
-                let partition = name(self.timed.world.config(), place);
+                let partition = name(self.core.world().config(), place);
                 if !topics.is_empty() && !topics.contains(&partition.topic) {
                     continue;
                 }

@@ -12,9 +12,9 @@ use sim_tools::tools::files::{File, Listed, list};
 use sim_tools::tools::release::Release;
 use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::execute::NotModelled;
+use super::segments::LogManager;
+use crate::execution::NotModelled;
+use crate::state::replica_log;
 use crate::view::CLUSTER_ID;
 
 /// The files of a log directory that belong to no partition.
@@ -25,30 +25,37 @@ const CHECKPOINTS: [&str; 5] = [
     "recovery-point-offset-checkpoint",
     "replication-offset-checkpoint",
 ];
+
 /// The size of `partition.metadata`: a version and a topic id.
 const METADATA: u64 = 43;
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
+impl LogManager<'_, '_> {
     /// `ls`
     pub(crate) fn ls(&mut self, ls: &Ls) -> Result<ToolOutput, NotModelled> {
         let Directory { broker, partition } = &ls.directory;
-        let listed = self.list_files((*broker, &ls.path), partition.as_ref(), ls.form);
+        let listed = self.list_files(*broker, &ls.path, partition.as_ref(), ls.form);
         listed.ok_or_else(|| NotModelled(format!("broker {broker} has no such directory")))
     }
 
     /// `cat` of a text file in a log directory.
     ///
     /// Differs from Kafka: partitions are in the order of their creation, and `meta.properties` has no comments.
-    pub(crate) fn data_file(&mut self, at: &Directory, file: DataFile) -> Result<ToolOutput, NotModelled> {
-        let (id, places) = (at.broker, self.places(at.broker));
-        let config = self.timed.world.config();
+    pub(crate) fn data_file(
+        &mut self,
+        at: &Directory,
+        file: DataFile,
+        is_formatted: bool,
+    ) -> Result<ToolOutput, NotModelled> {
+        let id = at.broker;
+        let places = self.places(at.broker);
+        let config = self.core.world().config();
         let place = at.partition.as_ref().and_then(|name| partition(config, name));
         let place = place.filter(|place| places.contains_key(place));
         let checkpoint = |rows: Vec<String>| [vec!["0".to_owned(), rows.len().to_string()], rows].concat();
         let lines = match (
             file,
             &at.partition,
-            place.and_then(|place| Some((place, self.log(id, place)?))),
+            place.and_then(|place| Some((place, replica_log(self.core.world(), id, place)?))),
         ) {
             (DataFile::LeaderEpochs, _, Some((_, log))) => checkpoint(
                 log.epochs()
@@ -62,13 +69,14 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             }
             (DataFile::HighWatermarks, None, _) => {
                 let row = |place: &Partition| {
-                    let (name, offset) = (name(config, *place), self.log(id, *place)?.checkpoint());
+                    let name = name(config, *place);
+                    let offset = replica_log(self.core.world(), id, *place)?.checkpoint();
                     Some(format!("{} {} {}", name.topic, name.partition, offset.0))
                 };
                 checkpoint(places.keys().filter_map(row).collect())
             }
-            (DataFile::MetaProperties, None, _) if !self.blank_disks.contains(&id) => {
-                let (version, key) = match self.edition.control_plane() {
+            (DataFile::MetaProperties, None, _) if is_formatted => {
+                let (version, key) = match self.core.settings.release().control_plane() {
                     ControlPlane::Kraft => (1, "node.id"),
                     ControlPlane::ZooKeeper => (0, "broker.id"),
                 };
@@ -97,25 +105,22 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
     /// Returns the names and sizes of the segment files of a replica. `None` if the broker has no such replica.
     pub fn segment_files(&mut self, id: BrokerId, place: Partition) -> Option<Vec<(String, u64)>> {
         self.segments(id, place)?;
-        let settings = self.log_settings_of(place);
+        let settings = self.core.settings.log_settings_of(self.core.world(), place);
         let replica = self.files.replicas.get(&(id, place))?;
-        Some(
-            replica
-                .files
-                .files(self.files.milliseconds(self.timed.now()), &settings),
-        )
+        Some(replica.files.files(self.core.milliseconds(self.core.now()), &settings))
     }
 
     /// `ls` of the log directory of a broker, or of the directory of a partition in it. Returns `None` if it does not exist.
     fn list_files(
         &mut self,
-        (id, path): (BrokerId, &str),
+        id: BrokerId,
+        path: &str,
         of: Option<&TopicPartition>,
         form: Listed,
     ) -> Option<ToolOutput> {
-        let now = self.files.milliseconds(self.timed.now());
+        let now = self.core.milliseconds(self.core.now());
         let places = self.places(id);
-        let config = self.timed.world.config();
+        let config = self.core.world().config();
         // One of several log directories is known by its name.
         let known = self.directories(id);
         let is_below = |at: usize| known.len() == 1 || path.contains(known[at].as_str());
@@ -126,7 +131,7 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
             return Some(list(folders.chain(files).collect(), form, now));
         };
         let place = partition(config, of).filter(|place| places.get(place).is_some_and(|at| is_below(*at)))?;
-        let epochs = self.log(id, place)?.epochs().len() as u64;
+        let epochs = replica_log(self.core.world(), id, place)?.epochs().len() as u64;
         let mut files = self.segment_files(id, place)?;
         // The version and the number of entries, then an entry for each epoch.
         files.push(("leader-epoch-checkpoint".to_owned(), 4 + 4 * epochs));
@@ -137,10 +142,13 @@ impl<'c, G: Guide<'c>> Cluster<'c, G> {
 
     /// Returns the dump of a file of a replica, if it exists.
     fn dump_file(&mut self, segment: &SegmentPath, with_data: bool) -> Option<ToolOutput> {
-        let (node, of, path, file) = (segment.broker, &segment.partition, segment.path.as_str(), segment.file);
-        let place = partition(self.timed.world.config(), of)?;
-        let names_file = self.edition.release() >= Release::V4_3;
-        let has_horizons = self.version() >= (3, 2);
+        let node = segment.broker;
+        let of = &segment.partition;
+        let path = segment.path.as_str();
+        let file = segment.file;
+        let place = partition(self.core.world().config(), of)?;
+        let names_file = self.core.settings.release().release() >= Release::V4_3;
+        let has_horizons = self.core.settings.version() >= (3, 2);
         let segments = self.segments(node, place)?;
         let at = segments.iter().position(|segment| segment.base() == file.base)?;
         Some(match file.index {

@@ -9,9 +9,8 @@ use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
 
-use super::{About, Values};
-use crate::state::tree;
-use crate::view::controlled;
+use super::entries::{About, Values};
+use crate::state::{controlled, tree};
 
 /// Number of records that a sentence lists.
 const NAMES_MAX: usize = 24;

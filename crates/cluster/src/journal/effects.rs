@@ -8,15 +8,15 @@ use serde::Serialize;
 use sim_core::Span;
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 
-use super::Journal;
 use super::outages::{Outage, Outages};
-use crate::Cluster;
-use crate::losses::{Loss, LostRecord, State};
+use crate::losses::LostRecord;
 
 /// Clients do not notice a shorter time without a leader, because they retry.
 const NOTICED: Span = Span::from_ms(100);
+
 /// Maximum number of partitions that a sentence names.
 const NAMES_MAX: usize = 4;
+
 /// Maximum number of sentences.
 const SENTENCES_MAX: usize = 2;
 
@@ -64,11 +64,11 @@ impl AfterFault {
 
 /// The part of a run that a shell has described.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Told {
-    until: Span,
+pub(crate) struct ReportCursor {
+    pub(super) until: Span,
     /// The number of outages until then.
-    outages: usize,
-    lost: BTreeSet<LostRecord>,
+    pub(super) outages: usize,
+    pub(super) lost: BTreeSet<LostRecord>,
 }
 
 /// The outages to describe.
@@ -90,7 +90,7 @@ impl Window {
 }
 
 /// Returns the partitions with outages that clients notice.
-pub(crate) fn effects(config: &Config, outages: &Outages, window: Window, now: Span) -> Vec<Effect> {
+pub(super) fn effects(config: &Config, outages: &Outages, window: Window, now: Span) -> Vec<Effect> {
     let mut found: BTreeMap<Partition, [(Span, bool); 2]> = BTreeMap::new();
     for (kind, periods) in [&outages.leaderless, &outages.refused].into_iter().enumerate() {
         for outage in periods.all().iter().filter(|outage| window.has(outage)) {
@@ -122,12 +122,12 @@ pub(crate) fn effects(config: &Config, outages: &Outages, window: Window, now: S
 }
 
 /// Rounds a time to tenths of a second.
-fn tenths(us: u64) -> u64 {
+pub(super) fn tenths(us: u64) -> u64 {
     (us + 50_000) / 100_000
 }
 
 /// Formats tenths of a second as `9.1 s`.
-fn seconds(tenths: u64) -> String {
+pub(super) fn seconds(tenths: u64) -> String {
     format!("{}.{} s", tenths / 10, tenths % 10)
 }
 
@@ -159,7 +159,8 @@ pub fn sentences(effects: &[Effect]) -> Vec<String> {
 
 /// Describes the fate of a partition: `had no leader and accepted no writes for 9.1 s`.
 fn fate(effect: &Effect) -> String {
-    let (leaderless, refused) = (tenths(effect.leaderless_us), tenths(effect.refused_us));
+    let leaderless = tenths(effect.leaderless_us);
+    let refused = tenths(effect.refused_us);
     let without_leader = effect.leaderless_us >= NOTICED.as_us() || !effect.is_led;
     let too_few = "too few replicas in sync";
     let none_with_all = "accepted no writes with acks=all";
@@ -189,75 +190,6 @@ fn named(partitions: &[&str]) -> String {
     match partitions.len().saturating_sub(NAMES_MAX) {
         0 | 1 => partitions.join(", "),
         more => format!("{} and {more} more partitions", partitions[..NAMES_MAX].join(", ")),
-    }
-}
-
-impl Journal<'_, '_> {
-    /// Returns each fault with its effects, in order.
-    pub(crate) fn after_faults(&self, now: Span) -> Vec<AfterFault> {
-        let ends = self.faults.iter().skip(1).map(|(time, _)| Some(*time)).chain([None]);
-        let after = |((from, event), to): (&(Span, String), Option<Span>)| {
-            let mut failed_writes = BTreeMap::new();
-            let failed = self.failed_writes.iter();
-            for (_, error) in failed.filter(|(time, _)| time >= from && to.is_none_or(|to| *time < to)) {
-                *failed_writes.entry(error.clone()).or_default() += 1;
-            }
-            AfterFault {
-                event: event.clone(),
-                time_us: from.as_us(),
-                effects: effects(&self.built.config, &self.outages, Window::Begun(*from, to), now),
-                failed_writes,
-            }
-        };
-        self.faults.iter().zip(ends).map(after).collect()
-    }
-}
-
-impl<'c> Cluster<'c, Journal<'c, '_>> {
-    /// Describes the outages and losses since the last call. After a fault without an outage, says so.
-    pub fn news(&mut self, after: After) -> Vec<String> {
-        let now = self.now().saturating_since(self.guide.begin);
-        let Told { until, outages, .. } = self.guide.told;
-        let config = self.timed.world.config();
-        let found = effects(config, &self.guide.outages, Window::Changed(until), now);
-        let mut lines = sentences(&found);
-        if after == After::Fault && lines.is_empty() && config.all_partitions().next().is_some() {
-            lines.push("no partition was without a leader".to_owned());
-        }
-        if let (After::Fault, Some(whole), Some(last)) = (after, self.in_sync_after(until), lines.last_mut()) {
-            last.push_str(&format!(
-                "; all replicas were in sync after {}",
-                seconds(tenths(whole.as_us()))
-            ));
-        }
-        self.guide.told.until = now;
-        self.guide.told.outages = self.guide.outages.leaderless.all().len();
-        // A record is lost only when a leader changes.
-        if self.guide.told.outages > outages || after == After::Fault {
-            lines.extend(self.new_losses().iter().flat_map(Loss::sentences));
-        }
-        lines
-    }
-
-    /// Returns the losses since the last call.
-    fn new_losses(&mut self) -> Vec<Loss> {
-        let mut losses = self.losses();
-        losses.retain(|loss| loss.state == State::Gone);
-        for loss in &mut losses {
-            loss.records.retain(|record| !self.guide.told.lost.contains(record));
-        }
-        losses.retain(|loss| !loss.records.is_empty());
-        let records = losses.iter().flat_map(|loss| loss.records.iter().cloned());
-        self.guide.told.lost.extend(records);
-        losses
-    }
-
-    /// Returns the time from which on all replicas are in sync, if some were not.
-    fn in_sync_after(&self, from: Span) -> Option<Span> {
-        let periods = self.guide.outages.incomplete.all();
-        let last = periods.iter().filter_map(|outage| outage.to).max()?;
-        let is_whole = periods.iter().all(|outage| outage.to.is_some());
-        (is_whole && last > from).then(|| last.saturating_sub(from))
     }
 }
 

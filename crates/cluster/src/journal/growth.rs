@@ -6,15 +6,15 @@ use sim_core::{Shared, Timed};
 use sim_formats::build::properties;
 use sim_formats::scenario::extension::Extension;
 
-use super::Journal;
-use crate::driver::FIXED;
-use crate::execute::NotModelled;
+use super::run::Journal;
+use crate::execution::NotModelled;
+use crate::guide::CANNOT_GROW;
 
 impl<'c> Journal<'c, '_> {
     /// Appends room to the scenario, and moves the world to the larger configuration.
     pub(super) fn append(&mut self, timed: &mut Timed<'c, Kafka>, room: Extension) -> Result<(), NotModelled> {
         if !self.grows {
-            return Err(NotModelled(FIXED.to_owned()));
+            return Err(NotModelled(CANNOT_GROW.to_owned()));
         }
         let (built, scenario) = (self.built.make_mut(), self.scenario.make_mut());
         let grown = built.grow(scenario, &room);

@@ -11,8 +11,7 @@ use models::terms::ids::{BrokerId, Partition};
 use models::{World, authority_slot};
 use sim_core::Span;
 
-use crate::state::{life, replica};
-use crate::view::controlled;
+use crate::state::{controlled, life, replica};
 
 /// A time in which a partition lacks something: its leader, unless stated otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,7 +65,7 @@ impl Periods {
 
 /// The outages so far.
 #[derive(Clone, Debug, Default)]
-pub struct Outages {
+pub(crate) struct Outages {
     /// Times without a working leader.
     pub(crate) leaderless: Periods,
     /// Times in which writes with `acks=all` fail: without a leader, or with fewer replicas in sync than `min.insync.replicas`.
@@ -135,7 +134,7 @@ impl Outages {
     }
 
     /// Returns the times without a leader that lasted for some time, in order.
-    pub fn lasting(self) -> Vec<Outage> {
+    pub(crate) fn lasting(self) -> Vec<Outage> {
         let lasts = |outage: &Outage| outage.to.is_none_or(|to| to > outage.from);
         self.leaderless.all.into_iter().filter(lasts).collect()
     }

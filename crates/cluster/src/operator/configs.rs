@@ -2,23 +2,25 @@
 
 use models::config::{TopicSettings, UncleanElection};
 use models::message::Command;
-use models::terms::ids::{BrokerId, TopicIndex};
+use models::terms::ids::{BrokerId, Node, TopicIndex};
+use sim_core::Action;
 use sim_formats::build::{MIN_ISR, UNCLEAN, holding, is_followed, min_isr_order};
 use sim_formats::names::topic;
 use sim_tools::command::tools::admin::Configs;
-use sim_tools::tools;
-use sim_tools::tools::ToolOutput;
-use sim_tools::tools::configs::{self, ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
+use sim_tools::tools::configs::{ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
 use sim_tools::tools::java_hash::{InitialTable, hash_map_order, string_hash};
 use sim_tools::tools::release::Release;
+use sim_tools::tools::{ToolOutput, configs};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::execute::NotModelled;
-use crate::view::{controlled, live};
+use super::session::{OperatorContext, SettingsWait};
+use crate::context::Core;
+use crate::execution::NotModelled;
+use crate::metadata::{has_topic, live_brokers, topic_names};
+use crate::state::controlled;
 
 /// The topic setting for the number of records between two flushes.
 pub(crate) const FLUSH: &str = "flush.messages";
+
 /// Settings that would change a cluster in a way that is not modelled.
 const NOT_FOLLOWED: [(&str, &str); 2] = [
     ("message.timestamp.type", "LogAppendTime"),
@@ -29,7 +31,7 @@ const NOT_FOLLOWED: [(&str, &str); 2] = [
 ///
 /// # Errors
 /// If a setting is not modelled.
-pub(crate) fn topic_settings(from: TopicSettings, set: &[(String, String)]) -> Result<TopicSettings, NotModelled> {
+fn topic_settings(from: TopicSettings, set: &[(String, String)]) -> Result<TopicSettings, NotModelled> {
     let mut settings = from;
     for (name, value) in set {
         let not_modelled = || NotModelled(format!("the topic setting {name}={value} is not modelled"));
@@ -53,7 +55,7 @@ pub(crate) fn topic_settings(from: TopicSettings, set: &[(String, String)]) -> R
 }
 
 /// Checks that the model has these settings, or does not need them. Ignores settings that the cluster refuses.
-pub(crate) fn check(entity: &Entity, set: &[(String, String)]) -> Result<(), NotModelled> {
+pub(crate) fn check_settings(entity: &Entity, set: &[(String, String)]) -> Result<(), NotModelled> {
     if matches!(entity, Entity::Topic(_)) {
         let is_refused = |(name, value): &&(String, String)| {
             !is_topic_setting(name) || name == MIN_ISR && value.parse::<i32>().is_err()
@@ -122,130 +124,141 @@ fn added(flags: &Configs) -> Vec<(String, String)> {
 /// Checks that a command names an entity, and that the model has its settings.
 pub(super) fn check_flags(flags: &Configs) -> Result<(), NotModelled> {
     match Entities::of(flags)? {
-        Entities::One(entity) => check(&entity, &added(flags)),
+        Entities::One(entity) => check_settings(&entity, &added(flags)),
         Entities::Topics | Entities::Brokers => Ok(()),
     }
 }
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// `kafka-configs`. Its errors repeat the `arguments`.
-    pub(crate) fn configs(
-        &mut self,
-        flags: &Configs,
-        arguments: &str,
-        asked: BrokerId,
-    ) -> Result<ToolOutput, NotModelled> {
-        let listing = if flags.all { Listing::All } else { Listing::Dynamic };
-        Ok(match Entities::of(flags)? {
-            Entities::One(entity) if flags.alter => {
-                self.alter_configs(&entity, (&added(flags), &flags.delete_config), arguments)
-            }
-            entities => self.describe_configs(asked, (&entities, listing), arguments),
-        })
-    }
-
-    /// `--alter`
-    pub(crate) fn alter_configs(
-        &mut self,
-        entity: &Entity,
-        (set, removed): (&[(String, String)], &[String]),
-        arguments: &str,
-    ) -> ToolOutput {
-        let name = match entity {
-            Entity::Topic(name) => Some(name.as_str()),
-            Entity::Broker(_) | Entity::BrokerDefault => None,
-        };
-        if let Some(name) = name {
-            if let Some((unknown, _)) = set.iter().find(|(name, _)| !is_topic_setting(name)) {
-                let refusal = ConfigRefusal::UnknownTopicConfig {
-                    name: unknown.clone(),
-                    arguments: arguments.to_owned(),
-                };
-                return configs::alter(entity, Err(refusal));
-            }
-            if !self.has_topic(name) {
-                return ToolOutput {
-                    stdout: Vec::new(),
-                    ..configs::unknown_topic(name, arguments)
-                };
-            }
+/// `kafka-configs`. Its errors repeat the `arguments`.
+pub(crate) fn run_configs(
+    context: &mut dyn OperatorContext<'_>,
+    flags: &Configs,
+    arguments: &str,
+    asked: BrokerId,
+) -> Result<ToolOutput, NotModelled> {
+    let listing = if flags.all { Listing::All } else { Listing::Dynamic };
+    Ok(match Entities::of(flags)? {
+        Entities::One(entity) if flags.alter => {
+            alter_configs(context, &entity, &added(flags), &flags.delete_config, arguments)
         }
-        self.update_files_of(name);
-        let result = self.given.alter(entity, set, removed, arguments);
-        if result.is_ok() {
-            self.plan_upkeep();
-            self.guide.configured(name, set);
-            let config = self.timed.world.config();
-            let names = set.iter().map(|(name, _)| name).chain(removed);
-            if names.into_iter().any(|name| name == MIN_ISR) {
-                let index = name.and_then(|name| topic(config, name));
-                self.apply_setting(min_isr_order(config, &self.given, index));
-            }
-            self.follow_settings();
-        }
-        configs::alter(entity, result)
-    }
+        entities => describe_configs(context.core(), asked, &entities, listing, arguments),
+    })
+}
 
-    /// Sends the topics of the model their effective settings.
-    pub(crate) fn follow_settings(&mut self) {
-        for at in 0..self.timed.world.config().topics.len() {
-            self.follow_settings_of(TopicIndex(at as u16));
-        }
-    }
-
-    /// Sends one topic of the model its effective settings.
-    pub(super) fn follow_settings_of(&mut self, topic: TopicIndex) {
-        let name = &self.timed.world.config().topics[usize::from(topic.0)].name;
-        let settings = holding(&self.given, name);
-        let known = controlled(&self.timed.world).topic(topic);
-        if known.is_some_and(|known| *known != settings) {
-            self.apply_setting(Command::AlterTopic(topic, settings));
-        }
-    }
-
-    fn live_brokers(&self) -> Vec<tools::BrokerId> {
-        live(controlled(&self.timed.world)).collect()
-    }
-
-    /// `--describe`, with the response of the broker `asked`.
-    fn describe_configs(
-        &self,
-        asked: BrokerId,
-        (entities, listing): (&Entities, Listing),
-        arguments: &str,
-    ) -> ToolOutput {
-        let listed: Vec<Entity> = match entities {
-            Entities::One(Entity::Topic(name)) if !self.has_topic(name) => {
-                return configs::unknown_topic(name, arguments);
-            }
-            Entities::One(Entity::Broker(id)) if !self.live_brokers().contains(id) => {
-                return configs::unknown_broker(self.edition, *id, arguments);
-            }
-            Entities::One(entity) => vec![entity.clone()],
-            Entities::Topics => {
-                let existing = self.topic_names().collect();
-                let listed = hash_map_order(existing, InitialTable::Default, |name: &String| string_hash(name));
-                listed.into_iter().map(Entity::Topic).collect()
-            }
-            Entities::Brokers => {
-                let brokers = self.live_brokers().into_iter().map(Entity::Broker);
-                brokers.chain([Entity::BrokerDefault]).collect()
-            }
-        };
-        let one = |entity: &Entity| {
-            let settings = match listing {
-                Listing::Dynamic => self.given.described(entity, asked),
-                Listing::All => self.given.all(entity, asked),
+/// `--alter`
+pub(crate) fn alter_configs(
+    context: &mut dyn OperatorContext<'_>,
+    entity: &Entity,
+    set: &[(String, String)],
+    removed: &[String],
+    arguments: &str,
+) -> ToolOutput {
+    let name = match entity {
+        Entity::Topic(name) => Some(name.as_str()),
+        Entity::Broker(_) | Entity::BrokerDefault => None,
+    };
+    if let Some(name) = name {
+        if let Some((unknown, _)) = set.iter().find(|(name, _)| !is_topic_setting(name)) {
+            let refusal = ConfigRefusal::UnknownTopicConfig {
+                name: unknown.clone(),
+                arguments: arguments.to_owned(),
             };
-            configs::describe(entity, listing, &settings).stdout
-        };
-        ToolOutput::success(listed.iter().flat_map(one).collect())
+            return configs::alter(entity, Err(refusal));
+        }
+        if !has_topic(context.world(), name) {
+            return ToolOutput {
+                stdout: Vec::new(),
+                ..configs::unknown_topic(name, arguments)
+            };
+        }
     }
+    context.log_manager().update_files_of(name);
+    let result = context
+        .settings_mut()
+        .configs_mut()
+        .alter(entity, set, removed, arguments);
+    if result.is_ok() {
+        context.log_manager().schedule_tasks();
+        context.observer_mut().on_settings_changed(name, set);
+        let config = context.world().config();
+        let names = set.iter().map(|(name, _)| name).chain(removed);
+        if names.into_iter().any(|name| name == MIN_ISR) {
+            let index = name.and_then(|name| topic(config, name));
+            let command = min_isr_order(config, context.settings().configs(), index);
+            apply_setting(context, command);
+        }
+        follow_settings(context);
+    }
+    configs::alter(entity, result)
+}
 
-    /// Returns true if the tool waits for a broker that does not exist. The tool of 4.3 does not wait.
-    pub(super) fn waits_for_broker(&self, flags: &Configs) -> bool {
-        let is_missing =
-            matches!(Entities::of(flags), Ok(Entities::One(Entity::Broker(id))) if !self.live_brokers().contains(&id));
-        flags.describe && is_missing && self.edition.release() < Release::V4_3
+/// Sends the topics of the model their effective settings.
+fn follow_settings(context: &mut dyn OperatorContext<'_>) {
+    for at in 0..context.world().config().topics.len() {
+        follow_settings_of(context, TopicIndex(at as u16));
     }
+}
+
+/// Sends one topic of the model its effective settings.
+pub(super) fn follow_settings_of(context: &mut dyn OperatorContext<'_>, topic: TopicIndex) {
+    let name = &context.world().config().topics[usize::from(topic.0)].name;
+    let settings = holding(context.settings().configs(), name);
+    let known = controlled(context.world()).topic(topic);
+    if known.is_some_and(|known| *known != settings) {
+        apply_setting(context, Command::AlterTopic(topic, settings));
+    }
+}
+
+/// Sends an order that changes settings. The output of the tool does not depend on the response.
+fn apply_setting(context: &mut dyn OperatorContext<'_>, command: Command) {
+    match context.operator().timeouts().settings {
+        SettingsWait::Committed => {
+            context.request_controller(command);
+        }
+        SettingsWait::Sent => {
+            context.perform(&Action::Command(Node::Controller, command));
+        }
+    }
+}
+
+/// `--describe`, with the response of the broker `asked`.
+fn describe_configs(
+    core: &Core<'_>,
+    asked: BrokerId,
+    entities: &Entities,
+    listing: Listing,
+    arguments: &str,
+) -> ToolOutput {
+    let listed: Vec<Entity> = match entities {
+        Entities::One(Entity::Topic(name)) if !has_topic(core.world(), name) => {
+            return configs::unknown_topic(name, arguments);
+        }
+        Entities::One(Entity::Broker(id)) if !live_brokers(core.world()).contains(id) => {
+            return configs::unknown_broker(core.settings.release(), *id, arguments);
+        }
+        Entities::One(entity) => vec![entity.clone()],
+        Entities::Topics => {
+            let existing = topic_names(core.world()).collect();
+            let listed = hash_map_order(existing, InitialTable::Default, |name: &String| string_hash(name));
+            listed.into_iter().map(Entity::Topic).collect()
+        }
+        Entities::Brokers => {
+            let brokers = live_brokers(core.world()).into_iter().map(Entity::Broker);
+            brokers.chain([Entity::BrokerDefault]).collect()
+        }
+    };
+    let one = |entity: &Entity| {
+        let settings = match listing {
+            Listing::Dynamic => core.settings.configs().described(entity, asked),
+            Listing::All => core.settings.configs().all(entity, asked),
+        };
+        configs::describe(entity, listing, &settings).stdout
+    };
+    ToolOutput::success(listed.iter().flat_map(one).collect())
+}
+
+/// Returns true if the tool waits for a broker that does not exist. The tool of 4.3 does not wait.
+pub(crate) fn waits_for_broker(core: &Core<'_>, flags: &Configs) -> bool {
+    let is_missing = matches!(Entities::of(flags), Ok(Entities::One(Entity::Broker(id))) if !live_brokers(core.world()).contains(&id));
+    flags.describe && is_missing && core.settings.release().release() < Release::V4_3
 }

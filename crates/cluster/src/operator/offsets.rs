@@ -5,20 +5,23 @@
 use std::collections::BTreeMap;
 
 use jiff::{SpanRelativeTo, Timestamp};
+use models::World;
 use models::coordinator::group::Request;
 use sim_formats::names;
 use sim_formats::names::requested;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::groups::{ConsumerGroups, ResetTarget};
 use sim_tools::command::tools::values::Scope;
-use sim_tools::tools::group_offsets::{self as text, GroupOffsets, Undeletable, Unreset};
+use sim_tools::tools::group_offsets::{GroupOffsets, Undeletable, Unreset};
 use sim_tools::tools::groups::GroupState;
-use sim_tools::tools::{ToolOutput, TopicPartition};
+use sim_tools::tools::{ToolOutput, TopicPartition, group_offsets as text};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::execute::{Executed, NoOutput};
-use crate::view::controlled;
+use crate::applications;
+use crate::applications::ApplicationContext;
+use crate::context::Core;
+use crate::execution::{Executed, NoOutput};
+use crate::metadata::{has_partition, has_topic, partitions_of_topic};
+use crate::state::controlled;
 
 /// The new offsets of all partitions.
 enum Target {
@@ -99,151 +102,180 @@ fn listed(line: &str) -> Option<(Option<String>, TopicPartition, i64)> {
     ))
 }
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// `--reset-offsets`
-    pub(super) fn reset_offsets(&mut self, flags: &ConsumerGroups, groups: &[String]) -> Executed {
-        let mut output = ToolOutput::default();
-        if !flags.execute && !flags.dry_run {
-            output.stderr.push(text::reset_unsaid(self.edition));
-        }
-        let mut new = GroupOffsets::new();
-        for group in text::in_admin_order(groups) {
-            match self.new_offsets(flags, group, &mut output) {
-                Ok(offsets) => new.insert(group.clone(), offsets),
-                Err(Stopped::Wrong(why)) => return Ok(text::not_reset(self.edition, &why).after(output.stderr)),
-                Err(Stopped::Unanswered) => return Err(NoOutput::Unanswered),
-            };
-        }
-        for (group, offsets) in new.iter().filter(|(_, offsets)| flags.execute && !offsets.is_empty()) {
-            self.applications.ledger.forget_readings(group);
-            self.store_offsets(group, offsets.iter().map(|(name, offset)| (name.clone(), *offset)));
-            self.wait_for_writes().then_some(()).ok_or(NoOutput::Unanswered)?;
-        }
-        output.stdout.extend(match flags.export {
-            true => text::export(self.edition, &new, flags.group.len() == 1),
-            false => text::reset(self.edition, &new),
-        });
-        Ok(output)
+/// `--reset-offsets`
+pub(super) fn reset_offsets(
+    context: &mut dyn ApplicationContext<'_>,
+    flags: &ConsumerGroups,
+    groups: &[String],
+) -> Executed {
+    let mut output = ToolOutput::default();
+    if !flags.execute && !flags.dry_run {
+        output.stderr.push(text::reset_unsaid(context.settings().release()));
     }
-
-    /// Returns the new offsets of a group, and adds the warnings about them. A group with members gets none.
-    fn new_offsets(
-        &self,
-        flags: &ConsumerGroups,
-        group: &str,
-        output: &mut ToolOutput,
-    ) -> Result<BTreeMap<TopicPartition, i64>, Stopped> {
-        let target = Target::of(&flags.target, self.time_of_day())?;
-        if let Some(known) = self.group(group).filter(|known| known.state != GroupState::Empty) {
-            output.stdout.extend(text::not_inactive(group, known.state));
-            return Ok(BTreeMap::new());
-        }
-        let committed = self.committed(group);
-        let mut planned = BTreeMap::new();
-        let partitions: Vec<TopicPartition> = match &target {
-            Target::Listed(lines) => {
-                let own = lines.iter().filter(|(of, ..)| of.as_ref().is_none_or(|of| of == group));
-                planned.extend(own.map(|(_, name, offset)| (name.clone(), *offset)));
-                if planned.is_empty() {
-                    output.stdout.extend(text::not_planned(group));
-                }
-                planned.keys().cloned().collect()
+    let mut new = GroupOffsets::new();
+    for group in text::in_admin_order(groups) {
+        match new_offsets(context, flags, group, &mut output) {
+            Ok(offsets) => new.insert(group.clone(), offsets),
+            Err(Stopped::Wrong(why)) => {
+                return Ok(text::not_reset(context.settings().release(), &why).after(output.stderr));
             }
-            _ if flags.all_topics => committed.keys().cloned().collect(),
-            _ if flags.topic.is_empty() => return Err(Unreset::NoScope.into()),
-            _ => {
-                let named: Option<Vec<_>> = flags.topic.iter().map(|scope| self.partitions_in(scope)).collect();
-                named.ok_or(Unreset::UnknownTopic)?.concat()
-            }
+            Err(Stopped::Unanswered) => return Err(NoOutput::Unanswered),
         };
-        self.check_partitions(&partitions)?;
-        if let (Target::Shift(_), Some(name)) = (&target, partitions.iter().find(|name| !committed.contains_key(name)))
-        {
-            return Err(Unreset::NotCommitted(name.clone()).into());
-        }
-        let mut offsets = BTreeMap::new();
-        for name in text::in_tool_order(self.edition, partitions) {
-            let edge = |edge| self.offset_at(&name, edge).ok_or(Stopped::Unanswered);
-            let (start, end, current) = (edge(Position::Start)?, edge(Position::End)?, committed.get(&name));
-            let asked = match &target {
-                Target::At(position) => self.offset_at(&name, *position).unwrap_or_else(|| {
-                    output.stdout.extend(text::falls_back(&name));
-                    end
-                }),
-                Target::Offset(offset) => *offset,
-                Target::Shift(by) => committed[&name].saturating_add(*by),
-                Target::Current => current.copied().unwrap_or(end),
-                Target::Listed(_) => planned[&name],
-            };
-            let offset = asked.clamp(start, end);
-            if offset != asked {
-                output.stderr.push(text::adjusted(self.edition, &name, asked, offset));
-            }
-            offsets.insert(name, offset);
-        }
-        Ok(offsets)
     }
+    for (group, offsets) in new.iter().filter(|(_, offsets)| flags.execute && !offsets.is_empty()) {
+        context.ledger_mut().forget_readings(group);
+        context
+            .client_runtime()
+            .store_offsets(group, offsets.iter().map(|(name, offset)| (name.clone(), *offset)));
+        applications::wait_for_writes(context)
+            .then_some(())
+            .ok_or(NoOutput::Unanswered)?;
+    }
+    output.stdout.extend(match flags.export {
+        true => text::export(context.settings().release(), &new, flags.group.len() == 1),
+        false => text::reset(context.settings().release(), &new),
+    });
+    Ok(output)
+}
 
-    /// Kafka: `checkAllTopicPartitionsValid`. Before 4.2 the tool waits for a leader.
-    fn check_partitions(&self, partitions: &[TopicPartition]) -> Result<(), Unreset> {
-        let (known, missing): (Vec<_>, Vec<_>) = partitions.iter().cloned().partition(|name| self.has_partition(name));
-        if !missing.is_empty() {
-            return Err(Unreset::UnknownPartitions(missing));
+/// Returns the new offsets of a group, and adds the warnings about them. A group with members gets none.
+fn new_offsets(
+    context: &dyn ApplicationContext<'_>,
+    flags: &ConsumerGroups,
+    group: &str,
+    output: &mut ToolOutput,
+) -> Result<BTreeMap<TopicPartition, i64>, Stopped> {
+    let world = context.world();
+    let release = context.settings().release();
+    let target = Target::of(&flags.target, context.core().time_of_day())?;
+    let known = context.coordinators().group(context, context.files(), group);
+    if let Some(known) = known.filter(|known| known.state != GroupState::Empty) {
+        output.stdout.extend(text::not_inactive(group, known.state));
+        return Ok(BTreeMap::new());
+    }
+    let committed = context.coordinators().committed(world, group);
+    let mut planned = BTreeMap::new();
+    let partitions: Vec<TopicPartition> = match &target {
+        Target::Listed(lines) => {
+            let of_group = lines.iter().filter(|(of, ..)| of.as_ref().is_none_or(|of| of == group));
+            planned.extend(of_group.map(|(_, name, offset)| (name.clone(), *offset)));
+            if planned.is_empty() {
+                output.stdout.extend(text::not_planned(group));
+            }
+            planned.keys().cloned().collect()
         }
-        let is_leaderless = |name: &TopicPartition| {
-            let place = names::partition(self.timed.world.config(), name);
-            let state = place.and_then(|place| controlled(&self.timed.world).partition(place));
-            state.is_some_and(|state| state.leader.is_none())
+        _ if flags.all_topics => committed.keys().cloned().collect(),
+        _ if flags.topic.is_empty() => return Err(Unreset::NoScope.into()),
+        _ => {
+            let named: Option<Vec<_>> = flags.topic.iter().map(|scope| partitions_in(world, scope)).collect();
+            named.ok_or(Unreset::UnknownTopic)?.concat()
+        }
+    };
+    check_partitions(context.core(), &partitions)?;
+    if let (Target::Shift(_), Some(name)) = (&target, partitions.iter().find(|name| !committed.contains_key(name))) {
+        return Err(Unreset::NotCommitted(name.clone()).into());
+    }
+    let mut offsets = BTreeMap::new();
+    for name in text::in_tool_order(release, partitions) {
+        let offset_at = |position| context.files().offset_at(world, &name, position);
+        let start = offset_at(Position::Start).ok_or(Stopped::Unanswered)?;
+        let end = offset_at(Position::End).ok_or(Stopped::Unanswered)?;
+        let current = committed.get(&name);
+        let asked = match &target {
+            Target::At(position) => offset_at(*position).unwrap_or_else(|| {
+                output.stdout.extend(text::falls_back(&name));
+                end
+            }),
+            Target::Offset(offset) => *offset,
+            Target::Shift(by) => committed[&name].saturating_add(*by),
+            Target::Current => current.copied().unwrap_or(end),
+            Target::Listed(_) => planned[&name],
         };
-        let leaderless: Vec<_> = known.into_iter().filter(is_leaderless).collect();
-        match leaderless.is_empty() || self.version() < (4, 2) {
-            true => Ok(()),
-            false => Err(Unreset::Leaderless(leaderless)),
+        let offset = asked.clamp(start, end);
+        if offset != asked {
+            output.stderr.push(text::adjusted(release, &name, asked, offset));
         }
+        offsets.insert(name, offset);
     }
+    Ok(offsets)
+}
 
-    /// Returns the partitions that a `--topic` names. Returns `None` if it names all partitions of an unknown topic.
-    fn partitions_in(&self, scope: &Scope) -> Option<Vec<TopicPartition>> {
-        let named = scope
-            .partitions
-            .iter()
-            .map(|number| TopicPartition::new(&scope.topic, *number));
-        match scope.partitions.is_empty() {
-            true => self
-                .has_topic(&scope.topic)
-                .then(|| self.partitions_of_topic(&scope.topic)),
-            false => Some(named.collect()),
-        }
+/// Kafka: `checkAllTopicPartitionsValid`. Before 4.2 the tool waits for a leader.
+fn check_partitions(core: &Core<'_>, partitions: &[TopicPartition]) -> Result<(), Unreset> {
+    let (known, missing): (Vec<_>, Vec<_>) = partitions
+        .iter()
+        .cloned()
+        .partition(|name| has_partition(core.world(), name));
+    if !missing.is_empty() {
+        return Err(Unreset::UnknownPartitions(missing));
     }
-
-    fn has_partition(&self, name: &TopicPartition) -> bool {
-        name.partition.0 < self.partition_count(&name.topic)
+    let is_leaderless = |name: &TopicPartition| {
+        let place = names::partition(core.world().config(), name);
+        let state = place.and_then(|place| controlled(core.world()).partition(place));
+        state.is_some_and(|state| state.leader.is_none())
+    };
+    let leaderless: Vec<_> = known.into_iter().filter(is_leaderless).collect();
+    match leaderless.is_empty() || core.settings.version() < (4, 2) {
+        true => Ok(()),
+        false => Err(Unreset::Leaderless(leaderless)),
     }
+}
 
-    /// `--delete-offsets`
-    pub(super) fn delete_offsets(&mut self, group: &str, scopes: &[Scope]) -> Executed {
-        let known = self.group(group);
-        let mut results = Vec::new();
-        for scope in scopes {
-            let Some(partitions) = self.partitions_in(scope) else {
-                results.push((scope.topic.clone(), None, Some(Undeletable::UnknownPartition)));
-                continue;
+/// Returns the partitions that a `--topic` names. Returns `None` if it names all partitions of an unknown topic.
+fn partitions_in(world: &World<'_>, scope: &Scope) -> Option<Vec<TopicPartition>> {
+    let named = scope
+        .partitions
+        .iter()
+        .map(|number| TopicPartition::new(&scope.topic, *number));
+    match scope.partitions.is_empty() {
+        true => has_topic(world, &scope.topic).then(|| partitions_of_topic(world, &scope.topic)),
+        false => Some(named.collect()),
+    }
+}
+
+/// `--delete-offsets`
+pub(super) fn delete_offsets(context: &mut dyn ApplicationContext<'_>, group: &str, scopes: &[Scope]) -> Executed {
+    let known = context.coordinators().group(context, context.files(), group);
+    let mut results = Vec::new();
+    for scope in scopes {
+        let Some(partitions) = partitions_in(context.world(), scope) else {
+            results.push((scope.topic.clone(), None, Some(Undeletable::UnknownPartition)));
+            continue;
+        };
+        for name in partitions {
+            let error = match &known {
+                None => Some(Undeletable::UnknownGroup),
+                Some(_) if !has_partition(context.world(), &name) => Some(Undeletable::UnknownPartition),
+                Some(_) if is_subscribed(context, group, &name.topic) => Some(Undeletable::Subscribed),
+                Some(_) => None,
             };
-            for name in partitions {
-                let error = match &known {
-                    None => Some(Undeletable::UnknownGroup),
-                    Some(_) if !self.has_partition(&name) => Some(Undeletable::UnknownPartition),
-                    Some(_) if self.is_subscribed(group, &name.topic) => Some(Undeletable::Subscribed),
-                    Some(_) => None,
-                };
-                if error.is_none() {
-                    self.ask_group(group, Request::DeleteOffsets([requested(&name)].into()));
-                }
-                results.push((name.topic, Some(name.partition), error));
+            if error.is_none() {
+                context
+                    .client_runtime()
+                    .ask_group(group, Request::DeleteOffsets([requested(&name)].into()));
             }
+            results.push((name.topic, Some(name.partition), error));
         }
-        self.wait_for_writes().then_some(()).ok_or(NoOutput::Unanswered)?;
-        let topics: Vec<&str> = scopes.iter().map(|scope| scope.text.as_str()).collect();
-        Ok(text::offsets_deleted(self.edition, group, &topics, results))
     }
+    applications::wait_for_writes(context)
+        .then_some(())
+        .ok_or(NoOutput::Unanswered)?;
+    let topics: Vec<&str> = scopes.iter().map(|scope| scope.text.as_str()).collect();
+    Ok(text::offsets_deleted(
+        context.settings().release(),
+        group,
+        &topics,
+        results,
+    ))
+}
+
+/// Returns true if a member of a group reads a topic.
+fn is_subscribed(context: &dyn ApplicationContext<'_>, group: &str, topic: &str) -> bool {
+    let members = context
+        .coordinators()
+        .group(context, context.files(), group)
+        .map(|known| known.members)
+        .unwrap_or_default();
+    let mut owned = members.iter().flat_map(|member| &member.partitions);
+    context.applications().has_subscriber(group, topic) || owned.any(|partition| partition.topic == topic)
 }

@@ -1,5 +1,6 @@
 //! `kafka-reassign-partitions`: proposes, starts, verifies, cancels and lists reassignments.
 
+use models::World;
 use models::decisions::reassignment::difference;
 use models::message::{Code, Command};
 use models::terms::ids::Brokers;
@@ -14,207 +15,239 @@ use sim_tools::tools::reassign::{
 use sim_tools::tools::view::Reassignment;
 use sim_tools::tools::{BrokerId, ToolOutput, TopicPartition};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::execute::Origin;
-use crate::state::image;
+use crate::applications::ApplicationContext;
+use crate::context::Context;
+use crate::driver::Driver;
+use crate::execution::Origin;
+use crate::growth;
+use crate::state::{controlled, image, live};
 use crate::view::proposal::{ProposalRequest, answering, proposal, usable};
-use crate::view::{brokers, controlled, live, moving, unmoved, unreverted};
+use crate::view::{brokers, moving, unmoved, unreverted};
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Returns the active reassignments.
-    fn reassignments(&self) -> Vec<(TopicPartition, Reassignment)> {
-        let config = self.timed.world.config();
-        let partitions = controlled(&self.timed.world).partitions();
-        let active = partitions.filter_map(|(id, state)| Some((name(config, id), moving(state)?)));
-        active.collect()
-    }
-
-    /// `kafka-reassign-partitions`
-    pub(crate) fn reassign_partitions(&mut self, flags: &ReassignPartitions, origin: Origin) -> ToolOutput {
-        let Plan { targets, folders } = &flags.reassignment_json_file.clone().unwrap_or_default();
-        let throttles = if flags.preserve_throttles {
-            Throttles::Preserve
-        } else {
-            Throttles::Clear
+/// `kafka-reassign-partitions`
+pub(crate) fn run_reassign_partitions(
+    context: &mut dyn ApplicationContext<'_>,
+    flags: &ReassignPartitions,
+    origin: Origin,
+) -> ToolOutput {
+    let Plan { targets, folders } = &flags.reassignment_json_file.clone().unwrap_or_default();
+    let throttles = if flags.preserve_throttles {
+        Throttles::Preserve
+    } else {
+        Throttles::Clear
+    };
+    if flags.generate {
+        let topics = flags.topics_to_move_json_file.as_deref().unwrap_or_default();
+        propose_reassignment(context, origin.line, origin.asked, topics, &flags.broker_list)
+    } else if flags.execute {
+        let limits = Limits {
+            between_brokers: flags.throttle.clone(),
+            between_folders: flags.replica_alter_log_dirs_throttle.clone(),
         };
-        if flags.generate {
-            let topics = flags.topics_to_move_json_file.as_deref().unwrap_or_default();
-            self.propose_reassignment(origin.line, origin.asked, topics, &flags.broker_list)
-        } else if flags.execute {
-            let limits = Limits {
-                between_brokers: flags.throttle.clone(),
-                between_folders: flags.replica_alter_log_dirs_throttle.clone(),
-            };
-            let output = self.reassign(targets, flags.additional, &limits);
-            match output.exit_code {
-                0 => self.move_between_folders(output, folders),
-                _ => output,
-            }
-        } else if flags.verify {
-            self.verify_replicas((targets, folders), throttles)
-        } else if flags.cancel {
-            let partitions: Vec<TopicPartition> = targets.iter().map(|(name, _)| name.clone()).collect();
-            self.cancel_reassignment(&partitions, throttles)
-        } else {
-            list(&self.reassignments())
+        let output = reassign(context, targets, flags.additional, &limits);
+        match output.exit_code {
+            0 => context.log_manager().move_between_folders(output, folders),
+            _ => output,
         }
+    } else if flags.verify {
+        verify_replicas(context, targets, folders, throttles)
+    } else if flags.cancel {
+        let partitions: Vec<TopicPartition> = targets.iter().map(|(name, _)| name.clone()).collect();
+        cancel_reassignment(context, &partitions, throttles)
+    } else {
+        list(&reassignments(context.world()))
     }
+}
 
-    /// `--generate`: the tool reads the assignment from the broker `asked`, or from the controller, and places the replicas
-    /// itself.
-    fn propose_reassignment(
-        &mut self,
-        line: usize,
-        asked: Option<BrokerId>,
-        topics: &[String],
-        among: &[BrokerId],
-    ) -> ToolOutput {
-        let config = self.timed.world.config();
-        let cluster = match asked {
-            Some(id) => image(&self.timed.world, id),
-            None => controlled(&self.timed.world),
+/// `--generate`: the tool reads the assignment from the broker `asked`, or from the controller, and places the replicas
+/// itself.
+fn propose_reassignment(
+    context: &mut dyn Context<'_>,
+    line: usize,
+    asked: Option<BrokerId>,
+    topics: &[String],
+    among: &[BrokerId],
+) -> ToolOutput {
+    let (chooser, core) = context.choices_and_core();
+    let config = core.world().config();
+    let cluster = match asked {
+        Some(id) => image(core.world(), id),
+        None => controlled(core.world()),
+    };
+    let usable = usable(cluster, among);
+    let mut wanted = Vec::new();
+    let mut choices = Vec::new();
+    for topic_name in topics {
+        let index = topic(config, topic_name).filter(|index| cluster.topic(*index).is_some());
+        let Some(index) = index else {
+            return unknown_topic(topic_name);
         };
-        let usable = usable(cluster, among);
-        let (mut wanted, mut choices) = (Vec::new(), Vec::new());
-        for topic_name in topics {
-            let index = topic(config, topic_name).filter(|index| cluster.topic(*index).is_some());
-            let Some(index) = index else {
-                return unknown_topic(topic_name);
-            };
-            let partitions = config.partitions_of(index);
-            wanted.push(partitions.map(|id| (id, name(config, id))).collect());
-            choices.extend(self.guide.placement_choices(line, topic_name, &usable));
-        }
-        let wish = ProposalRequest {
-            edition: self.edition,
-            topics: &wanted,
-            among,
-        };
-        let mut choices = choices.into_iter();
-        let mut choose = |_: &'static str, of: usize| choices.next().unwrap_or(0).min(of.max(1) - 1);
-        proposal(cluster, &wish, &mut choose, self.folder)
+        let partitions = config.partitions_of(index);
+        wanted.push(partitions.map(|id| (id, name(config, id))).collect());
+        choices.extend(chooser.placement_choices(line, topic_name, &usable));
     }
+    let wish = ProposalRequest {
+        edition: core.settings.release(),
+        topics: &wanted,
+        among,
+    };
+    let mut choices = choices.into_iter();
+    let mut choose = |_: &'static str, of: usize| choices.next().unwrap_or(0).min(of.max(1) - 1);
+    proposal(cluster, &wish, &mut choose, core.settings.log_directories())
+}
 
-    /// `--verify` with `log_dirs`
-    fn verify_replicas(&mut self, (replicas, folders): (&[Row], &[FolderMove]), throttles: Throttles) -> ToolOutput {
-        let mut output = self.verify_reassignment(replicas, throttles);
-        let line = |(partition, id, _): &FolderMove| {
-            format!("Reassignment of replica {}-{id} completed successfully.", partition)
-        };
-        // The tool then prints no empty line.
-        if let Some(at) = output
-            .stdout
-            .iter()
-            .position(String::is_empty)
-            .filter(|_| !folders.is_empty())
-        {
-            output.stdout.splice(at..=at, folders.iter().map(line));
-        }
-        output
+/// `--verify` with `log_dirs`
+fn verify_replicas(
+    context: &mut dyn Context<'_>,
+    replicas: &[Row],
+    folders: &[FolderMove],
+    throttles: Throttles,
+) -> ToolOutput {
+    let mut output = verify_reassignment(context, replicas, throttles);
+    let line =
+        |(partition, id, _): &FolderMove| format!("Reassignment of replica {}-{id} completed successfully.", partition);
+    // The tool then prints no empty line.
+    if let Some(at) = output
+        .stdout
+        .iter()
+        .position(String::is_empty)
+        .filter(|_| !folders.is_empty())
+    {
+        output.stdout.splice(at..=at, folders.iter().map(line));
     }
+    output
+}
 
-    /// `--execute`: the tool checks for active reassignments and unknown brokers before it sends the request.
-    fn reassign(&mut self, targets: &[Row], additional: bool, limits: &Limits) -> ToolOutput {
-        let config = &*self.timed.world.shared_config();
-        let cluster = controlled(&self.timed.world);
-        if !additional && !self.reassignments().is_empty() {
-            return existing();
-        }
-        // Kafka: `ReassignPartitionsCommand.verifyBrokerIds`.
-        let nodes: Vec<BrokerId> = live(cluster).collect();
-        let asked = targets.iter().flat_map(|(_, replicas)| replicas).copied();
-        if let Some(unknown) = asked.filter(|id| !nodes.contains(id)).min() {
-            return unknown_broker(self.edition, unknown);
-        }
-        let state = |name: &TopicPartition| cluster.partition(partition(config, name)?);
-        let current = targets
-            .iter()
-            .filter_map(|(name, _)| Some((name.clone(), brokers(&state(name)?.replicas))));
-        let current: Vec<Row> = current.collect();
-        if let Some(rate) = &limits.between_brokers {
-            let moves = targets.iter().filter_map(|(name, replicas)| {
-                let state = state(name)?;
-                let from = brokers(&difference(&state.replicas, &state.adding));
-                let to = replicas.iter().filter(|id| !from.contains(id)).copied().collect();
-                Some((name.clone(), from, to))
-            });
-            let moves: Vec<Move> = moves.collect();
-            self.given.limit(rate, &moves);
-        }
-        let mut refused = Vec::new();
-        for (name, replicas) in targets {
-            let target: Brokers = replicas.iter().copied().collect();
-            let result = match partition(config, name) {
-                Some(partition) if self.room_for_replicas(partition, &target).is_err() => {
-                    Some(Err(Code::InvalidReplicaAssignment))
-                }
-                Some(partition) => self.order(Command::Reassign(partition, target)),
-                None => Some(Err(Code::UnknownTopicOrPartition)),
-            };
-            if let Err(code) = result.unwrap_or(Err(Code::RequestTimedOut)) {
-                refused.push((name.clone(), unmoved(code)));
-            }
-        }
-        let several = self.folder_names();
-        let single = answering(controlled(&self.timed.world), self.folder);
-        let folder = |partition: &TopicPartition, id| {
-            let known = several.get(&(id, partition.clone())).cloned();
-            single(partition, id).map(|single| known.unwrap_or(single))
-        };
-        limited(execute(self.edition, current, &refused, &folder), limits)
+/// `--execute`: the tool checks for active reassignments and unknown brokers before it sends the request.
+fn reassign(
+    context: &mut dyn ApplicationContext<'_>,
+    targets: &[Row],
+    additional: bool,
+    limits: &Limits,
+) -> ToolOutput {
+    let config = &*context.world().shared_config();
+    let cluster = controlled(context.world());
+    if !additional && !reassignments(context.world()).is_empty() {
+        return existing();
     }
-
-    /// `--verify`
-    fn verify_reassignment(&mut self, targets: &[Row], throttles: Throttles) -> ToolOutput {
-        let config = self.timed.world.config();
-        let any_active = !self.reassignments().is_empty();
-        if !any_active && throttles == Throttles::Clear {
-            self.given.unlimit(targets.iter().map(|(name, _)| name.topic.as_str()));
-        }
-        let cluster = controlled(&self.timed.world);
-        let progress = targets.iter().map(|(name, replicas)| {
-            let state = partition(config, name).and_then(|id| cluster.partition(id));
-            Progress {
-                partition: name.clone(),
-                wanted: replicas.clone(),
-                found: state.map(|state| brokers(&state.replicas)),
-                moves: state.is_some_and(|state| moving(state).is_some()),
-            }
+    // Kafka: `ReassignPartitionsCommand.verifyBrokerIds`.
+    let nodes: Vec<BrokerId> = live(cluster).collect();
+    let asked = targets.iter().flat_map(|(_, replicas)| replicas).copied();
+    if let Some(unknown) = asked.filter(|id| !nodes.contains(id)).min() {
+        return unknown_broker(context.settings().release(), unknown);
+    }
+    let state = |name: &TopicPartition| cluster.partition(partition(config, name)?);
+    let current = targets
+        .iter()
+        .filter_map(|(name, _)| Some((name.clone(), brokers(&state(name)?.replicas))));
+    let current: Vec<Row> = current.collect();
+    if let Some(rate) = &limits.between_brokers {
+        let moves = targets.iter().filter_map(|(name, replicas)| {
+            let state = state(name)?;
+            let from = brokers(&difference(&state.replicas, &state.adding));
+            let to = replicas.iter().filter(|id| !from.contains(id)).copied().collect();
+            Some((name.clone(), from, to))
         });
-        let progress: Vec<Progress> = progress.collect();
-        verify(self.edition, &progress, any_active, &self.registered(), throttles)
+        let moves: Vec<Move> = moves.collect();
+        context.settings_mut().configs_mut().limit(rate, &moves);
     }
-
-    /// `--cancel`
-    fn cancel_reassignment(&mut self, partitions: &[TopicPartition], throttles: Throttles) -> ToolOutput {
-        let config = &*self.timed.world.shared_config();
-        let (mut cancelled, mut refused) = (Vec::new(), Vec::new());
-        for name in partitions {
-            let Some(partition) = partition(config, name) else {
-                continue;
-            };
-            match self.order(Command::CancelReassignment(partition)) {
-                Some(Ok(())) => cancelled.push(name.clone()),
-                // The tool first asks for the active reassignments.
-                Some(Err(Code::NoReassignmentInProgress | Code::UnknownTopicOrPartition)) => {}
-                Some(Err(code)) => refused.push((name.clone(), unreverted(code, name))),
-                None => refused.push((name.clone(), unmoved(Code::RequestTimedOut))),
+    let mut refused = Vec::new();
+    for (name, replicas) in targets {
+        let target: Brokers = replicas.iter().copied().collect();
+        let result = match partition(config, name) {
+            Some(partition) if growth::reserve_replicas(context, partition, &target).is_err() => {
+                Some(Err(Code::InvalidReplicaAssignment))
             }
+            Some(partition) => context.request_controller(Command::Reassign(partition, target)),
+            None => Some(Err(Code::UnknownTopicOrPartition)),
+        };
+        if let Err(code) = result.unwrap_or(Err(Code::RequestTimedOut)) {
+            refused.push((name.clone(), unmoved(code)));
         }
-        if !refused.is_empty() {
-            return not_cancelled(&refused);
-        }
-        if throttles == Throttles::Preserve {
-            return cancel(&cancelled);
-        }
-        let topics = || partitions.iter().map(|name| name.topic.as_str());
-        self.given.unlimit(topics());
-        cancel_and_clear(&cancelled, topics().collect(), &self.registered())
     }
+    let several = context.log_manager().folder_names();
+    let single = answering(controlled(context.world()), context.settings().log_directories());
+    let folder = |partition: &TopicPartition, id| {
+        let known = several.get(&(id, partition.clone())).cloned();
+        single(partition, id).map(|single| known.unwrap_or(single))
+    };
+    limited(
+        execute(context.settings().release(), current, &refused, &folder),
+        limits,
+    )
+}
 
-    fn registered(&self) -> Vec<BrokerId> {
-        let known = controlled(&self.timed.world).brokers().iter();
-        known.map(|(id, _)| *id).collect()
+/// `--verify`
+fn verify_reassignment(context: &mut dyn Context<'_>, targets: &[Row], throttles: Throttles) -> ToolOutput {
+    let any_active = !reassignments(context.world()).is_empty();
+    if !any_active && throttles == Throttles::Clear {
+        context
+            .settings_mut()
+            .configs_mut()
+            .unlimit(targets.iter().map(|(name, _)| name.topic.as_str()));
     }
+    let config = context.world().config();
+    let cluster = controlled(context.world());
+    let progress = targets.iter().map(|(name, replicas)| {
+        let state = partition(config, name).and_then(|id| cluster.partition(id));
+        Progress {
+            partition: name.clone(),
+            wanted: replicas.clone(),
+            found: state.map(|state| brokers(&state.replicas)),
+            moves: state.is_some_and(|state| moving(state).is_some()),
+        }
+    });
+    let progress: Vec<Progress> = progress.collect();
+    verify(
+        context.settings().release(),
+        &progress,
+        any_active,
+        &registered_brokers(context.world()),
+        throttles,
+    )
+}
+
+/// `--cancel`
+fn cancel_reassignment(
+    context: &mut dyn Driver<'_>,
+    partitions: &[TopicPartition],
+    throttles: Throttles,
+) -> ToolOutput {
+    let config = &*context.world().shared_config();
+    let mut cancelled = Vec::new();
+    let mut refused = Vec::new();
+    for name in partitions {
+        let Some(partition) = partition(config, name) else {
+            continue;
+        };
+        match context.request_controller(Command::CancelReassignment(partition)) {
+            Some(Ok(())) => cancelled.push(name.clone()),
+            // The tool first asks for the active reassignments.
+            Some(Err(Code::NoReassignmentInProgress | Code::UnknownTopicOrPartition)) => {}
+            Some(Err(code)) => refused.push((name.clone(), unreverted(code, name))),
+            None => refused.push((name.clone(), unmoved(Code::RequestTimedOut))),
+        }
+    }
+    if !refused.is_empty() {
+        return not_cancelled(&refused);
+    }
+    if throttles == Throttles::Preserve {
+        return cancel(&cancelled);
+    }
+    let topics = || partitions.iter().map(|name| name.topic.as_str());
+    context.settings_mut().configs_mut().unlimit(topics());
+    cancel_and_clear(&cancelled, topics().collect(), &registered_brokers(context.world()))
+}
+
+/// Returns the active reassignments.
+fn reassignments(world: &World<'_>) -> Vec<(TopicPartition, Reassignment)> {
+    let config = world.config();
+    let partitions = controlled(world).partitions();
+    let active = partitions.filter_map(|(id, state)| Some((name(config, id), moving(state)?)));
+    active.collect()
+}
+
+fn registered_brokers(world: &World<'_>) -> Vec<BrokerId> {
+    let known = controlled(world).brokers().iter();
+    known.map(|(id, _)| *id).collect()
 }

@@ -1,5 +1,6 @@
 //! `kafka-topics`: creates, changes, deletes, lists and describes topics.
 
+use models::World;
 use models::config::{PartitionConfig, Placement as Placed};
 use models::message::{Code, Command};
 use models::terms::ids::{BrokerId, TopicIndex};
@@ -11,15 +12,21 @@ use sim_tools::tools::ToolOutput;
 use sim_tools::tools::describe::describe;
 use sim_tools::tools::topics::{Failure, TopicRefusal, change, create, describe_unknown, list};
 
-use crate::Cluster;
-use crate::driver::Guide;
-use crate::execute::NotModelled;
-use crate::execute::{Executed, NoOutput};
-use crate::view::{View, controlled, live, moving};
+use super::configs::follow_settings_of;
+use super::session::OperatorContext;
+use crate::applications::ApplicationContext;
+use crate::context::{Context, Core};
+use crate::driver::Driver;
+use crate::execution::{Executed, NoOutput, NotModelled};
+use crate::external::is_internal;
+use crate::growth;
+use crate::metadata::{has_topic, topic_names};
+use crate::state::{controlled, live};
+use crate::view::{View, moving};
 
 /// Why an order had no effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Undone {
+pub(crate) enum AdminFailure {
     /// The cluster refuses it, and the tool has a message for that.
     Refused(TopicRefusal),
     /// The cluster responds with another error.
@@ -29,17 +36,17 @@ pub(crate) enum Undone {
 }
 
 /// Returns the result that the tool prints. It has no message for other errors.
-fn printable(result: Result<(), Undone>) -> Result<Result<(), Failure>, NoOutput> {
+fn printable(result: Result<(), AdminFailure>) -> Result<Result<(), Failure>, NoOutput> {
     match result {
         Ok(()) => Ok(Ok(())),
-        Err(Undone::Refused(refusal)) => Ok(Err(Failure::Refused(refusal))),
-        Err(Undone::Failed(code)) => Err(NoOutput::Failed(code)),
-        Err(Undone::Unanswered) => Err(NoOutput::Unanswered),
+        Err(AdminFailure::Refused(refusal)) => Ok(Err(Failure::Refused(refusal))),
+        Err(AdminFailure::Failed(code)) => Err(NoOutput::Failed(code)),
+        Err(AdminFailure::Unanswered) => Err(NoOutput::Unanswered),
     }
 }
 
 /// Returns the topic that `--create` asks for.
-pub(crate) fn wanted_topic(flags: &Topics) -> Topic {
+fn wanted_topic(flags: &Topics) -> Topic {
     let setting = |(key, value): &(String, String)| (key.clone(), ConfigValue::of_text(value));
     let is_placed = flags.replica_assignment.is_some();
     Topic {
@@ -51,217 +58,231 @@ pub(crate) fn wanted_topic(flags: &Topics) -> Topic {
     }
 }
 
-impl<'c, G: Guide<'c>> Cluster<'c, G> {
-    /// Makes room for the topic or the partitions that a command creates.
-    pub(super) fn room_for_topics(&mut self, flags: &Topics) -> Result<(), NotModelled> {
-        if flags.create && self.refused_numbers(flags).is_none() {
-            return self.room_for_topic(&wanted_topic(flags));
-        }
-        if flags.alter && flags.replica_assignment.is_some() {
-            let instead = "add the partitions without it, and move them with kafka-reassign-partitions";
-            return Err(NotModelled(format!(
-                "kafka-topics --alter --replica-assignment is not modelled: {instead}"
-            )));
-        }
-        match flags.partitions.filter(|_| flags.alter) {
-            Some(count) => self
-                .matching(flags)
-                .iter()
-                .try_for_each(|name| self.room_for_partitions(name, count)),
-            None => Ok(()),
-        }
+/// Makes room for the topic or the partitions that a command creates.
+pub(super) fn reserve_for_topics(context: &mut dyn Driver<'_>, flags: &Topics) -> Result<(), NotModelled> {
+    if flags.create && refused_numbers(context.world(), flags).is_none() {
+        return growth::reserve_topic(context, &wanted_topic(flags));
     }
-
-    /// `kafka-topics`
-    pub(crate) fn topics(&mut self, flags: &Topics, line: usize, asked: BrokerId) -> Executed {
-        if flags.list {
-            let topics = self.table(asked, asked).topics(self.edition.dialect()).into_iter();
-            let names: Vec<String> = topics
-                .map(|topic| topic.name)
-                .filter(|name| is_meant(flags, name))
-                .collect();
-            return Ok(list(&names));
-        }
-        if flags.describe {
-            return Ok(self.describe_topics(flags, line, asked));
-        }
-        if flags.create {
-            let result = match self.refused_numbers(flags) {
-                Some(refusal) => Err(Undone::Refused(refusal)),
-                None => self.create_topic(flags.name(), &flags.config),
-            };
-            let exists = matches!(result, Err(Undone::Refused(TopicRefusal::AlreadyExists { .. })));
-            let mut output = create(self.edition, flags.name(), printable(result)?);
-            if exists && flags.if_not_exists {
-                output.stdout.pop();
-                output = ToolOutput::success(output.stdout);
-            }
-            return Ok(output);
-        }
-        let mut names = self.matching(flags);
-        if names.is_empty() && !flags.if_exists {
-            names.push(flags.name().to_owned());
-        }
-        let result = names
+    if flags.alter && flags.replica_assignment.is_some() {
+        let instead = "add the partitions without it, and move them with kafka-reassign-partitions";
+        return Err(NotModelled(format!(
+            "kafka-topics --alter --replica-assignment is not modelled: {instead}"
+        )));
+    }
+    match flags.partitions.filter(|_| flags.alter) {
+        Some(count) => matching_topics(context.world(), flags)
             .iter()
-            .try_for_each(|name| match flags.partitions.filter(|_| flags.alter) {
-                Some(count) => self.add_partitions(name, count),
-                None => self.delete_topic(name),
-            });
-        Ok(change(self.edition, printable(result)?))
+            .try_for_each(|name| growth::reserve_partitions(context, name, count)),
+        None => Ok(()),
     }
+}
 
-    /// Returns the existing topics that `--topic` means.
-    fn matching(&self, flags: &Topics) -> Vec<String> {
-        self.topic_names().filter(|name| is_meant(flags, name)).collect()
-    }
-
-    /// Creates a topic of the configuration with these settings.
-    pub(crate) fn create_topic(&mut self, name: &str, configs: &[(String, String)]) -> Result<(), Undone> {
-        let config = self.timed.world.config();
-        let index = topic(config, name).ok_or(Undone::Failed(Code::UnknownTopicOrPartition))?;
-        let exists = self.has_topic(name);
-        if let Some(message) = self.given.wrong_value(configs).filter(|_| !exists) {
-            return Err(Undone::Refused(TopicRefusal::WrongSetting { message }));
-        }
-        match self.order(Command::CreateTopic(index)) {
-            Some(Ok(())) => {
-                self.guide.configured(Some(name), configs);
-                self.given.create(name, configs.iter().cloned().collect());
-                self.plan_upkeep_of(name);
-                self.follow_settings_of(index);
-                self.guide.created();
-                Ok(())
-            }
-            Some(Err(_)) if exists => Err(Undone::Refused(TopicRefusal::AlreadyExists { topic: name.to_owned() })),
-            Some(Err(code)) => Err(Undone::Refused(self.not_created(index, code))),
-            None => Err(Undone::Unanswered),
-        }
-    }
-
-    /// Increases the number of partitions of a topic.
-    pub(crate) fn add_partitions(&mut self, name: &str, requested: u32) -> Result<(), Undone> {
-        let config = self.timed.world.config();
-        let topic_name = || name.to_owned();
-        let unknown = || Undone::Refused(TopicRefusal::DoesNotExist { topic: topic_name() });
-        let index = topic(config, name).ok_or_else(unknown)?;
-        let cluster = controlled(&self.timed.world);
-        let of_topic = config.partitions_of(index);
-        let states: Vec<_> = of_topic.filter_map(|id| cluster.partition(id)).collect();
-        let current = states.len() as u32;
-        let moves = config.has_zookeeper() && states.iter().any(|state| moving(state).is_some());
-        let code = match self.order(Command::AddPartitions(index, requested)) {
-            Some(Ok(())) => return Ok(()),
-            Some(Err(code)) => code,
-            None => return Err(Undone::Unanswered),
-        };
-        Err(match code {
-            Code::UnknownTopicOrPartition => unknown(),
-            Code::InvalidPartitions if moves => {
-                Undone::Refused(TopicRefusal::ReassignmentInProgress { topic: topic_name() })
-            }
-            Code::InvalidPartitions => Undone::Refused(TopicRefusal::NotAnIncrease {
-                topic: topic_name(),
-                current,
-                requested,
-            }),
-            code => Undone::Refused(self.not_created(index, code)),
-        })
-    }
-
-    pub(crate) fn delete_topic(&mut self, name: &str) -> Result<(), Undone> {
-        let unknown = || Undone::Refused(TopicRefusal::DoesNotExist { topic: name.to_owned() });
-        let index = topic(self.timed.world.config(), name).ok_or_else(unknown)?;
-        match self.order(Command::DeleteTopic(index)) {
-            Some(Ok(())) => {
-                self.given.delete(name);
-                self.forget_topic(name);
-                Ok(())
-            }
-            Some(Err(Code::UnknownTopicOrPartition)) => Err(unknown()),
-            Some(Err(code)) => Err(Undone::Failed(code)),
-            None => Err(Undone::Unanswered),
-        }
-    }
-
-    /// Returns the reason why the partitions of a topic cannot be created.
-    fn not_created(&self, topic: TopicIndex, code: Code) -> TopicRefusal {
-        let config = self.timed.world.config();
-        let cluster = controlled(&self.timed.world);
-        let new: Vec<&PartitionConfig> = config
-            .partitions_of(topic)
-            .filter(|partition| cluster.partition(*partition).is_none())
-            .map(|partition| config.placed(partition))
+/// `kafka-topics`
+pub(crate) fn run_topics(
+    context: &mut dyn OperatorContext<'_>,
+    flags: &Topics,
+    line: usize,
+    asked: BrokerId,
+) -> Executed {
+    if flags.list {
+        let topics = broker_view(context.core(), asked, asked)
+            .topics(context.settings().release().dialect())
+            .into_iter();
+        let names: Vec<String> = topics
+            .map(|topic| topic.name)
+            .filter(|name| is_meant(flags, name))
             .collect();
-        let is_down = |placed: &&&PartitionConfig| {
-            let mut replicas = placed.assignment.iter();
-            placed.placement == Placed::Given && !replicas.any(|id| cluster.is_active(*id))
+        return Ok(list(&names));
+    }
+    if flags.describe {
+        return Ok(describe_topics(context, flags, line, asked));
+    }
+    if flags.create {
+        let result = match refused_numbers(context.world(), flags) {
+            Some(refusal) => Err(AdminFailure::Refused(refusal)),
+            None => create_topic(context, flags.name(), &flags.config),
         };
-        if let (Code::InvalidReplicaAssignment, Some(placed)) = (code, new.iter().find(is_down)) {
-            return TopicRefusal::AllReplicasDown {
-                partition: placed.number,
-            };
+        let exists = matches!(result, Err(AdminFailure::Refused(TopicRefusal::AlreadyExists { .. })));
+        let mut output = create(context.settings().release(), flags.name(), printable(result)?);
+        if exists && flags.if_not_exists {
+            output.stdout.pop();
+            output = ToolOutput::success(output.stdout);
         }
-        let replication_factor = new.first().map_or(1, |placed| placed.assignment.len() as u32);
-        match live(cluster).count() {
-            0 => TopicRefusal::AllBrokersFenced { replication_factor },
-            _ => TopicRefusal::TooFewBrokers {
-                replication_factor,
-                brokers: cluster.brokers().len() as u32,
-            },
+        return Ok(output);
+    }
+    let mut names = matching_topics(context.world(), flags);
+    if names.is_empty() && !flags.if_exists {
+        names.push(flags.name().to_owned());
+    }
+    let result = names
+        .iter()
+        .try_for_each(|name| match flags.partitions.filter(|_| flags.alter) {
+            Some(count) => add_partitions(context, name, count),
+            None => delete_topic(context, name),
+        });
+    Ok(change(context.settings().release(), printable(result)?))
+}
+
+/// Creates a topic of the configuration with these settings.
+pub(crate) fn create_topic(
+    context: &mut dyn OperatorContext<'_>,
+    name: &str,
+    configs: &[(String, String)],
+) -> Result<(), AdminFailure> {
+    let config = context.world().config();
+    let index = topic(config, name).ok_or(AdminFailure::Failed(Code::UnknownTopicOrPartition))?;
+    let exists = has_topic(context.world(), name);
+    if let Some(message) = context.settings().configs().wrong_value(configs).filter(|_| !exists) {
+        return Err(AdminFailure::Refused(TopicRefusal::WrongSetting { message }));
+    }
+    match context.request_controller(Command::CreateTopic(index)) {
+        Some(Ok(())) => {
+            context.observer_mut().on_settings_changed(Some(name), configs);
+            context
+                .settings_mut()
+                .configs_mut()
+                .create(name, configs.iter().cloned().collect());
+            context.log_manager().schedule_tasks_of(name);
+            follow_settings_of(context, index);
+            context.observer_mut().on_topic_created();
+            Ok(())
         }
+        Some(Err(_)) if exists => Err(AdminFailure::Refused(TopicRefusal::AlreadyExists {
+            topic: name.to_owned(),
+        })),
+        Some(Err(code)) => Err(AdminFailure::Refused(not_created(context.world(), index, code))),
+        None => Err(AdminFailure::Unanswered),
     }
+}
 
-    /// Refuses numbers of partitions and replicas that no topic can have. Such a topic is not part of the configuration.
-    fn refused_numbers(&self, flags: &Topics) -> Option<TopicRefusal> {
-        let brokers = controlled(&self.timed.world).brokers().len() as u32;
-        let wanted = wanted_topic(flags);
-        match (wanted.partitions, wanted.replication) {
-            (_, Some(0 | 32_768..)) => Some(TopicRefusal::ReplicationFactorOutOfRange),
-            (Some(0), _) => Some(TopicRefusal::NoPartitions),
-            (_, Some(replication_factor)) if replication_factor > brokers => Some(TopicRefusal::TooFewBrokers {
-                replication_factor,
-                brokers,
-            }),
-            _ => None,
+/// Increases the number of partitions of a topic.
+pub(crate) fn add_partitions(context: &mut dyn Driver<'_>, name: &str, requested: u32) -> Result<(), AdminFailure> {
+    let config = context.world().config();
+    let topic_name = || name.to_owned();
+    let unknown = || AdminFailure::Refused(TopicRefusal::DoesNotExist { topic: topic_name() });
+    let index = topic(config, name).ok_or_else(unknown)?;
+    let cluster = controlled(context.world());
+    let of_topic = config.partitions_of(index);
+    let states: Vec<_> = of_topic.filter_map(|id| cluster.partition(id)).collect();
+    let current = states.len() as u32;
+    let moves = config.has_zookeeper() && states.iter().any(|state| moving(state).is_some());
+    let code = match context.request_controller(Command::AddPartitions(index, requested)) {
+        Some(Ok(())) => return Ok(()),
+        Some(Err(code)) => code,
+        None => return Err(AdminFailure::Unanswered),
+    };
+    Err(match code {
+        Code::UnknownTopicOrPartition => unknown(),
+        Code::InvalidPartitions if moves => {
+            AdminFailure::Refused(TopicRefusal::ReassignmentInProgress { topic: topic_name() })
         }
-    }
+        Code::InvalidPartitions => AdminFailure::Refused(TopicRefusal::NotAnIncrease {
+            topic: topic_name(),
+            current,
+            requested,
+        }),
+        code => AdminFailure::Refused(not_created(context.world(), index, code)),
+    })
+}
 
-    /// Returns the metadata of a broker as tables show it. `settings_source` is the broker that responds with the settings.
-    fn table(&self, metadata_source: BrokerId, settings_source: BrokerId) -> View<'_, 'c> {
-        View::of_broker(&self.timed.world, metadata_source).with_settings_of(&self.given, settings_source)
+pub(crate) fn delete_topic(context: &mut dyn ApplicationContext<'_>, name: &str) -> Result<(), AdminFailure> {
+    let unknown = || AdminFailure::Refused(TopicRefusal::DoesNotExist { topic: name.to_owned() });
+    let index = topic(context.world().config(), name).ok_or_else(unknown)?;
+    match context.request_controller(Command::DeleteTopic(index)) {
+        Some(Ok(())) => {
+            context.settings_mut().configs_mut().delete(name);
+            context.client_runtime().on_topic_deleted(name);
+            Ok(())
+        }
+        Some(Err(Code::UnknownTopicOrPartition)) => Err(unknown()),
+        Some(Err(code)) => Err(AdminFailure::Failed(code)),
+        None => Err(AdminFailure::Unanswered),
     }
+}
 
-    /// `--describe`: one broker responds with the partitions, and one with the settings of the topics.
-    fn describe_topics(&mut self, flags: &Topics, line: usize, asked: BrokerId) -> ToolOutput {
-        let metadata_source = self.guide.metadata_source(&self.timed, line, asked);
-        let settings_source = self.guide.settings_source(&self.timed, &self.given, line, asked);
-        // The table of a single topic is quicker to compute.
-        let is_plain = |name: &&str| {
-            name.chars()
-                .all(|letter| letter.is_alphanumeric() || "_-".contains(letter))
+/// Returns the existing topics that `--topic` means.
+fn matching_topics(world: &World<'_>, flags: &Topics) -> Vec<String> {
+    topic_names(world).filter(|name| is_meant(flags, name)).collect()
+}
+
+/// Returns the reason why the partitions of a topic cannot be created.
+fn not_created(world: &World<'_>, topic: TopicIndex, code: Code) -> TopicRefusal {
+    let config = world.config();
+    let cluster = controlled(world);
+    let new: Vec<&PartitionConfig> = config
+        .partitions_of(topic)
+        .filter(|partition| cluster.partition(*partition).is_none())
+        .map(|partition| config.placed(partition))
+        .collect();
+    let is_down = |placed: &&&PartitionConfig| {
+        let mut replicas = placed.assignment.iter();
+        placed.placement == Placed::Given && !replicas.any(|id| cluster.is_active(*id))
+    };
+    if let (Code::InvalidReplicaAssignment, Some(placed)) = (code, new.iter().find(is_down)) {
+        return TopicRefusal::AllReplicasDown {
+            partition: placed.number,
         };
-        let single = flags.topic.as_ref().map(|_| flags.name()).filter(is_plain);
-        let view = self.table(metadata_source, settings_source).only(single);
-        let dialect = self.edition.dialect();
-        let mut topics = view.topics(dialect);
-        topics.retain(|topic| is_meant(flags, &topic.name));
-        if topics.is_empty() && flags.topic.is_some() && !flags.if_exists {
-            return describe_unknown(self.edition, flags.name());
-        }
-        if flags.topics_with_overrides {
-            topics.retain(|topic| !topic.configs.is_empty());
-        }
-        let mut output = describe(&topics, flags.filter(), &view.live_brokers(), dialect);
-        output
-            .stdout
-            .retain(|line| !flags.topics_with_overrides || !line.starts_with('\t'));
-        output
     }
+    let replication_factor = new.first().map_or(1, |placed| placed.assignment.len() as u32);
+    match live(cluster).count() {
+        0 => TopicRefusal::AllBrokersFenced { replication_factor },
+        _ => TopicRefusal::TooFewBrokers {
+            replication_factor,
+            brokers: cluster.brokers().len() as u32,
+        },
+    }
+}
+
+/// Refuses numbers of partitions and replicas that no topic can have. Such a topic is not part of the configuration.
+fn refused_numbers(world: &World<'_>, flags: &Topics) -> Option<TopicRefusal> {
+    let brokers = controlled(world).brokers().len() as u32;
+    let wanted = wanted_topic(flags);
+    match (wanted.partitions, wanted.replication) {
+        (_, Some(0 | 32_768..)) => Some(TopicRefusal::ReplicationFactorOutOfRange),
+        (Some(0), _) => Some(TopicRefusal::NoPartitions),
+        (_, Some(replication_factor)) if replication_factor > brokers => Some(TopicRefusal::TooFewBrokers {
+            replication_factor,
+            brokers,
+        }),
+        _ => None,
+    }
+}
+
+/// Returns the metadata of a broker as tables show it. `settings_source` is the broker that responds with the settings.
+fn broker_view<'v, 'c>(core: &'v Core<'c>, metadata_source: BrokerId, settings_source: BrokerId) -> View<'v, 'c> {
+    View::of_broker(core.world(), metadata_source).with_settings_of(core.settings.configs(), settings_source)
+}
+
+/// `--describe`: one broker responds with the partitions, and one with the settings of the topics.
+fn describe_topics(context: &mut dyn Context<'_>, flags: &Topics, line: usize, asked: BrokerId) -> ToolOutput {
+    let (choices, core) = context.choices_and_core();
+    let metadata_source = choices.metadata_source(&core.timed, line, asked);
+    let settings_source = choices.settings_source(&core.timed, core.settings.configs(), line, asked);
+    // The table of a single topic is quicker to compute.
+    let is_plain = |name: &&str| {
+        name.chars()
+            .all(|letter| letter.is_alphanumeric() || "_-".contains(letter))
+    };
+    let single = flags.topic.as_ref().map(|_| flags.name()).filter(is_plain);
+    let view = broker_view(context.core(), metadata_source, settings_source).only(single);
+    let dialect = context.settings().release().dialect();
+    let mut topics = view.topics(dialect);
+    topics.retain(|topic| is_meant(flags, &topic.name));
+    if topics.is_empty() && flags.topic.is_some() && !flags.if_exists {
+        return describe_unknown(context.settings().release(), flags.name());
+    }
+    if flags.topics_with_overrides {
+        topics.retain(|topic| !topic.configs.is_empty());
+    }
+    let mut output = describe(&topics, flags.filter(), &view.live_brokers(), dialect);
+    output
+        .stdout
+        .retain(|line| !flags.topics_with_overrides || !line.starts_with('\t'));
+    output
 }
 
 /// Returns true if a command concerns the topic with this name.
 fn is_meant(flags: &Topics, name: &str) -> bool {
-    let is_excluded = flags.exclude_internal && super::is_internal(name);
+    let is_excluded = flags.exclude_internal && is_internal(name);
     !is_excluded && flags.topic.as_ref().is_none_or(|pattern| pattern.matches(name))
 }

@@ -15,10 +15,11 @@ use sim_formats::build::ClusterSetup;
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::trace::{TraceFile, Violated};
 
-use super::{AfterViolation, Options, Player, Until, bounds};
-use crate::driver::Moment;
-use crate::journal::{Bounds, Followed, Journal};
-use crate::{Cluster, Exchange, RequestKind};
+use super::{Options, Player, Until, bounds};
+use crate::Cluster;
+use crate::exchanges::{Exchange, Moment, RequestKind};
+use crate::guide::Observer;
+use crate::journal::{AfterViolation, Bounds, ClientActivity, Journal};
 
 /// The maximum number of requests and events in an explanation. The earliest ones are left out.
 const PARAGRAPHS_MAX: usize = 16;
@@ -54,19 +55,20 @@ impl ClientLog {
             },
             ..own
         };
-        let mut player = Player::new(Cluster::of_scenario((built, scenario), seed, &bounds, None), until);
-        player.cluster.guide.followed = Some(Followed::default());
+        let mut player = Player::new(Cluster::of_scenario(built, scenario, seed, &bounds, None), until);
+        player.cluster.guide_mut().collect_client_activity();
         player.play();
-        let (gone, guide) = (gone(&player.cluster), player.cluster.guide);
-        let mut pairs = guide.decisions.iter().zip(&trace.steps);
+        let gone = gone(&player.cluster);
+        let (run, _) = player.cluster.finish();
+        let mut pairs = run.history.decisions.iter().zip(&trace.steps);
         if pairs.any(|(now, recorded)| *now != recorded.decision) {
             return None;
         }
-        let Followed { exchanges, lines } = guide.followed?;
+        let ClientActivity { exchanges, lines } = run.client_activity?;
         Some(Self {
             exchanges,
             lines,
-            violations: guide.violations,
+            violations: run.violations,
             gone,
         })
     }
@@ -233,13 +235,16 @@ impl ClientLog {
 }
 
 fn gone<'c>(cluster: &Cluster<'c, Journal<'c, '_>>) -> Vec<(RecordId, String, String)> {
-    let (world, guide) = (&cluster.timed.world, &cluster.guide);
+    let world = cluster.world();
+    let journal = cluster.guide();
     let describe = |one: Missing| {
-        let value = guide.values.get(&one.record).cloned();
-        let value = value.unwrap_or_else(|| one.record.to_string());
+        let value = journal.record_value(one.record);
         (one.record, world.config().partition_name(one.partition), value)
     };
-    let missing = guide.acknowledged.missing(world).into_iter();
+    let missing = journal
+        .acknowledged()
+        .into_iter()
+        .flat_map(|records| records.missing(world));
     missing
         .filter(|one| matches!(one.fate, Fate::Gone { .. }))
         .map(describe)

@@ -6,8 +6,8 @@ use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 
 use super::Player;
-use crate::execute::NotModelled;
-use crate::execute::Origin;
+use crate::applications;
+use crate::execution::{NotModelled, Origin};
 
 impl Player<'_, '_> {
     /// Starts the members of all groups of the scenario.
@@ -19,9 +19,9 @@ impl Player<'_, '_> {
         }
         let consumes = |event: &Event| matches!(event, Event::Consume { .. });
         if self.scenario.meanwhile.iter().any(consumes)
-            && let Err(NotModelled(why)) = self.cluster.create_offsets_topic()
+            && let Err(NotModelled(why)) = applications::create_offsets_topic(&mut self.cluster)
         {
-            self.cluster.add_line(why);
+            self.add_line(why);
         }
     }
 
@@ -30,7 +30,7 @@ impl Player<'_, '_> {
         let Some((action, sentence)) = event.client_action() else {
             return;
         };
-        self.cluster.add_event_line(sentence);
+        self.add_event_line(sentence);
         match action {
             ClientCommand::Change(_, name)
                 if self
@@ -39,7 +39,7 @@ impl Player<'_, '_> {
                     .or(self.cluster.failure_of(&name))
                     .is_none() =>
             {
-                self.cluster.add_line(format!("no consumer is called {name}"));
+                self.add_line(format!("no consumer is called {name}"));
             }
             action => self.act(action),
         }

@@ -3,6 +3,7 @@
 mod applications;
 mod client_log;
 mod groups;
+mod lines;
 mod offers;
 mod operator;
 mod other_cluster;
@@ -21,8 +22,7 @@ use models::terms::ids::{ClientId, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Shared, Span};
-use sim_formats::build::span;
-use sim_formats::build::{ClusterSetup, NEVER, Refusal, build};
+use sim_formats::build::{ClusterSetup, NEVER, Refusal, build, span};
 use sim_formats::names::name;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{NodeId, Scenario};
@@ -31,9 +31,14 @@ use sim_tools::tools::configs::Given;
 use sim_tools::tools::groups::GroupView;
 
 use crate::Cluster;
+use crate::applications::ApplicationContext;
+use crate::context::Context;
 use crate::driver::Goal;
+use crate::guide::Observer;
 use crate::journal::{Bounds, Journal, PowerLoss};
 use crate::losses::Loss;
+use crate::metadata::lacks_a_leader;
+use crate::operator::OperatorContext;
 
 pub use crate::{About, AfterFault, AfterViolation, Ended, Entry, Outage, Watched};
 pub use client_log::{ClientLog, has_word};
@@ -42,8 +47,10 @@ pub use text::{Show, Table, event_lines, table};
 
 /// The default step limit.
 const STEPS_MAX: usize = 1_000_000;
+
 /// The step limit per replica of a large cluster. An idle replica takes two or three steps per second.
 const STEPS_OF_REPLICA: usize = 1_000;
+
 /// The step limit per record of a large workload.
 const STEPS_OF_RECORD: usize = 100;
 
@@ -204,7 +211,7 @@ fn played(
         power_loss,
         ..bounds(&built, scenario, options)
     };
-    let cluster = Cluster::of_scenario((&built, scenario), options.seed, &bounds, watching);
+    let cluster = Cluster::of_scenario(&built, scenario, options.seed, &bounds, watching);
     let mut player = Player::new(cluster, options.until);
     player.play();
     Ok(player.played(options.seed))
@@ -231,8 +238,8 @@ struct Player<'p, 'w> {
 impl<'p, 'w> Player<'p, 'w> {
     fn new(cluster: Cluster<'p, Journal<'p, 'w>>, until: Until) -> Self {
         Self {
-            built: cluster.guide.built.clone(),
-            scenario: cluster.guide.scenario.clone(),
+            built: cluster.guide().built().clone(),
+            scenario: cluster.guide().scenario().clone(),
             cluster,
             until,
             foreign: BTreeSet::new(),
@@ -244,7 +251,7 @@ impl<'p, 'w> Player<'p, 'w> {
     }
 
     fn is_over(&self) -> bool {
-        self.cluster.guide.ended.is_some()
+        self.cluster.guide().is_over()
     }
 
     /// Plays the first events of the script.
@@ -252,14 +259,16 @@ impl<'p, 'w> Player<'p, 'w> {
         let scenario = self.scenario.clone();
         self.begin_cold();
         let meanwhile = &scenario.meanwhile;
-        self.cluster.plan_events(self.cluster.guide.begin, meanwhile);
+        self.cluster.plan_events(self.cluster.guide().begin(), meanwhile);
         self.start_groups();
-        let (script, begin) = (&scenario.script[..count], self.cluster.guide.begin);
+        let (script, begin) = (&scenario.script[..count], self.cluster.guide().begin());
         for (at, event) in script.iter().enumerate() {
             if !self.is_over() {
-                self.cluster.guide.event = at;
+                self.cluster.guide_mut().begin_event(at);
                 let next = script.get(at + 1).and_then(Event::at);
-                self.cluster.next_event = next.map(|next| begin + Span::from_us(next.micros()).min(NEVER));
+                self.cluster
+                    .operator_mut()
+                    .set_next_event(next.map(|next| begin + Span::from_us(next.micros()).min(NEVER)));
                 self.event(event);
             }
         }
@@ -267,8 +276,8 @@ impl<'p, 'w> Player<'p, 'w> {
 
     fn play(&mut self) {
         self.begin(self.scenario.script.len());
-        let (meanwhile, begin) = (&self.scenario.meanwhile, self.cluster.guide.begin);
-        let end = self.cluster.guide.time_end;
+        let (meanwhile, begin) = (&self.scenario.meanwhile, self.cluster.guide().begin());
+        let end = self.cluster.guide().end();
         if let Some(last) = meanwhile.iter().filter_map(Event::at).max()
             && !self.is_over()
         {
@@ -283,7 +292,7 @@ impl<'p, 'w> Player<'p, 'w> {
             self.await_recovery();
         }
         if !self.is_over() && end.is_none() {
-            self.cluster.guide.check_liveness(&self.cluster.timed);
+            self.cluster.check_liveness();
             self.cluster.check_clients();
         }
     }
@@ -291,7 +300,7 @@ impl<'p, 'w> Player<'p, 'w> {
     /// After faults at random times, waits once for rare timers, such as the one that balances leaders, if something is missing.
     fn await_recovery(&mut self) {
         let cluster = &mut self.cluster;
-        let is_missing = || cluster.guide.is_something_missing(&cluster.timed) || cluster.lacks_a_leader();
+        let is_missing = || cluster.guide().is_something_missing(cluster.timed()) || lacks_a_leader(cluster.world());
         if !self.scenario.meanwhile.is_empty() && is_missing() {
             cluster.wait(RARE_TIMERS);
             cluster.run(cluster.settled_by(), &Goal::Settled);
@@ -300,42 +309,36 @@ impl<'p, 'w> Player<'p, 'w> {
 
     fn played(self, seed: u64) -> Played {
         let groups = self.cluster.all_groups();
-        let repeated = self.cluster.applications.ledger.repeated_reads();
-        let unchecked = self.cluster.without_coordinator();
+        let repeated = self.cluster.core().ledger.repeated_reads();
+        let unchecked = self.cluster.coordinators().without_coordinator(self.cluster.world());
         let losses = self.cluster.losses();
-        let guide = &self.cluster.guide;
-        let faults = guide.after_faults(self.cluster.now().saturating_since(guide.begin));
-        let Cluster {
-            guide, timed, given, ..
-        } = self.cluster;
-        let ended = match guide.ended {
-            Some(ended) => ended,
-            None if guide.time_end.is_some() => Ended::Bound,
-            None => Ended::Quiet,
-        };
+        let time = self.cluster.now().saturating_since(self.cluster.guide().begin());
+        let given = self.cluster.cluster_settings().configs().of_brokers();
+        let (run, world) = self.cluster.finish();
+        let ended = run.ended;
         let is_asked_for = ended == Ended::Violated || ended == Ended::Bound && self.until != Until::Quiet;
         let left = self.scenario.script.len().saturating_sub(self.begun);
         Played {
             built: ClusterSetup::clone(&self.built),
             scenario: Scenario::clone(&self.scenario),
             seed,
-            violation: guide.violations.first().map(|(_, violation)| violation.clone()),
+            violation: run.violations.first().map(|(_, violation)| violation.clone()),
             not_played: if is_asked_for { 0 } else { left },
-            given: given.of_brokers(),
+            given,
             groups,
-            time: timed.now().saturating_since(guide.begin),
-            values: timed.world.into_values(),
+            time,
+            values: world.into_values(),
             ended,
-            entries: guide.entries,
-            decisions: guide.decisions,
-            labels: guide.labels,
-            violations: guide.violations,
-            reasons: guide.reasons,
+            entries: run.history.entries,
+            decisions: run.history.decisions,
+            labels: run.labels,
+            violations: run.violations,
+            reasons: run.reasons,
             repeated,
             unchecked,
-            reached: guide.reached,
-            outages: guide.outages.lasting(),
-            faults,
+            reached: run.reached,
+            outages: run.outages,
+            faults: run.faults,
             losses,
         }
     }

@@ -10,9 +10,11 @@ use sim_tools::tools::configs::Entity;
 use sim_tools::tools::topics::{Failure, TopicRefusal, change};
 
 use super::Player;
-use crate::NotModelled;
-use crate::execute::{Executed, NoOutput, Origin};
-use crate::view::controlled;
+use crate::context::Context;
+use crate::driver::Driver;
+use crate::execution::{Executed, NoOutput, NotModelled, Origin};
+use crate::operator::OperatorContext;
+use crate::state::controlled;
 
 impl Player<'_, '_> {
     /// Executes the command of an event. It reaches the controller at once, and needs no broker.
@@ -21,7 +23,7 @@ impl Player<'_, '_> {
             return;
         };
         let mut result = Err(NoOutput::Unanswered);
-        self.cluster.announce(sentence, |cluster| {
+        self.announce(sentence, |cluster| {
             let command = command.map_err(|why| NoOutput::Refused(NotModelled(why)));
             result = command.and_then(|command| cluster.apply(&command, Origin::default()));
             !matches!(result, Err(NoOutput::Refused(_)))
@@ -39,7 +41,7 @@ impl Player<'_, '_> {
         }
         match (result, event) {
             (Err(NoOutput::Unanswered), Event::AddController { .. } | Event::RemoveController { .. }) => {
-                self.cluster.add_line("no controller leads a quorum".to_owned());
+                self.add_line("no controller leads a quorum".to_owned());
             }
             (result, _) => self.show(result),
         }
@@ -48,35 +50,35 @@ impl Player<'_, '_> {
     /// Adds the lines of a result.
     pub(super) fn show(&mut self, result: Executed) {
         let line = match result {
-            Ok(output) => return self.cluster.print(output),
+            Ok(output) => return self.print(output),
             Err(NoOutput::Refused(NotModelled(why))) => why,
             Err(NoOutput::Failed(code)) => format!("refused: {code}"),
-            Err(NoOutput::Unanswered) => match self.cluster.next_event {
+            Err(NoOutput::Unanswered) => match self.cluster.operator().next_event() {
                 Some(next) if next <= self.cluster.now() => "no answer before the next event".to_owned(),
                 _ => "no controller has answered".to_owned(),
             },
         };
-        self.cluster.add_line(line);
+        self.add_line(line);
     }
 
     /// Runs a line as a person does who types it.
     pub(super) fn run(&mut self, line: &str) {
-        self.cluster.add_event_line(line.to_owned());
+        self.add_event_line(line.to_owned());
         let command = Command::in_script(line, &Nodes::of(&self.scenario)).map_err(NotModelled);
         match command.and_then(|command| self.cluster.response(&command)) {
-            Ok(Some(output)) => self.cluster.print(output),
-            Ok(None) => self.cluster.add_line("no response".to_owned()),
-            Err(NotModelled(why)) => self.cluster.add_line(why),
+            Ok(Some(output)) => self.print(output),
+            Ok(None) => self.add_line("no response".to_owned()),
+            Err(NotModelled(why)) => self.add_line(why),
         }
         for note in self.cluster.notes() {
-            self.cluster.add_line(note);
+            self.add_line(note);
         }
     }
 
     /// Changes one setting of a topic. Unlike `kafka-configs`, it always gives the controller an order, and waits for the response.
     pub(super) fn alter_topic(&mut self, topic: &str, key: &str, value: &ConfigValue) {
         let index = self.built.topic(topic);
-        let current = index.and_then(|index| controlled(&self.cluster.timed.world).topic(index).copied());
+        let current = index.and_then(|index| controlled(self.cluster.world()).topic(index).copied());
         let Some((index, current)) = index.zip(current) else {
             return;
         };
@@ -84,26 +86,32 @@ impl Player<'_, '_> {
             format!("alter {topic}: {key}={value}"),
             [(key.to_owned(), value.to_string())],
         );
-        if let Some(message) = self.cluster.given.wrong_value(&set) {
-            self.cluster.add_event_line(sentence);
-            return self.cluster.add_line(format!("refused: {message}"));
+        if let Some(message) = self.cluster.cluster_settings().configs().wrong_value(&set) {
+            self.add_event_line(sentence);
+            return self.add_line(format!("refused: {message}"));
         }
         let mut answer = None;
-        self.cluster.announce(sentence, |cluster| {
-            answer = cluster.order(alteration(index, current, key, value));
+        self.announce(sentence, |cluster| {
+            answer = cluster.request_controller(alteration(index, current, key, value));
             true
         });
         let topic = topic.to_owned();
         let result = match answer {
             Some(Ok(())) => {
-                self.cluster.update_files_of(Some(&topic));
+                self.cluster.log_manager().update_files_of(Some(&topic));
                 // The scenario was validated: the topic and its setting exist.
-                let _ = self.cluster.given.alter(&Entity::Topic(topic), &set, &[], "");
-                return self.cluster.plan_upkeep();
+                let _ = self
+                    .cluster
+                    .settings_mut()
+                    .configs_mut()
+                    .alter(&Entity::Topic(topic), &set, &[], "");
+                return self.cluster.log_manager().schedule_tasks();
             }
             Some(Err(Code::UnknownTopicOrPartition)) => {
                 let refused = Failure::Refused(TopicRefusal::DoesNotExist { topic });
-                Ok(ToolOutput::success(change(self.cluster.edition, Err(refused)).stdout))
+                Ok(ToolOutput::success(
+                    change(self.cluster.cluster_settings().release(), Err(refused)).stdout,
+                ))
             }
             Some(Err(code)) => Err(NoOutput::Failed(code)),
             None => Err(NoOutput::Unanswered),

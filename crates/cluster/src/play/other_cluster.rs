@@ -15,13 +15,13 @@ impl Player<'_, '_> {
     /// Starts a process on such a disk. With ZooKeeper it ends at once. With KRaft it continues to run.
     pub(super) fn start_on_foreign_disk(&mut self, node: NodeId, start: Happening) {
         let sentence = format!("{start} on a disk of another cluster");
-        if self.foreign.contains(&node) || self.cluster.timed.world.find(&Action::Environment(start)).is_none() {
-            return self.cluster.add_event_line(format!("{sentence}: not possible here"));
+        if self.foreign.contains(&node) || self.cluster.world().find(&Action::Environment(start)).is_none() {
+            return self.add_event_line(format!("{sentence}: not possible here"));
         }
-        self.cluster.add_event_line(sentence);
+        self.add_event_line(sentence);
         let ids = (CLUSTER_ID, OTHER_CLUSTER_ID);
-        let refused = inconsistent_cluster_id(self.cluster.edition, node.0, self.votes(node), ids);
-        self.cluster.add_line(refused);
+        let refused = inconsistent_cluster_id(self.cluster.cluster_settings().release(), node.0, self.votes(node), ids);
+        self.add_line(refused);
         if !self.built.config.has_zookeeper() {
             self.foreign.insert(node);
         }
@@ -31,7 +31,7 @@ impl Player<'_, '_> {
     pub(super) fn stop_foreign(&mut self, node: NodeId, stop: Happening) -> bool {
         let ran = self.foreign.remove(&node);
         if ran {
-            self.cluster.add_event_line(stop.to_string());
+            self.add_event_line(stop.to_string());
         }
         ran
     }

@@ -14,7 +14,8 @@ use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::time_span::TimeSpan;
 
 use super::offers::{Offered, WITHOUT_CLOCK, offers, timed, undoes};
-use super::{AfterViolation, Ended, Options, Played, Until, play_and};
+use super::{Options, Played, Until, play_and};
+use crate::journal::{AfterViolation, Ended};
 use crate::losses::gone;
 
 /// A scenario with a script and a fault budget. Each seed plays it with other faults in `concurrent`.

@@ -7,21 +7,24 @@ use models::rules::coordination::{Rules, UnknownProducer};
 use models::terms::actions::Event as Happening;
 use models::terms::ids::{ClientId, Node, Partition, RecordId};
 use sim_core::{Action, Span};
-use sim_formats::build::span;
-use sim_formats::build::{model_acks, partitions};
+use sim_formats::build::{model_acks, partitions, span};
 use sim_formats::names;
 use sim_formats::scenario::event::{Disk, Event, StopKind};
 use sim_formats::scenario::schema::{NodeId, Start};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::Command as AnyCommand;
-use sim_tools::command::process::{LinkChange, ProcessCommand};
+use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
 use super::Player;
-use crate::driver::Goal;
-use crate::execute::Origin;
+use crate::driver::{Driver, Goal};
+use crate::execution::Origin;
+use crate::journal::Journal;
+use crate::metadata::leader_of;
+use crate::operator::OperatorContext;
 use crate::processes::Process;
+use crate::state::{life, replica_log};
 use crate::view::name;
-use crate::{Cluster, Journal, ProcessChange};
+use crate::{Cluster, processes};
 
 /// The maximum time to wait until a broker or a client is ready for an event.
 const PATIENCE: Span = Span::from_s(600);
@@ -30,7 +33,7 @@ impl<'c, 'w> Player<'c, 'w> {
     /// Executes an event of the script.
     pub(super) fn event(&mut self, event: &Event) {
         if let Some(at) = event.at() {
-            self.cluster.run(self.cluster.guide.begin + span(at), &Goal::Time);
+            self.cluster.run(self.cluster.guide().begin() + span(at), &Goal::Time);
         }
         if self.is_over() {
             return;
@@ -67,19 +70,24 @@ impl<'c, 'w> Player<'c, 'w> {
 
     fn label(&mut self, label: &str) {
         if !self.is_over() {
-            self.cluster.label(label);
+            self.add_label(label);
         }
     }
 
     /// Performs an event of the model, and adds its line.
     fn happens(&mut self, event: Happening) {
-        self.cluster
-            .announce(event.to_string(), |cluster| cluster.happen(event));
+        self.announce(event.to_string(), |cluster| cluster.inject(event));
     }
 
     /// Changes a process, a disk or a link. Each event of the model gets a line, except for the connections of one reset.
     fn fault(&mut self, fault: &ProcessCommand) {
-        let ends = |from: &NodeId, to: &NodeId| format!("{} -- {}", self.cluster.node(from.0), self.cluster.node(to.0));
+        let ends = |from: &NodeId, to: &NodeId| {
+            format!(
+                "{} -- {}",
+                processes::link_end(self.cluster.world(), from.0),
+                processes::link_end(self.cluster.world(), to.0)
+            )
+        };
         let apply = |cluster: &mut Cluster<'c, Journal<'c, 'w>>| {
             cluster
                 .apply(&AnyCommand::Process(fault.clone()), Origin::default())
@@ -96,18 +104,17 @@ impl<'c, 'w> Player<'c, 'w> {
                     ),
                 };
                 apply(&mut self.cluster);
-                self.cluster.add_event_line(sentence);
+                self.add_event_line(sentence);
             }
             ProcessCommand::Link(LinkChange::Reset, from, to) => {
                 let sentence = format!("reset the connections {}", ends(from, to));
-                self.cluster.announce(sentence, apply);
+                self.announce(sentence, apply);
             }
             _ => {
                 if *fault == ProcessCommand::PowerAll {
                     self.foreign.clear();
                 }
-                self.cluster
-                    .happenings(fault)
+                processes::events_of(self.cluster.world(), fault)
                     .into_iter()
                     .for_each(|event| self.happens(event));
             }
@@ -115,7 +122,7 @@ impl<'c, 'w> Player<'c, 'w> {
     }
 
     fn stop(&mut self, node: NodeId, how: StopKind) {
-        let Some(process) = self.cluster.process(node.0) else {
+        let Some(process) = processes::find_process(self.cluster.world(), node.0) else {
             return;
         };
         let event = process.event(how.change());
@@ -123,7 +130,7 @@ impl<'c, 'w> Player<'c, 'w> {
             return;
         }
         if let (Process::Broker(id), StopKind::Clean) = (process, how)
-            && matches!(self.cluster.life(id).stage, Stage::Registering(_))
+            && matches!(life(self.cluster.world(), id).stage, Stage::Registering(_))
         {
             self.await_event(event);
         }
@@ -137,11 +144,11 @@ impl<'c, 'w> Player<'c, 'w> {
     }
 
     fn start(&mut self, node: NodeId, disk: Disk) {
-        let Some(process) = self.cluster.process(node.0) else {
+        let Some(process) = processes::find_process(self.cluster.world(), node.0) else {
             return;
         };
         let start = process.event(ProcessChange::Start);
-        if self.cluster.is_ending(process) {
+        if processes::is_ending(self.cluster.world(), process) {
             self.await_event(start);
         }
         match disk {
@@ -168,7 +175,7 @@ impl<'c, 'w> Player<'c, 'w> {
             };
             let starts = |event: &Event| matches!(event, Event::Start { broker, .. } if broker.0 == id);
             if !self.scenario.script.iter().any(starts) {
-                self.cluster.happen(process.event(ProcessChange::Start));
+                self.cluster.inject(process.event(ProcessChange::Start));
             }
         }
     }
@@ -180,8 +187,8 @@ impl<'c, 'w> Player<'c, 'w> {
     fn is_unknown(&self, writer: ClientId, partition: Partition) -> bool {
         let (config, cluster) = (&self.built.config, &self.cluster);
         let drops = Rules::of_preset(&self.built.preset).unknown_producer == UnknownProducer::Refused;
-        let leader = cluster.leader_of(&names::name(config, partition));
-        let log = leader.and_then(|(id, _)| cluster.log(id, partition));
+        let leader = leader_of(cluster.world(), &names::name(config, partition));
+        let log = leader.and_then(|(id, _)| replica_log(cluster.world(), id, partition));
         let Some(log) = log.filter(|_| drops && config.idempotent.contains(&writer)) else {
             return false;
         };
@@ -249,16 +256,17 @@ impl<'c, 'w> Player<'c, 'w> {
         );
         let sentence = format!("{what} (acks={})", acks.text());
         let is_unknown = self.is_unknown(writer, partition);
-        self.cluster.announce(sentence, |cluster| cluster.perform(&action));
+        self.announce(sentence, |cluster| cluster.perform(&action));
         if is_unknown {
             let place = name(&self.built, partition);
             let who = &self.built.config.clients[usize::from(writer.0)].name;
-            self.cluster.add_line(format!(
+            self.add_line(format!(
                 "{who}: UNKNOWN_PRODUCER_ID, because {place} has deleted all its records; it starts again at sequence 0"
             ));
         }
         self.written.push((writer, partition, record));
-        let limit = self.cluster.next_event.unwrap_or(self.cluster.now() + PATIENCE);
+        let next_event = self.cluster.operator().next_event();
+        let limit = next_event.unwrap_or(self.cluster.now() + PATIENCE);
         self.cluster.run(limit, &Goal::Idle(writer));
     }
 }

@@ -15,7 +15,8 @@ use sim_tools::tools::describe::Filter;
 use sim_tools::tools::groups::{GroupTable, GroupView, describe};
 use sim_tools::tools::logs::logs;
 
-use super::{Ended, Entry, Played};
+use super::Played;
+use crate::journal::{Ended, Entry};
 use crate::view::{Seen, View, dialect, edition, quorum_text};
 
 /// Tables that can be shown.

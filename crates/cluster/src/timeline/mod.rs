@@ -9,14 +9,14 @@ use serde::Serialize;
 
 pub(crate) use record::Recorder;
 pub use track::Track;
-
 // Names of earlier releases.
 #[doc(hidden)]
 pub use self::Timeline as Film;
 
-/// Number of records at the end of a log that a film has, and of the lost records of a partition.
+/// Number of records at the end of a log that a timeline has, and of the lost records of a partition.
 pub const RECORDS_MAX: usize = 10;
-/// Number of partitions whose logs a film has.
+
+/// Number of partitions whose logs a timeline has.
 pub const LOGS_MAX: usize = 200;
 
 /// The states of a cluster. Times are virtual milliseconds since its start. Topics of coordinators are left out.

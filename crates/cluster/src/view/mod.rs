@@ -1,6 +1,5 @@
 //! Converts a state of the cluster to the tables of Kafka's tools, from the metadata of the controller or of one broker.
 
-mod groups;
 pub mod proposal;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,10 +12,9 @@ use models::message::Code;
 use models::metadata::{Cluster, PartitionState};
 use models::replication::Role;
 use models::rules::Switch;
-use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Brokers, Node, Partition, RecordId, TopicIndex};
-use models::{World, authority, authority_slot};
+use models::{World, authority_slot};
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN};
 use sim_formats::names;
 use sim_tools::tools;
@@ -29,8 +27,10 @@ use sim_tools::tools::release::{Dialect, KafkaRelease};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 use sim_tools::tools::{DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
 
-use super::state::{image, replica};
+use crate::state::live;
+use crate::state::{image, replica};
 
+pub use crate::state::{controlled, log};
 /// The source of the metadata to show.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Seen {
@@ -51,6 +51,7 @@ pub(crate) enum Hosts {
 
 /// The cluster id of every simulated cluster.
 pub(crate) const CLUSTER_ID: &str = "AAAAAAAAAAAAAAAAAAAAAQ";
+
 /// Port of the controller listener of node 0. Node N has this port plus N.
 const CONTROLLER_PORT: i32 = 30092;
 
@@ -141,7 +142,8 @@ pub fn quorum(world: &World<'_>, cluster_id: &str, address: impl Fn(i32) -> Stri
         let disk = manager(id).member.directory.0;
         let directory = (roster.voters == Voters::Logged).then(|| DirectoryId::of_node(node, disk));
         let node = node as i32;
-        let (address, log_end) = (address(node), end_of(id));
+        let address = address(node);
+        let log_end = end_of(id);
         tools::quorum::Member {
             id: node,
             directory,
@@ -426,29 +428,16 @@ impl<'v, 'm> View<'v, 'm> {
 /// release.
 /// Also returns 3.9 if eligible leader replicas are turned off in a release that has them on.
 pub fn edition(built: &ClusterSetup) -> KafkaRelease {
-    let own = KafkaRelease::of_preset(&built.preset).unwrap_or(KafkaRelease::Kraft3_9);
+    let release = KafkaRelease::of_preset(&built.preset).unwrap_or(KafkaRelease::Kraft3_9);
     match built.config.controller.elr {
-        Switch::Off if own.dialect() == Dialect::Kraft4_3 => KafkaRelease::Kraft3_9,
-        Switch::On | Switch::Off => own,
+        Switch::Off if release.dialect() == Dialect::Kraft4_3 => KafkaRelease::Kraft3_9,
+        Switch::On | Switch::Off => release,
     }
 }
 
 /// Returns the table format of this cluster.
 pub fn dialect(built: &ClusterSetup) -> Dialect {
     edition(built).dialect()
-}
-
-/// Returns the committed metadata of the controller.
-pub fn controlled<'w>(world: &'w World<'_>) -> &'w Cluster {
-    authority(world)
-}
-
-/// Returns the log of a replica.
-pub fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> &'w Log {
-    match world.get(Slot::Log(id, partition)) {
-        Value::Log(log) => log,
-        other => panic!("the slot of a log holds {other:?}"),
-    }
 }
 
 /// Returns Kafka's name of a partition.
@@ -464,14 +453,6 @@ pub(crate) fn moving(state: &PartitionState) -> Option<Reassignment> {
         adding: brokers(&state.adding),
         removing: brokers(&state.removing),
     })
-}
-
-/// Returns the live brokers of this metadata, which are those that are not fenced.
-pub fn live(cluster: &Cluster) -> impl Iterator<Item = BrokerId> {
-    let known = cluster.brokers().iter();
-    known
-        .filter(|(_, registration)| !registration.is_fenced())
-        .map(|(id, _)| *id)
 }
 
 pub(crate) fn brokers(ids: &Brokers) -> Vec<tools::BrokerId> {

@@ -3,12 +3,14 @@
 use models::decisions::placement::{Choose, shifted, striped};
 use models::metadata::Cluster;
 use models::terms::ids::{BrokerId, Brokers, Partition};
+use sim_tools::tools;
+use sim_tools::tools::TopicPartition;
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::reassign::{Row, generate, too_few_brokers};
 use sim_tools::tools::release::{KafkaRelease, Release};
-use sim_tools::tools::{self, TopicPartition};
 
-use super::{brokers, live};
+use super::brokers;
+use crate::state::live;
 
 // Names of earlier releases.
 #[doc(hidden)]

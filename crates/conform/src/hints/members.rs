@@ -1,5 +1,6 @@
 //! The order of the random member ids of a group. It decides the ties of the coordinator's assignors, and of the sticky ones.
 
+use crate::joining::joining;
 use std::collections::{BTreeMap, VecDeque};
 
 use models::coordinator::group::Release;
@@ -9,8 +10,6 @@ use sim_cluster::groups::{ConsumerChange, ConsumerSettings};
 use sim_formats::recording::{Content, Disk, Recording};
 use sim_tools::command::client::ClientCommand;
 use sim_tools::groups::{Assignor, Library, Protocol};
-
-use crate::run::members::joining;
 
 /// The places of the ids of each client among all ids of its group, by group and client. A client has one id for each start.
 pub(super) type Ranks = BTreeMap<(String, String), VecDeque<u32>>;

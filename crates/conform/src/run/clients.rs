@@ -1,7 +1,6 @@
 //! Runs the commands of the clients of a recording, and compares their results.
 
-use sim_cluster::execute::{NotModelled, Reply};
-use sim_cluster::sending::Producing;
+use sim_cluster::{NotModelled, Reply, SentRecords};
 use sim_core::Span;
 use sim_formats::recording::{Block, ClientRun, Part, shorten};
 use sim_formats::scenario::event::Transacting;
@@ -10,8 +9,8 @@ use sim_tools::command::{Command, ProduceResult};
 use sim_tools::groups::Library;
 use sim_tools::tools::transactions::Answer;
 
-use super::members::joining;
 use super::{Awaited, CLIENT_PATIENCE, Run};
+use crate::joining::joining;
 use crate::recorded::client_rows;
 use crate::request::named_by_client;
 use crate::tally::Touched;
@@ -30,9 +29,9 @@ impl<'a> Run<'a, '_, '_> {
 
     /// Starts the commands of a client. The cluster responds to a record or an order while the next step is awaited.
     fn start_client(&mut self, block: &Block, run: &'a ClientRun) -> Result<(), NotModelled> {
-        let single = |ticket| Producing {
+        let single = |ticket| SentRecords {
             tickets: vec![ticket],
-            patience: CLIENT_PATIENCE,
+            timeout: CLIENT_PATIENCE,
         };
         let sent = match (&run.commands[0], run.part) {
             (_, Part::Answered) => {
@@ -102,14 +101,14 @@ impl<'a> Run<'a, '_, '_> {
     }
 
     /// Waits for the responses to records or to an order, at most until `limit`. Compares them if the recording has a result.
-    pub(super) fn compare_replies(&mut self, line: usize, run: &ClientRun, sent: &Producing, limit: Span) {
+    pub(super) fn compare_replies(&mut self, line: usize, run: &ClientRun, sent: &SentRecords, limit: Span) {
         let (mut got, mut acknowledged) = (Vec::new(), 0);
         for ticket in &sent.tickets {
             got = match self.reply(*ticket, limit) {
                 Some(Reply::Tool(output)) => output.stdout,
-                _ => vec![self.cluster.produced(*ticket).to_string()],
+                _ => vec![self.cluster.replies().produce_result(*ticket).to_string()],
             };
-            if matches!(self.cluster.produced(*ticket), ProduceResult::At(..)) {
+            if matches!(self.cluster.replies().produce_result(*ticket), ProduceResult::At(..)) {
                 acknowledged += 1;
             }
         }

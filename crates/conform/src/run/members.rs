@@ -2,23 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use sim_cluster::applications::{ConsumerChange, ConsumerSettings};
+use sim_cluster::applications::ConsumerChange;
 use sim_formats::recording::{Block, Content, Observed, TopicPartition};
-use sim_tools::command::client::ClientCommand;
 
 use super::Run;
 use crate::cells::Row;
 use crate::state_rows::{assignment_rows, call_row, read_rows};
-
-/// Returns the name and the settings of a consumer that joins a group. `None` if one of its properties has a wrong value.
-pub(crate) fn joining(action: &ClientCommand) -> Option<(&str, ConsumerSettings)> {
-    let ClientCommand::Join { name, properties, .. } = action else {
-        return None;
-    };
-    let mut settings = ConsumerSettings::new(name, "", "");
-    settings.set_all(properties).ok()?;
-    Some((name, settings))
-}
 
 /// Formats ascending offsets as recordings do: `t-0:0-2`, `t-0:5`.
 fn ranges((partition, offsets): (&TopicPartition, &Vec<i64>)) -> Vec<String> {
@@ -50,7 +39,7 @@ impl Run<'_, '_, '_> {
     /// Returns the records that a consumer has read since the last time.
     pub(super) fn reads(&mut self, member: &str) -> Vec<Row> {
         let mut offsets: BTreeMap<TopicPartition, Vec<i64>> = BTreeMap::new();
-        for record in self.cluster.received_by(member) {
+        for record in self.cluster.applications_mut().take_received_by(member) {
             offsets.entry(record.partition).or_default().push(record.offset);
         }
         // A member may have read a record twice.
@@ -78,6 +67,7 @@ impl Run<'_, '_, '_> {
         // The consumers of tools have no listener.
         let calls = self
             .cluster
+            .applications_mut()
             .callbacks()
             .iter()
             .filter(|(member, call)| is_joined(member) && (has_listeners || is_error(call)));

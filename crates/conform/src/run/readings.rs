@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim_cluster::execute::NotModelled;
+use sim_cluster::NotModelled;
 use sim_formats::recording::{Block, Disk, NodeId, PartitionState, Process, TopicPartition};
 
 use super::Run;

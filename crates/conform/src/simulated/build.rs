@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use models::config::Config;
 use models::terms::ids::{Partition, TopicIndex};
-use sim_cluster::execute::NotModelled;
+use sim_cluster::NotModelled;
 use sim_formats::build::ClusterSetup;
 use sim_formats::names;
 use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording, TopicPartition};

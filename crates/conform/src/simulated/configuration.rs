@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::rules::{Features, Switch, Truncation};
-use sim_cluster::execute::NotModelled;
+use sim_cluster::NotModelled;
 use sim_formats::build::{ClusterSetup, build_session};
 use sim_formats::preset::{INTER_BROKER_PROTOCOL, Preset, TurnedBack};
 use sim_formats::recording::{Content, Head, Mode, NodeId, Recording};

@@ -18,13 +18,13 @@ use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, ControllerEpoch, ControllerId, Node, Partition};
 use models::{Kafka, World};
-use sim_cluster::state::{is_working, life, links, replica, tree};
+use sim_cluster::state::{is_working, life, links, next_message, replica, tree};
 use sim_cluster::view::log;
-use sim_core::{Action, Instant, Queue, Span, Timed};
+use sim_core::{Action, Instant, Span, Timed};
 use sim_formats::recording::{LeaderEpoch, NodeId};
 
 use super::build::Blueprint;
-use super::observations::shown;
+use super::state_change::shown;
 use super::zookeeper;
 use crate::Hints;
 use crate::hints::Copying;
@@ -265,7 +265,7 @@ impl Delays {
             return false;
         };
         let by = at.timed.detour(*lane);
-        let Some(Msg::Zk(_, request)) = head(at.world(), *lane).filter(|_| by > Span::ZERO) else {
+        let Some(Msg::Zk(_, request)) = next_message(at.world(), *lane).filter(|_| by > Span::ZERO) else {
             return false;
         };
         let known = Span::from_us((at.timed.now() + by).as_us());
@@ -297,7 +297,7 @@ impl Delays {
     fn is_unfenced_later(&self, at: &Moment<'_, '_>, id: BrokerId, lane: Slot) -> bool {
         let asks = |msg: &Msg| matches!(msg, Msg::Heartbeat(_, RequestedState::Serve));
         let asks = |msg: &Msg| asks(msg) || matches!(msg, Msg::Forwarded(request) if asks(request));
-        if !head(at.world(), lane).is_some_and(asks) || !waits_for_unfencing(at.world(), id) {
+        if !next_message(at.world(), lane).is_some_and(asks) || !waits_for_unfencing(at.world(), id) {
             return false;
         }
         let all = at
@@ -335,7 +335,7 @@ impl Delays {
         if !at.blueprint.is_long(*partition) {
             return false;
         }
-        let Some(Msg::Fetch(fetch)) = head(at.world(), *lane) else {
+        let Some(Msg::Fetch(fetch)) = next_message(at.world(), *lane) else {
             return false;
         };
         let replica = replica(at.world(), *leader, *partition);
@@ -433,12 +433,4 @@ fn leading<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Opti
         Role::Leader(leading) => Some(leading),
         Role::Follower(_) | Role::Offline => None,
     }
-}
-
-pub(super) fn head<'w>(world: &'w World<'_>, lane: Slot) -> Option<&'w Msg> {
-    let queue: &Queue<Msg> = match world.get(lane) {
-        Value::Queue(queue) => queue,
-        other => panic!("the slot of a queue holds {other:?}"),
-    };
-    queue.head().and_then(Result::ok)
 }

@@ -10,6 +10,7 @@ mod placement;
 mod quorum;
 mod readings;
 mod requests;
+mod state_change;
 mod steps;
 mod tools;
 mod zookeeper;
@@ -21,14 +22,13 @@ use models::library::producer::DRAW;
 use models::terms::ids::{BrokerId, ClientId, Node};
 use models::world::clock;
 use models::{Kafka, World, latency};
-use sim_cluster::ClusterTemplate;
-use sim_cluster::driver::{Goal, Guide, Settings, Timeouts};
-use sim_cluster::execute::{NotModelled, Ticket};
-use sim_cluster::{Cluster, Parts};
+use sim_cluster::{
+    Choices, Cluster, ClusterSettings, ClusterTemplate, Goal, NotModelled, Observer, SettingsWait, Ticket, Timeouts,
+};
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::preset::edition;
-use sim_formats::recording::{NodeId, PartitionState, Process, TopicPartition};
+use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::configs::Given;
@@ -39,6 +39,7 @@ use self::observations::Observations;
 use self::quorum::Votes;
 
 pub use build::Blueprint;
+pub use state_change::StateChange;
 
 /// How long a tool waits for the commit of its order before the order counts as refused.
 const COMMIT_TIMEOUT: Span = Span::from_s(5);
@@ -61,14 +62,6 @@ impl DerefMut for RecordedCluster<'_, '_> {
     fn deref_mut(&mut self) -> &mut Self::Target {
         self.0
     }
-}
-
-/// A new state of a partition, as brokers report it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StateChange {
-    pub partition: TopicPartition,
-    /// Leader, epoch and ISR.
-    pub state: PartitionState,
 }
 
 /// A condition of the script of a recording.
@@ -119,7 +112,7 @@ impl RecordingGuide {
     }
 }
 
-impl<'b> Guide<'b> for RecordingGuide {
+impl<'b> Choices<'b> for RecordingGuide {
     fn perform(&mut self, timed: &mut Timed<'b, Kafka>, offer: &Offer<Kafka>) {
         let mut answers = self.answers(timed);
         clock::perform(timed, offer, &mut answers);
@@ -133,29 +126,7 @@ impl<'b> Guide<'b> for RecordingGuide {
         clock::advance(timed, limit, &mut answers, &mut delay)
     }
 
-    fn observe(&mut self, timed: &Timed<'b, Kafka>, _action: &Action<Kafka>) {
-        if timed.scratch.choices.iter().any(|choice| choice.what == DRAW) && self.recorded_partition.take().is_some() {
-            self.delays.hints.count();
-        }
-        let (blueprint, delays) = (&self.blueprint, &mut self.delays);
-        for (_, op) in &timed.scratch.ops {
-            if let Op::Record(node, fact) = op
-                && !matches!(node, Node::Client(_))
-            {
-                self.observations.note(blueprint, delays, *node, fact);
-            }
-        }
-        if blueprint.config().has_quorum() {
-            self.observations.committed(blueprint, delays, &timed.world);
-            self.votes.note(&timed.world);
-        }
-        if blueprint.config().has_zookeeper() {
-            self.observations.updated(blueprint, delays, timed);
-            delays.elected(&timed.world);
-        }
-    }
-
-    fn plan(&self) -> Option<(&ClusterSetup, &Scenario)> {
+    fn setup(&self) -> Option<(&ClusterSetup, &Scenario)> {
         Some((&self.blueprint.built, &self.blueprint.scenario))
     }
 
@@ -169,18 +140,6 @@ impl<'b> Guide<'b> for RecordingGuide {
 
     fn has_workload(&self) -> bool {
         false
-    }
-
-    fn configured(&mut self, topic: Option<&str>, set: &[(String, String)]) {
-        self.observations.configured(topic, set);
-    }
-
-    fn formatted(&mut self, node: BrokerId, cluster_id: &str) {
-        self.label(node, cluster_id);
-    }
-
-    fn created(&mut self) {
-        self.observations.created();
     }
 
     fn metadata_source(&mut self, timed: &Timed<'b, Kafka>, line: usize, asked: BrokerId) -> BrokerId {
@@ -204,10 +163,6 @@ impl<'b> Guide<'b> for RecordingGuide {
         address.trim_start_matches('/').to_owned()
     }
 
-    fn producing(&mut self, client: ClientId) {
-        self.producer = Some(client);
-    }
-
     fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
         self.delays.hints.member_rank(group, client)
     }
@@ -226,6 +181,46 @@ impl<'b> Guide<'b> for RecordingGuide {
 
     fn finds_no_controller(&mut self, line: usize) -> bool {
         self.delays.hints.tool_outcome(line) == Some(super::ToolOutcome::NoController)
+    }
+}
+
+impl<'b> Observer<'b> for RecordingGuide {
+    fn on_step(&mut self, timed: &Timed<'b, Kafka>, _action: &Action<Kafka>) {
+        if timed.scratch.choices.iter().any(|choice| choice.what == DRAW) && self.recorded_partition.take().is_some() {
+            self.delays.hints.count();
+        }
+        let (blueprint, delays) = (&self.blueprint, &mut self.delays);
+        for (_, op) in &timed.scratch.ops {
+            if let Op::Record(node, fact) = op
+                && !matches!(node, Node::Client(_))
+            {
+                self.observations.note(blueprint, delays, *node, fact);
+            }
+        }
+        if blueprint.config().has_quorum() {
+            self.observations.committed(blueprint, delays, &timed.world);
+            self.votes.note(&timed.world);
+        }
+        if blueprint.config().has_zookeeper() {
+            self.observations.updated(blueprint, delays, timed);
+            delays.elected(&timed.world);
+        }
+    }
+
+    fn on_producer_chosen(&mut self, client: ClientId) {
+        self.producer = Some(client);
+    }
+
+    fn on_settings_changed(&mut self, topic: Option<&str>, set: &[(String, String)]) {
+        self.observations.configured(topic, set);
+    }
+
+    fn on_topic_created(&mut self) {
+        self.observations.created();
+    }
+
+    fn on_disk_formatted(&mut self, node: BrokerId, cluster_id: &str) {
+        self.label(node, cluster_id);
     }
 }
 
@@ -255,28 +250,25 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
         let edition = edition(&blueprint.head);
         // The recorder starts each broker with this setting, unless the head has another value.
         let no_delay = ("group.initial.rebalance.delay.ms".to_owned(), "0".to_owned());
-        let parts = Parts {
-            given: Given::new(
-                edition,
-                [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
-            ),
+        let configs = Given::new(
             edition,
-            folder,
-            patience: Timeouts {
-                timeout: match blueprint.config().has_quorum() {
-                    true => COMMIT_TIMEOUT,
-                    false => Span::ZERO,
-                },
-                retry: None,
-                settings: Settings::Committed,
+            [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
+        );
+        let settings = ClusterSettings::new(configs, edition, folder);
+        let timeouts = Timeouts {
+            timeout: match blueprint.config().has_quorum() {
+                true => COMMIT_TIMEOUT,
+                false => Span::ZERO,
             },
+            retry: None,
+            settings: SettingsWait::Committed,
         };
         let timed = Timed::new(World::new(blueprint.config()), 0, latency);
-        let mut cluster = Cluster::assemble(timed, guide, parts);
-        cluster.add_folders(&blueprint.folders);
-        cluster
-            .blank_disks
-            .extend(blueprint.head.brokers.iter().chain(&blueprint.head.controllers));
+        let mut cluster = Cluster::assemble(timed, guide, settings, timeouts);
+        cluster.log_manager().add_folders(&blueprint.folders);
+        for node in blueprint.head.brokers.iter().chain(&blueprint.head.controllers) {
+            cluster.processes_mut().mark_blank(*node);
+        }
         cluster
     }
 }
@@ -310,10 +302,10 @@ impl RecordedCluster<'_, '_> {
     }
 
     fn is_broker(&self, id: NodeId) -> bool {
-        self.guide.blueprint.head.brokers.contains(&id)
+        self.guide().blueprint.head.brokers.contains(&id)
     }
 
     fn is_controller(&self, id: NodeId) -> bool {
-        self.guide.blueprint.head.controllers.contains(&id)
+        self.guide().blueprint.head.controllers.contains(&id)
     }
 }

@@ -10,14 +10,14 @@ use models::terms::ids::{BrokerId, Node, Partition};
 use models::{Kafka, World};
 use sim_core::Timed;
 use sim_formats::build::MIN_ISR;
-use sim_formats::recording::{self, Leader, LeaderEpoch, MetadataRecord, NodeId, Offset, TopicPartition};
+use sim_formats::recording::{MetadataRecord, NodeId, Offset, TopicPartition};
 use sim_tools::tools::{ControlPlane, KafkaRelease};
 
-use super::StateChange;
 use super::build::Blueprint;
 use super::delays::Delays;
-use super::metadata_records;
+use super::state_change::shown;
 use super::zookeeper::MetadataUpdates;
+use super::{StateChange, metadata_records};
 use crate::recorded::CLEAR_ELR_RECORD;
 
 /// The events that are compared with a recording.
@@ -152,14 +152,5 @@ impl Observations {
                 state: shown,
             });
         }
-    }
-}
-
-/// Converts the state of a partition to a recorded one.
-pub(super) fn shown(state: &PartitionState) -> recording::PartitionState {
-    recording::PartitionState {
-        leader: Leader(state.leader),
-        epoch: LeaderEpoch(i32::from(state.leader_epoch.0)),
-        isr: state.isr.iter().copied().collect(),
     }
 }

@@ -4,7 +4,7 @@ use models::config::PartitionConfig;
 use models::decisions::placement::{cached, shifted, striped};
 use models::terms::ids::{BrokerId, Brokers};
 use models::{Kafka, World};
-use sim_cluster::execute::NotModelled;
+use sim_cluster::NotModelled;
 use sim_cluster::view::controlled;
 use sim_core::{Shared, Timed};
 use sim_formats::names;
@@ -19,14 +19,14 @@ use super::{Blueprint, RecordedCluster, RecordingGuide};
 impl RecordedCluster<'_, '_> {
     /// Returns the placement of a topic of the recorded size, with the recorded start and order of the brokers.
     pub(crate) fn placement(&mut self, topic: &str) -> Result<Vec<Vec<NodeId>>, NotModelled> {
-        let hint = self.guide.delays.hints.placement(topic);
+        let hint = self.guide_mut().delays.hints.placement(topic);
         let recorded = hint.ok_or_else(|| NotModelled(format!("the size of {topic} is not recorded")))?;
         let recorded: Vec<Vec<BrokerId>> = recorded.iter().map(|row| row.to_vec()).collect();
-        let cluster = models::authority(&self.timed.world);
+        let cluster = models::authority(self.world());
         let registered = cluster.brokers().iter().map(|(id, _)| *id);
         let brokers: Vec<BrokerId> = registered.filter(|id| cluster.is_active(*id)).collect();
         let copies = recorded.first().map_or(0, Vec::len);
-        if self.guide.blueprint.config().has_zookeeper() {
+        if self.guide().blueprint.config().has_zookeeper() {
             return Ok(nodes(&with_zookeeper(&brokers, &recorded, copies)));
         }
         let mut answers = answers(&brokers, &recorded).into_iter();

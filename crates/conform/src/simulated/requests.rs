@@ -1,11 +1,8 @@
 //! Sends the requests of a recording: commands of Kafka's tools, and records of clients.
 
 use models::terms::ids::BrokerId;
-use sim_cluster::Origin;
-use sim_cluster::driver::Work;
-use sim_cluster::execute::{NotModelled, Reply, Ticket};
-use sim_cluster::operator::{CALL_TIMEOUT, Order, timed_out};
-use sim_cluster::sending::Producing;
+use sim_cluster::{CALL_TIMEOUT, NotModelled, Origin, SentRecords, Ticket, ToolRequest, timed_out};
+
 use sim_cluster::state::{is_working, life};
 use sim_core::Span;
 use sim_tools::command::ProduceResult;
@@ -26,18 +23,18 @@ impl RecordedCluster<'_, '_> {
         line: usize,
         produce: &Produce,
         answer: Option<ProduceResult>,
-    ) -> Result<Producing, NotModelled> {
-        self.guide.recorded_partition = match answer {
+    ) -> Result<SentRecords, NotModelled> {
+        self.guide_mut().recorded_partition = match answer {
             Some(ProduceResult::At(partition, _)) => Some(partition.0),
             _ => None,
         };
-        let blueprint = &self.guide.blueprint;
+        let blueprint = &self.guide().blueprint;
         if let Some(partition) = produce.named_partition().and_then(|name| blueprint.partition(&name)) {
-            let leader = match leaders_differ(&self.timed.world, blueprint, partition) {
-                true => self.guide.delays.hints.leader_in_metadata(line),
+            let leader = match leaders_differ(self.world(), blueprint, partition) {
+                true => self.guide_mut().delays.hints.leader_in_metadata(line),
                 false => None,
             };
-            self.guide.asking = Some(Asking { partition, leader });
+            self.guide_mut().asking = Some(Asking { partition, leader });
         }
         self.start_producing(produce)
     }
@@ -45,24 +42,28 @@ impl RecordedCluster<'_, '_> {
     /// Starts a tool. While a broker is suspended, the tool may choose that one.
     pub(crate) fn run_tool(&mut self, line: usize, call: ToolCall) -> Result<Ticket, NotModelled> {
         self.prepare_tool(&call.tool)?;
-        let ticket = self.ticket();
-        let world = &self.timed.world;
+        let ticket = self.replies_mut().new_ticket();
+        let world = self.world();
         let is_frozen = |id: BrokerId| life(world, id).timers.is_frozen();
-        let has_suspended_broker = self.guide.blueprint.config().broker_ids().any(is_frozen);
+        let has_suspended_broker = self.guide().blueprint.config().broker_ids().any(is_frozen);
         let outcome = match has_suspended_broker {
-            true => self.guide.delays.hints.tool_outcome(line),
+            true => self.guide_mut().delays.hints.tool_outcome(line),
             false => None,
         };
         match outcome {
-            None | Some(ToolOutcome::Completed) => self.start_tool(Order {
+            None | Some(ToolOutcome::Completed) => self.start_tool(ToolRequest {
                 line,
                 ticket,
                 bootstrap: call.servers[0],
                 call: Box::new(call),
             }),
             Some(ToolOutcome::ReassignmentsTimedOut) => {
-                let output = timed_out(self.edition, AdminCall::ListPartitionReassignments, Waited::ToSend);
-                self.schedule(CALL_TIMEOUT, Work::Reply(ticket, Reply::Tool(output)));
+                let output = timed_out(
+                    self.cluster_settings().release(),
+                    AdminCall::ListPartitionReassignments,
+                    Waited::ToSend,
+                );
+                self.end_tool(ticket, CALL_TIMEOUT, output);
             }
             Some(ToolOutcome::Killed | ToolOutcome::NoController) => {}
         }
@@ -72,10 +73,10 @@ impl RecordedCluster<'_, '_> {
     /// Sends the request of a tool without the tool, to the first broker that works.
     pub(crate) fn order_at_once(&mut self, line: usize, call: &ToolCall) -> Result<Ticket, NotModelled> {
         self.prepare_tool(&call.tool)?;
-        let ticket = self.ticket();
-        let world = &self.timed.world;
+        let ticket = self.replies_mut().new_ticket();
+        let world = self.world();
         let first = self
-            .guide
+            .guide()
             .blueprint
             .config()
             .broker_ids()
@@ -83,7 +84,7 @@ impl RecordedCluster<'_, '_> {
         let first = first.ok_or_else(|| NotModelled("no broker takes the order".to_owned()))?;
         let answer = match &call.tool {
             Tool::LeaderElection(flags) => {
-                let answers = self.elections(flags.election_type, flags.partitions().as_deref());
+                let answers = self.elect_leaders(flags.election_type, flags.partitions().as_deref());
                 answers.map(|answers| match answers.first() {
                     Some((_, ElectionResult::Elected)) => "ok",
                     // PREFERRED_LEADER_NOT_AVAILABLE
@@ -107,10 +108,7 @@ impl RecordedCluster<'_, '_> {
             }
         };
         if let Some(answer) = answer {
-            self.schedule(
-                Span::ZERO,
-                Work::Reply(ticket, Reply::Tool(ToolOutput::success(vec![answer.to_owned()]))),
-            );
+            self.end_tool(ticket, Span::ZERO, ToolOutput::success(vec![answer.to_owned()]));
         }
         Ok(ticket)
     }

@@ -1,9 +1,9 @@
 //! Performs the steps of a recording: starts and stops processes, cuts and slows links, formats disks.
 
-use models::terms::actions::{Event, Moment};
+use models::terms::actions::Event;
 use models::terms::ids::Node;
-use sim_cluster::execute::NotModelled;
 use sim_cluster::state::tree;
+use sim_cluster::{NotModelled, events_of, link_end};
 use sim_formats::recording::{NodeId, Process};
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
@@ -13,7 +13,7 @@ impl RecordedCluster<'_, '_> {
     /// Returns the events that change these processes.
     fn events(&self, change: ProcessChange, processes: &[Process]) -> Result<Vec<Event>, NotModelled> {
         let command = ProcessCommand::Change(change, processes.to_vec(), Vec::new());
-        let events = self.happenings(&command);
+        let events = events_of(self.world(), &command);
         match events.len() == processes.len() {
             true => Ok(events),
             false => Err(NotModelled(format!(
@@ -29,8 +29,8 @@ impl RecordedCluster<'_, '_> {
                 .into_iter()
                 .try_for_each(|event| self.environment(event))?;
             match process {
-                Process::ZooKeeper(number) => *self.guide.servers_ended.entry(*number).or_default() += 1,
-                Process::Node(id) if change == ProcessChange::Wipe => drop(self.blank_disks.insert(*id)),
+                Process::ZooKeeper(number) => *self.guide_mut().servers_ended.entry(*number).or_default() += 1,
+                Process::Node(id) if change == ProcessChange::Wipe => self.processes_mut().mark_blank(*id),
                 Process::Node(_) => {}
             }
         }
@@ -42,8 +42,8 @@ impl RecordedCluster<'_, '_> {
         let mut members = Vec::new();
         for process in processes {
             match process {
-                Process::Node(id) if self.guide.foreign_nodes.contains(id) => {
-                    *self.guide.observations.ends.entry(*id).or_default() += ends;
+                Process::Node(id) if self.guide().foreign_nodes.contains(id) => {
+                    *self.guide_mut().observations.ends.entry(*id).or_default() += ends;
                 }
                 Process::Node(_) | Process::ZooKeeper(_) => members.push(*process),
             }
@@ -52,11 +52,16 @@ impl RecordedCluster<'_, '_> {
     }
 
     fn environment(&mut self, event: Event) -> Result<(), NotModelled> {
-        if !self.happen(event) {
+        if !self.inject(event) {
             return Err(NotModelled(format!("`{event}` is not possible in the model now")));
         }
         if let Event::KillController(id) | Event::PowerController(id) | Event::StopController(id) = event {
-            *self.guide.observations.controller_ends.entry(NodeId(id.0)).or_default() += 1;
+            *self
+                .guide_mut()
+                .observations
+                .controller_ends
+                .entry(NodeId(id.0))
+                .or_default() += 1;
         }
         Ok(())
     }
@@ -67,12 +72,12 @@ impl RecordedCluster<'_, '_> {
             .filter(|process| matches!(process, Process::ZooKeeper(_)));
         // The ensemble exists from the beginning. A server that starts later was down.
         for _ in servers {
-            let down = tree(&self.timed.world).map_or(0, |tree| tree.servers_down);
+            let down = tree(self.world()).map_or(0, |tree| tree.servers_down);
             if down > 0 {
                 self.environment(Event::StartServer(down - 1))?;
             }
         }
-        let has_quorum = self.guide.blueprint.config().has_quorum();
+        let has_quorum = self.guide().blueprint.config().has_quorum();
         // The single controller of the model exists from the beginning. It has nothing to do before the brokers start.
         let is_the_controller = |process: &Process| matches!(process, Process::Node(id) if !self.is_broker(*id) && self.is_controller(*id) && !has_quorum);
         let has_begun = |process: &Process| is_the_controller(process) || matches!(process, Process::ZooKeeper(_));
@@ -82,7 +87,7 @@ impl RecordedCluster<'_, '_> {
             .copied()
             .collect();
         if processes.iter().any(is_the_controller) {
-            self.timed.stamp(Node::Controller, Moment::Active);
+            self.start_controller_clock();
         }
         let mut together = Vec::new();
         for event in self.events(ProcessChange::Start, &others)? {
@@ -91,7 +96,7 @@ impl RecordedCluster<'_, '_> {
                 other => self.environment(other)?,
             }
         }
-        for id in self.guide.delays.start_order(together) {
+        for id in self.guide_mut().delays.start_order(together) {
             self.environment(Event::Start(id))?;
         }
         Ok(())
@@ -99,19 +104,19 @@ impl RecordedCluster<'_, '_> {
 
     fn change_link(&mut self, change: LinkChange, from: NodeId, to: NodeId) -> Result<(), NotModelled> {
         let is_known =
-            |id| self.is_broker(id) || self.is_controller(id) || zookeeper::is_server(&self.guide.blueprint, id);
+            |id| self.is_broker(id) || self.is_controller(id) || zookeeper::is_server(&self.guide().blueprint, id);
         if let Some(id) = [from, to].into_iter().find(|id| !is_known(*id)) {
             return Err(NotModelled(format!("links of node {id} are not modelled")));
         }
-        for event in self.happenings(&ProcessCommand::Link(change, from, to)) {
+        for event in events_of(self.world(), &ProcessCommand::Link(change, from, to)) {
             self.environment(event)?;
         }
-        match (change, self.node(from.0), self.node(to.0)) {
+        match (change, link_end(self.world(), from.0), link_end(self.world(), to.0)) {
             (LinkChange::Slow(by), from, to) => self.slow_link(from, to, by),
             // Kafka: one fetch brings all that was missed, and MetadataLoader applies it at once.
             (LinkChange::Heal, Node::Controller, Node::Broker(id))
             | (LinkChange::Heal, Node::Broker(id), Node::Controller) => {
-                self.happen(Event::Merge(id));
+                self.inject(Event::Merge(id));
             }
             _ => {}
         }
@@ -124,7 +129,7 @@ impl RecordedCluster<'_, '_> {
         match command {
             ProcessCommand::Change(ProcessChange::Start, processes, _) => {
                 // With ZooKeeper, a broker that finds another cluster id there ends by itself.
-                let members = self.members(processes, usize::from(self.guide.blueprint.config().has_zookeeper()));
+                let members = self.members(processes, usize::from(self.guide().blueprint.config().has_zookeeper()));
                 self.start(&members)
             }
             ProcessCommand::Change(change @ (ProcessChange::Stop | ProcessChange::Kill), processes, _) => {
@@ -142,8 +147,8 @@ impl RecordedCluster<'_, '_> {
 
     /// Changes the cluster id on the disk of a node.
     pub(crate) fn relabel(&mut self, node: NodeId, from: &str, to: &str) {
-        self.guide.cluster_id.get_or_insert_with(|| from.to_owned());
-        self.guide.label(node, to);
+        self.guide_mut().cluster_id.get_or_insert_with(|| from.to_owned());
+        self.guide_mut().label(node, to);
     }
 }
 

@@ -2,8 +2,8 @@
 
 use models::World;
 use models::terms::ids::BrokerId;
-use sim_cluster::state::{has_metadata, image, is_working, life};
-use sim_cluster::view::{View, live};
+use sim_cluster::state::{has_metadata, image, is_working, life, live};
+use sim_cluster::view::View;
 use sim_formats::preset::edition;
 use sim_formats::recording::{NodeId, TopicPartition};
 use sim_tools::tools::configs::Given;

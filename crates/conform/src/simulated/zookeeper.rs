@@ -10,15 +10,15 @@ use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, LeaderEpoch, Node, Partition, PartitionEpoch};
 use models::{Kafka, World};
 use serde_json::{Value as Json, json};
-use sim_cluster::execute::NotModelled;
-use sim_cluster::state::{image, life, tree};
+use sim_cluster::NotModelled;
+use sim_cluster::state::{image, life, next_message, tree};
 use sim_core::Timed;
 use sim_formats::recording::NodeId;
 
 use super::StateChange;
 use super::build::Blueprint;
-use super::delays::head;
-use super::observations::shown;
+
+use super::state_change::shown;
 
 /// The `timestamp` of each znode. The tree of the model has no times.
 const CREATED: &str = "1600000000000";
@@ -36,7 +36,7 @@ pub(super) fn candidates(world: &World<'_>, blueprint: &Blueprint) -> Vec<NodeId
 /// Returns true if the next request of this broker makes it the controller.
 pub(super) fn is_elected_next(world: &World<'_>, id: BrokerId) -> bool {
     let lane = Slot::Queue(Node::Broker(id), Node::ZooKeeper, Lane::Session);
-    let asks = matches!(head(world, lane), Some(Msg::Zk(_, request)) if **request == Request::Elect);
+    let asks = matches!(next_message(world, lane), Some(Msg::Zk(_, request)) if **request == Request::Elect);
     asks && tree(world).is_some_and(|tree| tree.controller.is_none())
 }
 

@@ -157,9 +157,9 @@ fn play(base: &Scenario, layout: &Layout, plan: &Plan, indexes: &[usize]) -> Res
     let since = |outage: &&sim_cluster::Outage| {
         outage
             .to
-            .is_none_or(|to| to > begin.1.saturating_since(operator.cluster.guide.begin))
+            .is_none_or(|to| to > begin.1.saturating_since(operator.cluster.guide().begin()))
     };
-    let outages = operator.cluster.guide.outages.clone().lasting();
+    let outages = operator.cluster.guide().lasting_outages();
     let lasted = |outage: &sim_cluster::Outage| outage.to.map(|to| Span::from_us(to.as_us() - outage.from.as_us()));
     let longest = outages.iter().filter(since).filter_map(lasted).max();
     let mut proof = checked(&built, &operator, begin.0);

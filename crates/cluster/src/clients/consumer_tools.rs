@@ -1,0 +1,185 @@
+//! The tools that read records: `kafka-console-consumer` and `kafka-verifiable-consumer`. Each call is a job.
+
+use std::collections::BTreeMap;
+
+use models::World;
+use sim_core::Span;
+use sim_tools::command::client::Properties;
+use sim_tools::command::tools::admin::Position;
+use sim_tools::command::tools::clients::{ConsoleConsumer, First, VerifiableConsumer};
+use sim_tools::groups::{Library, Protocol};
+use sim_tools::tools::records::{RecordForm, consumer_timeout, protocol_notice};
+use sim_tools::tools::verifiable::Events;
+use sim_tools::tools::{ToolOutput, TopicPartition};
+
+use super::context::{ClientContext, create_for_client, milliseconds};
+use super::jobs::{Job, JobContext, Printer, Source, run_job};
+use super::libraries::with_consumer_defaults;
+use crate::applications;
+use crate::applications::ConsumerSettings;
+use crate::context::Context;
+use crate::execution::NotModelled;
+use crate::files::Files;
+use crate::metadata::{partitions_of_topic, topic_names};
+
+/// The number in the name of the first group of a console consumer. Kafka draws a number below 100,000.
+const FIRST_GROUP: u32 = 10_001;
+
+/// Returns the settings of a consumer with these properties.
+fn settings_with(
+    context: &mut dyn Context<'_>,
+    client: &str,
+    group: &str,
+    set: &Properties,
+) -> Result<ConsumerSettings, NotModelled> {
+    let mut settings = ConsumerSettings::new(client, group, "");
+    let all = with_consumer_defaults(context.settings(), set);
+    for name in settings.set_all(&all).map_err(NotModelled)? {
+        context
+            .notes_mut()
+            .note_ignored(&format!("the consumer property {name}"));
+    }
+    Ok(settings)
+}
+
+/// `.join`
+pub(crate) fn join_group(
+    context: &mut dyn JobContext<'_>,
+    name: &str,
+    topics: &[String],
+    set: &Properties,
+) -> Result<ToolOutput, NotModelled> {
+    let settings = ConsumerSettings {
+        topics: topics.to_vec(),
+        ..settings_with(context, name, "", set)?
+    };
+    // Only the Java client has `allow.auto.create.topics` by default.
+    let missing = topics.iter().filter(|_| settings.library == Library::Java);
+    let warnings: Vec<String> = missing
+        .filter_map(|topic| create_for_consumer(context, &settings, topic))
+        .collect();
+    applications::start_consumer(context, name, settings)?;
+    Ok(ToolOutput::default().after(warnings))
+}
+
+/// Creates the topic of a consumer if it does not exist. Returns the warning of the consumer.
+fn create_for_consumer(
+    context: &mut dyn ClientContext<'_>,
+    settings: &ConsumerSettings,
+    topic: &str,
+) -> Option<String> {
+    let client = format!("Consumer clientId={}, groupId={}", settings.client, settings.group);
+    create_for_client(context, &client, topic)
+}
+
+/// `kafka-console-consumer`. Without `--group`, it has a group of its own, and commits nothing.
+///
+/// Differs from Kafka: without a group and without `&`, it ends when it has printed the old records, as with Ctrl-C.
+pub(crate) fn run_console_consumer(
+    context: &mut dyn JobContext<'_>,
+    flags: &ConsoleConsumer,
+    is_background: bool,
+) -> Result<ToolOutput, NotModelled> {
+    let form = RecordForm::of(flags.form()).map_err(NotModelled)?;
+    let private_group = format!("console-consumer-{}", FIRST_GROUP + context.jobs().private_groups);
+    let mut settings = settings_with(context, "console-consumer", &private_group, &flags.properties())?;
+    let is_alone = settings.group == private_group;
+    let is_classic_member = settings.protocol == Protocol::Classic && flags.partition.is_none();
+    let notice = protocol_notice(context.settings().release()).filter(|_| is_classic_member);
+    let warning = flags
+        .topic
+        .as_ref()
+        .and_then(|topic| create_for_consumer(context, &settings, topic));
+    settings.topics = match &flags.include {
+        Some(pattern) => topic_names(context.world())
+            .filter(|name| pattern.matches(name))
+            .collect(),
+        None => flags.topic.iter().cloned().collect(),
+    };
+    let edge = if settings.from_beginning {
+        Position::Start
+    } else {
+        Position::End
+    };
+    let first = flags.offset.unwrap_or(First::At(edge));
+    let reads_once = is_alone && !is_background && first != First::At(Position::End);
+    let source = match reads_once || flags.partition.is_some() {
+        true => Source::Logs(
+            first_positions(
+                context.world(),
+                context.files(),
+                &settings.topics,
+                flags.partition,
+                first,
+            ),
+            settings.isolation,
+        ),
+        false => {
+            context.jobs_mut().private_groups += u32::from(is_alone);
+            settings.auto_commit = settings.auto_commit.filter(|_| !is_alone);
+            Source::Group(Box::new(settings))
+        }
+    };
+    let mut job = Job::new(source, Printer::Console(form), flags.max_messages, context.now());
+    job.timeout = if reads_once {
+        Some(Span::ZERO)
+    } else {
+        flags.timeout_ms.map(Span::from_ms)
+    };
+    job.at_timeout.extend(
+        flags
+            .timeout_ms
+            .iter()
+            .flat_map(|_| consumer_timeout(context.settings().release())),
+    );
+    job.output.stderr.extend(notice.into_iter().chain(warning));
+    run_job(context, job, is_background)
+}
+
+/// Returns the first offsets to read of all partitions of these topics, or of one partition.
+fn first_positions(
+    world: &World<'_>,
+    files: &Files,
+    topics: &[String],
+    only: Option<u32>,
+    first: First,
+) -> BTreeMap<TopicPartition, i64> {
+    let all = topics.iter().flat_map(|topic| partitions_of_topic(world, topic));
+    let wanted = all.filter(|name| only.is_none_or(|number| name.partition.0 == number));
+    let position = |name: TopicPartition| match first {
+        First::Offset(offset) => (name, i64::from(offset)),
+        First::At(edge) => {
+            let offset = files.offset_at(world, &name, edge).unwrap_or(0);
+            (name, offset)
+        }
+    };
+    wanted.map(position).collect()
+}
+
+/// `kafka-verifiable-consumer`: commits after each poll.
+pub(crate) fn run_verifiable_consumer(
+    context: &mut dyn JobContext<'_>,
+    flags: &VerifiableConsumer,
+    is_background: bool,
+) -> Result<ToolOutput, NotModelled> {
+    let mut settings = settings_with(context, "verifiable-consumer", "", &flags.properties())?;
+    settings.topics = vec![flags.topic.clone()];
+    settings.auto_commit = settings.auto_commit.filter(|_| flags.enable_autocommit);
+    let client = format!("Consumer clientId=consumer-{0}-1, groupId={0}", settings.group);
+    let warning = create_for_client(context, &client, &flags.topic);
+    let printer = Printer::Verifiable {
+        is_verbose: flags.verbose,
+        commits: !flags.enable_autocommit,
+        assigned: Vec::new(),
+    };
+    let mut job = Job::new(
+        Source::Group(Box::new(settings)),
+        printer,
+        flags.max_messages,
+        context.now(),
+    );
+    let mut events = Events::default();
+    events.add(milliseconds(context.now()), "startup_complete");
+    job.output = events.output();
+    Ok(run_job(context, job, is_background)?.after(warning))
+}

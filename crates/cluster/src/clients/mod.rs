@@ -1,0 +1,30 @@
+//! The clients that scenarios and commands start: the workload, producers, and the tools that write and read records.
+//!
+//! | module | job |
+//! |---|---|
+//! | `workload` | the clients of a scenario, which work after each pause |
+//! | `producers` | the state of the producers of commands: awaited results, queued batches, producer ids |
+//! | `sending` | a producer with its properties and its partitioner |
+//! | `producer_tools`, `consumer_tools` | the console and the verifiable clients |
+//! | `jobs` | the consumer tools that run, and the lines that they print |
+//! | `context` | the access that all tools get to their cluster, and the creation of topics on demand |
+//! | `libraries` | the defaults of the Java client and of librdkafka |
+
+mod consumer_tools;
+mod context;
+mod jobs;
+mod libraries;
+mod producer_tools;
+mod producers;
+mod sending;
+mod workload;
+
+pub(crate) use consumer_tools::{join_group, run_console_consumer, run_verifiable_consumer};
+pub(crate) use context::{ClientContext, create_for_client};
+pub(crate) use jobs::{JobContext, Jobs, background, ended_jobs, list_jobs, print_partition, signal, sleep};
+pub(crate) use producer_tools::{run_console_producer, run_verifiable_producer};
+pub(crate) use producers::{ProducerContext, Producers};
+pub(crate) use sending::{KeyAndValue, produce_batches, send_records, send_without_waiting, start_producing};
+pub(crate) use workload::{Workload, next_workload_action, workload_duration};
+
+pub use sending::SentRecords;

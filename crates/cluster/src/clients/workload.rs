@@ -1,0 +1,91 @@
+//! The workload of a scenario's clients: each continues after a pause.
+
+use models::config::{ClientKind, Config};
+use models::message::Lane;
+use models::state::slots::{Slot, Value};
+use models::terms::actions::Timer;
+use models::terms::ids::{ClientId, Node};
+use models::{Kafka, World};
+use sim_core::{Action, Instant, Span};
+
+use crate::state::client_state;
+
+/// The interval between two batches of a workload.
+pub(crate) const PRODUCER_PAUSE: Span = Span::from_ms(100);
+
+/// The interval between two fetches of a workload (Kafka: `fetch.max.wait.ms`).
+const CONSUMER_PAUSE: Span = Span::from_ms(500);
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Workload {
+    /// The time at which each client continues.
+    times: Vec<Instant>,
+    /// The earliest of these times.
+    next: Instant,
+}
+
+impl Workload {
+    /// Returns the workload of so many clients, which all begin at this time.
+    pub(crate) fn new(clients: usize, begin: Instant) -> Self {
+        Self {
+            times: vec![begin; clients],
+            next: begin,
+        }
+    }
+
+    /// Adds clients up to this number. They begin at this time.
+    pub(crate) fn grow(&mut self, clients: usize, begin: Instant) {
+        if self.times.len() < clients {
+            self.times.resize(clients, begin);
+            self.next = begin;
+        }
+    }
+
+    /// Returns the time at which the next client continues.
+    pub(crate) fn next(&self) -> Option<Instant> {
+        (!self.times.is_empty()).then_some(self.next)
+    }
+
+    /// Returns the clients whose pause is over, and begins their next pause.
+    pub(crate) fn take_due(&mut self, config: &Config, now: Instant) -> Vec<ClientId> {
+        let mut due = Vec::new();
+        if self.next > now {
+            return due;
+        }
+        for (at, time) in self.times.iter_mut().enumerate().filter(|(_, time)| **time <= now) {
+            let pause = match config.clients[at].kind {
+                ClientKind::Producer(_) => PRODUCER_PAUSE,
+                ClientKind::Consumer(_) => CONSUMER_PAUSE,
+            };
+            *time = now + pause;
+            due.push(ClientId(at as u16));
+        }
+        self.next = self.times.iter().copied().min().unwrap_or(now);
+        due
+    }
+}
+
+/// Returns the action with which a client continues its workload. The request to a broker that is down fails.
+///
+/// Differs from Kafka: the request times out early, where Kafka's client detects a refused connection at once.
+pub(crate) fn next_workload_action(world: &World<'_>, client: ClientId) -> Option<Action<Kafka>> {
+    let node = Node::Client(client);
+    let state = client_state(world, client);
+    let is_refused = state.waits_for.is_some_and(|broker| {
+        let slot = Slot::Queue(node, Node::Broker(broker), Lane::Client);
+        matches!(world.get(slot), Value::Queue(queue) if !queue.is_attended())
+    });
+    if is_refused {
+        return Some(Action::Fire(node, Timer::Request));
+    }
+    state.next_command().map(|command| Action::Command(node, command))
+}
+
+/// Returns the time that the slowest producer needs for its workload if no write fails.
+pub(crate) fn workload_duration(config: &Config) -> Span {
+    let batches = config.clients.iter().map(|client| match &client.kind {
+        ClientKind::Producer(producer) => u64::from(producer.batches),
+        ClientKind::Consumer(_) => 0,
+    });
+    Span::from_us(batches.max().unwrap_or(0) * PRODUCER_PAUSE.as_us())
+}

@@ -1,0 +1,203 @@
+//! Executes commands. Scripts, the shell, recordings and plans all come to the match in [`Cluster::apply`].
+
+use sim_core::Span;
+use sim_tools::command::Command;
+use sim_tools::command::client::ClientCommand;
+use sim_tools::command::inspect::Target;
+use sim_tools::command::tools::{Tool, ToolCall};
+use sim_tools::tools::records::renamed_flags;
+use sim_tools::tools::{ToolOutput, features};
+
+use super::Cluster;
+use super::simulation::Simulation;
+use crate::agenda::{Task, ToolRequest};
+use crate::applications::{ApplicationContext, transaction_output};
+use crate::context::Context;
+use crate::driver::Goal;
+use crate::execution::{Executed, NoOutput, NotModelled, Origin};
+use crate::guide::{Choices, Observer};
+use crate::replies::{Reply, Ticket};
+use crate::state::live;
+use crate::{applications, clients, operator, processes, view};
+
+/// The maximum time for which a tool runs.
+const TOOL_TIMEOUT: Span = Span::from_s(90);
+
+impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
+    /// Executes a command, and returns its output. Time passes while a tool runs; a fault takes no time.
+    ///
+    /// # Errors
+    /// If the command is not modelled, or not possible now.
+    pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, NotModelled> {
+        let output = self.response(command)?;
+        Ok(match (output, command) {
+            (None, Command::Tool(call)) => operator::no_response_output(self.settings().release(), call),
+            (output, _) => output.unwrap_or_default(),
+        })
+    }
+
+    /// Executes a command line, such as `kafka-topics.sh --list`, and returns the output of the tool. Each further line is a
+    /// file that the command reads: `plan.json: {"partitions": ...}`.
+    ///
+    /// The broker behind `--bootstrap-server node-2:9092` is broker 2. `localhost`, or no address, means the first broker that
+    /// responds. Returns `None` if the tool gets no response.
+    ///
+    /// # Errors
+    /// If the command is not modelled.
+    pub fn submit(&mut self, command: &str) -> Result<Option<ToolOutput>, NotModelled> {
+        self.response(&command.parse().map_err(NotModelled)?)
+    }
+
+    /// Executes a command as a person starts it. Returns `None` if a tool gets no response.
+    pub fn response(&mut self, command: &Command) -> Result<Option<ToolOutput>, NotModelled> {
+        if let Command::Tool(call) = command {
+            call.ignored.iter().for_each(|flag| self.notes_mut().note_ignored(flag));
+            if call.tool.is_admin() {
+                return self.run_admin_tool(call);
+            }
+        }
+        match self.apply(command, Origin::default()) {
+            Ok(output) => Ok(Some(output)),
+            Err(NoOutput::Refused(why)) => Err(why),
+            Err(NoOutput::Failed(_) | NoOutput::Unanswered) => Ok(None),
+        }
+    }
+
+    /// Executes a command now.
+    pub(crate) fn apply(&mut self, command: &Command, origin: Origin) -> Executed {
+        Ok(match command {
+            Command::Tool(call) => return self.apply_tool(call, origin),
+            Command::Process(command) => processes::change_processes(self, command)?,
+            Command::Ls(ls) => self.log_manager().ls(ls)?,
+            Command::Inspect(inspect) => self.inspect(&inspect.target)?,
+            Command::Wait(span) => clients::sleep(self, *span),
+            Command::Client(ClientCommand::Produce(produce)) => clients::produce_batches(self, produce)?,
+            Command::Client(ClientCommand::Consume(partition, isolation)) => {
+                clients::print_partition(self, partition, *isolation)?
+            }
+            Command::Client(ClientCommand::Join {
+                name,
+                topics,
+                properties,
+            }) => clients::join_group(self, name, topics, properties)?,
+            Command::Client(ClientCommand::Change(change, name)) => clients::signal(self, name, *change),
+            Command::Client(ClientCommand::Jobs) => clients::list_jobs(self),
+            Command::Client(ClientCommand::Poll(name, count)) => match self.limit_consumer(name, *count) {
+                true => ToolOutput::default(),
+                false => return Err(NotModelled(format!("no consumer is called {name}")).into()),
+            },
+            Command::Client(ClientCommand::Begin(client)) => transaction_output(client, self.begin_transaction(client)),
+            Command::Client(ClientCommand::Transact(client, does, set)) => {
+                transaction_output(client, applications::transact(self, client, does, set)?)
+            }
+        })
+    }
+
+    /// Executes a tool when its request reaches the cluster.
+    pub fn apply_tool(&mut self, call: &ToolCall, origin: Origin) -> Executed {
+        let first = || live(view::controlled(self.world())).next();
+        let asked = origin.asked.or_else(first).unwrap_or_default();
+        let mut output = match &call.tool {
+            Tool::Topics(flags) => operator::run_topics(self, flags, origin.line, asked)?,
+            Tool::Configs(flags) => operator::run_configs(self, flags, &call.words.args.join(" "), asked)?,
+            Tool::LeaderElection(flags) => operator::run_leader_election(self, flags)?,
+            Tool::ReassignPartitions(flags) => operator::run_reassign_partitions(self, flags, origin),
+            Tool::DeleteRecords(flags) => operator::run_delete_records(self, flags),
+            Tool::GetOffsets(flags) => operator::run_get_offsets(self.world(), self.files(), flags),
+            Tool::ConsumerGroups(flags) => operator::run_consumer_groups(self, flags)?,
+            Tool::Transactions(flags) => operator::run_transactions(self, &flags.verb)?,
+            Tool::ConsoleProducer(flags) => clients::run_console_producer(self, flags, call.words.lines())?,
+            Tool::ConsoleConsumer(flags) => clients::run_console_consumer(self, flags, call.words.is_background)?,
+            Tool::VerifiableProducer(flags) => clients::run_verifiable_producer(self, flags)?,
+            Tool::VerifiableConsumer(flags) => clients::run_verifiable_consumer(self, flags, call.words.is_background)?,
+            Tool::LogDirs(flags) => self
+                .log_manager()
+                .describe_log_dirs(&flags.broker_list, &flags.topic_list),
+            Tool::MetadataQuorum(flags) => operator::run_metadata_quorum(self, flags, &call.bootstrap)?,
+            Tool::Features(_) => features::describe(self.settings().release(), operator::metadata_offset(self.world())),
+            Tool::Storage(flags) => operator::run_storage(self, &flags.verb),
+            Tool::DumpLog(flags) => self.log_manager().dump_log(flags)?,
+            Tool::Help(text) => ToolOutput::success(text.lines().map(str::to_owned).collect()),
+        };
+        let renamed = renamed_flags(self.settings().release(), &call.words.program, |flag| {
+            call.words.has(flag)
+        });
+        output.stdout.splice(0..0, renamed);
+        Ok(output)
+    }
+
+    /// Starts a tool. Its request reaches the cluster a little later.
+    pub fn start_tool(&mut self, request: ToolRequest) {
+        let delay = operator::start_delay(self);
+        self.simulation.schedule(delay, Task::Tool(request));
+    }
+
+    /// Lets a tool end with this output after some time.
+    pub fn end_tool(&mut self, ticket: Ticket, after: Span, output: ToolOutput) {
+        self.simulation
+            .schedule(after, Task::Reply(ticket, Reply::Tool(output)));
+    }
+
+    /// Executes a tool when its request reaches the cluster.
+    pub(super) fn handle_tool_request(&mut self, request: &ToolRequest) {
+        if !operator::is_served(self.simulation.core.world(), request) {
+            return;
+        }
+        let asked = request.bootstrap;
+        if let Some(output) = operator::timeout_output(self, request, asked) {
+            return self.end_tool(request.ticket, operator::CALL_TIMEOUT, output);
+        }
+        let waits =
+            matches!(&request.call.tool, Tool::Configs(flags) if operator::waits_for_broker(self.core(), flags));
+        let origin = Origin {
+            line: request.line,
+            asked: Some(asked),
+        };
+        let Ok(output) = self.apply_tool(&request.call, origin) else {
+            return;
+        };
+        if waits {
+            return self.end_tool(request.ticket, operator::CALL_TIMEOUT, output);
+        }
+        let output = operator::with_warnings(self, request, asked, output);
+        self.simulation.replies.complete(request.ticket, Reply::Tool(output));
+    }
+
+    /// Starts a tool, and waits for its response.
+    fn run_admin_tool(&mut self, call: &ToolCall) -> Result<Option<ToolOutput>, NotModelled> {
+        let bootstrap = operator::bootstrap_server(self.world(), call)?;
+        operator::prepare_tool(self, &call.tool)?;
+        let ticket = self.replies_mut().new_ticket();
+        self.start_tool(ToolRequest {
+            line: 0,
+            ticket,
+            bootstrap,
+            call: Box::new(call.clone()),
+        });
+        self.run(self.now() + TOOL_TIMEOUT, &Goal::Replied(ticket));
+        Ok(match self.replies().get(ticket) {
+            Some(Reply::Tool(output)) => Some(output.clone()),
+            _ => None,
+        })
+    }
+
+    /// Executes a command that only shows something.
+    fn inspect(&mut self, target: &Target) -> Result<ToolOutput, NotModelled> {
+        let Simulation {
+            core, files, processes, ..
+        } = &mut self.simulation;
+        match target {
+            Target::Containers(flags) => operator::list_containers(core, flags).map_err(NotModelled),
+            Target::File(directory, file) => {
+                files
+                    .manager(core)
+                    .data_file(directory, *file, !processes.is_blank(directory.broker))
+            }
+            Target::Children(path) => operator::read_znode(core, path, |tree, path| {
+                operator::znode_children(core.world(), tree, path)
+            }),
+            Target::Data(path) => operator::read_znode(core, path, |tree, path| operator::znode_data(core, tree, path)),
+            Target::Version => Ok(ToolOutput::success(vec![core.settings.release_name()])),
+        }
+    }
+}

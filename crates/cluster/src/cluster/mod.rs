@@ -1,0 +1,104 @@
+//! The facade: [`Cluster`] owns the parts, runs the event loop, and passes each public call to the part that implements it.
+//!
+//! | module | job |
+//! |---|---|
+//! | `simulation` | the world, and the parts that follow each of its steps |
+//! | `event_loop` | advances the time, and lets each part do the work that is due |
+//! | `contexts` | gives each part the access that its trait asks for |
+//! | `execute` | the one match over commands |
+//! | `concurrent` | events that happen at their time while a script goes on |
+//! | `api` | the public calls that work with every guide |
+//! | `session` | the public calls of a cluster with a [`Journal`] |
+
+mod api;
+mod concurrent;
+mod contexts;
+mod event_loop;
+mod execute;
+mod session;
+mod simulation;
+
+use models::Kafka;
+use sim_core::Timed;
+
+use crate::applications::Applications;
+use crate::clients::{Jobs, Workload};
+use crate::context::Core;
+use crate::coordinators::Coordinators;
+use crate::guide::{Choices, Observer};
+use crate::journal::Journal;
+use crate::operator::{Operator, Timeouts};
+use crate::settings::ClusterSettings;
+use simulation::Simulation;
+
+/// A simulated cluster under virtual time.
+///
+/// A cluster grows when a command names a new topic, further partitions or other brokers for a replica ([`Cluster::grow`]).
+/// The time passes only while a method waits. Each command is one of Kafka's tools, and returns the output of that tool.
+///
+/// ```
+/// use sim_cluster::{Cluster, ProcessChange};
+/// use sim_formats::build::{build_session, names};
+/// use sim_formats::scenario::load::load;
+/// use sim_formats::scenario::schema::NodeId;
+///
+/// let text = r#"(name: "three", control: Kraft(controllers: [101]), brokers: [1, 2, 3], topics: [(name: "t", assignment: [[1, 2, 3]])])"#;
+/// let scenario = load("three.ron", text.as_bytes(), &names()).expect("it is valid").scenario;
+/// let built = build_session(&scenario).expect("it is small");
+/// let mut cluster = Cluster::open(&built, &scenario, 0);
+///
+/// let describe = "kafka-topics.sh --describe --topic t";
+/// let output = cluster.submit(describe).expect("it is modelled").expect("a broker responds");
+/// assert!(output.stdout[1].contains("Leader: 1\tReplicas: 1,2,3\tIsr: 1,2,3"));
+///
+/// cluster.change(NodeId(1), ProcessChange::Kill);
+/// cluster.settle();
+/// let output = cluster.submit(describe).expect("it is modelled").expect("a broker responds");
+/// assert!(output.stdout[1].contains("Leader: 2\tReplicas: 1,2,3\tIsr: 2,3"));
+///
+/// cluster.produce("t", 0, "hello").expect("the partition exists");
+/// assert_eq!(cluster.consume("t").last().expect("the record is committed").2, "hello");
+/// ```
+#[derive(Clone)]
+pub struct Cluster<'c, G = Journal<'c, 'c>> {
+    /// The world, and the parts that follow each of its steps.
+    simulation: Simulation<'c, G>,
+    coordinators: Coordinators,
+    applications: Applications,
+    workload: Workload,
+    jobs: Jobs,
+}
+
+/// A description of a cluster with its own guide, such as the blueprint of a recording.
+pub trait ClusterTemplate<'c> {
+    /// Makes the random choices of the cluster, and observes it.
+    type Guide;
+
+    /// Returns the cluster before its first step.
+    fn instantiate(&'c self) -> Cluster<'c, Self::Guide>;
+}
+
+impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
+    /// Returns the cluster of a template. [`Cluster::open`] returns that of a scenario.
+    pub fn new(template: &'c impl ClusterTemplate<'c, Guide = G>) -> Self {
+        template.instantiate()
+    }
+
+    /// Returns a cluster whose clients have no workload, and that never counts as settled.
+    pub fn assemble(timed: Timed<'c, Kafka>, guide: G, settings: ClusterSettings, timeouts: Timeouts) -> Self {
+        Self {
+            simulation: Simulation::new(Core::new(timed, settings), guide, Operator::new(timeouts)),
+            coordinators: Coordinators::default(),
+            applications: Applications::default(),
+            workload: Workload::default(),
+            jobs: Jobs::default(),
+        }
+    }
+}
+
+/// A cluster at an earlier moment. It shares the journal up to that moment with the cluster that saved it.
+pub struct Saved<'c> {
+    cluster: Cluster<'c>,
+    decisions: usize,
+    entries: usize,
+}

@@ -1,0 +1,462 @@
+//! The public calls of a cluster with a [`Journal`]: it opens from a scenario, checks properties, and can go back in time.
+
+use checker::watch::Violation;
+use models::coordinator::txn::Version;
+use models::message::{Acks, Msg, Relayed};
+use models::terms::ids::{Node, Partition, RecordId, TopicIndex};
+use models::{Kafka, World};
+use sim_core::trace::Decision;
+use sim_core::{Instant, Shared, Span, Timed};
+use sim_formats::build::{ClusterSetup, Refusal, SETTLE_MAX, SettleDetector, build_session};
+use sim_formats::scenario::schema::{Control, Scenario, Start, Topic};
+use sim_formats::scenario::settings::node_setting;
+use sim_formats::trace::what;
+use sim_tools::command::ProduceResult;
+use sim_tools::tools::configs::{Entity, Given};
+use sim_tools::tools::{BrokerId, Offset, TopicPartition};
+
+use super::simulation::Simulation;
+use super::{Cluster, Saved};
+use crate::admin::{Admin, AdminError};
+use crate::applications::ApplicationContext;
+use crate::clients::{Producers, Workload};
+use crate::context::Context;
+use crate::driver::{Driver, Goal};
+use crate::execution::NotModelled;
+use crate::external::{RECORDS_END, RELAY, TransactionRules};
+
+use crate::journal::{After, AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, RunResult, Watched};
+use crate::losses::Loss;
+use crate::operator::{SettingsWait, Timeouts};
+use crate::quiescence::Quiescence;
+use crate::records::Records;
+use crate::settings::ClusterSettings;
+use crate::state::client_named;
+use crate::timeline::{Recorder, Timeline};
+use crate::view::{Seen, View, edition};
+use crate::{admin, applications, clients, lost_records, state};
+
+/// `default.api.timeout.ms` of the admin client.
+const ADMIN_TIMEOUT: Span = Span::from_s(60);
+
+/// The interval at which a request is sent again while no controller is active.
+const ADMIN_RETRY: Span = Span::from_ms(500);
+
+/// How long [`Cluster::step`] waits for an action.
+const STEP_TIMEOUT: Span = Span::from_s(3_600);
+
+/// Returns the log directory of a broker.
+fn log_directory(id: BrokerId) -> String {
+    format!("/var/lib/kafka-{id}")
+}
+
+/// Returns the settings at the beginning: the static ones of the brokers, and those of the topics.
+fn given(built: &ClusterSetup, scenario: &Scenario) -> Given {
+    let files = scenario.settings.iter().filter_map(|(word, value)| {
+        let setting = node_setting(word)?;
+        let name = setting.broker_name.unwrap_or(setting.name);
+        Some((name.to_owned(), value.to_string()))
+    });
+    let files = control_settings(scenario).chain(files).collect();
+    let mut given = Given::new(edition(built), files);
+    for topic in &scenario.topics {
+        given.create(&topic.name, admin::topic_configs(topic).into_iter().collect());
+    }
+    given
+}
+
+/// Returns the static settings with which brokers find their control plane.
+fn control_settings(scenario: &Scenario) -> impl Iterator<Item = (String, String)> {
+    let settings: &[(&str, &str)] = match &scenario.control {
+        Control::ZooKeeper { .. } => &[("zookeeper.connect", "localhost:2181")],
+        Control::KraftCombined { nodes } if scenario.brokers.iter().all(|id| nodes.contains(id)) => &[
+            ("process.roles", "broker,controller"),
+            ("controller.listener.names", "CONTROLLER"),
+        ],
+        Control::Kraft { .. } | Control::KraftCombined { .. } => {
+            &[("process.roles", "broker"), ("controller.listener.names", "CONTROLLER")]
+        }
+    };
+    settings
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+}
+
+/// Returns the topics that a cold cluster creates as soon as it can.
+fn initial_topics(built: &ClusterSetup) -> Vec<TopicIndex> {
+    let topics = built.config.topics.iter().enumerate();
+    let first = topics.filter(|(_, topic)| built.start == Start::Cold && topic.exists);
+    first.map(|(at, _)| TopicIndex(at as u16)).collect()
+}
+
+impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
+    /// Returns the cluster of a scenario at the beginning of a run.
+    pub(crate) fn of_scenario(
+        built: &'c ClusterSetup,
+        scenario: &'c Scenario,
+        seed: u64,
+        bounds: &Bounds,
+        watching: Option<&'w mut dyn FnMut(&Watched)>,
+    ) -> Self {
+        Self::starting(built.into(), scenario.into(), built.timed(seed), seed, bounds, watching)
+    }
+
+    /// Returns the cluster of a scenario whose world is at the beginning of a run.
+    fn starting(
+        built: Shared<'c, ClusterSetup>,
+        scenario: Shared<'c, Scenario>,
+        mut timed: Timed<'c, Kafka>,
+        seed: u64,
+        bounds: &Bounds,
+        watching: Option<&'w mut dyn FnMut(&Watched)>,
+    ) -> Self {
+        timed.scratch.step_properties.clone_from(&built.step_properties);
+        let now = timed.now();
+        let journal = Journal::new(built.clone(), scenario.clone(), &timed, seed, bounds, watching);
+        let detector = SettleDetector::of(&timed);
+        let settings =
+            ClusterSettings::new(given(&built, &scenario), edition(&built), log_directory).with_preset(&built.preset);
+        let timeouts = Timeouts {
+            timeout: ADMIN_TIMEOUT,
+            retry: Some(ADMIN_RETRY),
+            settings: SettingsWait::Sent,
+        };
+        let mut cluster = Self::assemble(timed, journal, settings, timeouts);
+        cluster.workload = Workload::new(built.config.clients.len(), now);
+        let simulation = &mut cluster.simulation;
+        simulation.core.records = Records::numbered_from(built.roster.scripted(built.scripted_records()));
+        simulation.quiescence = Quiescence::new(Some(detector), now);
+        simulation.operator.plan_topics(initial_topics(&built));
+        if !scenario.state.is_settled() {
+            simulation.processes.note_fault();
+        }
+        cluster.log_manager().schedule_tasks();
+        cluster
+    }
+
+    /// Returns the latest time at which a cluster settles. All clients have finished their workload by then.
+    pub(crate) fn settled_by(&self) -> Instant {
+        self.now() + SETTLE_MAX + clients::workload_duration(self.world().config())
+    }
+
+    /// Ends the run, and returns its result and its last state.
+    pub(crate) fn finish(self) -> (RunResult, World<'c>) {
+        let Simulation { core, guide, .. } = self.simulation;
+        (guide.finish(core.now()), core.timed.world)
+    }
+
+    /// Checks the properties of the last state of a run.
+    pub(crate) fn check_liveness(&mut self) {
+        self.simulation.guide.check_liveness(&self.simulation.core.timed);
+    }
+
+    /// Checks the properties of clients. The cluster must be quiescent.
+    pub(crate) fn check_clients(&mut self) {
+        let built = self.simulation.guide.built().clone();
+        if built.client_properties.is_empty() {
+            return;
+        }
+        let clients = applications::observe_clients(self);
+        let Simulation { core, guide, .. } = &mut self.simulation;
+        for property in &built.client_properties {
+            if let Err(failure) = (property.check)(&clients) {
+                let property = property.name;
+                guide.violated(core.world(), core.now(), Violation { property, failure });
+            }
+        }
+    }
+
+    /// Returns the acknowledged records that consumers cannot read in this state. Leaves out the records of coordinators, and
+    /// those of transactions without an acknowledged commit.
+    pub fn losses(&self) -> Vec<Loss> {
+        lost_records::lost_records(self)
+    }
+
+    /// Describes the outages and losses since the last call. After a fault without an outage, says so.
+    pub fn news(&mut self, after: After) -> Vec<String> {
+        let Simulation { core, guide, .. } = &mut self.simulation;
+        let (mut lines, may_have_lost) = guide.report_outages(core.world().config(), core.now(), after);
+        if may_have_lost {
+            let losses = self.losses();
+            lines.extend(self.simulation.guide.report_losses(losses));
+        }
+        lines
+    }
+
+    /// Returns the timeline up to now. The first call starts the recording.
+    pub fn film(&mut self) -> &mut Timeline {
+        let recorder = self.simulation.recorder.take();
+        let mut recorder = recorder.unwrap_or_else(|| Box::new(Recorder::new(self.core())));
+        recorder.update(&self.simulation, &self.coordinators);
+        self.simulation.recorder.insert(recorder).timeline_mut()
+    }
+
+    /// Ends the recording, and drops the timeline.
+    pub fn stop_film(&mut self) {
+        self.simulation.recorder = None;
+    }
+}
+
+impl<'c> Cluster<'c> {
+    /// Opens the cluster of a scenario. `built` is best made by [`build_session`]. The clients of
+    /// the scenario work while the time passes; its script is not played.
+    pub fn open(built: &'c ClusterSetup, scenario: &'c Scenario, seed: u64) -> Self {
+        Self::interactive(built.into(), scenario.into(), built.timed(seed), seed)
+    }
+
+    /// Like [`Cluster::open`], for a cluster that owns its scenario and so borrows nothing.
+    ///
+    /// # Errors
+    /// If the scenario cannot be simulated.
+    pub fn owning(scenario: Scenario, seed: u64) -> Result<Self, Refusal> {
+        Ok(Self::owning_built(build_session(&scenario)?, scenario, seed))
+    }
+
+    /// Like [`Cluster::owning`], for a caller that has built the scenario, for example to remove properties.
+    pub fn owning_built(built: ClusterSetup, scenario: Scenario, seed: u64) -> Self {
+        let timed = built.start_in(World::sharing(Shared::new(built.config.clone())), seed);
+        Self::interactive(Shared::new(built), Shared::new(scenario), timed, seed)
+    }
+
+    /// Returns a cluster that grows on demand, and whose run has no bounds.
+    fn interactive(
+        built: Shared<'c, ClusterSetup>,
+        scenario: Shared<'c, Scenario>,
+        timed: Timed<'c, Kafka>,
+        seed: u64,
+    ) -> Self {
+        let bounds = Bounds {
+            steps: usize::MAX,
+            ends_as: Ended::TooLong,
+            time: None,
+            after_violation: AfterViolation::GoOn,
+            power_loss: PowerLoss::Random,
+        };
+        let mut cluster = Self::starting(built, scenario, timed, seed, &bounds, None);
+        cluster.simulation.guide.allow_growth();
+        cluster
+    }
+
+    /// Returns the scenario, with all room that the cluster has got. [`Cluster::decisions`] replay in it.
+    pub fn scenario(&self) -> &Scenario {
+        self.simulation.guide.scenario()
+    }
+
+    /// Returns the same scenario as a cluster.
+    pub fn built(&self) -> &ClusterSetup {
+        self.simulation.guide.built()
+    }
+
+    /// Performs the next action, and describes it with its time. Returns `None` if nothing happens within an hour.
+    pub fn step(&mut self) -> Option<String> {
+        let before = self.world().clone();
+        let limit = self.now() + STEP_TIMEOUT;
+        let action = self.simulation.advance(&mut self.coordinators, limit)?;
+        let seconds = self.now().as_us() / 1_000;
+        let line = format!(
+            "{}.{:03}s  {}",
+            seconds / 1_000,
+            seconds % 1_000,
+            what(&before, &action)
+        );
+
+        Some(line)
+    }
+
+    /// Waits until only periodic work happens. Returns false if the cluster does not settle.
+    pub fn settle(&mut self) -> bool {
+        let settled = self.run(self.settled_by(), &Goal::Settled);
+        if !settled {
+            self.simulation.guide.resume();
+        }
+        settled
+    }
+
+    /// Sends one record with `acks=all`, and waits for the response.
+    ///
+    /// # Errors
+    /// If the partition does not exist.
+    pub fn produce(&mut self, topic: &str, partition: u32, value: &str) -> Result<ProduceResult, NotModelled> {
+        self.send((topic, partition), value, Acks::All, u8::MAX)
+    }
+
+    /// Sends one record with `acks=all` and this number of `retries`, and waits for the response. The number 255 is no limit.
+    ///
+    /// # Errors
+    /// As [`produce`](Self::produce).
+    pub fn produce_with_retries(
+        &mut self,
+        partition: (&str, u32),
+        value: &str,
+        retries_max: u8,
+    ) -> Result<ProduceResult, NotModelled> {
+        self.send(partition, value, Acks::All, retries_max)
+    }
+
+    /// Sends one record with these `acks` and this number of `retries`, and waits for the response.
+    ///
+    /// # Errors
+    /// As [`produce`](Self::produce).
+    pub fn send(
+        &mut self,
+        partition: (&str, u32),
+        value: &str,
+        acks: Acks,
+        retries_max: u8,
+    ) -> Result<ProduceResult, NotModelled> {
+        self.send_records(partition, &[(None, Some(value.to_owned()))], acks, retries_max)
+    }
+
+    /// Returns the records of a topic that a consumer can read now, partition by partition.
+    pub fn consume(&self, topic: &str) -> Vec<(TopicPartition, Offset, String)> {
+        let records = self.files().readable_topic(self.world(), topic).into_iter();
+        records
+            .map(|(name, offset, record)| (name, Offset(i64::from(offset.0)), self.record_value(record)))
+            .collect()
+    }
+
+    /// Returns the state as tables show it.
+    pub fn view(&self, seen: Seen) -> View<'_, 'c> {
+        View::new(self.simulation.guide.built(), self.world(), seen).with_values(self.simulation.guide.values())
+    }
+
+    /// Returns the run so far, to look for causes.
+    pub fn decisions(&self) -> &[Decision<Kafka>] {
+        self.simulation.guide.decisions()
+    }
+
+    /// Returns everything that has happened so far.
+    pub fn entries(&self) -> &[Entry] {
+        self.simulation.guide.entries()
+    }
+
+    /// Returns the first violation of each property, with its step.
+    pub fn violations(&self) -> &[(usize, Violation)] {
+        self.simulation.guide.violations()
+    }
+
+    /// Returns the entries of the journal since the last call.
+    pub fn take_entries(&mut self) -> Vec<Entry> {
+        self.simulation.guide.take_entries()
+    }
+
+    /// Drops the steps so far, so that a run of hours has bounded memory. [`decisions`](Self::decisions) is then incomplete.
+    pub fn forget_steps(&mut self) {
+        self.simulation.guide.forget_steps();
+    }
+
+    /// Returns the current state, for [`Cluster::restore`]. It has no copy of the steps so far.
+    pub fn save(&mut self) -> Saved<'c> {
+        let history = self.simulation.guide.take_history();
+        let saved = Saved {
+            cluster: self.clone(),
+            decisions: history.decisions.len(),
+            entries: history.entries.len(),
+        };
+        self.simulation.guide.set_history(history);
+        saved
+    }
+
+    /// Goes back to a state that this cluster has saved. States that it saved later must not be restored afterwards.
+    pub fn restore(&mut self, saved: Saved<'c>) {
+        let mut history = self.simulation.guide.take_history();
+        history.decisions.truncate(saved.decisions);
+        history.entries.truncate(saved.entries);
+        *self = saved.cluster;
+        self.simulation.guide.set_history(history);
+    }
+}
+
+/// The requests of external clients.
+impl Cluster<'_> {
+    /// Prepares a new cluster of [`with_relay`](crate::external::with_relay) for external clients. Returns the first id that their
+    /// records may have, or `None` without a relay.
+    pub fn admit_outside(&mut self) -> Option<RecordId> {
+        let Node::Client(client) = client_named(self.world(), RELAY)? else {
+            return None;
+        };
+        let simulation = &mut self.simulation;
+        simulation.relay.admit(client);
+        simulation.core.records = Records::numbered_from(RECORDS_END);
+        simulation.producers = Producers::default();
+        Some(simulation.guide.built().roster.scripted(0))
+    }
+
+    /// Passes a request to a broker. Returns false if the broker cannot have a replica of the partition, or a batch has no
+    /// valid records.
+    pub fn relay(&mut self, to: BrokerId, partition: Partition, request: Relayed) -> bool {
+        let action = self.simulation.relay.action(self.world(), to, partition, request);
+        action.is_some_and(|action| self.perform(&action))
+    }
+
+    /// Returns the responses that the relay has received since the last call, each with its broker.
+    pub fn take_responses(&mut self) -> Vec<(BrokerId, Msg)> {
+        self.simulation.relay.take_responses()
+    }
+
+    /// Returns the settings of topics and brokers.
+    pub fn settings(&self) -> &Given {
+        self.simulation.core.settings.configs()
+    }
+
+    /// Returns the rules for transactions.
+    pub fn transaction_rules(&self) -> TransactionRules {
+        TransactionRules {
+            version: if self.simulation.core.settings.version() >= (4, 0) {
+                Version::Two
+            } else {
+                Version::One
+            },
+            verifies: self.simulation.core.settings.version() >= (3, 6),
+            check_interval: self.simulation.core.settings.timeout_check_interval(),
+        }
+    }
+
+    /// Returns true if a controller can take orders.
+    pub fn has_controller(&self) -> bool {
+        state::has_controller(self.world())
+    }
+
+    /// Returns the next time at which something may happen.
+    pub fn next_due(&self) -> Instant {
+        let work = self.next_work(&Goal::Time);
+        self.core().timed.next_due().map_or(work, |due| due.min(work))
+    }
+
+    /// Returns key and value of a record that a client of the simulation has written.
+    pub fn content(&self, record: RecordId) -> (Option<String>, String) {
+        (self.records().key(record).map(str::to_owned), self.record_value(record))
+    }
+
+    /// Executes a request, and waits for the controller.
+    ///
+    /// # Errors
+    /// If the cluster refuses it, or the simulator does not model it ([`NOT_MODELLED`]).
+    ///
+    /// # Panics
+    /// If the configuration does not have the [`partition`](Admin::partition) of the request.
+    pub fn administer(&mut self, request: &Admin) -> Result<(), AdminError> {
+        admin::administer(self, request)
+    }
+
+    /// Checks a new topic, and changes nothing.
+    ///
+    /// # Errors
+    /// If the controller would refuse it, or the simulator does not model one of its settings.
+    pub fn check_topic(&self, topic: &Topic) -> Result<(), AdminError> {
+        admin::check_topic(self.core(), topic)
+    }
+
+    /// Checks a change of settings, and changes nothing. Returns those of the deleted settings that are set.
+    ///
+    /// # Errors
+    /// If the controller would refuse it, or the simulator does not model one of the settings.
+    pub fn check_change(
+        &self,
+        entity: &Entity,
+        set: &[(String, String)],
+        removed: &[String],
+    ) -> Result<Vec<String>, AdminError> {
+        admin::check_change(self.core(), entity, set, removed)
+    }
+}

@@ -1,0 +1,155 @@
+//! The world, and the parts that follow each of its steps.
+//!
+//! The coordinators follow each step too. They are outside, because they also perform steps while they change their own state.
+
+use models::Kafka;
+use models::terms::ids::{BrokerId, Node};
+use sim_core::{Action, Instant, Span};
+
+use crate::agenda::{Agenda, Task};
+use crate::clients::Producers;
+use crate::context::{Context, Core};
+use crate::coordinators::{CoordinatorContext, Coordinators};
+use crate::external::Relay;
+use crate::files::Files;
+use crate::guide::{Choices, Observer};
+use crate::operator::Operator;
+use crate::processes::Processes;
+use crate::quiescence::Quiescence;
+use crate::replies::Replies;
+use crate::state::client_state;
+use crate::timeline::Recorder;
+
+#[derive(Clone)]
+pub(super) struct Simulation<'c, G> {
+    pub(super) core: Core<'c>,
+    /// Makes the random choices, and observes the run.
+    pub(super) guide: G,
+    pub(super) agenda: Agenda,
+    pub(super) replies: Replies,
+    pub(super) quiescence: Quiescence,
+    pub(super) processes: Processes,
+    pub(super) files: Files,
+    pub(super) operator: Operator,
+    pub(super) producers: Producers,
+    pub(super) relay: Relay,
+    /// `None` unless a caller has asked for the timeline.
+    pub(super) recorder: Option<Box<Recorder>>,
+}
+
+impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
+    pub(super) fn new(core: Core<'c>, guide: G, operator: Operator) -> Self {
+        Self {
+            quiescence: Quiescence::new(None, core.now()),
+            core,
+            guide,
+            agenda: Agenda::default(),
+            replies: Replies::default(),
+            processes: Processes::default(),
+            files: Files::default(),
+            operator,
+            producers: Producers::default(),
+            relay: Relay::default(),
+            recorder: None,
+        }
+    }
+
+    /// Performs the next action that is due up to `limit`, and returns it.
+    pub(super) fn advance(&mut self, coordinators: &mut Coordinators, limit: Instant) -> Option<Action<Kafka>> {
+        let action = self.guide.advance(&mut self.core.timed, limit)?;
+        self.after_step(coordinators, &action);
+        Some(action)
+    }
+
+    /// Schedules a task for a time after now.
+    pub(super) fn schedule(&mut self, after: Span, task: Task) {
+        self.agenda.schedule(self.core.now() + after, task);
+    }
+
+    /// Returns the next time at which segments may be deleted or compacted.
+    pub(super) fn next_log_task(&self) -> Option<Instant> {
+        // Only the server of external clients has the keys and sizes of their records, so it cleans their logs.
+        if self.relay.is_active() {
+            return None;
+        }
+        self.files.next_task(self.core.records.bytes())
+    }
+
+    /// Lets each part follow the last action.
+    fn after_step(&mut self, coordinators: &mut Coordinators, action: &Action<Kafka>) {
+        if matches!(action, Action::Environment(_)) {
+            self.processes.note_fault();
+        }
+        // The steps of a play keep their numbers, so only a cluster that grows suspends timers.
+        let may_suspend = self.guide.setup().is_some();
+        self.quiescence.on_step(&mut self.core.timed, action, may_suspend);
+        self.files.manager(&self.core).on_step();
+        self.operator.on_step(&self.core, action);
+        coordinators.on_step(&self.core);
+        self.relay.on_step(self.core.world(), action);
+        self.producers.on_step(&mut self.core, &mut self.replies);
+        self.guide.on_step(&self.core.timed, action);
+        self.schedule_queued_batches();
+        // The recorder comes last, because it reads the other parts.
+        if let Some(mut recorder) = self.recorder.take() {
+            recorder.on_step(self, coordinators, action);
+            self.recorder = Some(recorder);
+        }
+    }
+
+    /// Schedules the next batch that waits for each idle producer.
+    fn schedule_queued_batches(&mut self) {
+        for client in self.producers.with_queued_batches() {
+            if client_state(self.core.world(), client).is_idle() && !self.agenda.has_write(client) {
+                self.agenda.schedule(self.core.now(), Task::Write(client));
+            }
+        }
+    }
+}
+
+impl<'c, G: Choices<'c> + Observer<'c>> Context<'c> for Simulation<'c, G> {
+    fn core(&self) -> &Core<'c> {
+        &self.core
+    }
+
+    fn core_mut(&mut self) -> &mut Core<'c> {
+        &mut self.core
+    }
+
+    fn choices(&self) -> &dyn Choices<'c> {
+        &self.guide
+    }
+
+    fn choices_and_core(&mut self) -> (&mut dyn Choices<'c>, &Core<'c>) {
+        (&mut self.guide, &self.core)
+    }
+
+    fn observer(&self) -> &dyn Observer<'c> {
+        &self.guide
+    }
+
+    fn observer_mut(&mut self) -> &mut dyn Observer<'c> {
+        &mut self.guide
+    }
+
+    fn link_delay(&self, one: BrokerId, other: BrokerId) -> Span {
+        self.processes
+            .link_delay(Node::Broker(one), Node::Broker(other))
+            .unwrap_or_default()
+    }
+}
+
+impl<'c, G: Choices<'c> + Observer<'c>> CoordinatorContext<'c> for Simulation<'c, G> {
+    fn files(&self) -> &Files {
+        &self.files
+    }
+
+    fn perform(&mut self, coordinators: &mut Coordinators, action: &Action<Kafka>) -> bool {
+        let Some(offer) = self.core.world().find(action) else {
+            return false;
+        };
+        self.guide.perform(&mut self.core.timed, &offer);
+        self.after_step(coordinators, action);
+        true
+    }
+}

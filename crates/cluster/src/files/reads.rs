@@ -1,0 +1,132 @@
+//! The records that consumers can read, and their timestamps. Timestamps are in milliseconds since 1970.
+
+use std::collections::BTreeSet;
+
+use models::World;
+use models::coordinator::TxnResult;
+use models::decisions::producers::decided;
+use models::library::consumer::Record;
+use models::state::log::{Batch, Log};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
+use sim_formats::names::{name, topic};
+use sim_formats::scenario::event::Isolation;
+use sim_tools::command::tools::admin::Position;
+use sim_tools::tools::TopicPartition;
+use sim_tools::tools::dump_log::TIME;
+
+use super::segments::Files;
+use crate::context::Core;
+use crate::metadata::{elected_leader, leader_of};
+use crate::state::{Place, replica_log};
+
+impl Files {
+    /// Returns the committed records of a topic that the leaders still have, partition by partition.
+    pub(crate) fn readable_topic(
+        &self,
+        world: &World<'_>,
+        name_of_topic: &str,
+    ) -> Vec<(TopicPartition, Offset, RecordId)> {
+        let config = world.config();
+        let partitions = topic(config, name_of_topic)
+            .into_iter()
+            .flat_map(|topic| config.partitions_of(topic));
+        let records = partitions.flat_map(|place| {
+            let leader = elected_leader(world, place);
+            let records = leader.map(|leader| self.readable(world, leader, place, Offset::ZERO));
+            let records = records.unwrap_or_default().into_iter();
+            records.map(move |(offset, record)| (name(config, place), offset, record))
+        });
+        records.collect()
+    }
+
+    /// Returns the committed records of a partition that its leader still has, from an offset on.
+    pub(crate) fn readable(
+        &self,
+        world: &World<'_>,
+        leader: BrokerId,
+        partition: Partition,
+        from: Offset,
+    ) -> Vec<(Offset, RecordId)> {
+        let Some(log) = replica_log(world, leader, partition) else {
+            return Vec::new();
+        };
+        let records = log.records(log.start().max(from), log.high_watermark());
+        let left = records.filter(|(offset, ..)| !self.is_removed(leader, partition, *offset));
+        left.map(|(offset, record, _)| (offset, record)).collect()
+    }
+
+    /// Ends the records of a fetch where the isolation level ends them, and marks those that no application gets.
+    pub(crate) fn visible_records(
+        &self,
+        core: &Core<'_>,
+        place: Place,
+        records: &[(Offset, RecordId)],
+        isolation: Isolation,
+    ) -> Vec<Record> {
+        if records.is_empty() {
+            return Vec::new();
+        }
+        let end = core.records.visible_end(core.world(), place, isolation);
+        let mut aborted = BTreeSet::new();
+        if isolation == Isolation::ReadCommitted && records[0].0 < end {
+            let ended = decided(
+                &core.records.transactional_batches(core.world(), place),
+                Offset(u32::MAX),
+            )
+            .into_iter();
+            aborted.extend(ended.filter_map(|(record, outcome)| (outcome == TxnResult::Abort).then_some(record)));
+        }
+        let record = |&(offset, id): &(Offset, RecordId)| Record {
+            offset,
+            id,
+            epoch: None,
+            is_hidden: core.records.is_marker(id) || aborted.contains(&id) || self.is_removed(place.0, place.1, offset),
+        };
+        records
+            .iter()
+            .take_while(|(offset, _)| *offset < end)
+            .map(record)
+            .collect()
+    }
+
+    fn time_of(&self, batch: &Batch) -> i64 {
+        let appended = batch.records.first().and_then(|first| self.times.get(first));
+        TIME.saturating_add(appended.copied().unwrap_or_default())
+    }
+
+    /// Returns the timestamp and the leader epoch of a record.
+    pub(crate) fn timestamp_and_epoch(
+        &self,
+        world: &World<'_>,
+        name: &TopicPartition,
+        offset: i64,
+    ) -> Option<(i64, u16)> {
+        let (leader, place) = leader_of(world, name)?;
+        let batches = replica_log(world, leader, place)?.batches();
+        let batch = batches.get(batches.partition_point(|batch| i64::from(batch.end().0) <= offset))?;
+        Some((self.time_of(batch), batch.epoch.0))
+    }
+
+    /// Returns an offset among those that consumers can read. Returns `None` without a leader, or without such a record.
+    ///
+    /// Kafka: `UnifiedLog.fetchOffsetByTimestamp`.
+    pub(crate) fn offset_at(&self, world: &World<'_>, name: &TopicPartition, position: Position) -> Option<i64> {
+        let (leader, place) = leader_of(world, name)?;
+        let offset = self.offset_in(replica_log(world, leader, place)?, position)?;
+        Some(offset.0.into())
+    }
+
+    /// Returns such an offset in the log of any replica.
+    pub(crate) fn offset_in(&self, log: &Log, position: Position) -> Option<Offset> {
+        let is_readable = |batch: &&Batch| batch.end() > log.start() && batch.base < log.high_watermark();
+        let readable = || log.batches().iter().filter(is_readable);
+        let first_at = |time| readable().find(|batch| self.time_of(batch) >= time);
+        let offset = match position {
+            Position::Start => log.start(),
+            Position::End => log.high_watermark(),
+            Position::Time(time) => first_at(time)?.base,
+            Position::Newest => first_at(readable().map(|batch| self.time_of(batch)).max()?)?.base,
+        };
+        Some(offset.max(log.start()))
+    }
+}

@@ -1,0 +1,190 @@
+//! Fires the timers of retention and compaction on each broker, and runs their tasks.
+
+use models::message::Command;
+use models::replication::segments::{Bounds, Cleaned, LogScheduler, LogSettings, Needs, Standing, Task};
+use models::state::slots::Slot;
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
+use models::{Kafka, World};
+use sim_core::{Action, Instant, Span};
+use sim_formats::names::name;
+use sim_formats::scenario::event::Isolation;
+
+use super::segments::{Files, LogManager};
+use crate::metadata::{elected_leader, replicas_of};
+use crate::settings::ClusterSettings;
+use crate::state::{has_ended, is_working, replica_log};
+
+/// A task whose timer has fired, for one replica.
+#[derive(Clone, Debug)]
+pub(crate) struct LogTask {
+    task: Task,
+    broker: BrokerId,
+    partition: Partition,
+    settings: LogSettings,
+}
+
+/// The effect of a task on its replica.
+#[derive(Clone, Debug)]
+pub(crate) struct LogTaskResult {
+    /// Moves the start of the model's log behind the deleted segments.
+    pub(crate) action: Option<Action<Kafka>>,
+    /// The line for the journal.
+    pub(crate) text: String,
+}
+
+/// Returns for how long after the last write retention and compaction can still change a segment.
+pub(crate) fn log_tasks_last(world: &World<'_>, settings: &ClusterSettings) -> Span {
+    let intervals = settings.log_task_intervals();
+    let topics = world.config().topics.iter();
+    let spans = topics.map(|topic| intervals.settled_after(&settings.log_settings(&topic.name)));
+    spans.max().unwrap_or_default()
+}
+
+impl Files {
+    /// Returns the next time at which segments may be deleted or compacted, after clients have written so many bytes.
+    pub(crate) fn next_task(&self, written: u64) -> Option<Instant> {
+        // Each step asks, and a large cluster has many timers.
+        let known = self.next.get().filter(|(bytes, _)| *bytes == written);
+        let earliest = || {
+            self.timers
+                .values()
+                .filter_map(|scheduler| scheduler.next(written))
+                .min()
+        };
+        let next = known.map_or_else(earliest, |(_, next)| next);
+        self.next.set(Some((written, next)));
+        next
+    }
+}
+
+impl LogManager<'_, '_> {
+    /// Follows the last action.
+    pub(crate) fn on_step(&mut self) {
+        self.files.note_appends(self.core);
+        self.note_processes();
+    }
+
+    /// Gives each process that has started its timers, and drops those of a process that has ended.
+    fn note_processes(&mut self) {
+        for at in 0..self.core.timed.scratch.touched.len() {
+            let Slot::Life(id) = self.core.world().slots()[self.core.timed.scratch.touched[at]] else {
+                continue;
+            };
+            if has_ended(self.core.world(), id) {
+                self.files.timers_mut().remove(&id);
+            } else if !self.files.timers.contains_key(&id) {
+                self.files.timers_mut().insert(id, LogScheduler::new(self.core.now()));
+                self.arm_timers(self.files.needs);
+            }
+        }
+    }
+
+    /// Arms the timers that the settings of all topics need. The settings have changed, or the run begins.
+    pub(crate) fn schedule_tasks(&mut self) {
+        let world = self.core.world();
+        let topics = world.config().topics.iter();
+        let needs = topics.map(|topic| Needs::of(&self.core.settings.log_settings(&topic.name), self.core.begin()));
+        self.files.needs = needs.fold(Needs::default(), Needs::and);
+        for id in world.config().broker_ids().filter(|id| !has_ended(world, *id)) {
+            let scheduler = LogScheduler::new(self.core.begin());
+            self.files.timers_mut().entry(id).or_insert(scheduler);
+        }
+        self.arm_timers(self.files.needs);
+    }
+
+    /// Arms the timers that a new topic needs.
+    pub(crate) fn schedule_tasks_of(&mut self, topic: &str) {
+        let needs = Needs::of(&self.core.settings.log_settings(topic), self.core.begin());
+        self.files.needs = self.files.needs.and(needs);
+        self.arm_timers(needs);
+    }
+
+    /// Deletes the segments below the start of a log at the next check, because an operator has deleted records.
+    pub(crate) fn expect_retention(&mut self) {
+        self.arm_timers(Needs {
+            retention: Some(self.core.now()),
+            compaction: None,
+        });
+    }
+
+    fn arm_timers(&mut self, needs: Needs) {
+        let now = self.core.now();
+        let intervals = self.core.settings.log_task_intervals();
+        self.files
+            .timers_mut()
+            .values_mut()
+            .for_each(|scheduler| scheduler.arm(now, needs, &intervals));
+    }
+
+    /// Fires the timers that are due, and returns their tasks. A suspended process leaves them out.
+    pub(crate) fn take_due_tasks(&mut self) -> Vec<LogTask> {
+        let now = self.core.now();
+        let world = self.core.world();
+        let timers = self.files.timers_mut().iter_mut();
+        let fired = timers.flat_map(|(id, scheduler)| scheduler.fire(now).map(move |task| (*id, task)));
+        let mut fired: Vec<(BrokerId, Task)> = fired.collect();
+        fired.retain(|(id, _)| is_working(world, *id));
+        let mut tasks = Vec::new();
+        for partition in world.config().all_partitions() {
+            let settings = self.core.settings.log_settings_of(world, partition);
+            for broker in replicas_of(world, partition) {
+                for &(_, task) in fired
+                    .iter()
+                    .filter(|(id, task)| *id == broker && task.concerns(&settings))
+                {
+                    tasks.push(LogTask {
+                        task,
+                        broker,
+                        partition,
+                        settings: settings.clone(),
+                    });
+                }
+            }
+        }
+        tasks
+    }
+
+    /// Deletes or compacts the segments of a replica. Returns `None` if the task has no effect that the journal shows.
+    pub(crate) fn run_task(&mut self, due: &LogTask) -> Option<LogTaskResult> {
+        let LogTask {
+            task,
+            broker,
+            partition,
+            ..
+        } = *due;
+        self.update_files(broker, partition);
+        let world = self.core.world();
+        let log = replica_log(world, broker, partition)?;
+        // The cleaner stops at the last stable offset, because a later record may still be aborted.
+        let stable = match task {
+            Task::Compaction => self
+                .core
+                .records
+                .visible_end(world, (broker, partition), Isolation::ReadCommitted),
+            Task::Retention => log.high_watermark(),
+        };
+        let standing = Standing {
+            leads: elected_leader(world, partition) == Some(broker),
+            bounds: Bounds {
+                high_watermark: log.high_watermark().0.into(),
+                start: log.start().0.into(),
+            },
+            stable: stable.0.into(),
+        };
+        let now = self.core.milliseconds(self.core.now());
+        let replica = self.files.replicas.get_mut(&(broker, partition))?;
+        let mut action = None;
+        let text = match replica.files.run(task, now, standing, &due.settings)? {
+            Cleaned::StartsAt(start) => {
+                let command = Command::DeleteRecords(partition, Some(Offset(start as u32)));
+                action = Some(Action::Command(Node::Broker(broker), command));
+                format!("retention deletes old segments, the log starts at offset {start}")
+            }
+            Cleaned::Removed(1) if standing.leads => "compaction removes 1 record".to_owned(),
+            Cleaned::Removed(count) if standing.leads => format!("compaction removes {count} records"),
+            Cleaned::Removed(_) => return None,
+        };
+        let text = format!("{}: {text}", name(world.config(), partition));
+        Some(LogTaskResult { action, text })
+    }
+}

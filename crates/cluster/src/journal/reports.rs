@@ -1,0 +1,78 @@
+//! Describes the outages and the losses that a journal has seen: after each fault, or since the last report.
+
+use std::collections::BTreeMap;
+
+use models::config::Config;
+use sim_core::{Instant, Span};
+
+use super::effects::{After, AfterFault, ReportCursor, Window, effects, seconds, sentences, tenths};
+use super::outages::Outage;
+use super::run::Journal;
+use crate::losses::{Loss, State};
+
+impl Journal<'_, '_> {
+    /// Returns the times without a leader that lasted for some time, in order.
+    pub fn lasting_outages(&self) -> Vec<Outage> {
+        self.outages.clone().lasting()
+    }
+
+    /// Returns each fault with its effects, in order.
+    pub(super) fn after_faults(&self, now: Span) -> Vec<AfterFault> {
+        let ends = self.faults.iter().skip(1).map(|(time, _)| Some(*time)).chain([None]);
+        let after = |((from, event), to): (&(Span, String), Option<Span>)| {
+            let mut failed_writes = BTreeMap::new();
+            let failed = self.failed_writes.iter();
+            for (_, error) in failed.filter(|(time, _)| time >= from && to.is_none_or(|to| *time < to)) {
+                *failed_writes.entry(error.clone()).or_default() += 1;
+            }
+            AfterFault {
+                event: event.clone(),
+                time_us: from.as_us(),
+                effects: effects(&self.built.config, &self.outages, Window::Begun(*from, to), now),
+                failed_writes,
+            }
+        };
+        self.faults.iter().zip(ends).map(after).collect()
+    }
+
+    /// Describes the outages since the last call. Also returns whether records may have been lost meanwhile.
+    pub(crate) fn report_outages(&mut self, config: &Config, now: Instant, after: After) -> (Vec<String>, bool) {
+        let now = now.saturating_since(self.begin);
+        let ReportCursor { until, outages, .. } = self.reported;
+        let found = effects(config, &self.outages, Window::Changed(until), now);
+        let mut lines = sentences(&found);
+        if after == After::Fault && lines.is_empty() && config.all_partitions().next().is_some() {
+            lines.push("no partition was without a leader".to_owned());
+        }
+        if let (After::Fault, Some(whole), Some(last)) = (after, self.in_sync_after(until), lines.last_mut()) {
+            last.push_str(&format!(
+                "; all replicas were in sync after {}",
+                seconds(tenths(whole.as_us()))
+            ));
+        }
+        self.reported.until = now;
+        self.reported.outages = self.outages.leaderless.all().len();
+        // A record is lost only when a leader changes.
+        (lines, self.reported.outages > outages || after == After::Fault)
+    }
+
+    /// Describes those of these losses that are final, and that no earlier call has described.
+    pub(crate) fn report_losses(&mut self, mut losses: Vec<Loss>) -> Vec<String> {
+        losses.retain(|loss| loss.state == State::Gone);
+        for loss in &mut losses {
+            loss.records.retain(|record| !self.reported.lost.contains(record));
+        }
+        losses.retain(|loss| !loss.records.is_empty());
+        let records = losses.iter().flat_map(|loss| loss.records.iter().cloned());
+        self.reported.lost.extend(records);
+        losses.iter().flat_map(Loss::sentences).collect()
+    }
+
+    /// Returns the time from which on all replicas are in sync, if some were not.
+    fn in_sync_after(&self, from: Span) -> Option<Span> {
+        let periods = self.outages.incomplete.all();
+        let last = periods.iter().filter_map(|outage| outage.to).max()?;
+        let is_whole = periods.iter().all(|outage| outage.to.is_some());
+        (is_whole && last > from).then(|| last.saturating_sub(from))
+    }
+}

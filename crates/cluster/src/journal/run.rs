@@ -1,0 +1,345 @@
+//! The journal of a run: makes the random choices of a seed, and observes each step.
+
+use std::collections::BTreeMap;
+
+use checker::losses::Acknowledged;
+use checker::watch::{Checked, Violation, Watch};
+use checker::witness::Reached;
+use models::library::producer::DRAW;
+use models::terms::actions::Event as Happening;
+use models::terms::ids::{BrokerId, RecordId, TopicIndex};
+use models::world::clock;
+use models::{Kafka, World};
+use sim_core::trace::Decision;
+use sim_core::{Action, Chooser, Instant, Offer, Purpose, Seeded, Shared, Span, Stream, Timed};
+use sim_formats::build::{ClusterSetup, NEVER};
+use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::scenario::event::Event;
+use sim_formats::scenario::extension::Extension;
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::what;
+
+use super::changes::{Changes, failed_writes};
+use super::effects::ReportCursor;
+use super::entries::{About, AfterViolation, Bounds, ClientActivity, Ended, Entry, PowerLoss, Values, Watched};
+use super::outages::Outages;
+use super::sessions::SessionOrder;
+use crate::exchanges::{Exchange, Moment};
+use crate::execution::NotModelled;
+use crate::guide::{Choices, Observer};
+
+/// Makes the choices of a run.
+#[derive(Clone)]
+struct SeededChooser {
+    stream: Stream,
+    power_loss: PowerLoss,
+    /// The draws of partitioners. With seed 0, each draw selects the next partition.
+    draws: Option<Stream>,
+}
+
+impl Chooser for SeededChooser {
+    fn choose(&mut self, what: &'static str, of: u32) -> u32 {
+        match self.power_loss {
+            _ if what == DRAW => self.draws.as_mut().map_or(0, |draws| draws.below(of.into()) as u32),
+            PowerLoss::Worst if what == "unflushed batches lost" => of - 1,
+            PowerLoss::Worst | PowerLoss::Random => Seeded(&mut self.stream).choose(what, of),
+        }
+    }
+}
+
+/// The caller that observes each step, if there is one. A copy of a journal has none.
+struct Watcher<'w>(Option<&'w mut dyn FnMut(&Watched)>);
+
+impl Clone for Watcher<'_> {
+    fn clone(&self) -> Self {
+        Self(None)
+    }
+}
+
+/// The random choices of a seed, and everything that was observed.
+#[derive(Clone)]
+pub struct Journal<'c, 'w> {
+    pub(super) built: Shared<'c, ClusterSetup>,
+    pub(super) scenario: Shared<'c, Scenario>,
+    /// Whether the cluster can grow. A play keeps its size, because its caller shows the result with its own configuration.
+    pub(super) grows: bool,
+    pub(super) begin: Instant,
+    pub(super) values: Values,
+    /// The index of the current event of the script.
+    pub(super) event: usize,
+    pub(super) entries: Vec<Entry>,
+    pub(super) decisions: Vec<Decision<Kafka>>,
+    pub(super) labels: BTreeMap<String, usize>,
+    /// The first violation of each property, and its step.
+    pub(super) violations: Vec<(usize, Violation)>,
+    /// The reason of each violation, with the names of partitions and records.
+    pub(super) reasons: Vec<String>,
+    pub(super) reached: Reached,
+    pub(super) outages: Outages,
+    /// All acknowledged records.
+    pub(super) acknowledged: Acknowledged,
+    /// All faults and starts, with their times.
+    pub(super) faults: Vec<(Span, String)>,
+    /// The errors of writes that failed, with their times.
+    pub(super) failed_writes: Vec<(Span, String)>,
+    /// The part that a shell has described.
+    pub(super) reported: ReportCursor,
+    pub(super) ended: Option<Ended>,
+    /// `None` unless a caller has asked for it.
+    pub(super) client_activity: Option<ClientActivity>,
+    choices: SeededChooser,
+    sessions: SessionOrder,
+    changes: Changes,
+    pub(super) watch: Watch,
+    pub(super) checked: Checked,
+    steps_end: usize,
+    ends_as: Ended,
+    pub(super) time_end: Option<Instant>,
+    after_violation: AfterViolation,
+    watching: Watcher<'w>,
+    /// The state before the current action, if a caller observes the run.
+    before: Option<World<'c>>,
+}
+
+/// Returns the topics of coordinators that the scenario does not name.
+fn hidden_topics(built: &ClusterSetup, scenario: &Scenario) -> Vec<TopicIndex> {
+    let created = scenario.script.iter().filter_map(|event| match event {
+        Event::CreateTopic { topic, .. } => Some(topic),
+        _ => None,
+    });
+    let named: Vec<&str> = scenario
+        .topics
+        .iter()
+        .chain(created)
+        .map(|topic| topic.name.as_str())
+        .collect();
+    let internal = [GROUP_OFFSETS, TRANSACTION_STATE]
+        .into_iter()
+        .filter(|name| !named.contains(name));
+    internal.filter_map(|name| built.topic(name)).collect()
+}
+
+impl<'c, 'w> Journal<'c, 'w> {
+    /// Returns an empty journal of this cluster. `watching` is called after each step.
+    pub(crate) fn new(
+        built: Shared<'c, ClusterSetup>,
+        scenario: Shared<'c, Scenario>,
+        timed: &Timed<'c, Kafka>,
+        seed: u64,
+        bounds: &Bounds,
+        watching: Option<&'w mut dyn FnMut(&Watched)>,
+    ) -> Self {
+        let begin = timed.now();
+        Self {
+            grows: false,
+            begin,
+            values: built.values.clone(),
+            event: 0,
+            entries: Vec::new(),
+            decisions: Vec::new(),
+            labels: BTreeMap::new(),
+            violations: Vec::new(),
+            reasons: Vec::new(),
+            reached: Reached::default(),
+            outages: Outages::default(),
+            acknowledged: Acknowledged::default(),
+            faults: Vec::new(),
+            failed_writes: Vec::new(),
+            reported: ReportCursor::default(),
+            ended: None,
+
+            client_activity: None,
+            choices: SeededChooser {
+                stream: Stream::new(seed, Purpose::Choices),
+                power_loss: bounds.power_loss,
+                draws: (seed != 0).then(|| Stream::new(seed, Purpose::Workload)),
+            },
+            sessions: SessionOrder::new(seed),
+            changes: Changes::of(&timed.world, hidden_topics(&built, &scenario)),
+            watch: built.watch(&timed.world),
+            checked: Checked::default(),
+            steps_end: bounds.steps,
+            ends_as: bounds.ends_as,
+            time_end: bounds.time.map(|time| begin + time.min(NEVER)),
+            after_violation: bounds.after_violation,
+            watching: Watcher(watching),
+            before: None,
+            built,
+            scenario,
+        }
+    }
+
+    /// Returns the number of the last step, and the virtual time since the beginning.
+    pub(super) fn moment(&self, now: Instant) -> (usize, Span) {
+        (self.decisions.len(), now.saturating_since(self.begin))
+    }
+
+    /// Notes a fault, or a start. Those at the same time are one.
+    fn note_fault(&mut self, action: &Action<Kafka>, time: Span) {
+        let Action::Environment(event) = action else {
+            return;
+        };
+        let text = match event {
+            Happening::Reset(from, to, _) => format!("reset {from} -> {to}"),
+            Happening::Snapshot(_) | Happening::Merge(_) | Happening::Late(..) => return,
+            Happening::AddReplica(..) | Happening::AddClient(_) | Happening::AddBroker(_) => return,
+            event => event.to_string(),
+        };
+        match self.faults.last_mut() {
+            Some((last, known)) if *last == time => {
+                if !known.contains(&text) {
+                    *known = format!("{known}, {text}");
+                }
+            }
+            _ => self.faults.push((time, text)),
+        }
+    }
+
+    /// Keeps a line about something that is no step, if a caller follows the clients.
+    pub(super) fn follow(&mut self, now: Instant, text: &str) {
+        let (step, time) = self.moment(now);
+        if let Some(client_activity) = &mut self.client_activity {
+            client_activity.lines.push((Moment { step, time }, text.to_owned()));
+        }
+    }
+
+    pub(super) fn add_line(&mut self, now: Instant, about: About, text: String) {
+        let (step, time) = self.moment(now);
+        self.entries.push(Entry::Line {
+            step,
+            time,
+            about,
+            text,
+        });
+    }
+
+    /// Notes the first violation of each property.
+    pub(crate) fn violated(&mut self, world: &World<'c>, now: Instant, violation: Violation) {
+        let mut known = self.violations.iter();
+        let is_known = known.any(|(_, known)| known.property == violation.property);
+        if is_known || self.ended == Some(Ended::Violated) {
+            return;
+        }
+        let reason = self.built.reason(&violation, world, &self.values);
+        self.reasons.push(reason.clone());
+        let text = format!("VIOLATED {}: {reason}", violation.property);
+        self.add_line(now, About::Cluster, text);
+        self.violations.push((self.decisions.len(), violation));
+        if self.after_violation == AfterViolation::Stop {
+            self.ended = Some(Ended::Violated);
+        }
+    }
+
+    /// Returns true if a liveness property fails in this state.
+    pub(crate) fn is_something_missing(&self, timed: &Timed<'c, Kafka>) -> bool {
+        self.watch.in_the_end(&timed.world).is_some()
+    }
+
+    /// Checks the properties of the last state.
+    pub(crate) fn check_liveness(&mut self, timed: &Timed<'c, Kafka>) {
+        let missing: Vec<Violation> = self.watch.all_in_the_end(&timed.world).collect();
+        for violation in missing {
+            self.violated(&timed.world, timed.now(), violation);
+        }
+    }
+}
+
+impl<'c> Choices<'c> for Journal<'c, '_> {
+    fn perform(&mut self, timed: &mut Timed<'c, Kafka>, offer: &Offer<Kafka>) {
+        self.before = self.watching.0.is_some().then(|| timed.world.clone());
+        clock::perform(timed, offer, &mut self.choices);
+    }
+
+    fn advance(&mut self, timed: &mut Timed<'c, Kafka>, limit: Instant) -> Option<Action<Kafka>> {
+        self.before = self.watching.0.is_some().then(|| timed.world.clone());
+        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| self.sessions.put_off(timed, action);
+        clock::advance(timed, limit, &mut self.choices, &mut put_off)
+    }
+
+    fn setup(&self) -> Option<(&ClusterSetup, &Scenario)> {
+        self.grows.then_some((&self.built, &self.scenario))
+    }
+
+    fn grow(&mut self, timed: &mut Timed<'c, Kafka>, extension: Extension) -> Result<(), NotModelled> {
+        self.append(timed, extension)
+    }
+
+    /// On one machine, the first broker has Kafka's port, and the others have the next ones.
+    fn address(&self, broker: BrokerId) -> String {
+        let place = self.built.config.broker_ids().position(|id| id == broker);
+        format!("localhost:{}", 9_092 + place.unwrap_or(0))
+    }
+}
+
+impl<'c> Observer<'c> for Journal<'c, '_> {
+    fn on_step(&mut self, timed: &Timed<'c, Kafka>, action: &Action<Kafka>) {
+        let world = &timed.world;
+        let scratch = &timed.scratch;
+        let now = timed.now();
+        self.decisions.push(Decision::performed(action, scratch));
+        self.reached.note(world.config(), scratch);
+        self.acknowledged.note(world, scratch, action);
+        let (step, time) = self.moment(now);
+        self.outages.note(world, &scratch.written, time);
+        self.note_fault(action, time);
+        let failed = failed_writes(&self.built, scratch, action);
+        self.failed_writes.extend(failed.map(|error| (time, error)));
+        for (about, text) in self.changes.after((&self.built, &self.values), world, scratch, action) {
+            self.add_line(now, about, text);
+        }
+        if let (Some(watching), Some(before)) = (self.watching.0.as_mut(), self.before.take()) {
+            let what = what(&before, action);
+            watching(&Watched { step, time, what });
+        }
+        for violation in self.watch.all_new(world, scratch, &mut self.checked) {
+            self.violated(world, now, violation);
+        }
+        if self.decisions.len() >= self.steps_end && self.ended.is_none() {
+            self.ended = Some(self.ends_as);
+        }
+    }
+
+    fn on_event(&mut self, now: Instant, text: String) {
+        self.follow(now, &text);
+        self.add_line(now, About::Cluster, text);
+    }
+
+    fn on_fault(&mut self, now: Instant, text: String) {
+        self.add_line(now, About::Cluster, text);
+    }
+
+    fn on_record(&mut self, record: RecordId, text: &str) {
+        self.values.insert(record, text.to_owned());
+    }
+
+    fn on_timeout(&mut self, now: Instant) {
+        if self.time_end.is_some_and(|end| now >= end) {
+            self.ended.get_or_insert(Ended::Bound);
+        }
+    }
+
+    fn on_unsettled(&mut self) {
+        self.ended.get_or_insert(Ended::Restless);
+    }
+
+    fn end(&self) -> Option<Instant> {
+        self.time_end
+    }
+
+    fn is_over(&self) -> bool {
+        self.ended.is_some()
+    }
+
+    fn record_value(&self, id: RecordId) -> String {
+        self.values.get(&id).cloned().unwrap_or_else(|| id.to_string())
+    }
+
+    fn acknowledged(&self) -> Option<&Acknowledged> {
+        Some(&self.acknowledged)
+    }
+
+    fn exchanges(&mut self, now: Instant) -> Option<(&mut Vec<Exchange>, Moment)> {
+        let (step, time) = self.moment(now);
+        Some((&mut self.client_activity.as_mut()?.exchanges, Moment { step, time }))
+    }
+}

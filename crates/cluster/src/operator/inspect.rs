@@ -1,0 +1,136 @@
+//! Shows the containers of a cluster and the nodes of its ZooKeeper.
+
+use models::World;
+use models::control::kraft::quorum::Roster;
+use models::control::zookeeper::ZooKeeper;
+use models::terms::ids::{BrokerId, Partition};
+use sim_core::Action;
+use sim_formats::names;
+use sim_tools::command::inspect::Containers;
+use sim_tools::command::process::ProcessChange;
+use sim_tools::tools::containers::{Container, ContainerState};
+use sim_tools::tools::dump_log::TIME;
+use sim_tools::tools::output::comma_list;
+use sim_tools::tools::{ToolOutput, containers};
+
+use crate::context::Core;
+use crate::execution::NotModelled;
+use crate::processes;
+use crate::state::{live, tree};
+
+/// `docker ps`
+pub(crate) fn list_containers(core: &Core<'_>, flags: &Containers) -> Result<ToolOutput, String> {
+    let config = core.world().config();
+    let controllers = config.quorum.iter().flat_map(Roster::separate);
+    let nodes = config.broker_ids().chain(controllers.map(|(_, id)| BrokerId(id.0)));
+    let container = |id: BrokerId| {
+        let resume = processes::find_process(core.world(), id.0).map(|process| process.event(ProcessChange::Resume));
+        let is_paused = resume.is_some_and(|event| core.world().find(&Action::Environment(event)).is_some());
+        Container {
+            name: format!("kafka{id}"),
+            image: format!("kafka:{}", core.settings.release_name()),
+            state: match (processes::is_running(core.world(), id), is_paused) {
+                (false, _) => ContainerState::Exited,
+                (true, true) => ContainerState::Paused,
+                (true, false) => ContainerState::Running,
+            },
+        }
+    };
+    let named = nodes.filter(|id| flags.nodes.is_empty() || flags.nodes.contains(id));
+    let mut listed: Vec<Container> = named.map(container).collect();
+    listed.retain(|one| one.name.contains(&flags.name) && (flags.has_exited || one.state != ContainerState::Exited));
+    containers::list(&listed, &flags.format)
+}
+
+/// Reads a node of ZooKeeper.
+pub(crate) fn read_znode(
+    core: &Core<'_>,
+    path: &str,
+    read: impl Fn(&ZooKeeper, &[&str]) -> Result<Option<String>, NotModelled>,
+) -> Result<ToolOutput, NotModelled> {
+    let world = core.world();
+    let tree = tree(world).ok_or_else(|| NotModelled("the cluster has no ZooKeeper".to_owned()))?;
+    let failure = |text: &str| ToolOutput::failure(Vec::new(), vec![format!("{text} {path}")]);
+    if !world.config().has_majority(tree.servers_down) {
+        return Ok(failure("KeeperErrorCode = ConnectionLoss for"));
+    }
+    let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
+    Ok(match read(tree, &parts)? {
+        Some(line) => ToolOutput::success(vec![line]),
+        None => failure("Node does not exist:"),
+    })
+}
+
+/// Returns the partitions of a topic that have a state.
+fn stored_partitions(world: &World<'_>, tree: &ZooKeeper, topic: &str) -> Vec<Partition> {
+    let config = world.config();
+    let all = names::topic(config, topic)
+        .into_iter()
+        .flat_map(|at| config.partitions_of(at));
+    all.filter(|partition| tree.cluster.partition(*partition).is_some())
+        .collect()
+}
+
+/// `ls PATH`. Returns `None` if the node does not exist.
+pub(crate) fn znode_children(
+    world: &World<'_>,
+    tree: &ZooKeeper,
+    path: &[&str],
+) -> Result<Option<String>, NotModelled> {
+    let config = world.config();
+    let mut names: Vec<String> = match path {
+        ["brokers"] => ["ids", "seqid", "topics"].map(str::to_owned).into(),
+        ["brokers", "ids"] => live(&tree.cluster).map(|id| id.to_string()).collect(),
+        ["brokers", "topics"] => {
+            let partitions = tree.cluster.partitions();
+            partitions.map(|(at, _)| config.topic_of(at).name.clone()).collect()
+        }
+        ["brokers", "topics", topic, ..] if stored_partitions(world, tree, topic).is_empty() => return Ok(None),
+        ["brokers", "topics", _] => vec!["partitions".to_owned()],
+        ["brokers", "topics", topic, "partitions"] => {
+            let partitions = stored_partitions(world, tree, topic).into_iter();
+            partitions.map(|at| config.placed(at).number.to_string()).collect()
+        }
+        _ => {
+            return Err(NotModelled(
+                "ls is modelled for /brokers/ids and /brokers/topics".to_owned(),
+            ));
+        }
+    };
+    names.sort_unstable();
+    names.dedup();
+    Ok(Some(format!("[{}]", names.join(", "))))
+}
+
+/// `get PATH`. Returns `None` if the node does not exist. Kafka: `ZkData`.
+pub(crate) fn znode_data(core: &Core<'_>, tree: &ZooKeeper, path: &[&str]) -> Result<Option<String>, NotModelled> {
+    let state = |partition: Partition| {
+        let state = tree.cluster.partition(partition)?;
+        let writer = tree.written_by[usize::from(partition.0)].0;
+        let epoch = state.leader_epoch.0;
+        let leader = state.leader.map_or(-1, |id| i64::from(id.0));
+        let isr = comma_list(&state.isr);
+        Some(format!(
+            r#"{{"controller_epoch":{writer},"leader":{leader},"version":1,"leader_epoch":{epoch},"isr":[{isr}]}}"#
+        ))
+    };
+    // Differs from Kafka: the timestamp is the start of the cluster, and not the time of the election.
+    let controller = |id: BrokerId| match core.settings.version() >= (3, 4) {
+        true => format!(r#"{{"version":2,"brokerid":{id},"timestamp":"{TIME}","kraftControllerEpoch":-1}}"#),
+        false => format!(r#"{{"version":1,"brokerid":{id},"timestamp":"{TIME}"}}"#),
+    };
+    Ok(match path {
+        ["controller"] => tree.controller.map(controller),
+        ["controller_epoch"] => Some(tree.controller_epoch.0.to_string()),
+        ["brokers", "topics", topic, "partitions", number, "state"] => {
+            let config = core.world().config();
+            let mut partitions = stored_partitions(core.world(), tree, topic).into_iter();
+            let named = partitions.find(|at| config.placed(*at).number.to_string() == *number);
+            named.and_then(state)
+        }
+        _ => {
+            let known = "/controller, /controller_epoch and /brokers/topics/TOPIC/partitions/0/state";
+            return Err(NotModelled(format!("get is modelled for {known}")));
+        }
+    })
+}

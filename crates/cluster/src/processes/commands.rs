@@ -1,0 +1,110 @@
+//! Executes the commands that start and stop processes, fail disks, and cut or slow links.
+
+use models::World;
+use models::terms::ids::Node;
+use sim_core::Span;
+use sim_formats::scenario::schema::NodeId;
+use sim_tools::command::process::{LinkChange, Process as Named, ProcessChange, ProcessCommand};
+use sim_tools::tools::ToolOutput;
+
+use super::events::{events_of, find_process, is_running, link_end};
+use super::faults::Processes;
+use crate::driver::Driver;
+use crate::execution::NotModelled;
+
+/// The maximum time for which a restart waits for the end of a process.
+const STOP_MAX: Span = Span::from_s(600);
+
+/// The interval at which it looks.
+const STOP_CHECK: Span = Span::from_ms(100);
+
+/// The access that these commands need.
+pub(crate) trait ProcessContext<'c>: Driver<'c> {
+    fn processes_mut(&mut self) -> &mut Processes;
+
+    /// Adds latency to the messages between two nodes. Zero makes the link as fast as before.
+    fn slow_link(&mut self, one: Node, other: Node, by: Span);
+}
+
+/// Executes a command for processes, disks or links.
+pub(crate) fn change_processes(
+    context: &mut dyn ProcessContext<'_>,
+    command: &ProcessCommand,
+) -> Result<ToolOutput, NotModelled> {
+    match command {
+        ProcessCommand::Change(change, processes, names) => return change_each(context, *change, processes, names),
+        ProcessCommand::Restart(processes, names) => {
+            drop(change_each(context, ProcessChange::Stop, processes, &[String::new()])?);
+            let limit = context.now() + STOP_MAX;
+            let runs =
+                |world: &World<'_>, process: &Named| matches!(process, Named::Node(id) if is_running(world, *id));
+            while context.now() < limit && processes.iter().any(|process| runs(context.world(), process)) {
+                context.wait(STOP_CHECK);
+            }
+            return change_each(context, ProcessChange::Start, processes, names);
+        }
+        ProcessCommand::Link(LinkChange::Slow(by), from, to) => {
+            let from = link_end(context.world(), from.0);
+            let to = link_end(context.world(), to.0);
+            context.slow_link(from, to, (*by).min(sim_formats::build::NEVER))
+        }
+        ProcessCommand::Link(LinkChange::Reset, ..) | ProcessCommand::Links(..) | ProcessCommand::HealAll => {
+            for event in events_of(context.world(), command) {
+                context.inject(event);
+            }
+        }
+        ProcessCommand::PowerAll
+        | ProcessCommand::Disk(..)
+        | ProcessCommand::Link(..)
+        | ProcessCommand::Snapshot(_) => {
+            if !events_of(context.world(), command)
+                .pop()
+                .is_some_and(|event| context.inject(event))
+            {
+                return Err(NotModelled(format!("`{command}` is not possible now")));
+            }
+        }
+    }
+    context.disturb();
+    Ok(ToolOutput::default())
+}
+
+/// Changes processes one after the other. As with Docker, a process may have the wanted state already.
+fn change_each(
+    context: &mut dyn ProcessContext<'_>,
+    change: ProcessChange,
+    processes: &[Named],
+    names: &[String],
+) -> Result<ToolOutput, NotModelled> {
+    for process in processes {
+        let single = ProcessCommand::Change(change, vec![*process], Vec::new());
+        let is_done = events_of(context.world(), &single)
+            .pop()
+            .is_some_and(|event| context.inject(event));
+        let runs = match process {
+            Named::Node(id) => is_running(context.world(), *id),
+            Named::ZooKeeper(_) => change != ProcessChange::Stop,
+        };
+        match (change, runs, process) {
+            (ProcessChange::Wipe, _, Named::Node(id)) if is_done => context.processes_mut().mark_blank(*id),
+            _ if is_done => {}
+            (ProcessChange::Stop, false, _) if names.is_empty() && processes.len() == 1 => {
+                return Ok(ToolOutput::failure(
+                    Vec::new(),
+                    vec!["No kafka server to stop".to_owned()],
+                ));
+            }
+            (ProcessChange::Start, true, _) | (ProcessChange::Stop, false, _) => {}
+            (_, _, Named::ZooKeeper(_)) => return Err(NotModelled(format!("`{single}` is not possible now"))),
+            (_, true, _) => return Err(NotModelled(format!("node {process} runs"))),
+            (_, false, _) => return Err(NotModelled(format!("node {process} does not run"))),
+        }
+    }
+    Ok(ToolOutput::success(names.to_vec()))
+}
+
+/// Starts, stops or suspends the process of a node. Returns false if that is not possible now.
+pub(crate) fn change_process(context: &mut dyn Driver<'_>, node: NodeId, change: ProcessChange) -> bool {
+    let process = find_process(context.world(), node.0);
+    process.is_some_and(|process| context.inject(process.event(change)))
+}

@@ -1,0 +1,176 @@
+//! Translates commands for processes, disks and links to the events of the model.
+
+use std::collections::BTreeSet;
+
+use models::World;
+use models::broker::Stage;
+use models::control::kraft::quorum::Roster;
+use models::state::slots::{Slot, Value, lanes_between};
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, ControllerId, Node};
+use sim_core::Action;
+use sim_formats::scenario::schema::NodeId;
+use sim_tools::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
+
+use crate::state::{life, links, tree};
+
+/// A process that can start and stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Process {
+    /// A broker. It may be a controller too.
+    Broker(BrokerId),
+    /// A controller of a quorum that is not a broker.
+    Controller(ControllerId),
+}
+
+impl Process {
+    /// Returns the event of the model for a change.
+    pub(crate) fn event(self, change: ProcessChange) -> Event {
+        match (self, change) {
+            (Self::Broker(id), ProcessChange::Start) => Event::Start(id),
+            (Self::Broker(id), ProcessChange::Stop) => Event::Stop(id),
+            (Self::Broker(id), ProcessChange::Kill) => Event::Kill(id),
+            (Self::Broker(id), ProcessChange::PowerLoss) => Event::Power(id),
+            (Self::Broker(id), ProcessChange::Pause) => Event::Pause(id),
+            (Self::Broker(id), ProcessChange::Resume) => Event::Resume(id),
+            (Self::Broker(id), ProcessChange::Wipe) => Event::Wipe(id),
+            (Self::Controller(id), ProcessChange::Start) => Event::StartController(id),
+            (Self::Controller(id), ProcessChange::Stop) => Event::StopController(id),
+            (Self::Controller(id), ProcessChange::Kill) => Event::KillController(id),
+            (Self::Controller(id), ProcessChange::PowerLoss) => Event::PowerController(id),
+            (Self::Controller(id), ProcessChange::Pause) => Event::PauseController(id),
+            (Self::Controller(id), ProcessChange::Resume) => Event::ResumeController(id),
+            (Self::Controller(id), ProcessChange::Wipe) => Event::WipeController(id),
+        }
+    }
+}
+
+/// Returns the process with this id. A controller without a quorum has none: it never fails.
+pub(crate) fn find_process(world: &World<'_>, id: u32) -> Option<Process> {
+    let config = world.config();
+    if config.broker_ids().any(|broker| broker == BrokerId(id)) {
+        return Some(Process::Broker(BrokerId(id)));
+    }
+    let mut separate = config.quorum.iter().flat_map(Roster::separate);
+    let is_one = separate.any(|(_, controller)| controller == ControllerId(id));
+    is_one.then_some(Process::Controller(ControllerId(id)))
+}
+
+/// Returns true if the process of a node runs. It may be suspended.
+pub(crate) fn is_running(world: &World<'_>, node: NodeId) -> bool {
+    let start = |process: Process| Action::Environment(process.event(ProcessChange::Start));
+    let process = find_process(world, node.0);
+    process.is_none_or(|process| world.find(&start(process)).is_none())
+}
+
+/// Returns true if a stopped process still runs.
+pub(crate) fn is_ending(world: &World<'_>, process: Process) -> bool {
+    match process {
+        Process::Broker(id) => matches!(life(world, id).stage, Stage::Stopping | Stage::Leaving(_)),
+        Process::Controller(id) => {
+            let member = world.config().roster().controller(id);
+            match world.get(Slot::RaftManager(member)) {
+                Value::RaftManager(manager) => manager.is_leaving(),
+                other => panic!("the slot of a member holds {other:?}"),
+            }
+        }
+    }
+}
+
+/// Returns the end of a link with this id. Every other id is the control plane.
+pub fn link_end(world: &World<'_>, id: u32) -> Node {
+    match find_process(world, id) {
+        Some(Process::Broker(id)) => Node::Broker(id),
+        Some(Process::Controller(id)) => Node::Voter(id),
+        None => world.config().keeper(),
+    }
+}
+
+/// Returns the events of the model that a command causes now. A slow link has none, and a restart only its stops.
+pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
+    let config = world.config();
+    let of_all = |change, processes: &[Named]| {
+        let one = |process: &Named| match process {
+            Named::Node(id) => Some(find_process(world, id.0)?.event(change)),
+            Named::ZooKeeper(number) => server_event(world, change, *number),
+        };
+        processes.iter().filter_map(one).collect()
+    };
+    match command {
+        ProcessCommand::Change(change, processes, _) => of_all(*change, processes),
+        ProcessCommand::Restart(processes, _) => of_all(ProcessChange::Stop, processes),
+        ProcessCommand::PowerAll => vec![Event::PowerAll],
+        ProcessCommand::Disk(_, id) if !config.broker_ids().any(|broker| broker == *id) => Vec::new(),
+        ProcessCommand::Disk(DiskChange::Fail, id) => vec![Event::FailDisk(*id)],
+        ProcessCommand::Disk(DiskChange::Full, id) => vec![Event::FillDisk(*id)],
+        ProcessCommand::Disk(DiskChange::Stall, id) => vec![Event::Stall(*id)],
+        ProcessCommand::Disk(DiskChange::Resume, id) => vec![Event::Unstall(*id)],
+        ProcessCommand::Link(change, from, to) => match (change, link_end(world, from.0), link_end(world, to.0)) {
+            (LinkChange::Cut, from, to) => vec![Event::Cut(from, to)],
+            (LinkChange::CutOneWay, from, to) => vec![Event::CutOneWay(from, to)],
+            (LinkChange::Heal, from, to) => vec![Event::Heal(from.min(to), from.max(to))],
+            (LinkChange::Reset, from, to) => {
+                let lanes = lanes_between(config, from, to);
+                lanes.map(|(from, to, lane)| Event::Reset(from, to, lane)).collect()
+            }
+            (LinkChange::Slow(_), ..) => Vec::new(),
+        },
+        ProcessCommand::Links(change, id) => {
+            let controllers = config
+                .quorum
+                .iter()
+                .flat_map(Roster::separate)
+                .map(|(_, id)| Node::Voter(id));
+            let keeper = Some(config.keeper()).filter(|_| !config.has_quorum());
+            let node = link_end(world, id.0);
+            let all = config.broker_ids().map(Node::Broker).chain(controllers);
+            let event = |other: Node| match change {
+                LinkChange::Heal => Event::Heal(node.min(other), node.max(other)),
+                _ => Event::Cut(node, other),
+            };
+            all.chain(keeper).filter(|other| *other != node).map(event).collect()
+        }
+        ProcessCommand::HealAll => {
+            let cut = links(world).cut().iter();
+            let pairs: BTreeSet<(Node, Node)> = cut.map(|(from, to)| (*from.min(to), *from.max(to))).collect();
+            pairs.into_iter().map(|(one, other)| Event::Heal(one, other)).collect()
+        }
+        ProcessCommand::Snapshot(id) => {
+            let owner = |(roster, process): (&Roster, Process)| match process {
+                Process::Broker(id) => roster.node(roster.host(id)),
+                Process::Controller(id) => Node::Voter(id),
+            };
+            let member = config.quorum.as_ref().zip(find_process(world, id.0));
+            member.map(owner).map(Event::Snapshot).into_iter().collect()
+        }
+    }
+}
+
+/// Returns the event that starts or ends a server of ZooKeeper. Number 0 ends the leader, or starts the first one that is down.
+fn server_event(world: &World<'_>, change: ProcessChange, number: u32) -> Option<Event> {
+    let starts = change == ProcessChange::Start;
+    if !starts && !matches!(change, ProcessChange::Stop | ProcessChange::Kill) {
+        return None;
+    }
+    if world.config().ensemble.is_none() {
+        let down = tree(world)?.servers_down;
+        return Some(match starts {
+            true => Event::StartServer(down.saturating_sub(1)),
+            false => Event::KillServer(down + 1),
+        });
+    }
+    let servers = world
+        .config()
+        .servers()
+        .filter(|id| [0, u32::from(id.0)].contains(&number));
+    let possible = servers.filter_map(|id| match world.get(Slot::ZkServer(id)) {
+        Value::ZkServer(server) if server.member.is_up() != starts => Some((!server.leads(), id)),
+        _ => None,
+    });
+    let (_, id) = possible.min()?;
+    Some(if starts {
+        Event::StartZooKeeper(id)
+    } else {
+        Event::KillZooKeeper(id)
+    })
+}

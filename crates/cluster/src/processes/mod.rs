@@ -1,0 +1,17 @@
+//! The processes of a cluster, their disks, and the links between them.
+//!
+//! | module | job |
+//! |---|---|
+//! | `events` | translates commands to the events of the model |
+//! | `faults` | the lasting effects of faults that the model does not store |
+//! | `commands` | executes the commands that start and stop processes, or cut and slow links |
+
+mod commands;
+mod events;
+mod faults;
+
+pub(crate) use commands::{ProcessContext, change_process, change_processes};
+pub(crate) use events::{Process, find_process, is_ending, is_running};
+
+pub use events::{events_of, link_end};
+pub use faults::Processes;

@@ -1,0 +1,119 @@
+//! Detects that a cluster has settled, and saves the periodic work that changes nothing in a settled one.
+//!
+//! | module | job |
+//! |---|---|
+//! | `idle` | skips the time in which only periodic work happens |
+//! | `suspended` | suspends the timers of idle partitions in a large cluster |
+
+mod idle;
+mod suspended;
+
+use models::config::TimeModel;
+use models::terms::actions::Timer;
+use models::terms::ids::Node;
+use models::{Kafka, World};
+use sim_core::{Action, Instant, Span, Timed};
+use sim_formats::build::SettleDetector;
+
+use idle::{CHECK_INTERVAL, SKIP_MIN};
+use suspended::SuspendedTimers;
+
+pub(crate) use idle::Deadlines;
+#[derive(Clone)]
+pub(crate) struct Quiescence {
+    /// `None` if the owner of the cluster never waits until it has settled.
+    detector: Option<SettleDetector>,
+    suspended: SuspendedTimers,
+    next_idle_check: Instant,
+}
+
+impl Quiescence {
+    pub(crate) fn new(detector: Option<SettleDetector>, now: Instant) -> Self {
+        Self {
+            detector,
+            suspended: SuspendedTimers::default(),
+            next_idle_check: now,
+        }
+    }
+
+    /// Follows the last action. Timers are suspended only if `may_suspend`, because that changes the numbers of later steps.
+    pub(crate) fn on_step(&mut self, timed: &mut Timed<'_, Kafka>, action: &Action<Kafka>, may_suspend: bool) {
+        let Some(detector) = &mut self.detector else {
+            return;
+        };
+        detector.note(timed);
+        if may_suspend {
+            self.suspended.on_step(timed, action, detector.last_changes());
+        }
+        match action {
+            // A broker that waits for the end of its old session registers now.
+            Action::Fire(_, Timer::Session(_)) => detector.disturb(timed),
+            Action::Fire(Node::Broker(leader), Timer::Lag(..)) => detector.expect_isr_check(timed, *leader),
+            _ => {}
+        }
+    }
+
+    /// Notes that something began which the state of the cluster does not show yet.
+    pub(crate) fn disturb(&mut self, timed: &Timed<'_, Kafka>) {
+        if let Some(detector) = &mut self.detector {
+            detector.disturb(timed);
+        }
+    }
+
+    /// Keeps the cluster from settling before a message arrives.
+    pub(crate) fn expect_arrival(&mut self, arrival: Instant) {
+        if let Some(detector) = &mut self.detector {
+            detector.expect(arrival);
+        }
+    }
+
+    /// Follows the new slots of a world that has grown.
+    pub(crate) fn on_growth(&mut self, timed: &Timed<'_, Kafka>) {
+        if let Some(detector) = &mut self.detector {
+            detector.grow(timed);
+        }
+    }
+
+    /// Lets all periodic work continue.
+    pub(crate) fn resume_timers(&mut self, timed: &mut Timed<'_, Kafka>) {
+        self.suspended.resume_all(timed);
+    }
+
+    /// Returns true if only periodic work happens in the world.
+    pub(crate) fn is_settled(&self, timed: &Timed<'_, Kafka>) -> bool {
+        self.detector
+            .as_ref()
+            .is_some_and(|detector| detector.is_settled(timed))
+    }
+
+    /// Returns the next time at which the world may count as settled.
+    pub(crate) fn next_check(&self, timed: &Timed<'_, Kafka>) -> Option<Instant> {
+        self.detector.as_ref().map(|detector| detector.ask_again(timed))
+    }
+
+    /// Returns true if a wait until `limit` is long enough to look for idle time now. Plans the next such check.
+    pub(crate) fn begin_idle_check(&mut self, timed: &Timed<'_, Kafka>, limit: Instant) -> bool {
+        let now = timed.now();
+        if now < self.next_idle_check || limit.saturating_since(now) < SKIP_MIN {
+            return false;
+        }
+        self.next_idle_check = now + CHECK_INTERVAL;
+        // The members of a KRaft quorum and of a ZooKeeper ensemble write to their logs periodically, so they are never idle.
+        let config = timed.world.config();
+        config.quorum.is_none() && config.ensemble.is_none() && config.pace == TimeModel::Clock
+    }
+
+    /// Moves the clock of a settled cluster to the next time at which more than periodic work happens. Returns the skipped time.
+    ///
+    /// `log_tasks_last` returns for how long after the last write retention and compaction can still change a segment.
+    pub(crate) fn skip_idle_time(
+        &self,
+        timed: &mut Timed<'_, Kafka>,
+        deadlines: Deadlines,
+        log_tasks_last: impl FnOnce(&World<'_>) -> Span,
+    ) -> Option<Span> {
+        let changed = self.detector.as_ref()?.changed();
+        idle::skip_quiet_periods(timed, deadlines, changed, log_tasks_last)
+            .or_else(|| idle::skip_to_deadline(timed, deadlines))
+    }
+}

@@ -1,0 +1,208 @@
+//! The keys and values of all records that the clients of a cluster have sent. The model has only their numbers.
+
+use models::World;
+use models::coordinator::TxnResult;
+use models::coordinator::txn::{Marker, Producer};
+use models::decisions::producers::last_stable_offset;
+use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
+use models::state::log::Batch;
+use models::terms::ids::{LeaderEpoch, Offset, RecordId};
+use models::terms::{Header, Stamp};
+use sim_core::Instant;
+use sim_formats::scenario::event::Isolation;
+
+use crate::state::{Place, replica_log};
+
+/// The content of each record, by its number.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Records {
+    /// The number of the first record.
+    first: u32,
+    contents: Vec<Content>,
+    bytes: u64,
+}
+
+/// Key and value of a record.
+#[derive(Clone, Debug)]
+struct Content {
+    key: Option<String>,
+    value: Option<String>,
+    /// The part that belongs to a transaction.
+    mark: Option<Mark>,
+    numbered: Option<SequencedRecord>,
+}
+
+/// The identity of a record of an idempotent producer without a transaction (KIP-98).
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct SequencedRecord {
+    /// Its producer and its own sequence number.
+    pub(crate) stamp: Stamp,
+    pub(crate) time: Instant,
+}
+
+/// The part of a record that belongs to a transaction. The batches of a play have no headers, because stored traces have their digests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mark {
+    /// A record of a transaction, with its sequence number.
+    Written(Producer, u32, Instant),
+    /// The end of a transaction, with the epoch of its coordinator.
+    Ended(Producer, TxnResult, i32, Instant),
+}
+
+impl Mark {
+    fn header(self) -> Header {
+        match self {
+            Self::Written(producer, sequence, _) => Header::Data(Stamp {
+                producer,
+                sequence: sequence.cast_signed(),
+                transactional: true,
+            }),
+            Self::Ended(producer, outcome, epoch, _) => {
+                Header::Marker(Marker { producer, outcome }, LeaderEpoch(epoch as u16))
+            }
+        }
+    }
+}
+
+impl Records {
+    /// Returns an empty store that numbers its records from here on.
+    pub(crate) fn numbered_from(first: RecordId) -> Self {
+        Self {
+            first: first.0,
+            ..Self::default()
+        }
+    }
+
+    /// Adds a record, and returns its number.
+    pub(crate) fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
+        let sent = u32::try_from(self.contents.len()).expect("a run has fewer records than a number can count");
+        self.bytes += BATCH_BYTES + record_bytes(0, key.as_deref(), value.as_deref());
+        self.contents.push(Content {
+            key,
+            value,
+            mark: None,
+            numbered: None,
+        });
+        RecordId(self.first + sent)
+    }
+
+    /// Returns the content of a record, if a client of the cluster sent it.
+    fn content(&self, record: RecordId) -> Option<&Content> {
+        self.contents.get(record.0.checked_sub(self.first)? as usize)
+    }
+
+    /// Notes the numbers of records that an idempotent producer sends. They keep the time of their first attempt.
+    pub(crate) fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
+        for (record, sequence) in records.iter().zip(first.sequence..) {
+            let place = record.0.checked_sub(self.first);
+            if let Some(content) = place.and_then(|place| self.contents.get_mut(place as usize)) {
+                let time = content.numbered.map_or(now, |sequenced| sequenced.time);
+                content.numbered = Some(SequencedRecord {
+                    stamp: Stamp { sequence, ..first },
+                    time,
+                });
+            }
+        }
+    }
+
+    pub(crate) fn numbered(&self, record: RecordId) -> Option<SequencedRecord> {
+        self.content(record)?.numbered
+    }
+
+    /// Notes that a record belongs to a transaction.
+    pub(crate) fn mark(&mut self, record: RecordId, mark: Mark) {
+        self.contents[(record.0 - self.first) as usize].mark = Some(mark);
+    }
+
+    /// Returns true if a record is the end of a transaction. Consumers skip it.
+    pub(crate) fn is_marker(&self, record: RecordId) -> bool {
+        matches!(self.marked(record), Some(Mark::Ended(..)))
+    }
+
+    /// Returns the part of a record that belongs to a transaction.
+    pub(crate) fn marked(&self, record: RecordId) -> Option<Mark> {
+        self.content(record)?.mark
+    }
+
+    /// Returns the key of a record, if it has one.
+    pub(crate) fn key(&self, record: RecordId) -> Option<&str> {
+        self.content(record)?.key.as_deref()
+    }
+
+    /// Returns the value of a record, if a client of the cluster sent it. The tools print `null` for a tombstone.
+    pub(crate) fn value(&self, record: RecordId) -> Option<&str> {
+        let content = self.content(record)?;
+        Some(content.value.as_deref().unwrap_or("null"))
+    }
+
+    /// Returns the number of bytes of all records, as if each were a batch.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.bytes
+    }
+
+    /// Converts a batch to the form in which files have it. `time` is in milliseconds.
+    pub(crate) fn stored(&self, batch: &Batch, time: i64) -> StoredBatch {
+        let first = batch.offsets().next().map(|(_, record)| record);
+        let mark = first.and_then(|record| self.marked(record));
+        let record = |(offset, record): (Offset, RecordId)| {
+            let content = self.content(record);
+            StoredRecord {
+                offset: i64::from(offset.0),
+                key: content.and_then(|content| content.key.clone()),
+                value: match content {
+                    Some(content) => content.value.clone(),
+                    None => Some(record.to_string()),
+                },
+            }
+        };
+        let ends = mark.and_then(|mark| match mark {
+            Mark::Written(..) => None,
+            Mark::Ended(_, outcome, ..) => Some(outcome),
+        });
+        let records = batch.offsets().filter(|_| ends.is_none());
+        StoredBatch {
+            base: i64::from(batch.base.0),
+            last: i64::from(batch.end().0) - 1,
+            epoch: i32::from(batch.epoch.0),
+            time,
+            producer: mark.map(|mark| match mark {
+                Mark::Written(producer, sequence, _) => (producer.id as u32, producer.epoch as u16, sequence),
+                Mark::Ended(producer, ..) => (producer.id as u32, producer.epoch as u16, 0),
+            }),
+            idempotent: match batch.header.as_deref() {
+                Some(Header::Data(stamp)) if !stamp.transactional => Some((
+                    stamp.producer.id as u32,
+                    stamp.producer.epoch as u16,
+                    stamp.sequence as u32,
+                )),
+                _ => None,
+            },
+            ends,
+            horizon: None,
+            records: records.map(record).collect(),
+        }
+    }
+
+    /// Returns the records and the markers of transactions in a replica, with the headers that the rules for producers read.
+    pub(crate) fn transactional_batches(&self, world: &World<'_>, (id, partition): Place) -> Vec<Batch> {
+        let log = replica_log(world, id, partition).into_iter();
+        let kept = log.flat_map(|log| log.batches().iter().filter(|batch| batch.end() > log.start()));
+        let with_header = |batch: &Batch| {
+            let header = Some(Box::new(self.marked(*batch.records.first()?)?.header()));
+            Some(Batch {
+                header,
+                ..batch.clone()
+            })
+        };
+        kept.filter_map(with_header).collect()
+    }
+
+    /// Returns the high watermark of a replica, or its last stable offset.
+    pub(crate) fn visible_end(&self, world: &World<'_>, place: Place, isolation: Isolation) -> Offset {
+        let high_watermark = replica_log(world, place.0, place.1).map_or(Offset::ZERO, |log| log.high_watermark());
+        match isolation {
+            Isolation::ReadUncommitted => high_watermark,
+            Isolation::ReadCommitted => last_stable_offset(&self.transactional_batches(world, place), high_watermark),
+        }
+    }
+}

@@ -1,0 +1,220 @@
+//! The settings of a cluster: those of its topics and brokers, and the defaults of its release.
+
+use models::World;
+use models::coordinator::group::{Expiry, Migration, Release};
+use models::coordinator::{group, txn};
+use models::replication::segments::{BATCH_BYTES, Intervals, LogSettings, record_bytes};
+use models::terms::ids::{BrokerId, Partition};
+use sim_core::Span;
+use sim_formats::build::NEVER;
+use sim_tools::tools::KafkaRelease;
+use sim_tools::tools::configs::Given;
+
+use crate::execution::NotModelled;
+
+/// The static and the dynamic settings of brokers and topics, and the release that gives them their defaults.
+#[derive(Clone)]
+pub struct ClusterSettings {
+    configs: Given,
+    release: KafkaRelease,
+    version: (u32, u32),
+    log_directories: fn(BrokerId) -> String,
+}
+
+impl ClusterSettings {
+    /// Returns settings whose brokers have the release of their tools. `log_directories` returns the directory of each broker.
+    pub fn new(configs: Given, release: KafkaRelease, log_directories: fn(BrokerId) -> String) -> Self {
+        Self {
+            configs,
+            release,
+            version: release.release().version(),
+            log_directories,
+        }
+    }
+
+    /// Gives the brokers the version of a preset, if that is named after a release.
+    pub(crate) fn with_preset(self, preset: &str) -> Self {
+        let version = KafkaRelease::version_of_preset(preset).unwrap_or(self.version);
+        Self { version, ..self }
+    }
+
+    /// Returns the values that files and operators have set.
+    pub(crate) fn configs(&self) -> &Given {
+        &self.configs
+    }
+
+    pub(crate) fn configs_mut(&mut self) -> &mut Given {
+        &mut self.configs
+    }
+
+    /// Returns the release whose tools print the output.
+    pub fn release(&self) -> KafkaRelease {
+        self.release
+    }
+
+    /// Returns the major and the minor number of the release that the brokers run.
+    pub(crate) fn version(&self) -> (u32, u32) {
+        self.version
+    }
+
+    /// Returns the first log directory of a broker, unless `log.dirs` is set.
+    pub(crate) fn log_directory(&self, broker: BrokerId) -> String {
+        (self.log_directories)(broker)
+    }
+
+    /// Returns [`Self::log_directory`] as a function, for the tools that print directories.
+    pub(crate) fn log_directories(&self) -> fn(BrokerId) -> String {
+        self.log_directories
+    }
+
+    pub(crate) fn release_name(&self) -> String {
+        let (major, minor) = self.version();
+        format!("{major}.{minor}.0")
+    }
+
+    /// Refuses a feature that came after the cluster's release.
+    pub(crate) fn require(&self, feature: &str, (major, minor): (u32, u32)) -> Result<(), NotModelled> {
+        match self.version() >= (major, minor) {
+            true => Ok(()),
+            false => Err(NotModelled(format!("{feature} needs Kafka {major}.{minor}"))),
+        }
+    }
+
+    /// Returns a setting of the brokers that is a number of milliseconds.
+    pub(crate) fn millis(&self, name: &str, default: Span) -> Span {
+        let given = self.configs().of_file(name).and_then(|ms| ms.parse::<u64>().ok());
+        given.map_or(default, |ms| Span::from_us(ms.saturating_mul(1_000)).min(NEVER))
+    }
+
+    /// Returns the settings of all group coordinators.
+    pub(crate) fn group_config(&self) -> group::Config {
+        let version = self.version();
+        let today = group::Config::default();
+        let since = |first, new: Span, old: u64| if version >= first { new } else { Span::from_s(old) };
+        let minutes = self.configs().of_file("offsets.retention.minutes");
+        let minutes = minutes.and_then(|minutes| minutes.parse::<u64>().ok());
+        let retention = minutes.map(|minutes| Span::from_s(60) * minutes.min(u32::MAX.into()));
+        let policy = self.configs().of_file("group.consumer.migration.policy");
+        group::Config {
+            initial_delay: self.millis(
+                "group.initial.rebalance.delay.ms",
+                since((0, 11), today.initial_delay, 0),
+            ),
+            session_min: self.millis("group.min.session.timeout.ms", today.session_min),
+            session_max: self.millis("group.max.session.timeout.ms", since((2, 3), today.session_max, 300)),
+            consumer_session: self.millis("group.consumer.session.timeout.ms", today.consumer_session),
+            consumer_heartbeat: self.millis("group.consumer.heartbeat.interval.ms", today.consumer_heartbeat),
+            assignment_interval: self.millis(
+                "group.consumer.assignment.interval.ms",
+                since((4, 3), today.assignment_interval, 0),
+            ),
+            migration: match policy.map(str::to_lowercase).as_deref() {
+                Some("upgrade") => Migration::Upgrade,
+                Some("downgrade") => Migration::Downgrade,
+                Some("disabled") => Migration::Disabled,
+                _ => Migration::Bidirectional,
+            },
+            release: Release::of(version),
+            // KIP-186
+            retention: retention.unwrap_or(since((2, 0), today.retention, 86_400)),
+            expiry: if version >= (2, 1) { Expiry::Unused } else { Expiry::All },
+            safeguards: today.safeguards,
+        }
+    }
+
+    /// `offsets.retention.check.interval.ms`
+    pub(crate) fn offsets_retention_check_interval(&self) -> Span {
+        let interval = self.millis("offsets.retention.check.interval.ms", Span::from_s(600));
+        interval.max(Span::from_ms(1))
+    }
+
+    /// Returns the settings of all transaction coordinators.
+    pub(crate) fn transaction_config(&self) -> txn::Config {
+        let today = txn::Config::default();
+        txn::Config {
+            timeout_max: self.millis("transaction.max.timeout.ms", today.timeout_max),
+            expiration: self.millis("transactional.id.expiration.ms", today.expiration),
+            fence_epochs: if self.version() == (4, 0) {
+                2
+            } else {
+                today.fence_epochs
+            },
+            keeps_start: self.version() < (4, 0),
+            ..today
+        }
+    }
+
+    /// Returns the interval at which a coordinator aborts the transactions that have timed out.
+    pub(crate) fn timeout_check_interval(&self) -> Span {
+        let default = Span::from_s(if self.version() >= (2, 5) { 10 } else { 60 });
+        self.millis("transaction.abort.timed.out.transaction.cleanup.interval.ms", default)
+    }
+
+    /// Returns the settings of a topic that concern files.
+    pub(crate) fn log_settings(&self, topic: &str) -> LogSettings {
+        // Kafka: `KafkaConfig.logRetentionTimeMillis`, `logRollTimeMillis`. The finest unit wins.
+        let in_ms = |name: &str, unit: i64| {
+            Some(
+                self.configs()
+                    .of_file(name)?
+                    .parse::<i64>()
+                    .ok()?
+                    .saturating_mul(unit)
+                    .to_string(),
+            )
+        };
+        let retention = in_ms("log.retention.minutes", 60_000).or_else(|| in_ms("log.retention.hours", 3_600_000));
+        let roll = in_ms("log.roll.hours", 3_600_000);
+        let settings = LogSettings::read(|name| {
+            self.configs().effective(topic, name).or(match name {
+                "retention.ms" => retention.as_deref(),
+                "segment.ms" => roll.as_deref(),
+                _ => None,
+            })
+        });
+        LogSettings {
+            has_horizons: self.version() >= (3, 1),
+            ..settings
+        }
+    }
+
+    pub(crate) fn log_task_intervals(&self) -> Intervals {
+        Intervals::read(|name| self.configs().of_file(name))
+    }
+
+    /// Returns `max.message.bytes` of a topic.
+    pub(crate) fn message_bytes(&self, topic: &str) -> u64 {
+        self.log_settings(topic).message_bytes
+    }
+
+    /// Returns the error with which a leader refuses a batch because of its size or a missing key.
+    ///
+    /// Kafka: `UnifiedLog.append`, `LogValidator`.
+    pub(crate) fn batch_error<'r>(
+        &self,
+        topic: &str,
+        records: impl IntoIterator<Item = (Option<&'r str>, Option<&'r str>)>,
+    ) -> Option<&'static str> {
+        let settings = self.log_settings(topic);
+        let mut bytes = BATCH_BYTES;
+        let mut lacks_key = false;
+        for (number, (key, value)) in (0..).zip(records) {
+            bytes += record_bytes(number, key, value);
+            lacks_key |= key.is_none();
+        }
+        if bytes > settings.message_bytes {
+            Some("MESSAGE_TOO_LARGE")
+        } else if settings.compacts && lacks_key {
+            Some("INVALID_RECORD")
+        } else if bytes > settings.segment_bytes {
+            Some("RECORD_LIST_TOO_LARGE")
+        } else {
+            None
+        }
+    }
+
+    /// Returns the settings that concern the files of a partition.
+    pub(crate) fn log_settings_of(&self, world: &World<'_>, partition: Partition) -> LogSettings {
+        self.log_settings(&world.config().topic_of(partition).name)
+    }
+}
