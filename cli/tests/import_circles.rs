@@ -30,13 +30,10 @@ const EXCEPTIONS: &[&str] = &[
     //
     "checker",
     //
-    "crates/advisor",
     //
     "crates/search",
     //
-    "crates/shell",
     //
-    "page",
     //
     //
     "sim-core",
@@ -242,7 +239,9 @@ impl Sources {
 impl Source {
     /// Splits a text into imports and other paths. Ignores comments, and the tests at the end.
     fn new(text: &str) -> Self {
-        let text = text.split("#[cfg(test)]\nmod ").next().unwrap_or(text);
+        // A file of tests may be declared at the top, and the imports below that declaration count.
+        let text = text.replace("#[cfg(test)]\nmod tests;", "");
+        let text = text.split("#[cfg(test)]\nmod ").next().unwrap_or(&text);
         let code: Vec<&str> = text.lines().filter_map(|line| line.split("//").next()).collect();
         let mut source = Self::default();
         for statement in code.join("\n").split(';') {

@@ -3,8 +3,8 @@
 use std::cmp::Ordering;
 
 use super::condition::{Awaited, Condition};
+use super::questions::{Answer, Question, Weakness};
 use super::release::Release;
-use super::{Answer, Question, Weakness};
 
 /// A change of a topic.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

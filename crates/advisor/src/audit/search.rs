@@ -8,8 +8,8 @@ use sim_formats::trace::TraceFile;
 
 use super::faults::{ALL_ORDERS_MAX, Fault, FaultKind, hard, kind_lists, orders, returns, unplanned};
 use super::fewest::{FaultSpace, fewest_faults};
+use super::questions::{Answer, Limits, Question, Weakness};
 use super::trial::{FaultSpacing, Plan, Stage, Trial, Tried};
-use super::{Answer, Limits, Question, Weakness};
 
 /// Finds the answers for one partition.
 pub(super) struct Search<'t> {

@@ -14,8 +14,8 @@ use sim_text::input::spelling::listed;
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::groups::coordinator::Protocol;
 
-use super::NAMES_MAX;
 use super::commands::declared;
+use super::limits::NAMES_MAX;
 
 /// Records that an imported producer writes.
 const RECORDS: u32 = 10;

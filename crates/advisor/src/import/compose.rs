@@ -7,9 +7,10 @@ use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
 
 use super::container::Container;
+use super::inventory::{Found, Neighbours};
 use super::nodes::Numbering;
 use super::yaml::{self, Yaml};
-use super::{Found, Neighbours, environment, variables};
+use super::{environment, variables};
 
 /// Maximum services that extend each other.
 const EXTENDS_MAX: usize = 16;
@@ -75,7 +76,7 @@ pub(super) fn read(
         let nodes = match count {
             None | Some(1) => container.node(&mut found.assumed)?.into_iter().collect(),
             Some(count) => container.replicas(
-                super::node_count(service, count)?,
+                super::nodes::node_count(service, count)?,
                 |_| Numbering::Kafka,
                 &mut found.assumed,
             )?,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use sim_text::input::diagnostic::{Diagnostic, Place};
 use sim_text::input::given::{Document, Given};
 
-use super::Found;
+use super::inventory::Found;
 use super::nodes::Node;
 
 /// The subject of a heading such as `Dynamic configs for broker 1 are:`.

@@ -8,8 +8,9 @@ use sim_text::input::given::{Document, Given};
 
 use super::commands::{Command, commands, option, options};
 use super::container::Container;
+use super::inventory::{Found, Neighbours};
 use super::shell_words::{Token, tokenize};
-use super::{Found, Neighbours, variables};
+use super::variables;
 
 /// Parses an environment file: `NAME=value` lines, also with `export`, quotes and comments.
 pub(super) fn lines(document: &Rc<Document>) -> Vec<(String, Given)> {
@@ -57,7 +58,7 @@ fn value_of(value: &str) -> String {
 
 /// Adds the nodes of an environment file. A variable that comes again belongs to the next node.
 pub(super) fn read(document: &Rc<Document>, found: &mut Found) -> Result<(), Box<Diagnostic>> {
-    let sections = super::sections(lines(document), |name| variables::property(name).unwrap_or_default());
+    let sections = super::inventory::sections(lines(document), |name| variables::property(name).unwrap_or_default());
     let is_single = sections.len() == 1;
     for (variables, number) in sections.into_iter().zip(1..) {
         let container = Container {

@@ -2,8 +2,8 @@
 
 use sim_text::input::diagnostic::Diagnostic;
 
-use super::Found;
 use super::container::Container;
+use super::inventory::Found;
 use super::yaml::Yaml;
 
 /// Returns true for a list of containers.

@@ -9,12 +9,13 @@ use sim_text::input::properties;
 
 use super::commands::{add_configs, declared};
 use super::container::Container;
+use super::inventory::Found;
 use super::nodes::Numbering;
 use super::resource::kind;
 use super::resource::{name, number, texts};
 use super::strimzi::Pool;
+use super::variables;
 use super::yaml::Yaml;
-use super::{Found, variables};
 
 /// Maximum depth of lists of resources.
 const LISTS_MAX: usize = 4;
@@ -51,7 +52,7 @@ pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Found) -> Result<(), Box<
             "StatefulSet" | "Deployment" | "ReplicaSet" | "DaemonSet" | "Job" => {
                 let replicas = resource.text(&["spec", "replicas"]);
                 let replicas = replicas.map(|given| number(&given)).transpose()?.unwrap_or(1);
-                let replicas = super::node_count(resource, replicas)?;
+                let replicas = super::nodes::node_count(resource, replicas)?;
                 let spec = resource
                     .at(&["spec", "template"])
                     .and_then(|template| template.get("spec"));
@@ -233,7 +234,7 @@ fn confluent(resource: &Yaml, role: &str, found: &mut Found) -> Result<(), Box<D
         .map(|given| number(&given))
         .transpose()?
         .unwrap_or(3);
-    let replicas = super::node_count(resource, replicas)?;
+    let replicas = super::nodes::node_count(resource, replicas)?;
     let mut container = Container {
         name: name(resource),
         image: resource.text(&["spec", "image", "application"]).map(|image| image.text),

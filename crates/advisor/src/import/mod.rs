@@ -2,7 +2,7 @@
 //! reassignments.
 //!
 //! `read` recognises a file. `compose`, `kubernetes`, `inspect` and `environment` turn it into containers, which become nodes
-//! like those of `server.properties`.
+//! like those of `server.properties`. `inventory` collects the results of all files.
 
 mod clients;
 mod commands;
@@ -11,7 +11,9 @@ mod configs;
 mod container;
 mod environment;
 mod inspect;
+mod inventory;
 mod kubernetes;
+mod limits;
 mod nodes;
 mod plan;
 mod read;
@@ -42,15 +44,13 @@ use sim_tools::tools::release::Dialect;
 use sim_tools::tools::view::TopicView;
 use sim_tools::tools::{ControlPlane, pasted};
 
+use inventory::Found;
+use limits::NAMES_MAX;
 use nodes::Node;
-use nodes::node_count;
-use read::{Found, sections};
 
-pub use read::{Form, Neighbours};
+pub use inventory::Neighbours;
+pub use read::Form;
 pub(crate) use state::{down, replicas};
-
-/// Number of names that a sentence lists.
-const NAMES_MAX: usize = 8;
 
 /// The files of a cluster.
 #[derive(Default)]

@@ -10,7 +10,7 @@ use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Given;
 use sim_text::input::spelling::listed;
 
-use super::NAMES_MAX;
+use super::limits::NAMES_MAX;
 use super::release::{self, Release};
 use super::yaml::Yaml;
 

@@ -1,25 +1,19 @@
 //! Recognises and reads the files that describe nodes, topics, plans and clients.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::settings::node_setting;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::given::{Document, Given};
 use sim_text::input::properties;
 
 use super::clients::{self, Settings};
-use super::container::Container;
+use super::inventory::{Found, Neighbours, sections};
 use super::nodes::Node;
-use super::nodes::REPLICAS_MAX;
-use super::strimzi::Strimzi;
-use super::yaml::{self};
+use super::yaml;
 use super::{compose, configs, environment, inspect, kubernetes, plan};
-
-/// Returns the text of a file that another one names, relative to it.
-pub type Neighbours<'n> = &'n dyn Fn(&str) -> Option<String>;
 
 /// The form of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,43 +135,7 @@ fn properties_form(name: &str, text: &str) -> Option<Form> {
     }
 }
 
-/// The content of all files.
-#[derive(Default)]
-pub(super) struct Found {
-    pub nodes: Vec<Node>,
-    /// Settings of nodes that `kafka-configs` prints. Those of all brokers come first.
-    pub described: Vec<Node>,
-    /// Topics whose partitions the cluster places.
-    pub topics: Vec<Topic>,
-    /// Settings of topics in tables.
-    pub topic_configs: BTreeMap<String, Vec<(String, String)>>,
-    pub strimzi: Strimzi,
-    pub clients: Vec<Settings>,
-    pub assumed: Vec<String>,
-    pub without_effect: Vec<String>,
-}
-
 impl Found {
-    pub(super) fn add_node(&mut self, node: Node) -> Result<(), Box<Diagnostic>> {
-        if self.nodes.len() >= REPLICAS_MAX as usize {
-            let message = format!("the files have more than the {REPLICAS_MAX} nodes that can be read");
-            return Err(Box::new(Diagnostic::error(Kind::Layout, message)));
-        }
-        node.check_id(&self.nodes)?;
-        self.nodes.push(node);
-        Ok(())
-    }
-
-    /// Adds the node and the topics of a container.
-    pub(super) fn add_container(&mut self, container: &Container) -> Result<(), Box<Diagnostic>> {
-        if let Some(node) = container.node(&mut self.assumed)? {
-            self.add_node(node)?;
-        }
-        let topics = container.topics(&mut self.assumed);
-        self.topics.extend(topics);
-        Ok(())
-    }
-
     /// Returns the number of parts that nodes and topics can come from.
     fn count(&self) -> usize {
         self.nodes.len() + self.topics.len() + self.strimzi.count()
@@ -258,41 +216,4 @@ impl Found {
         }
         Ok(())
     }
-}
-
-/// Splits the settings of several nodes in one file. A setting that comes again belongs to the next node, together with the
-/// lines directly above it.
-pub(super) fn sections(settings: Vec<(String, Given)>, property: impl Fn(&str) -> String) -> Vec<Vec<(String, Given)>> {
-    let ids = settings
-        .iter()
-        .filter(|(name, _)| matches!(property(name).as_str(), "node.id" | "broker.id"));
-    let ids: BTreeSet<&str> = ids.map(|(_, given)| given.text.trim()).collect();
-    if ids.len() < 2 {
-        return vec![settings];
-    }
-    let mut sections: Vec<Vec<(String, Given)>> = vec![Vec::new()];
-    let mut names = BTreeSet::new();
-    for (name, given) in settings {
-        let section = sections.last_mut().expect("there is always one");
-        if !names.insert(name.clone()) {
-            let mut line = given.place.line;
-            let is_near = |(_, above): &&(String, Given)| {
-                let is_near = above.place.line + 1 == line;
-                line = above.place.line;
-                is_near
-            };
-            let near = section.iter().rev().take_while(is_near).count();
-            // A paragraph that is the whole section has no gap in it.
-            let near = if near == section.len() { 0 } else { near };
-            let next = section.split_off(section.len() - near);
-            names = next
-                .iter()
-                .map(|(name, _)| name.clone())
-                .chain([name.clone()])
-                .collect();
-            sections.push(next);
-        }
-        sections.last_mut().expect("there is always one").push((name, given));
-    }
-    sections
 }

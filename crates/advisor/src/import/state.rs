@@ -23,7 +23,7 @@ use sim_text::input::spelling::listed;
 use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
-use super::NAMES_MAX;
+use super::limits::NAMES_MAX;
 
 /// The setting that lets any live replica lead.
 const UNCLEAN: &str = "unclean.leader.election.enable";

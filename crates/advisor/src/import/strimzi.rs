@@ -67,7 +67,7 @@ impl Pool {
         Ok(Pool {
             name: name(resource),
             cluster: cluster.map(|cluster| cluster.text).unwrap_or_default(),
-            replicas: super::node_count(resource, replicas.unwrap_or(0))?,
+            replicas: super::nodes::node_count(resource, replicas.unwrap_or(0))?,
             roles: roles.into_iter().map(|role| role.text).collect(),
             ids: if running.is_empty() {
                 wanted.map(|ids| ranges(&ids.text)).unwrap_or_default()
@@ -125,7 +125,7 @@ impl Strimzi {
         }
         let count = |path: &[&str]| {
             let given = resource.text(path).map(|given| number(&given)).transpose()?;
-            given.map(|count| super::node_count(resource, count)).transpose()
+            given.map(|count| super::nodes::node_count(resource, count)).transpose()
         };
         self.cluster = Some(Cluster {
             name: cluster,

@@ -8,8 +8,9 @@ use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
 use super::commands::add_configs;
-use super::read::Found;
-use super::{NAMES_MAX, state};
+use super::inventory::Found;
+use super::limits::NAMES_MAX;
+use super::state;
 
 /// Adds all topics to a scenario. Returns the names of settings without effect in the simulator.
 pub(super) fn add(

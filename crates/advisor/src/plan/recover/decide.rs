@@ -7,7 +7,7 @@ use models::rules::{Features, Reads, Rules, UncleanShutdown};
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
 use models::terms::{Election, UncleanElection};
 
-use super::{Ended, Leaderless};
+use super::outage::{Ended, Leaderless};
 
 /// The controller of a release.
 pub(super) struct Controller {

@@ -4,6 +4,7 @@
 //! one of them is played on a simulated cluster that begins in its state (`trial`).
 
 mod decide;
+mod outage;
 #[cfg(test)]
 mod tests;
 mod trial;
@@ -15,44 +16,14 @@ use models::decisions::partition_change::Choice;
 use models::rules::{Features, preset};
 use models::terms::UncleanElection;
 use sim_formats::build::Refusal;
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::import::replicas;
 use decide::Controller;
 
-/// How the last process of a broker ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Ended {
-    /// By a controlled shutdown, which writes `.kafka_cleanshutdown`.
-    Clean,
-    /// By a crash, a kill or a power failure.
-    Crash,
-}
-
-/// A partition without a leader.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Leaderless {
-    /// All replicas, the preferred leader first.
-    pub replicas: Vec<u32>,
-    /// The in-sync replicas.
-    pub isr: Vec<u32>,
-    /// The eligible leader replicas.
-    pub elr: Vec<u32>,
-    /// The last leader, if no replica is eligible.
-    pub last_known_elr: Vec<u32>,
-    /// Replicas that a reassignment adds.
-    pub adding: Vec<u32>,
-    /// Replicas that a reassignment removes.
-    pub removing: Vec<u32>,
-    /// Replicas on brokers that are down.
-    pub down: Vec<u32>,
-    /// `min.insync.replicas`.
-    pub min_isr: usize,
-    /// `unclean.leader.election.enable`.
-    pub unclean: UncleanElection,
-}
+pub use outage::{Ended, Leaderless};
 
 /// A broker that brings a leader back.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -257,8 +228,4 @@ fn best(case: &Case) -> impl Iterator<Item = u32> + '_ {
     let least = case.starts.first().map(rank_of);
     let starts = case.starts.iter().filter(move |start| Some(rank_of(start)) == least);
     starts.map(|start| start.broker)
-}
-
-fn nodes(ids: &[u32]) -> Vec<NodeId> {
-    ids.iter().copied().map(NodeId).collect()
 }

@@ -9,7 +9,7 @@ use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, T
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
 
 use super::decide::{Controller, Elected};
-use super::{Ended, Leaderless, nodes};
+use super::outage::{Ended, Leaderless, nodes};
 
 /// The topic of the simulated partition.
 const TOPIC: &str = "t";

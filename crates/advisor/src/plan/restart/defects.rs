@@ -3,7 +3,8 @@
 use models::rules::releases;
 
 use super::super::Layout;
-use super::{Change, Plan};
+use super::advice::Change;
+use super::schedule::Plan;
 
 /// A defect with the condition under which a restart triggers it.
 struct Defect {

@@ -15,7 +15,7 @@ use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario, Topic};
 use sim_formats::scenario::settings::without_short_periods;
 
 use super::super::{Layout, Partition};
-use super::{Plan, Reason, Round};
+use super::schedule::{Plan, Reason, Round};
 
 /// Maximum number of partitions that are played together, on a cluster with all of their brokers.
 const PARTITIONS_MAX: usize = 12;
