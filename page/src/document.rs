@@ -71,7 +71,7 @@ impl Document<'_> {
             "</style>\n</head>\n<body>\n",
             self.body,
             "<script type=\"application/json\" id=\"data\">",
-            &inert(&data),
+            &escape_for_script(&data),
             "</script>\n<script type=\"module\">\n",
             &program(self.modules),
             "</script>\n</body>\n</html>\n",
@@ -196,7 +196,7 @@ pub fn escaped(text: &str) -> String {
 }
 
 /// Replaces the characters with which JSON could end its `script` element or begin a comment.
-fn inert(json: &str) -> String {
+fn escape_for_script(json: &str) -> String {
     let mut out = String::with_capacity(json.len());
     for letter in json.chars() {
         match letter {
@@ -218,7 +218,7 @@ mod tests {
     #[test]
     fn no_text_ends_the_data_of_a_page() {
         let text = "</script><!-- & \u{2028}";
-        assert_eq!(inert(text), r"\u003c/script\u003e\u003c!-- \u0026 \u2028");
+        assert_eq!(escape_for_script(text), r"\u003c/script\u003e\u003c!-- \u0026 \u2028");
         assert_eq!(escaped("<b title=\"&\">"), "&lt;b title=&quot;&amp;&quot;&gt;");
     }
 

@@ -59,7 +59,7 @@ pub struct Course {
 
 /// A row of the list of labs.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct Listed {
+pub(crate) struct LabSummary {
     number: u16,
     title: Words,
     level: Words,
@@ -76,8 +76,8 @@ pub fn level(level: Level) -> Words {
 }
 
 /// Returns the labs of the program.
-pub(crate) fn list() -> Vec<Listed> {
-    let row = |lab: Lab| Listed {
+pub(crate) fn list() -> Vec<LabSummary> {
+    let row = |lab: Lab| LabSummary {
         number: lab.number,
         title: lab.title,
         level: level(lab.level),

@@ -16,14 +16,14 @@ pub fn values(gone: &Gone) -> String {
 }
 
 /// The stay of a record in the log of a broker.
-struct Stay {
+struct RecordLifetime {
     broker: u32,
     from: u64,
     /// The time at which the log ceased to have it.
     to: Option<u64>,
 }
 
-impl Stay {
+impl RecordLifetime {
     fn of(broker: u32, log: &Track<LogEnd>, record: &(u32, String), until: u64) -> Option<Self> {
         let changes = log.until(until);
         let first = changes.iter().position(|(_, log)| log.records.contains(record))?;
@@ -50,15 +50,17 @@ pub fn causes(film: &Timeline, gone: &Gone, time: u64) -> Vec<Cause> {
         return Vec::new();
     };
     let logs = partition.logs.iter();
-    let stays: Vec<Stay> = logs.filter_map(|(id, log)| Stay::of(*id, log, record, time)).collect();
+    let stays: Vec<RecordLifetime> = logs
+        .filter_map(|(id, log)| RecordLifetime::of(*id, log, record, time))
+        .collect();
     let written = stays.iter().map(|stay| stay.from).max();
     let fault = lost_on_disks(film, &stays, &record.1).or_else(|| last_fault(film, &stays, time));
     let turning = fault.as_ref().and_then(|cause| cause.at).unwrap_or(time);
     let mut causes: Vec<Cause> = [
-        written.map(|at| Cause::new(at, held(&stays, partition, &record.1))),
-        alone(partition, turning),
+        written.map(|at| Cause::new(at, describe_copies(&stays, partition, &record.1))),
+        sole_isr_since(partition, turning),
         fault,
-        Some(Cause::new(time, ending(partition, &record.1, time))),
+        Some(Cause::new(time, describe_loss(partition, &record.1, time))),
     ]
     .into_iter()
     .flatten()
@@ -67,7 +69,7 @@ pub fn causes(film: &Timeline, gone: &Gone, time: u64) -> Vec<Cause> {
     causes
 }
 
-fn held(stays: &[Stay], partition: &PartitionFilm, value: &str) -> Words {
+fn describe_copies(stays: &[RecordLifetime], partition: &PartitionFilm, value: &str) -> Words {
     let ids: Vec<u32> = stays.iter().map(|stay| stay.broker).collect();
     let (Words { en, ko }, have) = (brokers(&ids), plural(ids.len(), "has", "have"));
     match ids.len() < partition.logs.len() {
@@ -77,7 +79,7 @@ fn held(stays: &[Stay], partition: &PartitionFilm, value: &str) -> Words {
 }
 
 /// Returns the moment from which one replica was alone in the ISR, if it was so just before this time.
-fn alone(partition: &PartitionFilm, time: u64) -> Option<Cause> {
+fn sole_isr_since(partition: &PartitionFilm, time: u64) -> Option<Cause> {
     let states = partition.state.until(time.saturating_sub(1)).iter().rev();
     let states = states.map_while(|(at, state)| Some((*at, state.as_ref()?)));
     let mut states = states.skip_while(|(_, state)| state.isr.is_empty()).peekable();
@@ -91,7 +93,7 @@ fn alone(partition: &PartitionFilm, time: u64) -> Option<Cause> {
 }
 
 /// Returns the faults of disks that have destroyed copies of the record.
-fn lost_on_disks(film: &Timeline, stays: &[Stay], value: &str) -> Option<Cause> {
+fn lost_on_disks(film: &Timeline, stays: &[RecordLifetime], value: &str) -> Option<Cause> {
     let by = |process: Process| -> Vec<(u64, u32)> {
         let is_by = |(at, id): &(u64, u32)| {
             let state = film.nodes.get(id).and_then(|node| node.at(*at));
@@ -119,7 +121,7 @@ fn lost_on_disks(film: &Timeline, stays: &[Stay], value: &str) -> Option<Cause> 
 }
 
 /// Returns the last change of a broker that had the record, or of a link.
-fn last_fault(film: &Timeline, stays: &[Stay], time: u64) -> Option<Cause> {
+fn last_fault(film: &Timeline, stays: &[RecordLifetime], time: u64) -> Option<Cause> {
     let of_nodes = stays.iter().flat_map(|stay| history::of_node(film, stay.broker));
     let causes = of_nodes.chain(history::of_links(film));
     causes
@@ -128,7 +130,7 @@ fn last_fault(film: &Timeline, stays: &[Stay], time: u64) -> Option<Cause> {
 }
 
 /// Describes the moment of the loss.
-fn ending(partition: &PartitionFilm, value: &str, time: u64) -> Words {
+fn describe_loss(partition: &PartitionFilm, value: &str, time: u64) -> Words {
     let state = partition.state.at(time).and_then(Option::as_ref);
     let Some((leader, election)) = state.and_then(|state| Some((state.leader?, state.election))) else {
         return say!(

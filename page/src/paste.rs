@@ -1,12 +1,12 @@
 //! Makes a session from pasted text: a table of topics, a scenario, the JSON of an autopsy, or a file of a cluster.
 
 use serde::Serialize;
-use sim_advisor::import::{Files, Form, Imported};
+use sim_advisor::import::{Files, Form, ImportResult};
 use sim_formats::scenario::schema::{PartitionIndex, Scenario};
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
-use crate::session::{Session, orders_topic, parsed, refusal};
+use crate::session::{Session, orders_topic, parse_scenario, refusal};
 use crate::words::{Words, say, verbatim};
 
 /// Maximum number of partitions that the page takes from a table. Each one slows down each run.
@@ -14,15 +14,15 @@ const PARTITIONS_MAX: usize = 60;
 
 /// A session, and the parts of it that the text does not determine.
 #[derive(Clone, Debug, Serialize)]
-pub struct Pasted {
+pub struct PasteResult {
     pub session: Session,
     pub notes: Vec<Words>,
 }
 
 /// Reads a text.
-pub fn paste(text: &str) -> Result<Pasted, Words> {
+pub fn paste(text: &str) -> Result<PasteResult, Words> {
     let text = text.trim_start_matches('\u{feff}');
-    let of_scenario = |text: &str| Ok(without_notes(Session::new(&parsed(text)?, 0)));
+    let of_scenario = |text: &str| Ok(without_notes(Session::new(&parse_scenario(text)?, 0)));
     if let Ok(serde_json::Value::Object(json)) = serde_json::from_str(text) {
         let scenario = json.get("scenario").and_then(|value| value.as_str());
         match (json.get("schema").and_then(|value| value.as_str()), scenario) {
@@ -40,21 +40,21 @@ pub fn paste(text: &str) -> Result<Pasted, Words> {
     let (mut files, mut notes) = (Files::default(), Vec::new());
     let topics = add_table(&mut files, text, &mut notes)?;
     if topics.is_empty() {
-        let form = Form::of("pasted", text).ok_or_else(|| unknown(text))?;
+        let form = Form::of("pasted", text).ok_or_else(|| unknown_format(text))?;
         files
             .add(form, "pasted", text, &|_| None)
             .map_err(|problem| refusal(&[*problem]))?;
     }
-    let mut imported = files.scenario("pasted").map_err(|_| unknown(text))?;
+    let mut imported = files.scenario("pasted").map_err(|_| unknown_format(text))?;
     topics.iter().for_each(|topic| keep_numbers(&mut imported, topic));
     let assumed = imported.assumed.join("; ");
     notes.extend((!assumed.is_empty()).then(|| say!("Assumed: {assumed}.", "가정한 것: {assumed}.")));
     let session = Session::new(&with_topic(imported.scenario), 0);
-    Ok(Pasted { session, notes })
+    Ok(PasteResult { session, notes })
 }
 
 /// Gives the partitions of a topic the numbers of its table, if they have no gaps. An import numbers them from 0.
-fn keep_numbers(imported: &mut Imported, topic: &TopicView) {
+fn keep_numbers(imported: &mut ImportResult, topic: &TopicView) {
     let numbers = || topic.partitions.iter().map(|partition| partition.partition.0);
     let (first, last) = (numbers().min().unwrap_or(0), numbers().max().unwrap_or(0));
     if first == 0 || (last - first) as usize + 1 != topic.partitions.len() {
@@ -73,9 +73,9 @@ fn keep_numbers(imported: &mut Imported, topic: &TopicView) {
         .retain(|text| !text.starts_with(&format!("{name} has only")));
 }
 
-fn without_notes(session: Session) -> Pasted {
+fn without_notes(session: Session) -> PasteResult {
     let notes = Vec::new();
-    Pasted { session, notes }
+    PasteResult { session, notes }
 }
 
 fn with_topic(mut scenario: Scenario) -> Scenario {
@@ -136,7 +136,7 @@ fn no_incident() -> Words {
     )
 }
 
-fn unknown(text: &str) -> Words {
+fn unknown_format(text: &str) -> Words {
     match text.contains("What happened") || text.contains("What to do now") {
         true => say!(
             "The sentences of an autopsy do not list the replicas. Paste the output of `sim autopsy FOLDER --format json`.",

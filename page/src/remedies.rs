@@ -104,7 +104,7 @@ fn of_settings(session: &Session, setup: &Setup) -> Vec<Change> {
 }
 
 /// Returns the change of one node, if that is all that a step does.
-fn single(step: &Step) -> Option<(ProcessChange, String)> {
+fn single_change(step: &Step) -> Option<(ProcessChange, String)> {
     match step.line.parse() {
         Ok(Command::Process(ProcessCommand::Change(change, processes, _))) if processes.len() == 1 => {
             Some((change, processes[0].to_string()))
@@ -122,12 +122,13 @@ fn latest(session: &Session, time: u64, fits: impl Fn(&Step) -> bool) -> Vec<usi
 
 /// Returns clean stops in place of crashes, and another order of the starts.
 fn of_steps(session: &Session, time: u64) -> Vec<Change> {
-    let is = |step: &Step, kinds: &[ProcessChange]| single(step).is_some_and(|(change, _)| kinds.contains(&change));
+    let is =
+        |step: &Step, kinds: &[ProcessChange]| single_change(step).is_some_and(|(change, _)| kinds.contains(&change));
     let mut all = Vec::new();
     for place in latest(session, time, |step| {
         is(step, &[ProcessChange::Kill, ProcessChange::PowerLoss])
     }) {
-        let Some((_, id)) = single(&session.steps[place]) else {
+        let Some((_, id)) = single_change(&session.steps[place]) else {
             continue;
         };
         let mut changed = session.clone();
@@ -140,7 +141,7 @@ fn of_steps(session: &Session, time: u64) -> Vec<Change> {
         .filter(|(first, _)| session.steps[**first].at <= time)
     {
         for place in later {
-            let Some((_, id)) = single(&session.steps[*place]) else {
+            let Some((_, id)) = single_change(&session.steps[*place]) else {
                 continue;
             };
             let mut changed = session.clone();

@@ -91,7 +91,7 @@ impl Run {
     pub fn step(&mut self, step: &Step) {
         self.stage.advance(step.at);
         let at = self.stage.now();
-        let mut executing = Executing {
+        let mut executing = StepExecutor {
             stage: &mut self.stage,
             commands: Vec::new(),
             is_unsettled: false,
@@ -163,13 +163,13 @@ impl Stage {
 }
 
 /// Executes the commands of one step. The cluster settles between two of them, but not after the last one.
-struct Executing<'s> {
+struct StepExecutor<'s> {
     stage: &'s mut Stage,
     commands: Vec<Command>,
     is_unsettled: bool,
 }
 
-impl Executing<'_> {
+impl StepExecutor<'_> {
     fn settle(&mut self) {
         if std::mem::take(&mut self.is_unsettled) {
             self.stage.cluster_mut().settle();
@@ -177,7 +177,7 @@ impl Executing<'_> {
     }
 }
 
-impl Machine for Executing<'_> {
+impl Machine for StepExecutor<'_> {
     fn execute(&mut self, command: &Command) -> Result<ToolOutput, String> {
         // Several cuts in a row are one partition of the network.
         let is_link = |command: &Command| matches!(command, Command::Process(ProcessCommand::Link(..)));

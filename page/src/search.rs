@@ -39,7 +39,7 @@ enum Fault {
 
 /// The result of a search.
 #[derive(Clone, Debug, Serialize)]
-pub struct Found {
+pub struct SearchResult {
     /// The session with the faults, if some lose a record.
     pub session: Option<Session>,
     /// The time at which the faults begin.
@@ -51,7 +51,7 @@ pub struct Found {
 }
 
 /// Searches from this time on. Later steps are dropped. The steps of an earlier search are dropped too, with all behind them.
-pub fn search(player: &mut Player, session: &Session, time: u64) -> Result<Found, Words> {
+pub fn search(player: &mut Player, session: &Session, time: u64) -> Result<SearchResult, Words> {
     let earlier = session.steps.iter().find(|step| step.is_found);
     let time = earlier.map_or(time, |step| time.min(step.at.saturating_sub((PERIOD + 1) * SECOND)));
     let mut session = session.clone();
@@ -78,7 +78,7 @@ pub fn search(player: &mut Player, session: &Session, time: u64) -> Result<Found
     }
     let Ok(fewest) = fewest_faults(&mut search, 0..=FAULTS_MAX);
     let faults = fewest.as_ref().map(|fewest| fewest.count);
-    Ok(Found {
+    Ok(SearchResult {
         text: search.describe(faults),
         faults: faults.unwrap_or(0),
         from,
@@ -154,7 +154,7 @@ impl FaultSpace for Search {
 }
 
 impl Search {
-    fn after(&mut self, target: usize, faults: &[Fault]) -> Option<Trial> {
+    fn state_after(&mut self, target: usize, faults: &[Fault]) -> Option<Trial> {
         let Some((last, earlier)) = faults.split_last() else {
             return Some(self.begin.clone());
         };
@@ -163,7 +163,7 @@ impl Search {
             faults: faults.to_vec(),
         };
         if !self.trials.contains_key(&key) {
-            let before = self.after(target, earlier);
+            let before = self.state_after(target, earlier);
             let trial = before.and_then(|trial| trial.fail(&self.targets[target], *last));
             self.trials.insert(key.clone(), trial);
         }
@@ -172,7 +172,7 @@ impl Search {
 
     /// Returns a run in which these faults lose a record. Tries each stopped broker as the first one to return.
     fn loss(&mut self, target: usize, faults: &[Fault]) -> Option<Trial> {
-        let trial = self.after(target, faults)?;
+        let trial = self.state_after(target, faults)?;
         let name = &self.targets[target];
         let (state, mut down) = (trial.state(name)?, trial.down());
         // Followers copy a working leader, in whatever order they return.

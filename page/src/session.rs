@@ -138,7 +138,7 @@ impl Session {
 
     /// Returns the scenario with the changes of this session.
     pub(crate) fn changed_scenario(&self) -> Result<Scenario, Words> {
-        let mut scenario = parsed(&self.scenario)?;
+        let mut scenario = parse_scenario(&self.scenario)?;
         if let Some(preset) = self.preset.as_ref().filter(|preset| **preset != scenario.preset) {
             match (plane(preset), &scenario.control) {
                 (Some("zk"), _) => Plane::ZooKeeper.apply(&mut scenario),
@@ -167,7 +167,7 @@ impl Session {
 }
 
 /// Parses the text of a scenario file.
-pub(crate) fn parsed(text: &str) -> Result<Scenario, Words> {
+pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, Words> {
     let loaded = load::load("scenario", text.as_bytes(), &names());
     loaded
         .map(|loaded| loaded.scenario)

@@ -68,7 +68,7 @@ pub fn verdicts(film: &Timeline) -> Track<Verdict> {
 }
 
 /// A partition by its place in the film, with its state.
-type Placed<'f> = (usize, &'f PartitionState);
+type IndexedPartition<'f> = (usize, &'f PartitionState);
 
 struct Moment<'f> {
     film: &'f Timeline,
@@ -84,16 +84,16 @@ impl<'f> Moment<'f> {
         let outage = self.offline().or_else(|| self.refused());
         match self.film.losses.at(self.time).map(Vec::as_slice) {
             Some(all @ [_, ..]) => self.lost(all, outage.map(|outage| outage.level)),
-            _ => outage.or_else(|| self.degraded()).unwrap_or_else(|| self.well()),
+            _ => outage.or_else(|| self.degraded()).unwrap_or_else(|| self.healthy()),
         }
     }
 
-    fn partitions(&self) -> impl Iterator<Item = Placed<'f>> + '_ {
+    fn partitions(&self) -> impl Iterator<Item = IndexedPartition<'f>> + '_ {
         let all = self.film.partitions.iter().enumerate();
         all.filter_map(|(place, partition)| Some((place, partition.state.at(self.time)?.as_ref()?)))
     }
 
-    fn names(&self, partitions: &[Placed<'_>]) -> Words {
+    fn names(&self, partitions: &[IndexedPartition<'_>]) -> Words {
         let names = partitions.iter().map(|(place, _)| &self.film.partitions[*place].name);
         let count = partitions.len();
         match count {
@@ -103,8 +103,11 @@ impl<'f> Moment<'f> {
     }
 
     /// Returns the partitions in a bad state, and the time from which all of them are in it.
-    fn troubled(&self, is_bad: impl Fn(&PartitionState) -> bool) -> Option<(Vec<Placed<'f>>, u64)> {
-        let bad: Vec<Placed<'f>> = self.partitions().filter(|(_, state)| is_bad(state)).collect();
+    fn unhealthy_partitions(
+        &self,
+        is_bad: impl Fn(&PartitionState) -> bool,
+    ) -> Option<(Vec<IndexedPartition<'f>>, u64)> {
+        let bad: Vec<IndexedPartition<'f>> = self.partitions().filter(|(_, state)| is_bad(state)).collect();
         let since = bad.iter().filter_map(|(place, _)| {
             let states = self.film.partitions[*place].state.until(self.time).iter().rev();
             let states = states.take_while(|(_, state)| state.as_ref().is_some_and(&is_bad));
@@ -115,7 +118,7 @@ impl<'f> Moment<'f> {
     }
 
     /// Returns the latest changes of nodes, of links and of one partition, then the sentence about the present.
-    fn why(&self, partition: Option<usize>, present: Option<Words>) -> Vec<Cause> {
+    fn causes(&self, partition: Option<usize>, present: Option<Words>) -> Vec<Cause> {
         let own = partition.map(|place| history::of_partition(&self.film.partitions[place]));
         let all = self.faults.iter().chain(own.iter().flatten());
         let mut causes: Vec<Cause> = all
@@ -129,7 +132,7 @@ impl<'f> Moment<'f> {
 
     /// Returns the partition that has changed last.
     fn latest_changed(&self) -> Option<usize> {
-        let changed = |(place, _): &Placed<'_>| self.film.partitions[*place].state.until(self.time).len();
+        let changed = |(place, _): &IndexedPartition<'_>| self.film.partitions[*place].state.until(self.time).len();
         self.partitions().max_by_key(changed).map(|(place, _)| place)
     }
 
@@ -186,7 +189,7 @@ impl<'f> Moment<'f> {
     }
 
     fn offline(&self) -> Option<Verdict> {
-        let (bad, since) = self.troubled(|state| state.leader.is_none())?;
+        let (bad, since) = self.unhealthy_partitions(|state| state.leader.is_none())?;
         let (Words { en, ko }, have) = (self.names(&bad), plural(bad.len(), "has", "have"));
         Some(Verdict {
             level: Level::Offline,
@@ -199,12 +202,12 @@ impl<'f> Moment<'f> {
                 "Without a working leader, a partition takes no writes and no reads.",
                 "동작하는 리더가 없는 파티션은 쓸 수도 읽을 수도 없습니다."
             ),
-            why: self.why(Some(bad[0].0), Some(self.waits_for(bad[0]))),
+            why: self.causes(Some(bad[0].0), Some(self.waits_for(bad[0]))),
         })
     }
 
     /// Says what a partition without a working leader waits for.
-    fn waits_for(&self, (place, state): Placed<'_>) -> Words {
+    fn waits_for(&self, (place, state): IndexedPartition<'_>) -> Words {
         let name = &self.film.partitions[place].name;
         let process = |id: u32| self.node(id).map_or(Process::Down, |node| node.process);
         let candidates: Vec<u32> = state.isr.iter().chain(&state.elr).copied().collect();
@@ -239,7 +242,7 @@ impl<'f> Moment<'f> {
     }
 
     fn refused(&self) -> Option<Verdict> {
-        let (bad, since) = self.troubled(|state| !state.is_writable)?;
+        let (bad, since) = self.unhealthy_partitions(|state| !state.is_writable)?;
         let (Words { en, ko }, have) = (self.names(&bad), plural(bad.len(), "has", "have"));
         let (ko, in_sync, needed) = (subject(ko), bad[0].1.isr.len(), bad[0].1.min_isr);
         let (name, replicas) = (
@@ -257,7 +260,7 @@ impl<'f> Moment<'f> {
                 "{name} has {in_sync} {replicas} in sync, and min.insync.replicas is {needed}.",
                 "{name}의 동기화된 복제본은 {in_sync}개이고, min.insync.replicas는 {needed}입니다."
             ),
-            why: self.why(Some(bad[0].0), None),
+            why: self.causes(Some(bad[0].0), None),
         })
     }
 
@@ -277,7 +280,7 @@ impl<'f> Moment<'f> {
     }
 
     fn degraded(&self) -> Option<Verdict> {
-        let behind: Vec<Placed<'f>> = (self.partitions())
+        let behind: Vec<IndexedPartition<'f>> = (self.partitions())
             .filter(|(_, state)| state.isr.len() < state.replicas.len())
             .collect();
         let (Words { en, ko }, lack) = (self.names(&behind), plural(behind.len(), "lacks", "lack"));
@@ -310,11 +313,11 @@ impl<'f> Moment<'f> {
             headline,
             since: None,
             detail,
-            why: self.why(self.latest_changed(), None),
+            why: self.causes(self.latest_changed(), None),
         })
     }
 
-    fn well(&self) -> Verdict {
+    fn healthy(&self) -> Verdict {
         let detail = match self.partitions().next() {
             Some(_) => say!(
                 "Each partition has a leader, all replicas are in sync, and no acknowledged record is lost.",
@@ -327,7 +330,7 @@ impl<'f> Moment<'f> {
             headline: say!("All is well.", "모두 정상입니다."),
             since: None,
             detail,
-            why: Self { trouble: 0, ..*self }.why(self.latest_changed(), None),
+            why: Self { trouble: 0, ..*self }.causes(self.latest_changed(), None),
         }
     }
 }

@@ -6,7 +6,7 @@ use proptest::collection::{btree_set, vec};
 use proptest::prelude::{Just, Strategy, any, prop_assert_eq, prop_oneof, proptest};
 use proptest::sample::{select, subsequence};
 use sim_tools::tools::describe::{Filter, describe};
-use sim_tools::tools::pasted::{Pasted, Table, differences, parse};
+use sim_tools::tools::pasted::{PastedTopics, Table, differences, parse};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 use sim_tools::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
 
@@ -302,7 +302,7 @@ Topic: pay\tTopicId: hW8zHcFvQ1a3cQbHk1Yp0A\tPartitionCount: 2\tReplicationFacto
 fn check_pay(text: &str) {
     let pasted = parse(text);
     assert_eq!(pasted.errors("the text"), None, "{text}");
-    let topics = |pasted: Pasted| pasted.topics.into_iter().map(|topic| topic.view).collect::<Vec<_>>();
+    let topics = |pasted: PastedTopics| pasted.topics.into_iter().map(|topic| topic.view).collect::<Vec<_>>();
     assert_eq!(topics(pasted), topics(parse(PAY)), "{text}");
 }
 

@@ -5,7 +5,7 @@ use models::{World, settle};
 use proptest::collection::vec;
 use proptest::prelude::{ProptestConfig, Strategy, proptest};
 use proptest::sample::{select, subsequence};
-use sim_advisor::import::{Files, Imported};
+use sim_advisor::import::{Files, ImportResult};
 use sim_cluster::view::{Seen, View, dialect};
 use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Scratch;
@@ -36,7 +36,7 @@ fn rows(text: &str) -> Vec<TopicView> {
     topics.map(|topic| without_id(topic.view.in_table_order())).collect()
 }
 
-fn imported(text: &str, preset: &str) -> Imported {
+fn imported(text: &str, preset: &str) -> ImportResult {
     let mut files = Files::default();
     files.set_preset(preset);
     assert_eq!(files.add_topics(text), [], "{text}");

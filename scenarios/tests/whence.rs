@@ -1,7 +1,7 @@
 //! Events between two tables, each found by simulation.
 
 use sim_advisor::import::Files;
-use sim_advisor::infer::{Cause, Explained, explain};
+use sim_advisor::infer::{Cause, Inference, explain};
 use sim_tools::tools::pasted::parse;
 use sim_tools::tools::view::TopicView;
 
@@ -9,7 +9,7 @@ fn views(text: &str) -> Vec<TopicView> {
     parse(text).topics.into_iter().map(|topic| topic.view).collect()
 }
 
-fn explained(before: &str, after: &str) -> Explained {
+fn explained(before: &str, after: &str) -> Inference {
     let mut files = Files::default();
     files.add_topics(before);
     let scenario = files.scenario("mine").expect("the table has brokers").scenario;

@@ -14,6 +14,9 @@ use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::view::TopicView;
 
+#[doc(hidden)]
+pub use self::Inference as Explained;
+
 /// Number of partitions with which a search begins.
 const FIRST_SAMPLE: usize = 4;
 /// Maximum number of events that lead to the state of the first table, after the brokers have stopped that are down there.
@@ -23,7 +26,7 @@ const SEARCHES_MAX: usize = 6;
 
 /// The answer to the question how a table became another one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explained {
+pub struct Inference {
     /// The shortest sequences, at most five of the same length. One empty sequence if the tables do not differ.
     pub sequences: Vec<Vec<Cause>>,
     /// Partitions that only one of the tables has, such as `t-3`.
@@ -46,9 +49,9 @@ pub fn explain(
     before: &[TopicView],
     after: &[TopicView],
     events_max: usize,
-) -> Result<Explained, Refusal> {
+) -> Result<Inference, Refusal> {
     let mut tables = Tables::new(scenario, before, after);
-    let mut explained = Explained {
+    let mut explained = Inference {
         sequences: Vec::new(),
         only_before: tables.only_before.clone(),
         only_after: tables.only_after.clone(),

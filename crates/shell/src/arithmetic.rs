@@ -53,7 +53,7 @@ impl Evaluation<'_> {
             }
             Expr::BinaryOp(operator, left, right) => {
                 let (left, right) = (self.value(left)?, self.value(right)?);
-                combined(operator, left, right)
+                apply_operator(operator, left, right)
             }
             Expr::Conditional(condition, then, other) => match self.value(condition)? {
                 0 => self.value(other),
@@ -65,7 +65,7 @@ impl Evaluation<'_> {
             }
             Expr::BinaryAssignment(operator, target, operand) => {
                 let (before, operand) = (self.variable(target)?, self.value(operand)?);
-                let value = combined(operator, before, operand)?;
+                let value = apply_operator(operator, before, operand)?;
                 self.assign(target, value)
             }
             Expr::UnaryAssignment(operator, target) => {
@@ -104,7 +104,7 @@ fn name(target: &ArithmeticTarget) -> Result<&str, String> {
     }
 }
 
-fn combined(operator: &BinaryOperator, left: i64, right: i64) -> Result<i64, String> {
+fn apply_operator(operator: &BinaryOperator, left: i64, right: i64) -> Result<i64, String> {
     let by_zero = || "division by 0".to_owned();
     Ok(match operator {
         BinaryOperator::Add => left.wrapping_add(right),

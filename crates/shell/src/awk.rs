@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex_lite::Regex;
 
-use super::text_tool::{Call, Filtered, Read, input, regex};
+use super::text_tool::{Call, FilterOutput, Read, input, regex};
 
 const REFUSAL: &str = "awk is modelled for `{print $1, $2}` and `{sum += $3} END {print sum}`, also after `/word/`, `NR>1` or `$2==\"word\"`";
 
@@ -29,7 +29,7 @@ struct Awk<'t> {
     printed: Vec<String>,
 }
 
-pub(super) fn awk(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+pub(super) fn awk(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("awk", args, "", "Fv")?;
     let (program, files) = call.others.split_first().ok_or(REFUSAL)?;
     let (mut rules, mut rest) = (Vec::new(), *program);
@@ -56,7 +56,7 @@ pub(super) fn awk(args: &[String], read: &Read<'_>) -> Result<Filtered, String> 
         }
     }
     of("END").try_for_each(|(_, action)| awk.run(action))?;
-    Ok(Filtered::lines(awk.printed))
+    Ok(FilterOutput::lines(awk.printed))
 }
 
 impl Awk<'_> {

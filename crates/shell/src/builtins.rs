@@ -6,7 +6,7 @@ use sim_tools::tools::ToolOutput;
 
 use super::expand::with_escapes;
 use super::filters;
-use super::programs::{has_no_effect, is_own};
+use super::programs::{has_no_effect, is_simulator_command};
 use super::script::{Flow, Script, Stop, Stream, refused};
 use super::stdin::Stdin;
 use super::{Place, Shell};
@@ -54,7 +54,7 @@ fn container_name(words: &[String], from: usize) -> Option<usize> {
 }
 
 /// Returns the word with a dash that a word processor has made of `--`, and the word that was meant.
-fn typographic(words: &[String]) -> Option<(&str, String)> {
+fn typographic_dash(words: &[String]) -> Option<(&str, String)> {
     words.iter().find_map(|word| {
         let rest = word.strip_prefix(['\u{2013}', '\u{2014}', '\u{2212}'])?;
         Some((word.as_str(), format!("--{}", rest.trim_start_matches('-'))))
@@ -70,7 +70,7 @@ impl Script<'_> {
             return Ok(());
         }
         let outer = self.container.clone();
-        let result = match self.unwrapped(&mut words) {
+        let result = match self.strip_wrappers(&mut words) {
             Ok(true) if !words.is_empty() => self.bare_program(words, comment),
             Ok(_) => Ok(()),
             Err(stop) => Err(stop),
@@ -80,7 +80,7 @@ impl Script<'_> {
     }
 
     fn bare_program(&mut self, words: Vec<String>, comment: &str) -> Flow<()> {
-        if let Some((word, meant)) = typographic(&words) {
+        if let Some((word, meant)) = typographic_dash(&words) {
             return Err(refused(format!(
                 "`{word}` begins with a dash of a word processor: write `{meant}`"
             )));
@@ -109,7 +109,7 @@ impl Script<'_> {
             return Ok(());
         }
         let output = match &self.container {
-            _ if is_own(&name) && !is_for_cluster(&name) => self.machine.own(&words),
+            _ if is_simulator_command(&name) && !is_for_cluster(&name) => self.machine.own(&words),
             Some(Place {
                 name: container,
                 broker,
@@ -183,7 +183,7 @@ impl Script<'_> {
     }
 
     /// Removes wrappers such as `sudo` and `docker exec`. Returns false if nothing is left to run.
-    fn unwrapped(&mut self, words: &mut Vec<String>) -> Flow<bool> {
+    fn strip_wrappers(&mut self, words: &mut Vec<String>) -> Flow<bool> {
         loop {
             let Some(first) = words.first() else { return Ok(true) };
             let program = name(first).to_owned();
@@ -271,7 +271,7 @@ impl Script<'_> {
     }
 
     /// Runs `exit`, `return`, `break` and `continue`. `exit` in a container only leaves the container.
-    fn leave(&mut self, name: &str, args: &[String]) -> Flow<()> {
+    fn control_flow(&mut self, name: &str, args: &[String]) -> Flow<()> {
         let loops = || args.first().and_then(|word| word.parse().ok()).unwrap_or(1);
         let ends_script = self.depth > 0 || self.shell.inside.is_empty();
         let stop = match name {
@@ -292,7 +292,7 @@ impl Script<'_> {
 
     /// Runs a command of the shell. Returns false if it is none.
     fn builtin(&mut self, name: &str, args: &[String]) -> Flow<bool> {
-        self.leave(name, args)?;
+        self.control_flow(name, args)?;
         let mut status = 0;
         match name {
             // `@echo off` of a batch file.

@@ -5,7 +5,7 @@ use brush_parser::pattern::pattern_to_regex_str;
 use brush_parser::test_command;
 use regex_lite::Regex;
 
-use super::script::Unset;
+use super::script::UnsetExpansion;
 use super::script::{Flow, Script, refused};
 
 impl Script<'_> {
@@ -37,12 +37,12 @@ impl Script<'_> {
             ExtendedTestExpr::Not(inner) => !self.extended_test(inner)?,
             ExtendedTestExpr::Parenthesized(inner) => self.extended_test(inner)?,
             ExtendedTestExpr::UnaryTest(predicate, operand) => {
-                let operand = self.text(&operand.value, Unset::Nothing)?;
+                let operand = self.text(&operand.value, UnsetExpansion::Nothing)?;
                 self.is(predicate, &operand).map_err(refused)?
             }
             ExtendedTestExpr::BinaryTest(predicate, left, right) => {
-                let left = self.text(&left.value, Unset::Nothing)?;
-                let right = self.text(&right.value, Unset::Nothing)?;
+                let left = self.text(&left.value, UnsetExpansion::Nothing)?;
+                let right = self.text(&right.value, UnsetExpansion::Nothing)?;
                 compares(predicate, &left, &right).map_err(refused)?
             }
         })

@@ -10,7 +10,7 @@ use brush_parser::word::{
 use regex_lite::Regex;
 
 use super::arithmetic::evaluate;
-use super::script::Unset;
+use super::script::UnsetExpansion;
 use super::script::{Flow, Script, refused};
 
 /// Maximum number of words that braces such as `{1..600}` expand to.
@@ -113,7 +113,7 @@ fn choices_of(member: &BraceExpressionMember) -> Option<Vec<String>> {
 }
 
 /// Returns the letter behind a backslash. Where it needs no escape, the backslash stays.
-fn unescaped(sequence: &str, escaped: &str) -> String {
+fn unescape(sequence: &str, escaped: &str) -> String {
     match sequence.strip_prefix('\\') {
         Some("\n") => String::new(),
         Some(letter) if letter.chars().all(|letter| escaped.contains(letter)) => letter.to_owned(),
@@ -142,7 +142,7 @@ pub(super) fn with_escapes(text: &str) -> String {
 }
 
 /// Removes the shortest or longest beginning or end that a shell pattern matches.
-fn without(text: &str, pattern: &str, is_suffix: bool, is_longest: bool) -> Result<String, String> {
+fn strip_pattern(text: &str, pattern: &str, is_suffix: bool, is_longest: bool) -> Result<String, String> {
     let refusal = || format!("the pattern `{pattern}` is not modelled");
     let pattern = pattern_to_regex_str(pattern, true).map_err(|_| refusal())?;
     let pattern = Regex::new(&format!("^(?s:{pattern})$")).map_err(|_| refusal())?;
@@ -178,7 +178,7 @@ impl Script<'_> {
             WordPiece::ParameterExpansion(_)
             | WordPiece::CommandSubstitution(_)
             | WordPiece::BackquotedCommandSubstitution(_) => {
-                let text = self.piece(&piece.piece, Unset::Name)?;
+                let text = self.piece(&piece.piece, UnsetExpansion::Name)?;
                 fields.split(&text);
             }
             WordPiece::DoubleQuotedSequence(inner) if is_all_arguments(inner) => {
@@ -191,7 +191,7 @@ impl Script<'_> {
                 }
             }
             other => {
-                let text = self.piece(other, Unset::Name)?;
+                let text = self.piece(other, UnsetExpansion::Name)?;
                 fields.push(&text);
             }
         }
@@ -199,7 +199,7 @@ impl Script<'_> {
     }
 
     /// Returns the text of a word that spaces do not divide, such as the value of a variable.
-    pub(super) fn text(&mut self, word: &str, unset: Unset) -> Flow<String> {
+    pub(super) fn text(&mut self, word: &str, unset: UnsetExpansion) -> Flow<String> {
         let pieces = parse(word, &ParserOptions::default());
         let pieces = pieces.map_err(|_| refused(format!("`{word}` is not modelled")))?;
         self.joined(&pieces, unset)
@@ -209,10 +209,10 @@ impl Script<'_> {
     pub(super) fn document(&mut self, text: &str) -> Flow<String> {
         let pieces = parse_heredoc(text, &ParserOptions::default());
         let pieces = pieces.map_err(|_| refused("the here-document is not modelled".to_owned()))?;
-        self.joined(&pieces, Unset::Name)
+        self.joined(&pieces, UnsetExpansion::Name)
     }
 
-    fn joined(&mut self, pieces: &[WordPieceWithSource], unset: Unset) -> Flow<String> {
+    fn joined(&mut self, pieces: &[WordPieceWithSource], unset: UnsetExpansion) -> Flow<String> {
         let mut text = String::new();
         for piece in pieces {
             text += &self.piece(&piece.piece, unset)?;
@@ -220,7 +220,7 @@ impl Script<'_> {
         Ok(text)
     }
 
-    fn piece(&mut self, piece: &WordPiece, unset: Unset) -> Flow<String> {
+    fn piece(&mut self, piece: &WordPiece, unset: UnsetExpansion) -> Flow<String> {
         Ok(match piece {
             WordPiece::Text(text) | WordPiece::SingleQuotedText(text) => text.clone(),
             WordPiece::AnsiCQuotedText(text) => with_escapes(text),
@@ -228,7 +228,7 @@ impl Script<'_> {
                 let mut text = String::new();
                 for piece in inner {
                     text += &match &piece.piece {
-                        WordPiece::EscapeSequence(sequence) => unescaped(sequence, "\"\\$`\n"),
+                        WordPiece::EscapeSequence(sequence) => unescape(sequence, "\"\\$`\n"),
                         piece => self.piece(piece, unset)?,
                     };
                 }
@@ -236,7 +236,7 @@ impl Script<'_> {
             }
             WordPiece::TildeExpansion(TildeExpr::UserHome(user)) => format!("~{user}"),
             WordPiece::TildeExpansion(_) => "~".to_owned(),
-            WordPiece::EscapeSequence(sequence) => unescaped(sequence, ESCAPED),
+            WordPiece::EscapeSequence(sequence) => unescape(sequence, ESCAPED),
             WordPiece::ArithmeticExpression(expression) => self.number(expression)?.to_string(),
             WordPiece::CommandSubstitution(command) | WordPiece::BackquotedCommandSubstitution(command) => {
                 self.output_of(command)?.trim_end_matches('\n').to_owned()
@@ -247,7 +247,7 @@ impl Script<'_> {
 
     /// Returns the value of an arithmetic expression.
     pub(super) fn number(&mut self, expression: &UnexpandedArithmeticExpr) -> Flow<i64> {
-        let text = self.text(&expression.value, Unset::Nothing)?;
+        let text = self.text(&expression.value, UnsetExpansion::Nothing)?;
         evaluate(&text, &mut self.shell.variables).map_err(refused)
     }
 
@@ -271,20 +271,20 @@ impl Script<'_> {
         }
     }
 
-    fn parameter(&mut self, expression: &ParameterExpr, unset: Unset) -> Flow<String> {
+    fn parameter(&mut self, expression: &ParameterExpr, unset: UnsetExpansion) -> Flow<String> {
         use ParameterExpr as Expr;
         match expression {
             Expr::Parameter { .. } | Expr::ParameterLength { .. } => {}
             Expr::UseDefaultValues { .. }
             | Expr::AssignDefaultValues { .. }
             | Expr::IndicateErrorIfNullOrUnset { .. }
-            | Expr::UseAlternativeValue { .. } => return self.defaulted(expression, unset),
-            other => return self.changed(other),
+            | Expr::UseAlternativeValue { .. } => return self.expand_default(expression, unset),
+            other => return self.expand_substitution(other),
         }
         Ok(match expression {
             Expr::Parameter { parameter, .. } => match self.value(parameter) {
                 Some(value) => value,
-                None if unset == Unset::Nothing => String::new(),
+                None if unset == UnsetExpansion::Nothing => String::new(),
                 None => match parameter {
                     Parameter::Named(name) => format!("${name}"),
                     _ => String::new(),
@@ -301,7 +301,7 @@ impl Script<'_> {
     }
 
     /// Returns the value of an expression with a default, such as `${NAME:-text}`.
-    fn defaulted(&mut self, expression: &ParameterExpr, unset: Unset) -> Flow<String> {
+    fn expand_default(&mut self, expression: &ParameterExpr, unset: UnsetExpansion) -> Flow<String> {
         use ParameterExpr as Expr;
         let is_missing = |value: &Option<String>, test: &ParameterTestType| match test {
             ParameterTestType::Unset => value.is_none(),
@@ -363,7 +363,7 @@ impl Script<'_> {
     }
 
     /// Returns the value of an expression that cuts or replaces a part of a variable.
-    fn changed(&mut self, expression: &ParameterExpr) -> Flow<String> {
+    fn expand_substitution(&mut self, expression: &ParameterExpr) -> Flow<String> {
         use ParameterExpr as Expr;
         let (parameter, pattern, is_suffix, is_longest) = match expression {
             Expr::RemoveSmallestSuffixPattern { parameter, pattern, .. } => (parameter, pattern, true, false),
@@ -393,8 +393,8 @@ impl Script<'_> {
                 ..
             } => {
                 let value = self.value(parameter).unwrap_or_default();
-                let pattern = self.text(pattern, Unset::Nothing)?;
-                let replacement = self.text(replacement.as_deref().unwrap_or_default(), Unset::Nothing)?;
+                let pattern = self.text(pattern, UnsetExpansion::Nothing)?;
+                let replacement = self.text(replacement.as_deref().unwrap_or_default(), UnsetExpansion::Nothing)?;
                 return Ok(match match_kind {
                     SubstringMatchKind::Anywhere => value.replace(&pattern, &replacement),
                     _ => value.replacen(&pattern, &replacement, 1),
@@ -403,8 +403,8 @@ impl Script<'_> {
             _ => return Err(refused("this form of `${...}` is not modelled".to_owned())),
         };
         let value = self.value(parameter).unwrap_or_default();
-        let pattern = self.text(pattern.as_deref().unwrap_or_default(), Unset::Nothing)?;
-        without(&value, &pattern, is_suffix, is_longest).map_err(refused)
+        let pattern = self.text(pattern.as_deref().unwrap_or_default(), UnsetExpansion::Nothing)?;
+        strip_pattern(&value, &pattern, is_suffix, is_longest).map_err(refused)
     }
 }
 
@@ -434,9 +434,9 @@ mod tests {
 
     #[test]
     fn patterns_remove_ends_of_values() {
-        assert_eq!(without("a.b.c", ".*", true, false), Ok("a.b".to_owned()));
-        assert_eq!(without("a.b.c", ".*", true, true), Ok("a".to_owned()));
-        assert_eq!(without("a/b/c", "*/", false, true), Ok("c".to_owned()));
-        assert_eq!(without("a/b/c", "*/", false, false), Ok("b/c".to_owned()));
+        assert_eq!(strip_pattern("a.b.c", ".*", true, false), Ok("a.b".to_owned()));
+        assert_eq!(strip_pattern("a.b.c", ".*", true, true), Ok("a".to_owned()));
+        assert_eq!(strip_pattern("a/b/c", "*/", false, true), Ok("c".to_owned()));
+        assert_eq!(strip_pattern("a/b/c", "*/", false, false), Ok("b/c".to_owned()));
     }
 }

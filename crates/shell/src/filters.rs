@@ -3,14 +3,14 @@
 use serde_json::Value;
 
 use super::awk::awk;
-use super::text_tool::extended;
-use super::text_tool::{Call, Filtered, Read, input, regex};
+use super::text_tool::to_extended_regex;
+use super::text_tool::{Call, FilterOutput, Read, input, regex};
 
 /// Runs a text tool. Returns `None` if this program is none.
-pub(super) fn run(program: &str, args: &[String], read: &Read<'_>) -> Option<Result<Filtered, String>> {
+pub(super) fn run(program: &str, args: &[String], read: &Read<'_>) -> Option<Result<FilterOutput, String>> {
     Some(match program {
         "grep" | "egrep" | "fgrep" | "findstr" => grep(program, args, read),
-        "head" | "tail" => ends(program, args, read),
+        "head" | "tail" => head_or_tail(program, args, read),
         "wc" => count(args, read),
         "sort" => sort(args, read),
         "uniq" => unique(args, read),
@@ -29,7 +29,7 @@ pub(super) fn is_tool(program: &str) -> bool {
     run(program, &[], &|_| Ok(String::new())).is_some()
 }
 
-fn pages(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn pages(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of(program, args, "tRSFXN", "s")?;
     let text = input(&call.others, read)?;
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
@@ -38,10 +38,10 @@ fn pages(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, St
         "rev" => lines.iter_mut().for_each(|line| *line = line.chars().rev().collect()),
         _ => {}
     }
-    Ok(Filtered::lines(lines))
+    Ok(FilterOutput::lines(lines))
 }
 
-fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of(program, args, "ivcnoqEFwhHsPr", "emABC")?;
     let mut others = call.others.iter().copied();
     let given: Vec<&str> = call
@@ -57,7 +57,7 @@ fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, Str
     let form = |pattern: &&str| match (program == "fgrep" || call.has('F'), is_extended) {
         (true, _) => regex_lite::escape(pattern),
         (false, true) => (*pattern).to_owned(),
-        (false, false) => extended(pattern),
+        (false, false) => to_extended_regex(pattern),
     };
     let all = patterns.iter().map(form).collect::<Vec<_>>().join("|");
     let all = if call.has('w') { format!(r"\b(?:{all})\b") } else { all };
@@ -69,24 +69,24 @@ fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, Str
     let found: Vec<usize> = (0..lines.len()).filter(|at| passes(lines[*at])).take(most).collect();
     let status = u8::from(found.is_empty());
     if call.has('q') {
-        return Ok(Filtered {
+        return Ok(FilterOutput {
             text: String::new(),
             status,
         });
     }
     if call.has('c') {
-        return Ok(Filtered {
+        return Ok(FilterOutput {
             status,
-            ..Filtered::lines([found.len().to_string()])
+            ..FilterOutput::lines([found.len().to_string()])
         });
     }
     if call.has('o') {
         let matches = found
             .iter()
             .flat_map(|at| pattern.find_iter(lines[*at]).map(|found| found.as_str()));
-        return Ok(Filtered {
+        return Ok(FilterOutput {
             status,
-            ..Filtered::lines(matches)
+            ..FilterOutput::lines(matches)
         });
     }
     let around = call.number('C', 0)?;
@@ -104,13 +104,13 @@ fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, Str
         (0, 0) => found,
         _ => (0..lines.len()).filter(is_near).collect(),
     };
-    Ok(Filtered {
+    Ok(FilterOutput {
         status,
-        ..Filtered::lines(shown.into_iter().map(line))
+        ..FilterOutput::lines(shown.into_iter().map(line))
     })
 }
 
-fn ends(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn head_or_tail(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of(program, args, "fFq", "nc")?;
     if let Some(bytes) = call.value('c') {
         let text = input(&call.others, read)?;
@@ -119,7 +119,7 @@ fn ends(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, Str
             "head" => text.chars().take(most).collect(),
             _ => text.chars().skip(text.chars().count().saturating_sub(most)).collect(),
         };
-        return Ok(Filtered { text, status: 0 });
+        return Ok(FilterOutput { text, status: 0 });
     }
     let text = input(&call.others, read)?;
     let lines: Vec<&str> = text.lines().collect();
@@ -130,10 +130,10 @@ fn ends(program: &str, args: &[String], read: &Read<'_>) -> Result<Filtered, Str
         _ if is_rest => &lines[most.saturating_sub(1).min(lines.len())..],
         _ => &lines[lines.len().saturating_sub(most)..],
     };
-    Ok(Filtered::lines(shown))
+    Ok(FilterOutput::lines(shown))
 }
 
-fn count(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn count(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("wc", args, "lwcm", "")?;
     let text = input(&call.others, read)?;
     let all = [
@@ -146,10 +146,10 @@ fn count(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
         .filter(|(letter, _)| call.flags.is_empty() || call.has(*letter));
     let numbers: Vec<String> = wanted.map(|(_, number)| number.to_string()).collect();
     let name = call.others.first().map(|name| format!(" {name}")).unwrap_or_default();
-    Ok(Filtered::lines([numbers.join(" ") + &name]))
+    Ok(FilterOutput::lines([numbers.join(" ") + &name]))
 }
 
-fn sort(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn sort(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("sort", args, "nruVhb", "kt")?;
     let text = input(&call.others, read)?;
     let field = call
@@ -190,10 +190,10 @@ fn sort(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
     if call.has('u') {
         lines.dedup();
     }
-    Ok(Filtered::lines(lines))
+    Ok(FilterOutput::lines(lines))
 }
 
-fn unique(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn unique(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("uniq", args, "cdu", "")?;
     let text = input(&call.others, read)?;
     let mut runs: Vec<(&str, usize)> = Vec::new();
@@ -208,7 +208,7 @@ fn unique(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
         true => format!("{count:>7} {line}"),
         false => (*line).to_owned(),
     };
-    Ok(Filtered::lines(runs.iter().filter(is_wanted).map(line)))
+    Ok(FilterOutput::lines(runs.iter().filter(is_wanted).map(line)))
 }
 
 /// Returns true if a list such as `1,3-5` or `2-` contains a number.
@@ -219,7 +219,7 @@ fn lists(list: &str, number: usize) -> bool {
     })
 }
 
-fn cut(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn cut(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("cut", args, "s", "dfc")?;
     let text = input(&call.others, read)?;
     let separator = call.value('d').unwrap_or("\t");
@@ -234,7 +234,7 @@ fn cut(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
         }
         (None, None) => line.to_owned(),
     };
-    Ok(Filtered::lines(text.lines().map(line)))
+    Ok(FilterOutput::lines(text.lines().map(line)))
 }
 
 /// Returns the letters of a set such as `a-z`, `\n` or `[:upper:]`.
@@ -263,7 +263,7 @@ fn letters(set: &str) -> Vec<char> {
     found
 }
 
-fn translate(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn translate(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("tr", args, "ds", "")?;
     let text = read(None)?;
     let from = letters(call.others.first().copied().unwrap_or_default());
@@ -277,14 +277,14 @@ fn translate(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
             None => translated.push(letter),
         }
     }
-    Ok(Filtered {
+    Ok(FilterOutput {
         text: translated,
         status: 0,
     })
 }
 
 /// Runs `jq` with a path such as `.` or `.brokers[0].logDirs[]`.
-fn jq(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn jq(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("jq", args, "rcM", "")?;
     let (path, files) = call.others.split_first().unwrap_or((&".", &[]));
     let is_plain = |letter: char| letter.is_alphanumeric() || "._[]".contains(letter);
@@ -304,7 +304,7 @@ fn jq(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
         };
         values = values.into_iter().flat_map(inner).collect();
     }
-    Ok(Filtered::lines(values.iter().map(|value| match value {
+    Ok(FilterOutput::lines(values.iter().map(|value| match value {
         Value::String(text) if call.has('r') => text.clone(),
         _ if call.has('c') => value.to_string(),
         _ => format!("{value:#}"),
@@ -312,7 +312,7 @@ fn jq(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
 }
 
 /// Runs `sed s/one/two/g`, `sed -n 2,5p` and `sed 1d`.
-fn sed(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
+fn sed(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
     let call = Call::of("sed", args, "nEr", "e")?;
     let refusal = || "sed is modelled for `s/one/two/g`, `-n 2,5p` and `1d`".to_owned();
     let mut others = call.others.iter().copied();
@@ -325,14 +325,18 @@ fn sed(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
             return Err(refusal());
         };
         let is_extended = call.has('E') || call.has('r');
-        let from = if is_extended { from.to_owned() } else { extended(from) };
+        let from = if is_extended {
+            from.to_owned()
+        } else {
+            to_extended_regex(from)
+        };
         let pattern = regex(&from, flags.contains('i') || flags.contains('I'))?;
         let to = regex(r"\\([1-9])", false)?.replace_all(to, "$${$1}").into_owned();
         let line = |line: &str| match flags.contains('g') {
             true => pattern.replace_all(line, to.as_str()).into_owned(),
             false => pattern.replace(line, to.as_str()).into_owned(),
         };
-        return Ok(Filtered::lines(text.lines().map(line)));
+        return Ok(FilterOutput::lines(text.lines().map(line)));
     }
     let (lines, action) = script.split_at(script.len().saturating_sub(1));
     let last = text.lines().count().to_string();
@@ -344,7 +348,7 @@ fn sed(args: &[String], read: &Read<'_>) -> Result<Filtered, String> {
         "d" => numbered.filter(|line| !is_listed(line)).map(|(_, line)| line).collect(),
         _ => return Err(refusal()),
     };
-    Ok(Filtered::lines(shown))
+    Ok(FilterOutput::lines(shown))
 }
 
 #[cfg(test)]
@@ -396,7 +400,7 @@ mod tests {
     #[test]
     fn grep_fails_if_it_finds_nothing() {
         let found = run("grep", &["-q".to_owned(), "x".to_owned()], &|_| Ok("a\n".to_owned()));
-        let nothing = Filtered {
+        let nothing = FilterOutput {
             text: String::new(),
             status: 1,
         };

@@ -33,13 +33,19 @@ mod text_tool;
 
 use script::{Script, Stop, Stream};
 
-pub use notes::{Entered, Lines, commands};
+pub use notes::{EnteredCommand, Lines, commands};
 use state::{Container, Place, Variables};
 pub use state::{Machine, Shell};
 
+#[doc(hidden)]
+pub use self::ShellOutput as Shown;
+
+#[doc(hidden)]
+pub use self::EnteredCommand as Entered;
+
 /// The output of a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shown {
+pub struct ShellOutput {
     /// The lines that the terminal shows.
     pub lines: Vec<String>,
     /// Whether all its commands are modelled.
@@ -50,7 +56,7 @@ pub struct Shown {
 
 impl Shell {
     /// Runs a command.
-    pub fn run(&mut self, entered: &Entered, machine: &mut dyn Machine) -> Shown {
+    pub fn run(&mut self, entered: &EnteredCommand, machine: &mut dyn Machine) -> ShellOutput {
         entered.outputs().iter().for_each(|line| self.nodes.learn(line));
         let mut script = Script::new(self, machine);
         script.input = entered.records.clone().map(Into::into);
@@ -70,7 +76,7 @@ impl Shell {
             Ok(()) | Err(Stop::Break(_) | Stop::Continue(_) | Stop::Return) => false,
         };
         let text: String = script.printed.into_iter().map(|(_, text)| text).collect();
-        Shown {
+        ShellOutput {
             lines: text.lines().map(str::to_owned).collect(),
             is_understood: script.is_understood,
             is_end,

@@ -5,12 +5,12 @@ use brush_parser::ast::{Command, CommandPrefixOrSuffixItem as Item, CompoundList
 use sim_tools::command::program_name as name;
 
 use super::programs::is_known;
-use super::script::parsed;
-use super::shown_files::written_out;
+use super::script::parse_script;
+use super::shown_files::to_here_documents;
 
 /// A complete command as it was typed, with its continuation lines and its input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Entered {
+pub struct EnteredCommand {
     /// The lines without prompts.
     pub lines: Vec<String>,
     /// The lines as a shell reads them, without line continuations.
@@ -23,11 +23,11 @@ pub struct Entered {
     pub(super) block: usize,
 }
 
-impl Entered {
+impl EnteredCommand {
     /// Returns the words of a command of the simulator, such as `.advance 10s`.
     pub fn own(&self) -> Option<Vec<&str>> {
         let words: Vec<&str> = self.script.split_whitespace().collect();
-        super::programs::is_own(words.first()?).then_some(words)
+        super::programs::is_simulator_command(words.first()?).then_some(words)
     }
 
     /// Returns the number of its code block.
@@ -75,7 +75,7 @@ impl Mode {
 pub struct Lines {
     mode: Mode,
     block: usize,
-    open: Entered,
+    open: EnteredCommand,
     /// The line that ends the open here-document.
     end: Option<String>,
     /// Whether the first line of the open command had a prompt.
@@ -97,7 +97,7 @@ impl Lines {
     }
 
     /// Adds a line. Returns the commands that it completes.
-    pub fn push(&mut self, line: &str) -> Vec<Entered> {
+    pub fn push(&mut self, line: &str) -> Vec<EnteredCommand> {
         let line = line.trim_end_matches(['\r', '\n']).replace('\u{a0}', " ");
         let prompted = after_prompt(&line).map(str::to_owned);
         let mut done = Vec::new();
@@ -115,7 +115,7 @@ impl Lines {
             done.extend(self.finish());
         }
         done.extend(match self.is_open() {
-            true => self.go_on(&line),
+            true => self.continue_command(&line),
             false => self.begin(&line, prompted),
         });
         done
@@ -123,7 +123,7 @@ impl Lines {
 
     /// Adds the lines of a pasted block, and reads them as those of a file. Returns the commands that they complete.
     /// A console producer without records still waits for them.
-    pub fn paste(&mut self, text: &str) -> Vec<Entered> {
+    pub fn paste(&mut self, text: &str) -> Vec<EnteredCommand> {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         if self.is_open() || text.lines().count() < 2 {
             return text.split('\n').flat_map(|line| self.push(line)).collect();
@@ -131,10 +131,10 @@ impl Lines {
         if !blocks(&text).is_empty() {
             return commands(&text, true);
         }
-        let text = written_out(&text);
+        let text = to_here_documents(&text);
         let lines: Vec<&str> = text.lines().collect();
         self.mode = Mode::of(&lines);
-        let mut done: Vec<Entered> = lines.iter().flat_map(|line| self.push(line)).collect();
+        let mut done: Vec<EnteredCommand> = lines.iter().flat_map(|line| self.push(line)).collect();
         self.mode = Mode::Terminal;
         if self.open.records.is_some() {
             done.extend(self.finish());
@@ -167,7 +167,7 @@ impl Lines {
         is_record
     }
 
-    fn begin(&mut self, line: &str, prompted: Option<String>) -> Option<Entered> {
+    fn begin(&mut self, line: &str, prompted: Option<String>) -> Option<EnteredCommand> {
         self.has_prompt = prompted.is_some();
         let command = prompted.as_deref().unwrap_or(line);
         let is_remark = command.trim().is_empty() || command.trim_start().starts_with('#');
@@ -184,14 +184,14 @@ impl Lines {
         self.add(command.strip_prefix('@').unwrap_or(command))
     }
 
-    fn go_on(&mut self, line: &str) -> Option<Entered> {
+    fn continue_command(&mut self, line: &str) -> Option<EnteredCommand> {
         if let Some(end) = &self.end {
             let line = line.strip_prefix("> ").filter(|_| self.has_prompt).unwrap_or(line);
             let is_end = line.trim() == end;
             self.open.lines.push(line.to_owned());
             self.open.script.push_str(if is_end { end } else { line });
             self.open.script.push('\n');
-            return is_end.then(|| self.completed()).flatten();
+            return is_end.then(|| self.take_complete()).flatten();
         }
         // The prompt of a continuation line, unless it is a redirection.
         let typed = line.trim_start().strip_prefix('>').map(str::trim_start);
@@ -200,28 +200,28 @@ impl Lines {
     }
 
     /// Adds a line to the open command.
-    fn add(&mut self, line: &str) -> Option<Entered> {
+    fn add(&mut self, line: &str) -> Option<EnteredCommand> {
         self.open.lines.push(line.to_owned());
-        if let Some(begin) = continued(line) {
+        if let Some(begin) = strip_continuation(line) {
             self.open.script.push_str(begin);
             return None;
         }
         self.open.script.push_str(line);
         self.open.script.push('\n');
-        match parsed(&self.open.script) {
+        match parse_script(&self.open.script) {
             Err(ParseError::Tokenizing { .. }) => {
                 self.end = document_end(line);
                 None
             }
-            Err(ParseError::ParsingAtEndOfInput) if goes_on(&self.open.script) => None,
-            _ => self.completed(),
+            Err(ParseError::ParsingAtEndOfInput) if is_continued(&self.open.script) => None,
+            _ => self.take_complete(),
         }
     }
 
     /// Returns the open command, unless it is a console producer that waits for records.
-    fn completed(&mut self) -> Option<Entered> {
+    fn take_complete(&mut self) -> Option<EnteredCommand> {
         self.end = None;
-        self.is_reading = parsed(&self.open.script).is_ok_and(|program| waits_for_records(&program));
+        self.is_reading = parse_script(&self.open.script).is_ok_and(|program| waits_for_records(&program));
         match self.is_reading {
             true => None,
             false => self.finish(),
@@ -229,7 +229,7 @@ impl Lines {
     }
 
     /// Returns the command that the last line leaves open.
-    pub fn finish(&mut self) -> Option<Entered> {
+    pub fn finish(&mut self) -> Option<EnteredCommand> {
         (self.end, self.is_reading) = (None, false);
         let mut entered = std::mem::take(&mut self.open);
         entered.outputs = std::mem::take(&mut self.outputs);
@@ -239,7 +239,7 @@ impl Lines {
 }
 
 /// Returns a line without the sign that continues it on the next line. A comment may stand behind the sign.
-fn continued(line: &str) -> Option<&str> {
+fn strip_continuation(line: &str) -> Option<&str> {
     if line.trim_start().starts_with('#') {
         return None;
     }
@@ -266,7 +266,7 @@ fn document_end(line: &str) -> Option<String> {
 }
 
 /// Returns true if an incomplete command continues on the next line. A redirection without a file does not.
-fn goes_on(script: &str) -> bool {
+fn is_continued(script: &str) -> bool {
     !script.trim_end().ends_with(['<', '>'])
 }
 
@@ -346,8 +346,8 @@ fn is_output(line: &str) -> bool {
 }
 
 /// Returns the commands of a file: all lines of a script, or the code blocks of a Markdown file.
-pub fn commands(text: &str, is_markdown: bool) -> Vec<Entered> {
-    let text = &written_out(text);
+pub fn commands(text: &str, is_markdown: bool) -> Vec<EnteredCommand> {
+    let text = &to_here_documents(text);
     if !is_markdown {
         return of_block(&text.lines().collect::<Vec<_>>(), 0);
     }
@@ -396,13 +396,13 @@ fn is_properties(block: &[&str]) -> bool {
 }
 
 /// Returns the commands of some lines.
-fn of_block(block: &[&str], number: usize) -> Vec<Entered> {
+fn of_block(block: &[&str], number: usize) -> Vec<EnteredCommand> {
     let mut lines = Lines {
         mode: Mode::of(block),
         block: number,
         ..Lines::default()
     };
-    let mut commands: Vec<Entered> = block.iter().flat_map(|line| lines.push(line)).collect();
+    let mut commands: Vec<EnteredCommand> = block.iter().flat_map(|line| lines.push(line)).collect();
     commands.extend(lines.finish());
     commands
 }

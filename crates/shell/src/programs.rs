@@ -38,7 +38,7 @@ pub(super) fn is_known(name: &str) -> bool {
 }
 
 /// Returns true for a command of the simulator, such as `.events`. `.profile.sh` and `./script` are files.
-pub(super) fn is_own(program: &str) -> bool {
+pub(super) fn is_simulator_command(program: &str) -> bool {
     let name = program.strip_prefix('.').unwrap_or_default();
     name.starts_with(|letter: char| letter.is_ascii_lowercase()) && !name.contains(['/', '.'])
 }

@@ -62,7 +62,7 @@ enum Target {
 }
 
 /// The redirections of a command.
-struct Redirected {
+struct Redirections {
     input: Option<String>,
     output: Target,
     errors: Target,
@@ -87,7 +87,7 @@ pub(super) struct Script<'s> {
 }
 
 /// Parses a script.
-pub(super) fn parsed(text: &str) -> Result<Program, ParseError> {
+pub(super) fn parse_script(text: &str) -> Result<Program, ParseError> {
     Parser::new(text.as_bytes(), &ParserOptions::default()).parse_program()
 }
 
@@ -162,7 +162,7 @@ impl<'s> Script<'s> {
 
     /// Executes the commands of a text.
     pub(super) fn run(&mut self, text: &str) -> Flow<()> {
-        let program = parsed(text).map_err(|why| refused(wrong(text, &why)))?;
+        let program = parse_script(text).map_err(|why| refused(syntax_error(text, &why)))?;
         let outer = std::mem::replace(&mut self.comments, comments(text));
         let result = program.complete_commands.iter().try_for_each(|list| self.list(list));
         self.comments = outer;
@@ -171,13 +171,13 @@ impl<'s> Script<'s> {
 
     /// Executes a script of its own with these arguments. Its `exit` ends only the script.
     pub(super) fn run_script(&mut self, text: &str, arguments: Vec<String>) -> Flow<()> {
-        match self.called(arguments, |script| script.run(text)) {
+        match self.with_arguments(arguments, |script| script.run(text)) {
             Err(Stop::Exit | Stop::Return) => Ok(()),
             result => result,
         }
     }
 
-    fn called(&mut self, arguments: Vec<String>, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
+    fn with_arguments(&mut self, arguments: Vec<String>, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
         if self.depth >= DEPTH_MAX {
             return Err(refused(format!("more than {DEPTH_MAX} scripts call each other")));
         }
@@ -191,7 +191,7 @@ impl<'s> Script<'s> {
 
     /// Returns the output of `$(...)`.
     pub(super) fn output_of(&mut self, command: &str) -> Flow<String> {
-        let ((), text) = self.captured(|script| match script.run(command) {
+        let ((), text) = self.capture(|script| match script.run(command) {
             Err(Stop::Exit) => Ok(()),
             result => result,
         })?;
@@ -199,7 +199,7 @@ impl<'s> Script<'s> {
     }
 
     /// Runs commands, and returns their standard output.
-    fn captured<T>(&mut self, run: impl FnOnce(&mut Self) -> Flow<T>) -> Flow<(T, String)> {
+    fn capture<T>(&mut self, run: impl FnOnce(&mut Self) -> Flow<T>) -> Flow<(T, String)> {
         let before = std::mem::take(&mut self.printed);
         let result = run(self);
         let own = std::mem::replace(&mut self.printed, before);
@@ -247,7 +247,7 @@ impl<'s> Script<'s> {
         };
         let outer = self.input.clone();
         for command in before {
-            let ((), text) = self.captured(|script| script.command(command))?;
+            let ((), text) = self.capture(|script| script.command(command))?;
             self.input = Some(text.into());
         }
         let result = self.command(last);
@@ -270,7 +270,7 @@ impl<'s> Script<'s> {
             Command::Simple(simple) => self.simple(simple),
             Command::Compound(compound, None) => self.compound(compound),
             Command::Compound(compound, Some(redirects)) => {
-                let redirected = self.redirected(&redirects.0)?;
+                let redirected = self.redirections(&redirects.0)?;
                 self.redirect(redirected, |script| script.compound(compound))
             }
             Command::Function(function) => {
@@ -315,7 +315,7 @@ impl<'s> Script<'s> {
         if redirects.is_empty() {
             return self.program(words, &comment);
         }
-        let redirected = self.redirected(&redirects)?;
+        let redirected = self.redirections(&redirects)?;
         self.redirect(redirected, |script| script.program(words, &comment))
     }
 
@@ -324,7 +324,7 @@ impl<'s> Script<'s> {
             return Err(refused(format!("the list in `{assignment}` is not modelled")));
         };
         let value = match &assignment.value {
-            AssignmentValue::Scalar(word) => self.text(&word.value, Unset::Name)?,
+            AssignmentValue::Scalar(word) => self.text(&word.value, UnsetExpansion::Name)?,
             AssignmentValue::Array(items) => {
                 let mut words = Vec::new();
                 for (_, word) in items {
@@ -342,8 +342,8 @@ impl<'s> Script<'s> {
         Ok(())
     }
 
-    fn redirected(&mut self, redirects: &[IoRedirect]) -> Flow<Redirected> {
-        let mut found = Redirected {
+    fn redirections(&mut self, redirects: &[IoRedirect]) -> Flow<Redirections> {
+        let mut found = Redirections {
             input: None,
             output: Target::Stream(Stream::Output),
             errors: Target::Stream(Stream::Errors),
@@ -357,7 +357,9 @@ impl<'s> Script<'s> {
                     };
                     found.input = Some(text);
                 }
-                IoRedirect::HereString(_, word) => found.input = Some(self.text(&word.value, Unset::Name)? + "\n"),
+                IoRedirect::HereString(_, word) => {
+                    found.input = Some(self.text(&word.value, UnsetExpansion::Name)? + "\n")
+                }
                 IoRedirect::OutputAndError(word, is_appended) => {
                     found.output = self.target(word, *is_appended)?;
                     found.errors = found.output.clone();
@@ -371,11 +373,11 @@ impl<'s> Script<'s> {
     fn redirect_file(
         &mut self,
         (number, kind, target): (Option<i32>, &IoFileRedirectKind, &IoFileRedirectTarget),
-        found: &mut Redirected,
+        found: &mut Redirections,
     ) -> Flow<()> {
         let to = match (kind, target) {
             (IoFileRedirectKind::Read | IoFileRedirectKind::ReadAndWrite, IoFileRedirectTarget::Filename(word)) => {
-                let name = self.text(&word.value, Unset::Name)?;
+                let name = self.text(&word.value, UnsetExpansion::Name)?;
                 found.input = Some(match name.as_str() {
                     "/dev/null" => String::new(),
                     name => self.shell.file(name).map_err(refused)?,
@@ -402,7 +404,7 @@ impl<'s> Script<'s> {
     }
 
     fn target(&mut self, word: &Word, is_appended: bool) -> Flow<Target> {
-        let name = self.text(&word.value, Unset::Name)?;
+        let name = self.text(&word.value, UnsetExpansion::Name)?;
         Ok(match name.as_str() {
             "/dev/null" | "nul" | "NUL" => Target::Nothing,
             "/dev/stdout" => Target::Stream(Stream::Output),
@@ -412,7 +414,7 @@ impl<'s> Script<'s> {
     }
 
     /// Runs a command whose streams are redirected.
-    fn redirect(&mut self, redirected: Redirected, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
+    fn redirect(&mut self, redirected: Redirections, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
         let outer = redirected.input.map(|input| self.input.replace(input.into()));
         let before = std::mem::take(&mut self.printed);
         let result = run(self);
@@ -556,10 +558,10 @@ impl<'s> Script<'s> {
     }
 
     fn case(&mut self, clause: &brush_parser::ast::CaseClauseCommand) -> Flow<()> {
-        let value = self.text(&clause.value.value, Unset::Nothing)?;
+        let value = self.text(&clause.value.value, UnsetExpansion::Nothing)?;
         for case in &clause.cases {
             for pattern in &case.patterns {
-                let pattern = self.text(&pattern.value, Unset::Nothing)?;
+                let pattern = self.text(&pattern.value, UnsetExpansion::Nothing)?;
                 let regex = brush_parser::pattern::pattern_to_regex_str(&pattern, true).ok();
                 let regex = regex.and_then(|regex| regex_lite::Regex::new(&format!("^(?s:{regex})$")).ok());
                 let regex = regex.ok_or_else(|| refused(format!("the pattern `{pattern}` is not modelled")))?;
@@ -576,7 +578,7 @@ impl<'s> Script<'s> {
         let Some(body) = self.shell.functions.get(name).cloned() else {
             return Ok(false);
         };
-        match self.called(arguments.to_vec(), |script| script.compound(&body.0)) {
+        match self.with_arguments(arguments.to_vec(), |script| script.compound(&body.0)) {
             Err(Stop::Return) | Ok(()) => Ok(true),
             Err(stop) => Err(stop),
         }
@@ -584,7 +586,7 @@ impl<'s> Script<'s> {
 }
 
 /// Describes a syntax error.
-fn wrong(text: &str, why: &ParseError) -> String {
+fn syntax_error(text: &str, why: &ParseError) -> String {
     let first = text.lines().next().unwrap_or_default();
     match why {
         ParseError::ParsingNear(place) => {
@@ -599,7 +601,7 @@ fn wrong(text: &str, why: &ParseError) -> String {
 
 /// The text that a variable without a value leaves.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Unset {
+pub(super) enum UnsetExpansion {
     /// Its name, so that a message can show it.
     Name,
     /// An empty text, as in a shell.

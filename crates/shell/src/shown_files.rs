@@ -10,7 +10,7 @@ const LINES_MAX: usize = 2_000;
 const VIEWERS: [&str; 6] = ["cat", "vi", "vim", "nano", "type", "notepad"];
 
 /// Replaces each shown file that a later flag names by the command that writes it.
-pub(super) fn written_out(text: &str) -> String {
+pub(super) fn to_here_documents(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let (mut out, mut at): (Vec<String>, usize) = (Vec::new(), 0);
     while at < lines.len() {
@@ -19,7 +19,7 @@ pub(super) fn written_out(text: &str) -> String {
             at += 1;
             continue;
         };
-        out.pop_if(|last| viewed(last).is_some());
+        out.pop_if(|last| viewed_file(last).is_some());
         out.push(format!("cat > {} <<'EOF'", quoted(path)));
         out.extend(lines[at..at + count].iter().map(|line| (*line).to_owned()));
         out.push("EOF".to_owned());
@@ -32,7 +32,7 @@ pub(super) fn written_out(text: &str) -> String {
 fn shown_file<'t>(lines: &[&'t str], at: usize) -> Option<(&'t str, usize)> {
     let before = lines[at.checked_sub(1)?].trim_start();
     let is_introduced = is_fence(before) || (before.starts_with(['#', '/']) && file_name(before).is_some());
-    if !is_introduced && viewed(before).is_none() {
+    if !is_introduced && viewed_file(before).is_none() {
         return None;
     }
     let above = lines[..at].iter().rev().filter(|line| !line.trim().is_empty());
@@ -42,7 +42,9 @@ fn shown_file<'t>(lines: &[&'t str], at: usize) -> Option<(&'t str, usize)> {
         true => json_lines(rest)?,
         false => properties_lines(rest)?,
     };
-    let path = lines[at + count..].iter().find_map(|line| behind_flag(line, name))?;
+    let path = lines[at + count..]
+        .iter()
+        .find_map(|line| path_after_flag(line, name))?;
     Some((path, count))
 }
 
@@ -51,7 +53,7 @@ fn is_fence(line: &str) -> bool {
 }
 
 /// Returns the file of a line such as `$ vi plan.json`.
-fn viewed(line: &str) -> Option<&str> {
+fn viewed_file(line: &str) -> Option<&str> {
     let mut words = line.split_whitespace().rev();
     let (file, program) = (words.next()?, words.next()?);
     file_name(file).filter(|_| VIEWERS.contains(&program))
@@ -64,11 +66,11 @@ fn file_name(line: &str) -> Option<&str> {
         .split(|letter| !is_part(letter))
         .map(|word| word.trim_end_matches('.'));
     let name = names.rfind(|word| word.ends_with(".json") || word.ends_with(".properties"))?;
-    behind_flag(line, name).is_none().then_some(name)
+    path_after_flag(line, name).is_none().then_some(name)
 }
 
 /// Returns the path with this name behind a flag of a tool that reads a file.
-fn behind_flag<'t>(line: &'t str, name: &str) -> Option<&'t str> {
+fn path_after_flag<'t>(line: &'t str, name: &str) -> Option<&'t str> {
     let words: Vec<&str> = line.split([' ', '\t', '=']).filter(|word| !word.is_empty()).collect();
     let reads_file = |flag: &str| {
         flag.starts_with("--") && (flag.ends_with("-file") || flag.ends_with("config") && flag != "--config")

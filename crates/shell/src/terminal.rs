@@ -17,6 +17,9 @@ use sim_tools::tools::logs::logs;
 
 use crate::Machine;
 
+#[doc(hidden)]
+pub use self::TerminalSnapshot as Saved;
+
 /// The commands of a session, each with an example and its effect.
 const OWN: [(&str, &str); 10] = [
     (".advance 10s", "let the time pass"),
@@ -85,7 +88,7 @@ pub struct Terminal {
 }
 
 /// A terminal between two commands.
-pub type Saved = sim_cluster::Saved<'static>;
+pub type TerminalSnapshot = sim_cluster::Saved<'static>;
 
 impl Terminal {
     /// Opens a terminal of a new cluster, after the script of its scenario.
@@ -108,12 +111,12 @@ impl Terminal {
     }
 
     /// Returns the current state.
-    pub fn save(&mut self) -> Saved {
+    pub fn save(&mut self) -> TerminalSnapshot {
         self.cluster.save()
     }
 
     /// Goes back to an earlier state.
-    pub fn restore(&mut self, saved: Saved) {
+    pub fn restore(&mut self, saved: TerminalSnapshot) {
         self.cluster.restore(saved);
     }
 

@@ -4,12 +4,12 @@ use regex_lite::Regex;
 
 /// The output of a text tool.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Filtered {
+pub(super) struct FilterOutput {
     pub(super) text: String,
     pub(super) status: u8,
 }
 
-impl Filtered {
+impl FilterOutput {
     pub(super) fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>) -> Self {
         let text = lines
             .into_iter()
@@ -92,7 +92,7 @@ pub(super) fn input(files: &[&str], read: &Read<'_>) -> Result<String, String> {
 }
 
 /// Converts a basic regular expression of `grep` and `sed`, in which `\|`, `\(` and `\+` are operators, to an extended one.
-pub(super) fn extended(pattern: &str) -> String {
+pub(super) fn to_extended_regex(pattern: &str) -> String {
     let (mut converted, mut letters) = (String::new(), pattern.chars());
     while let Some(letter) = letters.next() {
         match letter {

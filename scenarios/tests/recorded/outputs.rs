@@ -4,7 +4,7 @@ use sim_tools::tools::configs::{self, DescribedConfig, Entity, Listing};
 use sim_tools::tools::election::{ElectionResult, ElectionType, Scope, leader_election};
 use sim_tools::tools::features;
 use sim_tools::tools::storage::{self, AlreadyFormatted, DirectoryKind, LogDirectory};
-use sim_tools::tools::topics::{self, AdminCall, Failure, Timeout, TopicRefusal, Waited};
+use sim_tools::tools::topics::{self, AdminCall, Failure, Timeout, TimeoutPhase, TopicRefusal};
 use sim_tools::tools::{BrokerId, PartitionIndex, ToolOutput, TopicPartition};
 
 use super::recording::{Command, commands};
@@ -207,15 +207,15 @@ fn timeout(message: &str, stderr: &str) -> Timeout {
         .or_else(|| between(message, "Call: ", ""))
         .expect("a call");
     let waited = if let Some(correlation_id) = number(stderr, "correlation id ", " ") {
-        Waited::ForAnswer {
+        TimeoutPhase::ForAnswer {
             correlation_id,
             node: BrokerId(number(stderr, "due to node ", " ").expect("a node")),
             next_allowed_try_ms: number(message, "nextAllowedTryMs=", ")").unwrap_or(0),
         }
     } else if stderr.contains("waiting to send") {
-        Waited::ToSend
+        TimeoutPhase::ToSend
     } else {
-        Waited::ForNode
+        TimeoutPhase::ForNode
     };
     let deadline = number(message, "deadlineMs=", ",").or_else(|| number(message, "deadlineMs=", ")"));
     Timeout {

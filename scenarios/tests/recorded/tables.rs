@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::java_hash::{IsrChange, propose_isr_order};
-use sim_tools::tools::pasted::{Pasted, parse};
+use sim_tools::tools::pasted::{PastedTopics, parse};
 use sim_tools::tools::view::TopicView;
 use sim_tools::tools::{Dialect, KafkaRelease};
 
@@ -14,7 +14,7 @@ fn is_table(command: &Command) -> bool {
     command.tool == "kafka-topics" && command.has("--describe") && command.exit_code == Some(0)
 }
 
-fn views(pasted: &Pasted) -> Vec<TopicView> {
+fn views(pasted: &PastedTopics) -> Vec<TopicView> {
     pasted.topics.iter().map(|topic| topic.view.clone()).collect()
 }
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::condition::{Awaited, Condition};
+use super::condition::{Condition, ElectableReplicas};
 use super::questions::{Answer, Question, Weakness};
 use super::release::Release;
 
@@ -37,7 +37,7 @@ impl Change {
             Self::MinIsr(min_isr) => {
                 changed.min_isr = min_isr;
                 // Kafka: `ConfigurationControlManager` clears the ELR when `min.insync.replicas` changes.
-                changed.awaited = Awaited::default();
+                changed.awaited = ElectableReplicas::default();
             }
             Self::Unclean(is_unclean) => changed.is_unclean = is_unclean,
             Self::Replicas(_) => {

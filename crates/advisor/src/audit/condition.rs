@@ -20,12 +20,12 @@ pub struct Condition {
     /// Whether an unclean election is allowed.
     pub is_unclean: bool,
     /// The replicas that the controller waits for.
-    pub awaited: Awaited,
+    pub awaited: ElectableReplicas,
 }
 
 /// Replicas that are down, and that the controller may elect after their return.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Awaited {
+pub struct ElectableReplicas {
     /// The ISR of a partition without a leader.
     pub isr: Vec<u32>,
     /// The eligible leader replicas (KIP-966).
@@ -34,7 +34,7 @@ pub struct Awaited {
     pub last_known_elr: Vec<u32>,
 }
 
-impl Awaited {
+impl ElectableReplicas {
     /// Returns the replicas with all committed records, according to the controller's metadata.
     pub fn complete(&self) -> Vec<u32> {
         let electable = [&self.isr[..], &self.elr].concat();
@@ -55,7 +55,7 @@ pub(super) struct Shape {
     is_unclean: bool,
     in_sync: usize,
     /// The places of these replicas.
-    awaited: Awaited,
+    awaited: ElectableReplicas,
 }
 
 impl Condition {
@@ -69,7 +69,7 @@ impl Condition {
             let listed = replicas.iter().filter(|one| ids.iter().any(|other| id(other) == **one));
             listed.copied().collect()
         };
-        let awaited = Awaited {
+        let awaited = ElectableReplicas {
             isr: leader.map_or_else(|| listed(&partition.isr), |_| Vec::new()),
             elr: listed(&partition.elr),
             last_known_elr: listed(&partition.last_known_elr),
@@ -126,7 +126,7 @@ impl Condition {
             min_isr: self.min_isr,
             is_unclean: self.is_unclean,
             in_sync: self.in_sync,
-            awaited: Awaited {
+            awaited: ElectableReplicas {
                 isr: places(&self.awaited.isr),
                 elr: places(&self.awaited.elr),
                 last_known_elr: places(&self.awaited.last_known_elr),

@@ -9,7 +9,7 @@
 //! | `condition` | groups the partitions of a table |
 //! | `faults` | lists the faults to try |
 //! | [`fewest`] | the search for the fewest faults, which the page uses too |
-//! | `large` | reads the layout of a scenario that exceeds the limits of a simulation |
+//! | `oversized` | reads the layout of a scenario that exceeds the limits of a simulation |
 //! | `questions` | the questions about a partition, and their answers |
 //! | `release` | the rules of a release that decide what a condition means |
 //! | `search` | answers the questions about one partition |
@@ -23,7 +23,7 @@ mod changes;
 mod condition;
 mod faults;
 pub mod fewest;
-mod large;
+mod oversized;
 mod questions;
 mod release;
 mod search;
@@ -43,13 +43,25 @@ use search::Search;
 use trial::Trial;
 
 pub use changes::{Change, Effects};
-pub use condition::{Awaited, Condition, Group, groups};
+pub use condition::{Condition, ElectableReplicas, Group, groups};
 pub use faults::{ALL_ORDERS_MAX, Fault, FaultKind};
-pub use large::{Large, is_large, large};
+pub use oversized::{OversizedScenario, is_large, large};
 pub use questions::{Answer, Limits, Question, Weakness};
 pub use release::Release;
-pub use single::{Failure, Harm, SingleFailures, Unit, single_failures};
+pub use single::{Failure, FailureDomain, Impact, SingleFailures, single_failures};
 pub use warnings::warnings;
+
+#[doc(hidden)]
+pub use self::ElectableReplicas as Awaited;
+
+#[doc(hidden)]
+pub use self::OversizedScenario as Large;
+
+#[doc(hidden)]
+pub use self::Impact as Harm;
+
+#[doc(hidden)]
+pub use self::FailureDomain as Unit;
 
 /// Returns the answers in the order of [`Question::ALL`].
 ///

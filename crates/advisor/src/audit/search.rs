@@ -6,17 +6,19 @@ use std::collections::BTreeMap;
 use sim_formats::build::Refusal;
 use sim_formats::trace::TraceFile;
 
-use super::faults::{ALL_ORDERS_MAX, Fault, FaultKind, hard, kind_lists, orders, returns, unplanned};
+use super::faults::{
+    ALL_ORDERS_MAX, Fault, FaultKind, hard_count, kind_lists, orders, restart_orders, unplanned_count,
+};
 use super::fewest::{FaultSpace, fewest_faults};
 use super::questions::{Answer, Limits, Question, Weakness};
-use super::trial::{FaultSpacing, Plan, Stage, Trial, Tried};
+use super::trial::{Availability, FaultSpacing, Plan, Trial, TrialResult};
 
 /// Finds the answers for one partition.
 pub(super) struct Search<'t> {
     trial: Trial<'t>,
     limits: &'t Limits,
     /// The plans so far. The questions have many of them in common.
-    tried: RefCell<BTreeMap<Plan, Tried>>,
+    tried: RefCell<BTreeMap<Plan, TrialResult>>,
 }
 
 impl<'t> Search<'t> {
@@ -49,8 +51,8 @@ impl<'t> Search<'t> {
             return Ok(Answer::NotTried(reason));
         }
         match question {
-            Question::Writes => self.stops(|stage| !stage.accepts_writes),
-            Question::Leader => self.stops(|stage| !stage.has_leader),
+            Question::Writes => self.unavailability(|stage| !stage.accepts_writes),
+            Question::Leader => self.unavailability(|stage| !stage.has_leader),
             Question::Loss if in_sync == 0 => self.loss(&self.kinds(FaultKind::is_hard)),
             Question::Loss => self.loss(&self.kinds(|kind| !kind.is_planned())),
             Question::LossOfDisks => self.loss(&[FaultKind::Wipe]),
@@ -85,7 +87,7 @@ impl<'t> Search<'t> {
     }
 
     /// Returns the answer if no fault has the effect.
-    fn none(&self) -> Answer {
+    fn no_effect(&self) -> Answer {
         match self.faults_max() == self.trial.condition.targets().len() {
             true => Answer::Never,
             false => Answer::Survives(self.faults_max()),
@@ -93,7 +95,7 @@ impl<'t> Search<'t> {
     }
 
     /// Returns the fewest faults after which the partition has a problem.
-    fn stops(&self, has_problem: impl Fn(Stage) -> bool) -> Result<Answer, Refusal> {
+    fn unavailability(&self, has_problem: impl Fn(Availability) -> bool) -> Result<Answer, Refusal> {
         // While a broker is down, the kind of its fault makes no difference.
         let unplanned = self.kinds(|kind| !kind.is_planned());
         let kind = unplanned.first().copied().unwrap_or(FaultKind::Stop);
@@ -115,9 +117,9 @@ impl<'t> Search<'t> {
             Some(faults) => {
                 let plan = plan(&faults, Vec::new());
                 let trace = self.trial.trace_of_stop(&plan, has_problem)?;
-                Ok(found(plan, trace))
+                Ok(fewest_answer(plan, trace))
             }
-            None => Ok(self.none()),
+            None => Ok(self.no_effect()),
         }
     }
 
@@ -133,7 +135,7 @@ impl<'t> Search<'t> {
         let mut space = UnplannedFaults { search: self, kinds };
         match fewest_faults(&mut space, 1..=self.faults_max())? {
             Some(fewest) => self.found_loss(fewest.counterexample),
-            None => Ok(self.none()),
+            None => Ok(self.no_effect()),
         }
     }
 
@@ -142,11 +144,11 @@ impl<'t> Search<'t> {
         let mut space = FaultsDuringStops { search: self };
         match fewest_faults(&mut space, 0..=self.faults_max())? {
             Some(fewest) => self.found_loss(fewest.counterexample),
-            None => Ok(self.none()),
+            None => Ok(self.no_effect()),
         }
     }
 
-    fn run(&self, plan: &Plan) -> Result<Tried, Refusal> {
+    fn run(&self, plan: &Plan) -> Result<TrialResult, Refusal> {
         if let Some(tried) = self.tried.borrow().get(plan) {
             return Ok(tried.clone());
         }
@@ -157,7 +159,7 @@ impl<'t> Search<'t> {
 
     fn found_loss(&self, plan: Plan) -> Result<Answer, Refusal> {
         let trace = self.trial.trace_of_loss(&plan)?;
-        Ok(found(plan, trace))
+        Ok(fewest_answer(plan, trace))
     }
 
     /// Returns the first plan with faults of these kinds that loses a record. `orders` has the brokers that fail.
@@ -167,7 +169,7 @@ impl<'t> Search<'t> {
             let faults: Vec<Fault> = faults.collect();
             let earlier = self.trial.down().iter().filter(|id| !order.contains(id));
             let failed: Vec<u32> = earlier.chain(order).copied().collect();
-            let mut return_orders = returns(&failed);
+            let mut return_orders = restart_orders(&failed);
             // While an in-sync replica works, the others follow it in any order.
             if order.len() < self.trial.condition.in_sync {
                 return_orders.truncate(1);
@@ -210,7 +212,7 @@ impl FaultSpace for UnplannedFaults<'_> {
             }
         }
         let mut lists = kind_lists(&kinds, count);
-        lists.sort_by_key(|kinds| hard(kinds));
+        lists.sort_by_key(|kinds| hard_count(kinds));
         Ok(lists)
     }
 
@@ -236,7 +238,7 @@ impl FaultsDuringStops<'_> {
             0
         };
         let mut lists = kind_lists(&self.search.limits.kinds, in_sync - stops);
-        lists.retain(|kinds| unplanned(kinds) == count);
+        lists.retain(|kinds| unplanned_count(kinds) == count);
         let after_stops = |kinds| [vec![FaultKind::Stop; stops], kinds].concat();
         lists.into_iter().map(after_stops).collect()
     }
@@ -251,7 +253,7 @@ impl FaultSpace for FaultsDuringStops<'_> {
         let mut lists = self.all(count);
         // A kind that loses nothing in the place of all unplanned faults loses nothing among milder ones.
         if self.search.limits.kinds.iter().any(|kind| kind.is_hard()) {
-            lists.retain(|kinds| is_uniform(kinds) && hard(kinds) == count);
+            lists.retain(|kinds| is_uniform(kinds) && hard_count(kinds) == count);
         }
         lists
     }
@@ -267,7 +269,7 @@ impl FaultSpace for FaultsDuringStops<'_> {
     }
 }
 
-fn found(plan: Plan, trace: TraceFile) -> Answer {
+fn fewest_answer(plan: Plan, trace: TraceFile) -> Answer {
     Answer::Fewest(Box::new(Weakness {
         faults: plan.faults,
         returning: plan.returning,

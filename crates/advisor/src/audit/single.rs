@@ -7,13 +7,13 @@ use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::view::TopicView;
 
 use super::condition::{Condition, Shape};
-use super::faults::{Fault, FaultKind, returns};
+use super::faults::{Fault, FaultKind, restart_orders};
 use super::release::Release;
 use super::trial::{FaultSpacing, Plan, Trial};
 
 /// A broker or a rack.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Unit {
+pub enum FailureDomain {
     /// The broker with this id.
     Broker(u32),
     /// The rack with this name.
@@ -22,7 +22,7 @@ pub enum Unit {
 
 /// A problem of a partition.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Harm {
+pub enum Impact {
     /// It refuses writes with `acks=all`.
     Writes,
     /// It has no leader.
@@ -31,7 +31,7 @@ pub enum Harm {
     Loss,
 }
 
-impl Harm {
+impl Impact {
     /// Returns the name for JSON.
     pub fn name(self) -> &'static str {
         match self {
@@ -46,11 +46,11 @@ impl Harm {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Failure {
     /// The broker or rack.
-    pub unit: Unit,
+    pub unit: FailureDomain,
     /// How it fails.
     pub kind: FaultKind,
     /// The new problem.
-    pub harm: Harm,
+    pub harm: Impact,
     /// Indexes into [`SingleFailures::names`], in the order of the table.
     pub partitions: Vec<usize>,
 }
@@ -67,8 +67,8 @@ pub struct SingleFailures {
     /// All known racks of the serving brokers.
     pub racks: BTreeSet<String>,
     /// The partitions that have a problem already, as indexes into `names`. They have a leader, or else the problem
-    /// [`Harm::Leader`].
-    pub already: BTreeMap<Harm, Vec<usize>>,
+    /// [`Impact::Leader`].
+    pub already: BTreeMap<Impact, Vec<usize>>,
     /// All failures that cause a problem.
     pub failures: Vec<Failure>,
 }
@@ -89,7 +89,7 @@ pub fn single_failures(
     min_isr: Option<usize>,
     racks: &BTreeMap<u32, String>,
 ) -> Result<SingleFailures, Refusal> {
-    let mut tries = Tries {
+    let mut tries = FailureSimulator {
         base,
         release: Release::of(base)?,
         known: BTreeMap::new(),
@@ -102,7 +102,7 @@ pub fn single_failures(
         already: BTreeMap::new(),
         failures: Vec::new(),
     };
-    let mut failures: BTreeMap<(Unit, FaultKind, Harm), Vec<usize>> = BTreeMap::new();
+    let mut failures: BTreeMap<(FailureDomain, FaultKind, Impact), Vec<usize>> = BTreeMap::new();
     for topic in topics {
         for partition in &topic.partitions {
             let condition = Condition::of(topic, partition, min_isr);
@@ -110,12 +110,12 @@ pub fn single_failures(
             found.names.push(format!("{}-{}", topic.name, partition.partition));
             found.brokers.extend(&condition.replicas);
             found.serving.extend(condition.live());
-            if let Some(harm) = already(&condition, tries.release) {
+            if let Some(harm) = existing_impact(&condition, tries.release) {
                 found.already.entry(harm).or_default().push(at);
             }
             for (unit, failed) in units(&condition, racks) {
                 for kind in KINDS {
-                    for harm in tries.harms(&condition, &failed, kind)? {
+                    for harm in tries.impacts(&condition, &failed, kind)? {
                         failures.entry((unit.clone(), kind, harm)).or_default().push(at);
                     }
                 }
@@ -136,22 +136,22 @@ pub fn single_failures(
     Ok(found)
 }
 
-fn already(condition: &Condition, release: Release) -> Option<Harm> {
+fn existing_impact(condition: &Condition, release: Release) -> Option<Impact> {
     let required = release.required(condition.min_isr, condition.replicas.len());
     match condition.in_sync {
-        0 => Some(Harm::Leader),
-        in_sync if in_sync < required => Some(Harm::Writes),
+        0 => Some(Impact::Leader),
+        in_sync if in_sync < required => Some(Impact::Writes),
         _ => None,
     }
 }
 
 /// Returns each broker and rack with in-sync replicas of the partition, and the places of these replicas.
-fn units(condition: &Condition, racks: &BTreeMap<u32, String>) -> BTreeMap<Unit, Vec<usize>> {
-    let mut units: BTreeMap<Unit, Vec<usize>> = BTreeMap::new();
+fn units(condition: &Condition, racks: &BTreeMap<u32, String>) -> BTreeMap<FailureDomain, Vec<usize>> {
+    let mut units: BTreeMap<FailureDomain, Vec<usize>> = BTreeMap::new();
     for (place, id) in condition.live().iter().enumerate() {
-        units.entry(Unit::Broker(*id)).or_default().push(place);
+        units.entry(FailureDomain::Broker(*id)).or_default().push(place);
         if let Some(rack) = racks.get(id) {
-            units.entry(Unit::Rack(rack.clone())).or_default().push(place);
+            units.entry(FailureDomain::Rack(rack.clone())).or_default().push(place);
         }
     }
     units
@@ -162,34 +162,34 @@ fn units(condition: &Condition, racks: &BTreeMap<u32, String>) -> BTreeMap<Unit,
 type Case = (Shape, bool, usize, FaultKind);
 
 /// Simulates each failure once.
-struct Tries<'t> {
+struct FailureSimulator<'t> {
     base: &'t Scenario,
     release: Release,
-    known: BTreeMap<Case, Vec<Harm>>,
+    known: BTreeMap<Case, Vec<Impact>>,
 }
 
-impl Tries<'_> {
+impl FailureSimulator<'_> {
     /// Returns the new problems after the failure of the in-sync replicas at these places. The first place is that of the leader.
-    fn harms(&mut self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Harm>, Refusal> {
+    fn impacts(&mut self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Impact>, Refusal> {
         let leads = failed.first() == Some(&0);
         let followers = failed.len() - usize::from(leads);
         let case = (condition.shape(), leads, followers, kind);
         if let Some(harms) = self.known.get(&case) {
             return Ok(harms.clone());
         }
-        let harms = self.tried(condition, failed, kind)?;
+        let harms = self.simulate(condition, failed, kind)?;
         self.known.insert(case, harms.clone());
         Ok(harms)
     }
 
-    fn tried(&self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Harm>, Refusal> {
+    fn simulate(&self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Impact>, Refusal> {
         let trial = Trial {
             base: self.base,
             release: self.release,
             condition,
             partition: "t-0",
         };
-        let before = already(condition, self.release);
+        let before = existing_impact(condition, self.release);
         let brokers = failed.iter().map(|place| condition.replicas[*place]);
         let faults: Vec<Fault> = brokers.map(|broker| Fault { kind, broker }).collect();
         let returning: Vec<u32> = trial
@@ -203,7 +203,7 @@ impl Tries<'_> {
             false => FaultSpacing::Together,
         };
         let mut harms = BTreeSet::new();
-        for returning in returns(&returning) {
+        for returning in restart_orders(&returning) {
             let plan = Plan {
                 faults: faults.clone(),
                 pace,
@@ -212,12 +212,12 @@ impl Tries<'_> {
             let tried = trial.run(&plan)?;
             let last = tried.stages.last();
             if last.is_some_and(|stage| !stage.has_leader) {
-                harms.insert(Harm::Leader);
-            } else if last.is_some_and(|stage| !stage.accepts_writes) && before != Some(Harm::Writes) {
-                harms.insert(Harm::Writes);
+                harms.insert(Impact::Leader);
+            } else if last.is_some_and(|stage| !stage.accepts_writes) && before != Some(Impact::Writes) {
+                harms.insert(Impact::Writes);
             }
             if tried.is_record_lost {
-                harms.insert(Harm::Loss);
+                harms.insert(Impact::Loss);
             }
             // The order matters only if no in-sync replica is left.
             if failed.len() < condition.in_sync {

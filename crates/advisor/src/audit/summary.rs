@@ -6,46 +6,46 @@ use sim_core::words::prose_list;
 use sim_text::input::numbers::grouped;
 
 use super::faults::FaultKind;
-use super::single::{Failure, Harm, SingleFailures, Unit};
+use super::single::{Failure, FailureDomain, Impact, SingleFailures};
 
 /// The number of brokers or racks that a sentence lists.
 const UNITS_MAX: usize = 5;
 
 /// The partitions with each problem.
-type Harms<'f> = BTreeMap<Harm, &'f [usize]>;
+type PartitionsByImpact<'f> = BTreeMap<Impact, &'f [usize]>;
 
 /// The problems that each broker or rack causes if it fails in one way.
-type ByUnit<'f> = BTreeMap<&'f Unit, Harms<'f>>;
+type ImpactsByDomain<'f> = BTreeMap<&'f FailureDomain, PartitionsByImpact<'f>>;
 
 /// Ways to fail with the same consequences.
-struct Alike<'f> {
+struct EquivalentKinds<'f> {
     kinds: Vec<FaultKind>,
-    by_unit: ByUnit<'f>,
+    by_unit: ImpactsByDomain<'f>,
 }
 
 /// Brokers, or racks.
 #[derive(Clone, Copy)]
-struct Class {
+struct DomainClass {
     name: &'static str,
     count: usize,
-    includes: fn(&Unit) -> bool,
+    includes: fn(&FailureDomain) -> bool,
 }
 
 impl SingleFailures {
     /// Returns the summary: the most important sentence first.
     pub fn sentences(&self) -> Vec<String> {
-        let brokers = Class {
+        let brokers = DomainClass {
             name: "broker",
             count: self.serving.len(),
-            includes: |unit| matches!(unit, Unit::Broker(_)),
+            includes: |unit| matches!(unit, FailureDomain::Broker(_)),
         };
-        let racks = Class {
+        let racks = DomainClass {
             name: "rack",
             count: self.racks.len(),
-            includes: |unit| matches!(unit, Unit::Rack(_)),
+            includes: |unit| matches!(unit, FailureDomain::Rack(_)),
         };
-        let of_brokers = self.of_class(brokers);
-        let of_racks = self.of_class(racks);
+        let of_brokers = self.class_sentences(brokers);
+        let of_racks = self.class_sentences(racks);
         let of_brokers_is_safe = of_brokers.is_empty();
         let mut sentences = match (of_brokers.is_empty(), of_racks.is_empty()) {
             _ if self.names.is_empty() => Vec::new(),
@@ -55,9 +55,9 @@ impl SingleFailures {
             (false, true) if !self.racks.is_empty() => [of_brokers, vec![self.all_may_fail("rack")]].concat(),
             (false, _) => [of_brokers, of_racks].concat(),
         };
-        if let Some(trouble) = self.trouble() {
+        if let Some(trouble) = self.existing_problems() {
             // No fault is tried on a partition without a leader, so nothing is known about all partitions.
-            if self.already.contains_key(&Harm::Leader) && of_brokers_is_safe {
+            if self.already.contains_key(&Impact::Leader) && of_brokers_is_safe {
                 sentences.clear();
             }
             if let Some(first) = sentences.first_mut() {
@@ -73,17 +73,17 @@ impl SingleFailures {
     }
 
     /// Returns the problems that exist already.
-    fn trouble(&self) -> Option<String> {
+    fn existing_problems(&self) -> Option<String> {
         let problem = |harm, text| {
             let partitions = self.already.get(&harm)?;
-            Some(format!("{} already {text}", self.some(partitions)))
+            Some(format!("{} already {text}", self.first_and_others(partitions)))
         };
         let verb = |harm, one, more| match self.already.get(&harm).map_or(0, Vec::len) {
             1 => one,
             _ => more,
         };
-        let leaderless = problem(Harm::Leader, verb(Harm::Leader, "has no leader", "have no leader"));
-        let refusing = problem(Harm::Writes, verb(Harm::Writes, "refuses writes", "refuse writes"));
+        let leaderless = problem(Impact::Leader, verb(Impact::Leader, "has no leader", "have no leader"));
+        let refusing = problem(Impact::Writes, verb(Impact::Writes, "refuses writes", "refuse writes"));
         let problems: Vec<String> = leaderless.into_iter().chain(refusing).collect();
         (!problems.is_empty()).then(|| problems.join(", and "))
     }
@@ -96,16 +96,16 @@ impl SingleFailures {
     }
 
     /// Returns the sentences about the brokers or racks that must not fail.
-    fn of_class(&self, class: Class) -> Vec<String> {
-        let stops = |harm| harm != Harm::Loss;
+    fn class_sentences(&self, class: DomainClass) -> Vec<String> {
+        let stops = |harm| harm != Impact::Loss;
         let mut sentences: Vec<String> = self
-            .alike(class, stops)
+            .equivalent_kinds(class, stops)
             .iter()
             .map(|alike| self.stops(class, alike))
             .collect();
-        let losses = self.alike(class, |harm| harm == Harm::Loss);
+        let losses = self.equivalent_kinds(class, |harm| harm == Impact::Loss);
         let harmful = self.failures.iter().map(|failure| &failure.unit);
-        let harmful: BTreeSet<&Unit> = harmful.filter(|unit| (class.includes)(unit)).collect();
+        let harmful: BTreeSet<&FailureDomain> = harmful.filter(|unit| (class.includes)(unit)).collect();
         if !harmful.is_empty() && harmful.len() < class.count {
             sentences.push(format!("Any other single {} may fail.", class.name));
         }
@@ -114,19 +114,19 @@ impl SingleFailures {
     }
 
     /// Returns the consequences of each kind of failure. Kinds with the same consequences stand together.
-    fn alike(&self, class: Class, concerns: impl Fn(Harm) -> bool) -> Vec<Alike<'_>> {
-        let mut by_kind: BTreeMap<FaultKind, ByUnit<'_>> = BTreeMap::new();
+    fn equivalent_kinds(&self, class: DomainClass, concerns: impl Fn(Impact) -> bool) -> Vec<EquivalentKinds<'_>> {
+        let mut by_kind: BTreeMap<FaultKind, ImpactsByDomain<'_>> = BTreeMap::new();
         let is_concerned = |failure: &&Failure| (class.includes)(&failure.unit) && concerns(failure.harm);
         for failure in self.failures.iter().filter(is_concerned) {
             let by_unit = by_kind.entry(failure.kind).or_default();
             let harms = by_unit.entry(&failure.unit).or_default();
             harms.insert(failure.harm, &failure.partitions);
         }
-        let mut alike: Vec<Alike<'_>> = Vec::new();
+        let mut alike: Vec<EquivalentKinds<'_>> = Vec::new();
         for (kind, by_unit) in by_kind {
             match alike.iter_mut().find(|known| known.by_unit == by_unit) {
                 Some(known) => known.kinds.push(kind),
-                None => alike.push(Alike {
+                None => alike.push(EquivalentKinds {
                     kinds: vec![kind],
                     by_unit,
                 }),
@@ -136,7 +136,7 @@ impl SingleFailures {
     }
 
     /// Returns the sentence about brokers or racks that stop partitions.
-    fn stops(&self, class: Class, alike: &Alike<'_>) -> String {
+    fn stops(&self, class: DomainClass, alike: &EquivalentKinds<'_>) -> String {
         let must_not = format!(
             "{} {}",
             subject(class, &alike.by_unit),
@@ -158,22 +158,22 @@ impl SingleFailures {
     }
 
     /// Returns the problems of the partitions. It is true for each of the brokers or racks.
-    fn reason(&self, by_unit: &ByUnit<'_>) -> String {
+    fn reason(&self, by_unit: &ImpactsByDomain<'_>) -> String {
         let mut all = by_unit.values();
         let first = all.next().expect("a broker or rack with a problem");
         if all.all(|harms| harms == first) {
-            let problem = |(harm, partitions): (&Harm, &&[usize])| {
+            let problem = |(harm, partitions): (&Impact, &&[usize])| {
                 let text = match harm {
-                    Harm::Leader => "have no leader",
-                    Harm::Writes | Harm::Loss => "refuse writes",
+                    Impact::Leader => "have no leader",
+                    Impact::Writes | Impact::Loss => "refuse writes",
                 };
-                format!("{} would {text}", self.some(partitions))
+                format!("{} would {text}", self.first_and_others(partitions))
             };
             let problems: Vec<String> = first.iter().rev().map(problem).collect();
             return problems.join(", and ");
         }
         let partitions = union(by_unit);
-        let is_leaderless = |harms: &Harms<'_>| harms.keys().all(|harm| *harm == Harm::Leader);
+        let is_leaderless = |harms: &PartitionsByImpact<'_>| harms.keys().all(|harm| *harm == Impact::Leader);
         match by_unit.values().all(is_leaderless) {
             true => format!(
                 "each would leave some partitions without a leader, {}",
@@ -187,7 +187,7 @@ impl SingleFailures {
     }
 
     /// Returns the sentence about failures that lose records.
-    fn losses(&self, class: Class, alike: &Alike<'_>) -> String {
+    fn losses(&self, class: DomainClass, alike: &EquivalentKinds<'_>) -> String {
         let how = match alike.kinds[..] {
             [FaultKind::Power] => "A loss of power",
             [FaultKind::Kill, FaultKind::Power] => "A crash or a loss of power",
@@ -197,15 +197,22 @@ impl SingleFailures {
         let partitions = union(&alike.by_unit);
         let units = &alike.by_unit;
         let there = match units.len() {
-            1 => units.keys().next().map_or(String::new(), |unit| named(unit)),
+            1 => units.keys().next().map_or(String::new(), |unit| full_name(unit)),
             count if count == class.count => format!("any {}", class.name),
             count if count <= UNITS_MAX => {
-                format!("{} {}", class.name, prose_list(units.keys().copied().map(short), "or"))
+                format!(
+                    "{} {}",
+                    class.name,
+                    prose_list(units.keys().copied().map(short_name), "or")
+                )
             }
             count => format!("one of {count} {}s", class.name),
         };
         match units.len() {
-            1 => format!("{how} at {there} would lose records of {}.", self.some(&partitions)),
+            1 => format!(
+                "{how} at {there} would lose records of {}.",
+                self.first_and_others(&partitions)
+            ),
             _ => format!(
                 "{how} at {there} would lose records of some partitions, {}.",
                 self.examples(&partitions)
@@ -214,7 +221,7 @@ impl SingleFailures {
     }
 
     /// Returns the first name, and the number of the others.
-    fn some(&self, partitions: &[usize]) -> String {
+    fn first_and_others(&self, partitions: &[usize]) -> String {
         let names: Vec<&String> = partitions.iter().map(|at| &self.names[*at]).collect();
         match names[..] {
             [] => "no partition".to_owned(),
@@ -236,7 +243,7 @@ impl SingleFailures {
 }
 
 /// Returns the partitions with a problem, each once.
-fn union(by_unit: &ByUnit<'_>) -> Vec<usize> {
+fn union(by_unit: &ImpactsByDomain<'_>) -> Vec<usize> {
     let partitions = by_unit.values().flat_map(BTreeMap::values).copied().flatten();
     let partitions: BTreeSet<usize> = partitions.copied().collect();
     partitions.into_iter().collect()
@@ -252,20 +259,20 @@ fn verb(kind: FaultKind) -> &'static str {
 }
 
 /// Returns the brokers or racks as the subject of a sentence.
-fn subject(class: Class, units: &ByUnit<'_>) -> String {
+fn subject(class: DomainClass, units: &ImpactsByDomain<'_>) -> String {
     let name = class.name;
     match units.len() {
-        1 => with_capital(&units.keys().next().map_or(String::new(), |unit| named(unit))),
+        1 => with_capital(&units.keys().next().map_or(String::new(), |unit| full_name(unit))),
         count if count == class.count => format!("No {name}"),
         count if count <= UNITS_MAX => {
             format!(
                 "{} {}",
                 with_capital(name) + "s",
-                prose_list(units.keys().copied().map(short), "and")
+                prose_list(units.keys().copied().map(short_name), "and")
             )
         }
         count => {
-            let first = units.keys().next().map_or(String::new(), |unit| short(unit));
+            let first = units.keys().next().map_or(String::new(), |unit| short_name(unit));
             format!(
                 "{} of {} {name}s, such as {first},",
                 grouped(count),
@@ -275,17 +282,17 @@ fn subject(class: Class, units: &ByUnit<'_>) -> String {
     }
 }
 
-fn named(unit: &Unit) -> String {
+fn full_name(unit: &FailureDomain) -> String {
     match unit {
-        Unit::Broker(id) => format!("broker {id}"),
-        Unit::Rack(name) => format!("rack {name}"),
+        FailureDomain::Broker(id) => format!("broker {id}"),
+        FailureDomain::Rack(name) => format!("rack {name}"),
     }
 }
 
-fn short(unit: &Unit) -> String {
+fn short_name(unit: &FailureDomain) -> String {
     match unit {
-        Unit::Broker(id) => id.to_string(),
-        Unit::Rack(name) => name.clone(),
+        FailureDomain::Broker(id) => id.to_string(),
+        FailureDomain::Rack(name) => name.clone(),
     }
 }
 

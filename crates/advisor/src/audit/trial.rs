@@ -52,36 +52,40 @@ pub(super) struct Plan {
 
 /// The state of the partition after the cluster has settled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Stage {
+pub(super) struct Availability {
     pub(super) has_leader: bool,
     pub(super) accepts_writes: bool,
 }
 
 /// A plan that was simulated.
 #[derive(Clone)]
-pub(super) struct Tried {
+pub(super) struct TrialResult {
     /// The state after each fault. With [`FaultSpacing::Together`], only the state after all of them.
-    pub(super) stages: Vec<Stage>,
+    pub(super) stages: Vec<Availability>,
     /// Whether an acknowledged record is in no log at the end.
     pub(super) is_record_lost: bool,
 }
 
 impl Trial<'_> {
     /// Simulates a plan.
-    pub(super) fn run(&self, plan: &Plan) -> Result<Tried, Refusal> {
+    pub(super) fn run(&self, plan: &Plan) -> Result<TrialResult, Refusal> {
         let played = play_at_worst(&self.scenario(plan))?;
         let stages = played.entries.iter().filter_map(|entry| match entry {
             Entry::Label { values, .. } => Some(self.stage(&played, values)),
             Entry::Line { .. } => None,
         });
-        Ok(Tried {
+        Ok(TrialResult {
             stages: stages.collect(),
             is_record_lost: played.violation.is_some() || !has_all_records(&played),
         })
     }
 
     /// Returns the trace of a plan after which the partition has a problem, without the steps that this does not need.
-    pub(super) fn trace_of_stop(&self, plan: &Plan, has_problem: impl Fn(Stage) -> bool) -> Result<TraceFile, Refusal> {
+    pub(super) fn trace_of_stop(
+        &self,
+        plan: &Plan,
+        has_problem: impl Fn(Availability) -> bool,
+    ) -> Result<TraceFile, Refusal> {
         let played = play_at_worst(&self.scenario(plan))?;
         trace(
             &played,
@@ -183,7 +187,7 @@ impl Trial<'_> {
                 script.extend(power.into_iter().filter(|_| fault.kind == FaultKind::Power));
                 continue;
             }
-            script.push(stop(fault.broker, how(fault.kind)));
+            script.push(stop(fault.broker, stop_kind(fault.kind)));
             if plan.pace == FaultSpacing::Settled || failed == plan.faults.len() {
                 script.push(settle(Some(format!("after-{failed}"))));
                 script.extend(self.write(in_sync - failed, format!("after-{failed}-faults")));
@@ -215,7 +219,7 @@ impl Trial<'_> {
         events.into_iter().flatten()
     }
 
-    fn stage(&self, played: &Played, values: &[Value]) -> Stage {
+    fn stage(&self, played: &Played, values: &[Value]) -> Availability {
         let mut world = World::new(&played.built.config);
         world.set_values(values.to_vec());
         let view = View::new(&played.built, &world, Seen::ByController);
@@ -224,7 +228,7 @@ impl Trial<'_> {
         let state = view.partitions().next().map(|(_, state)| state);
         let has_leader = state.is_some_and(|state| state.leader.as_ref().is_some_and(is_live));
         let in_sync = state.map_or(0, |state| state.isr.iter().filter(|id| is_live(id)).count());
-        Stage {
+        Availability {
             has_leader,
             accepts_writes: has_leader && self.accepts_writes(in_sync),
         }
@@ -271,7 +275,7 @@ fn trace(played: &Played, effect: Effect<'_>) -> Result<TraceFile, Refusal> {
     })
 }
 
-fn how(kind: FaultKind) -> StopKind {
+fn stop_kind(kind: FaultKind) -> StopKind {
     match kind {
         FaultKind::Stop => StopKind::Clean,
         FaultKind::Kill | FaultKind::Wipe => StopKind::Kill,

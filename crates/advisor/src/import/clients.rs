@@ -14,7 +14,7 @@ use sim_text::input::spelling::listed;
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::groups::coordinator::Protocol;
 
-use super::commands::declared;
+use super::commands::declared_topic;
 use super::limits::NAMES_MAX;
 
 /// Records that an imported producer writes.
@@ -68,7 +68,7 @@ impl Settings {
         if scenario.topics.is_empty() {
             assumed.push("a topic `my-topic` with 3 partitions".to_owned());
             let replication = u32::try_from(scenario.brokers.len().min(3)).ok();
-            scenario.topics.push(declared("my-topic", Some(3), replication));
+            scenario.topics.push(declared_topic("my-topic", Some(3), replication));
         }
         let topics: Vec<String> = scenario.topics.iter().map(|topic| topic.name.clone()).collect();
         let first = topics.first().cloned().unwrap_or_default();

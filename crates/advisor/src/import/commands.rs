@@ -61,7 +61,7 @@ pub(super) fn commands(script: &str) -> Vec<Command> {
 }
 
 /// Returns the lines of a script with their numbers. A `\` at the end joins a line with the next one.
-fn joined(script: &str, first: u32) -> Vec<(u32, String)> {
+fn logical_lines(script: &str, first: u32) -> Vec<(u32, String)> {
     let mut joined: Vec<(u32, String)> = Vec::new();
     let mut is_open = false;
     for (line, number) in script.lines().zip(first..) {
@@ -76,7 +76,7 @@ fn joined(script: &str, first: u32) -> Vec<(u32, String)> {
 }
 
 fn collect(script: &str, first: u32, depth: usize, found: &mut Vec<Command>) {
-    let joined = joined(script, first);
+    let joined = logical_lines(script, first);
     let lines: Vec<&str> = joined.iter().map(|(_, line)| line.as_str()).collect();
     let (mut at, mut unclosed) = (0, 0);
     while at < lines.len() {
@@ -176,7 +176,7 @@ pub(super) fn created_topics(command: &str, assumed: &mut Vec<String>) -> Vec<To
             continue;
         }
         let number = |name: &str| option(&words, name)?.parse().ok();
-        let mut topic = declared(name, number("--partitions"), number("--replication-factor"));
+        let mut topic = declared_topic(name, number("--partitions"), number("--replication-factor"));
         let configs = options(&words, &["--config"]);
         add_configs(&mut topic, configs.into_iter().filter_map(|pair| pair.split_once('=')));
         topics.push(topic);
@@ -191,7 +191,7 @@ pub(super) fn listed_topics(list: &str) -> Vec<Topic> {
         let mut parts = item.split(':');
         let name = parts.next().unwrap_or_default();
         let mut number = || parts.next().and_then(|number| number.parse().ok());
-        let mut topic = declared(name, number(), number());
+        let mut topic = declared_topic(name, number(), number());
         add_configs(&mut topic, parts.next().map(|policy| ("cleanup.policy", policy)));
         topics.push(topic);
     }
@@ -199,7 +199,7 @@ pub(super) fn listed_topics(list: &str) -> Vec<Topic> {
 }
 
 /// Returns a topic whose partitions the cluster places.
-pub(super) fn declared(name: &str, partitions: Option<u32>, replication: Option<u32>) -> Topic {
+pub(super) fn declared_topic(name: &str, partitions: Option<u32>, replication: Option<u32>) -> Topic {
     let mut topic = Topic::new(name, Vec::<[u32; 0]>::new());
     (topic.assignment, topic.partitions, topic.replication) = (None, partitions, replication);
     topic

@@ -7,7 +7,7 @@ use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
 
 use super::container::Container;
-use super::inventory::{Found, Neighbours};
+use super::inventory::{Inventory, ReadRelativeFile};
 use super::nodes::Numbering;
 use super::yaml::{self, Yaml};
 use super::{environment, variables};
@@ -24,7 +24,7 @@ const MOUNTED: [(&str, &str); 3] = [
 
 /// A compose file.
 struct Compose<'c> {
-    neighbours: Neighbours<'c>,
+    neighbours: ReadRelativeFile<'c>,
     /// Variables of the file `.env`.
     values: BTreeMap<String, String>,
     /// Variables without a value.
@@ -37,8 +37,8 @@ struct Compose<'c> {
 pub(super) fn read(
     file: &Rc<Yaml>,
     name: &str,
-    neighbours: Neighbours<'_>,
-    found: &mut Found,
+    neighbours: ReadRelativeFile<'_>,
+    found: &mut Inventory,
 ) -> Result<(), Box<Diagnostic>> {
     let values = match neighbours(".env") {
         None => BTreeMap::new(),
@@ -60,7 +60,7 @@ pub(super) fn read(
         let environment = file.get("environment").unwrap_or(file);
         return found.add_container(&Container {
             name: name.to_owned(),
-            image: file.text(&["image"]).map(|image| compose.filled(&image).text),
+            image: file.text(&["image"]).map(|image| compose.interpolate(&image).text),
             variables: compose.environment(environment)?,
             ..Container::default()
         });
@@ -72,7 +72,7 @@ pub(super) fn read(
         let replicas = [&["deploy", "replicas"][..], &["scale"]]
             .iter()
             .find_map(|path| service.text(path));
-        let count = replicas.and_then(|count| variables::filled(&count.text, &compose.values).text.parse().ok());
+        let count = replicas.and_then(|count| variables::interpolate(&count.text, &compose.values).text.parse().ok());
         let nodes = match count {
             None | Some(1) => container.node(&mut found.assumed)?.into_iter().collect(),
             Some(count) => container.replicas(
@@ -105,21 +105,21 @@ impl Compose<'_> {
         name: &str,
         services: &Rc<Yaml>,
         service: &Rc<Yaml>,
-        found: &mut Found,
+        found: &mut Inventory,
     ) -> Result<Container, Box<Diagnostic>> {
         let mut container = Container {
             name: name.to_owned(),
             hosts: vec![name.to_owned()],
             ..Container::default()
         };
-        for part in self.extended(services, service, found)?.iter().rev() {
+        for part in self.extends_chain(services, service, found)?.iter().rev() {
             for key in ["hostname", "container_name"] {
                 container
                     .hosts
-                    .extend(part.text(&[key]).map(|host| self.filled(&host).text));
+                    .extend(part.text(&[key]).map(|host| self.interpolate(&host).text));
             }
             if let Some(image) = part.text(&["image"]) {
-                container.image = Some(self.filled(&image).text);
+                container.image = Some(self.interpolate(&image).text);
             }
             let words = |key| part.get(key).map(|yaml| yaml.words().join(" "));
             let command: Vec<String> = ["entrypoint", "command"].into_iter().filter_map(words).collect();
@@ -128,7 +128,7 @@ impl Compose<'_> {
                 container.command = command.join(" ").replace("$$", "$");
             }
             for volume in part.get("volumes").map_or(&[][..], |volumes| volumes.list()) {
-                self.mounted(volume, &mut container)?;
+                self.read_mounted_file(volume, &mut container)?;
             }
             self.env_files(part, &mut container)?;
             if let Some(environment) = part.get("environment") {
@@ -141,11 +141,11 @@ impl Compose<'_> {
     }
 
     /// Returns a service and those that it extends, the nearest first.
-    fn extended(
+    fn extends_chain(
         &self,
         services: &Rc<Yaml>,
         service: &Rc<Yaml>,
-        found: &mut Found,
+        found: &mut Inventory,
     ) -> Result<Vec<Rc<Yaml>>, Box<Diagnostic>> {
         let mut chain = vec![Rc::clone(service)];
         let mut services = Rc::clone(services);
@@ -193,11 +193,11 @@ impl Compose<'_> {
             let is_optional = file
                 .text(&["required"])
                 .is_some_and(|required| required.text == "false");
-            let name = self.filled(&path).text;
+            let name = self.interpolate(&path).text;
             match (self.neighbours)(&name) {
                 Some(text) => {
                     for (name, given) in environment::lines(&Document::new(&name, &text)) {
-                        let given = self.filled(&given);
+                        let given = self.interpolate(&given);
                         container.variables.push((name, given));
                     }
                 }
@@ -209,8 +209,8 @@ impl Compose<'_> {
     }
 
     /// Reads a mounted file with settings, such as `./server.properties:/opt/kafka/config/server.properties`.
-    fn mounted(&mut self, volume: &Yaml, container: &mut Container) -> Result<(), Box<Diagnostic>> {
-        let short = volume.given().map(|short| self.filled(&short).text);
+    fn read_mounted_file(&mut self, volume: &Yaml, container: &mut Container) -> Result<(), Box<Diagnostic>> {
+        let short = volume.given().map(|short| self.interpolate(&short).text);
         let pair = match &short {
             Some(short) => short.split_once(':').map(|(from, to)| (from.to_owned(), to.to_owned())),
             None => volume
@@ -236,7 +236,7 @@ impl Compose<'_> {
         let mut found = Vec::new();
         for (name, value) in environment.entries() {
             match value.given() {
-                Some(value) => found.push((name.text, self.filled(&value))),
+                Some(value) => found.push((name.text, self.interpolate(&value))),
                 None if value.is_null() => self.of_shell(&name, &mut found),
                 None => return Err(value.refuse(format!("`{}` needs a text or a number", name.text))),
             }
@@ -247,7 +247,7 @@ impl Compose<'_> {
             };
             match item.text.split_once('=') {
                 Some((name, value)) => {
-                    let value = self.filled(&item.with(value.to_owned()));
+                    let value = self.interpolate(&item.with(value.to_owned()));
                     found.push((name.trim().to_owned(), value));
                 }
                 None => self.of_shell(&item, &mut found),
@@ -265,8 +265,8 @@ impl Compose<'_> {
         }
     }
 
-    fn filled(&mut self, given: &Given) -> Given {
-        let filled = variables::filled(&given.text, &self.values);
+    fn interpolate(&mut self, given: &Given) -> Given {
+        let filled = variables::interpolate(&given.text, &self.values);
         self.missing.extend(filled.missing);
         given.with(filled.text)
     }

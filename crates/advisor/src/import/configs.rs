@@ -5,7 +5,7 @@ use std::rc::Rc;
 use sim_text::input::diagnostic::{Diagnostic, Place};
 use sim_text::input::given::{Document, Given};
 
-use super::inventory::Found;
+use super::inventory::Inventory;
 use super::nodes::Node;
 
 /// The subject of a heading such as `Dynamic configs for broker 1 are:`.
@@ -37,7 +37,7 @@ pub(super) fn is_described(text: &str) -> bool {
 }
 
 /// Adds all settings that are not defaults.
-pub(super) fn read(document: &Rc<Document>, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+pub(super) fn read(document: &Rc<Document>, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let mut sections: Vec<(Subject, Vec<(String, Given)>)> = Vec::new();
     for (line, number) in document.text.lines().zip(1..) {
         let given = |value: &str| Given {

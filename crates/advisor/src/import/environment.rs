@@ -8,7 +8,7 @@ use sim_text::input::given::{Document, Given};
 
 use super::commands::{Command, commands, option, options};
 use super::container::Container;
-use super::inventory::{Found, Neighbours};
+use super::inventory::{Inventory, ReadRelativeFile};
 use super::shell_words::{Token, tokenize};
 use super::variables;
 
@@ -57,7 +57,7 @@ fn value_of(value: &str) -> String {
 }
 
 /// Adds the nodes of an environment file. A variable that comes again belongs to the next node.
-pub(super) fn read(document: &Rc<Document>, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+pub(super) fn read(document: &Rc<Document>, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let sections = super::inventory::sections(lines(document), |name| variables::property(name).unwrap_or_default());
     let is_single = sections.len() == 1;
     for (variables, number) in sections.into_iter().zip(1..) {
@@ -76,7 +76,7 @@ pub(super) fn read(document: &Rc<Document>, found: &mut Found) -> Result<(), Box
 }
 
 /// Adds the node of a Dockerfile.
-pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let mut container = Container {
         name: document.name.clone(),
         ..Container::default()
@@ -103,12 +103,12 @@ pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Found) -> Result<(
             },
             document: Rc::clone(document),
         };
-        let filled = |text: &str| variables::filled(text, &arguments).text;
+        let interpolate = |text: &str| variables::interpolate(text, &arguments).text;
         match instruction.to_ascii_uppercase().as_str() {
             "FROM" => {
                 // Only the last stage remains.
                 let image = rest.split_whitespace().find(|word| !word.starts_with("--"));
-                container.image = image.map(filled);
+                container.image = image.map(interpolate);
                 container.variables.clear();
             }
             "ARG" => {
@@ -118,7 +118,7 @@ pub(super) fn dockerfile(document: &Rc<Document>, found: &mut Found) -> Result<(
                 arguments.extend(pair);
             }
             "ENV" => {
-                for (name, value) in pairs(&filled(rest)) {
+                for (name, value) in pairs(&interpolate(rest)) {
                     arguments.insert(name.clone(), value.clone());
                     container.variables.push((name, given(value)));
                 }
@@ -150,8 +150,8 @@ fn pairs(text: &str) -> Vec<(String, String)> {
 /// Adds the nodes that a script starts with `docker run`, and the topics that it creates.
 pub(super) fn script(
     document: &Rc<Document>,
-    neighbours: Neighbours<'_>,
-    found: &mut Found,
+    neighbours: ReadRelativeFile<'_>,
+    found: &mut Inventory,
 ) -> Result<(), Box<Diagnostic>> {
     for Command { words, line } in commands(&document.text) {
         let is_docker = |word: &str| ["docker", "podman", "nerdctl"].iter().any(|name| word.ends_with(name));

@@ -3,7 +3,7 @@
 use sim_text::input::diagnostic::Diagnostic;
 
 use super::container::Container;
-use super::inventory::Found;
+use super::inventory::Inventory;
 use super::yaml::Yaml;
 
 /// Returns true for a list of containers.
@@ -12,7 +12,7 @@ pub(super) fn is_inspected(document: &Yaml) -> bool {
 }
 
 /// Adds the node of each container.
-pub(super) fn read(document: &Yaml, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+pub(super) fn read(document: &Yaml, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     for one in document.list() {
         let name = one.text(&["Name"]).map(|name| name.text).unwrap_or_default();
         let name = name.trim_start_matches('/').to_owned();

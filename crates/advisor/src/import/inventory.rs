@@ -12,11 +12,11 @@ use super::nodes::{Node, REPLICAS_MAX};
 use super::strimzi::Strimzi;
 
 /// Returns the text of a file that another one names, relative to it.
-pub type Neighbours<'n> = &'n dyn Fn(&str) -> Option<String>;
+pub type ReadRelativeFile<'n> = &'n dyn Fn(&str) -> Option<String>;
 
 /// The content of all files.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct Inventory {
     pub nodes: Vec<Node>,
     /// Settings of nodes that `kafka-configs` prints. Those of all brokers come first.
     pub described: Vec<Node>,
@@ -30,7 +30,7 @@ pub(super) struct Found {
     pub without_effect: Vec<String>,
 }
 
-impl Found {
+impl Inventory {
     pub(super) fn add_node(&mut self, node: Node) -> Result<(), Box<Diagnostic>> {
         if self.nodes.len() >= REPLICAS_MAX as usize {
             let message = format!("the files have more than the {REPLICAS_MAX} nodes that can be read");

@@ -7,9 +7,9 @@ use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::{Document, Given};
 use sim_text::input::properties;
 
-use super::commands::{add_configs, declared};
+use super::commands::{add_configs, declared_topic};
 use super::container::Container;
-use super::inventory::Found;
+use super::inventory::Inventory;
 use super::nodes::Numbering;
 use super::resource::kind;
 use super::resource::{name, number, texts};
@@ -24,7 +24,7 @@ const LISTS_MAX: usize = 4;
 type ConfigMaps = BTreeMap<String, Vec<(String, Given)>>;
 
 /// Adds the nodes and topics of all resources.
-pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Found) -> Result<(), Box<Diagnostic>> {
+pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let mut resources = Vec::new();
     documents
         .iter()
@@ -93,7 +93,7 @@ fn containers(
     spec: Option<&Rc<Yaml>>,
     replicas: Option<u32>,
     maps: &ConfigMaps,
-    found: &mut Found,
+    found: &mut Inventory,
 ) -> Result<bool, Box<Diagnostic>> {
     let Some(spec) = spec else { return Ok(false) };
     let mut mounted = Vec::new();
@@ -136,7 +136,7 @@ fn containers(
 }
 
 /// Adds `env` and `envFrom` of a container.
-fn environment(yaml: &Yaml, maps: &ConfigMaps, container: &mut Container, found: &mut Found) {
+fn environment(yaml: &Yaml, maps: &ConfigMaps, container: &mut Container, found: &mut Inventory) {
     let list = |key: &str| yaml.get(key).map_or(&[][..], |list| list.list()).iter();
     let mut missing = Vec::new();
     for source in list("envFrom") {
@@ -202,7 +202,7 @@ fn settings(data: &[(String, Given)]) -> Result<Vec<(String, Given)>, Box<Diagno
 }
 
 /// Adds a `KafkaTopic` of Strimzi, or of Confluent for Kubernetes.
-fn topic(resource: &Yaml, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+fn topic(resource: &Yaml, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let own = resource
         .text(&["spec", "topicName"])
         .or(resource.text(&["spec", "name"]));
@@ -214,7 +214,7 @@ fn topic(resource: &Yaml, found: &mut Found) -> Result<(), Box<Diagnostic>> {
             .map(|given| number(&given))
             .transpose()
     };
-    let mut topic = declared(
+    let mut topic = declared_topic(
         &topic_name,
         count(["partitions", "partitionCount"])?,
         count(["replicas", "replicas"])?,
@@ -228,7 +228,7 @@ fn topic(resource: &Yaml, found: &mut Found) -> Result<(), Box<Diagnostic>> {
 }
 
 /// Adds the nodes of a `Kafka` or `KRaftController` of Confluent for Kubernetes.
-fn confluent(resource: &Yaml, role: &str, found: &mut Found) -> Result<(), Box<Diagnostic>> {
+fn confluent(resource: &Yaml, role: &str, found: &mut Inventory) -> Result<(), Box<Diagnostic>> {
     let replicas = resource
         .text(&["spec", "replicas"])
         .map(|given| number(&given))

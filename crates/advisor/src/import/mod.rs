@@ -44,18 +44,24 @@ use sim_tools::tools::release::Dialect;
 use sim_tools::tools::view::TopicView;
 use sim_tools::tools::{ControlPlane, pasted};
 
-use inventory::Found;
+use inventory::Inventory;
 use limits::NAMES_MAX;
 use nodes::Node;
 
-pub use inventory::Neighbours;
+pub use inventory::ReadRelativeFile;
 pub use read::Form;
 pub(crate) use state::{down, replicas};
+
+#[doc(hidden)]
+pub use self::ImportResult as Imported;
+
+#[doc(hidden)]
+pub use self::ReadRelativeFile as Neighbours;
 
 /// The files of a cluster.
 #[derive(Default)]
 pub struct Files {
-    found: Found,
+    found: Inventory,
     /// Given by the user.
     preset: Option<String>,
     topics: Vec<TopicView>,
@@ -66,7 +72,7 @@ pub struct Files {
 
 /// A scenario, and the parts of it that the files do not determine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Imported {
+pub struct ImportResult {
     pub scenario: Scenario,
     /// The release with its source, if a file names it.
     pub release: Option<String>,
@@ -91,9 +97,9 @@ impl Files {
         form: Form,
         name: &str,
         text: &str,
-        neighbours: Neighbours<'_>,
+        neighbours: ReadRelativeFile<'_>,
     ) -> Result<(), Box<Diagnostic>> {
-        let document = Document::new(name, &read::unfenced(&plain(text)));
+        let document = Document::new(name, &read::without_fences(&plain(text)));
         if form == Form::Plan {
             self.moves.extend(plan::parse(&document)?);
         }
@@ -122,7 +128,7 @@ impl Files {
     ///
     /// # Errors
     /// If no file names a broker.
-    pub fn scenario(&self, name: &str) -> Result<Imported, String> {
+    pub fn scenario(&self, name: &str) -> Result<ImportResult, String> {
         let mut assumed = self.found.assumed.clone();
         let named = self.named_brokers();
         let nodes = self.nodes(&named, &mut assumed);
@@ -162,7 +168,7 @@ impl Files {
         }
         without_effect.sort_unstable();
         without_effect.dedup();
-        Ok(Imported {
+        Ok(ImportResult {
             scenario,
             release,
             assumed,
@@ -185,7 +191,7 @@ impl Files {
         let ids = nodes::ids(&nodes, named, assumed);
         let mut nodes: Vec<(Option<u32>, Node)> = ids.into_iter().zip(nodes).collect();
         for described in &self.found.described {
-            let id = described.own_id();
+            let id = described.configured_id();
             let mut is_known = false;
             for (_, node) in nodes.iter_mut().filter(|(own, _)| id.is_none() || *own == id) {
                 node.replace(described);

@@ -82,7 +82,7 @@ impl Node {
                 }
                 continue;
             }
-            let value = checked(&property, &given)?;
+            let value = parse_value(&property, &given)?;
             if value.is_empty() {
                 continue;
             }
@@ -134,7 +134,7 @@ impl Node {
     }
 
     /// Returns the id in the settings. Kafka generates the id -1.
-    pub(super) fn own_id(&self) -> Option<u32> {
+    pub(super) fn configured_id(&self) -> Option<u32> {
         self.get("node.id").or(self.get("broker.id"))?.parse().ok()
     }
 
@@ -178,10 +178,10 @@ impl Node {
 
     /// Refuses a node with the id of another one.
     pub(super) fn check_id(&self, others: &[Node]) -> Result<(), Box<Diagnostic>> {
-        let (Some(id), Some(given)) = (self.own_id(), &self.given_id) else {
+        let (Some(id), Some(given)) = (self.configured_id(), &self.given_id) else {
             return Ok(());
         };
-        match others.iter().find(|other| other.own_id() == Some(id)) {
+        match others.iter().find(|other| other.configured_id() == Some(id)) {
             None => Ok(()),
             Some(other) => {
                 let problem = given.refuse(format!("{} has the id {id}, and so has {}", self.name, other.name));
@@ -207,7 +207,7 @@ fn is_needed(property: &str) -> bool {
 }
 
 /// Returns a value as Kafka reads it.
-fn checked(property: &str, given: &Given) -> Result<String, Box<Diagnostic>> {
+fn parse_value(property: &str, given: &Given) -> Result<String, Box<Diagnostic>> {
     let value = given.text.trim();
     if value.is_empty() {
         return Ok(String::new());
@@ -275,7 +275,7 @@ pub(super) fn ids(nodes: &[Node], brokers: &BTreeSet<u32>, assumed: &mut Vec<Str
     };
     let mut ids: Vec<Option<u32>> = nodes
         .iter()
-        .map(|node| node.own_id().or_else(|| of_host(node)))
+        .map(|node| node.configured_id().or_else(|| of_host(node)))
         .collect();
     let mut used: BTreeSet<u32> = ids.iter().flatten().copied().collect();
     let [mut by_host, mut by_operator, mut by_kafka, mut missing] = [const { Vec::new() }; 4];

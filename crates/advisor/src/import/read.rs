@@ -10,7 +10,7 @@ use sim_text::input::given::{Document, Given};
 use sim_text::input::properties;
 
 use super::clients::{self, Settings};
-use super::inventory::{Found, Neighbours, sections};
+use super::inventory::{Inventory, ReadRelativeFile, sections};
 use super::nodes::Node;
 use super::yaml;
 use super::{compose, configs, environment, inspect, kubernetes, plan};
@@ -83,7 +83,7 @@ impl Form {
 }
 
 /// Empties the fences of a text that was copied from Markdown. All lines keep their numbers.
-pub(super) fn unfenced(text: &str) -> Cow<'_, str> {
+pub(super) fn without_fences(text: &str) -> Cow<'_, str> {
     let is_fence = |line: &str| line.trim_start().starts_with("```");
     match text.lines().find(|line| !line.trim().is_empty()).is_some_and(is_fence) {
         false => Cow::Borrowed(text),
@@ -135,7 +135,7 @@ fn properties_form(name: &str, text: &str) -> Option<Form> {
     }
 }
 
-impl Found {
+impl Inventory {
     /// Returns the number of parts that nodes and topics can come from.
     fn count(&self) -> usize {
         self.nodes.len() + self.topics.len() + self.strimzi.count()
@@ -146,7 +146,7 @@ impl Found {
         &mut self,
         form: Form,
         document: &Rc<Document>,
-        neighbours: Neighbours<'_>,
+        neighbours: ReadRelativeFile<'_>,
     ) -> Result<(), Box<Diagnostic>> {
         let before = self.count();
         match form {
@@ -203,7 +203,7 @@ impl Found {
         }
     }
 
-    fn add_yaml(&mut self, document: &Rc<Document>, neighbours: Neighbours<'_>) -> Result<(), Box<Diagnostic>> {
+    fn add_yaml(&mut self, document: &Rc<Document>, neighbours: ReadRelativeFile<'_>) -> Result<(), Box<Diagnostic>> {
         let documents = yaml::parse(document)?;
         if documents.iter().any(|one| one.get("apiVersion").is_some()) {
             return kubernetes::read(&documents, self);

@@ -30,7 +30,7 @@ const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// Adds the state of the tables to a scenario that has their topics.
 pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut Vec<String>) {
-    let offline = Offline::of(topics, elects_uncleanly(scenario));
+    let offline = OfflineBrokers::of(topics, elects_uncleanly(scenario));
     let mut stuck = Vec::new();
     for view in topics {
         let mut rows = view.partitions.clone();
@@ -76,7 +76,7 @@ pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut V
 
 /// Returns the brokers that the tables prove to be down.
 pub(crate) fn down(topics: &[TopicView]) -> BTreeSet<NodeId> {
-    Offline::of(topics, true).all
+    OfflineBrokers::of(topics, true).all
 }
 
 /// Returns true if the partitions of a topic have different numbers of replicas.
@@ -116,7 +116,7 @@ fn nodes(ids: &[BrokerId]) -> Vec<NodeId> {
 
 /// The brokers that a table proves to be down, with the reason.
 #[derive(Default)]
-struct Offline {
+struct OfflineBrokers {
     all: BTreeSet<NodeId>,
     /// Brokers that would lead a partition, with the first such partition.
     electable: BTreeMap<NodeId, String>,
@@ -126,8 +126,8 @@ struct Offline {
     refused: Vec<String>,
 }
 
-impl Offline {
-    fn of(topics: &[TopicView], elects_uncleanly: bool) -> Offline {
+impl OfflineBrokers {
+    fn of(topics: &[TopicView], elects_uncleanly: bool) -> OfflineBrokers {
         let rows = || {
             let all = topics.iter();
             all.flat_map(|topic| topic.partitions.iter().map(move |row| (topic, row)))
@@ -136,7 +136,7 @@ impl Offline {
         let alive: BTreeSet<NodeId> = with_leader()
             .flat_map(|(_, row)| row.isr.iter().chain(&row.leader).copied())
             .collect();
-        let mut offline = Offline::default();
+        let mut offline = OfflineBrokers::default();
         for (topic, row) in rows().filter(|(_, row)| row.leader.is_none()) {
             let name = format!("{}-{}", topic.name, row.partition);
             let is_unclean = elects_uncleanly && topic.configs.iter().any(is_unclean);

@@ -5,7 +5,7 @@ use sim_formats::scenario::load::{check, to_ron};
 
 use super::*;
 
-fn valid(files: &Files) -> Imported {
+fn valid(files: &Files) -> ImportResult {
     let imported = files.scenario("mine").expect("a file names brokers");
     assert_eq!(
         check(&imported.scenario, &names()),

@@ -8,14 +8,14 @@ use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
 use super::commands::add_configs;
-use super::inventory::Found;
+use super::inventory::Inventory;
 use super::limits::NAMES_MAX;
 use super::state;
 
 /// Adds all topics to a scenario. Returns the names of settings without effect in the simulator.
 pub(super) fn add(
     topics: &[TopicView],
-    found: &Found,
+    found: &Inventory,
     moves: &[(TopicPartition, Vec<NodeId>)],
     scenario: &mut Scenario,
     assumed: &mut Vec<String>,
@@ -78,7 +78,7 @@ pub(super) fn add(
 }
 
 /// Adds topics whose partitions the cluster places.
-fn add_declared(found: &Found, scenario: &mut Scenario, assumed: &mut Vec<String>) {
+fn add_declared(found: &Inventory, scenario: &mut Scenario, assumed: &mut Vec<String>) {
     let brokers = scenario.brokers.len();
     for topic in &found.topics {
         let replicas = topic.replication.unwrap_or(1);

@@ -52,15 +52,15 @@ pub(super) fn property(variable: &str) -> Option<String> {
 
 /// A text whose placeholders were replaced.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Filled {
+pub(super) struct Interpolation {
     pub text: String,
     /// Variables without a value.
     pub missing: Vec<String>,
 }
 
 /// Replaces `$NAME`, `${NAME}`, `${NAME:-default}` and their relatives, as `docker compose` does.
-pub(super) fn filled(text: &str, values: &BTreeMap<String, String>) -> Filled {
-    let mut filled = Filled {
+pub(super) fn interpolate(text: &str, values: &BTreeMap<String, String>) -> Interpolation {
+    let mut filled = Interpolation {
         text: String::new(),
         missing: Vec::new(),
     };
@@ -68,7 +68,7 @@ pub(super) fn filled(text: &str, values: &BTreeMap<String, String>) -> Filled {
     filled
 }
 
-fn fill(text: &str, values: &BTreeMap<String, String>, depth: usize, filled: &mut Filled) {
+fn fill(text: &str, values: &BTreeMap<String, String>, depth: usize, filled: &mut Interpolation) {
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('$') {
         filled.text.push_str(before);
@@ -77,7 +77,11 @@ fn fill(text: &str, values: &BTreeMap<String, String>, depth: usize, filled: &mu
         if let Some(after) = after.strip_prefix('$') {
             filled.text.push('$');
             rest = after;
-        } else if let Some((inside, after)) = after.strip_prefix('{').and_then(braced).filter(|_| depth > 0) {
+        } else if let Some((inside, after)) = after
+            .strip_prefix('{')
+            .and_then(split_at_closing_brace)
+            .filter(|_| depth > 0)
+        {
             let (name, rule) = inside.split_at(name_end(inside));
             replace(name, rule, values, depth - 1, filled);
             rest = after;
@@ -94,7 +98,7 @@ fn fill(text: &str, values: &BTreeMap<String, String>, depth: usize, filled: &mu
 }
 
 /// Splits a text at the bracket that closes it.
-fn braced(text: &str) -> Option<(&str, &str)> {
+fn split_at_closing_brace(text: &str) -> Option<(&str, &str)> {
     let mut depth = 0_usize;
     for (at, letter) in text.char_indices().take(LETTERS_MAX) {
         match letter {
@@ -108,7 +112,7 @@ fn braced(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Adds the value of a variable. `rule` is the part behind its name, such as `:-default`.
-fn replace(name: &str, rule: &str, values: &BTreeMap<String, String>, depth: usize, filled: &mut Filled) {
+fn replace(name: &str, rule: &str, values: &BTreeMap<String, String>, depth: usize, filled: &mut Interpolation) {
     let value = values.get(name);
     let (is_set, rule) = match rule.strip_prefix(':') {
         Some(rule) => (value.is_some_and(|value| !value.is_empty()), rule),
@@ -152,9 +156,9 @@ mod tests {
             ("$$A ${A:?needed} $(date) 5$", "$A 1 $(date) 5$"),
             ("${open", "${open"),
         ] {
-            let filled = filled(text, &values);
+            let filled = interpolate(text, &values);
             assert_eq!((filled.text.as_str(), filled.missing), (expected, Vec::new()), "{text}");
         }
-        assert_eq!(filled("${B}$C", &values).missing, ["B", "C"]);
+        assert_eq!(interpolate("${B}$C", &values).missing, ["B", "C"]);
     }
 }

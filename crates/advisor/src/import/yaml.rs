@@ -152,7 +152,7 @@ fn place(marker: &Marker) -> Place {
 }
 
 /// A list or a map that has not ended yet.
-struct Open {
+struct OpenCollection {
     items: Vec<Rc<Yaml>>,
     is_map: bool,
     anchor: usize,
@@ -162,7 +162,7 @@ struct Open {
 /// The documents so far.
 struct Tree {
     document: Rc<Document>,
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     /// Nodes by the number of their anchor. An anchor whose node has not ended is missing.
     anchors: Vec<Option<Rc<Yaml>>>,
     done: Vec<Rc<Yaml>>,
@@ -207,7 +207,7 @@ impl Tree {
         if self.open.len() >= DEPTH_MAX {
             return Err(self.too_deep(place));
         }
-        self.open.push(Open {
+        self.open.push(OpenCollection {
             items: Vec::new(),
             is_map,
             anchor,

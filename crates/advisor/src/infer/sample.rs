@@ -213,7 +213,7 @@ impl<'s> Tables<'s> {
 }
 
 /// The state after some events.
-pub(super) struct Reached {
+pub(super) struct ReachedState {
     pub(super) rows: Vec<Cells>,
     pub(super) down: BTreeSet<NodeId>,
 }
@@ -284,7 +284,7 @@ impl Sample<'_> {
     }
 
     /// Simulates a sequence, and returns the state after it.
-    pub(super) fn after(&self, sequence: &[Cause]) -> Result<Reached, Refusal> {
+    pub(super) fn after(&self, sequence: &[Cause]) -> Result<ReachedState, Refusal> {
         let mut scenario = self.scenario.clone();
         for cause in self.prelude.iter().chain(sequence) {
             let events = self.events(cause);
@@ -312,7 +312,7 @@ impl Sample<'_> {
         };
         let live = view.live_brokers();
         let down = scenario.brokers.iter().copied();
-        Ok(Reached {
+        Ok(ReachedState {
             rows: self.rows.iter().zip(&self.places).map(cells).collect(),
             down: down.filter(|id| !live.contains(id)).collect(),
         })

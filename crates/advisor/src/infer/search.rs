@@ -7,7 +7,7 @@ use sim_formats::scenario::event::StopKind;
 use sim_formats::scenario::schema::NodeId;
 
 use super::Cause;
-use super::sample::{Cells, Reached, Row, Sample, Tables};
+use super::sample::{Cells, ReachedState, Row, Sample, Tables};
 
 /// Maximum number of simulations of a search.
 const PLAYS_MAX: usize = 1_500;
@@ -18,7 +18,7 @@ const FEW: usize = 4;
 
 /// The result of a search.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct SearchResult {
     pub(super) sequences: Vec<Vec<Cause>>,
     pub(super) is_cut: bool,
 }
@@ -69,10 +69,10 @@ impl<'t> Search<'t> {
     }
 
     /// Returns the shortest sequences that lead to the wanted rows. An empty one if the search begins there.
-    pub(super) fn shortest(mut self, events_max: usize) -> Result<Found, Refusal> {
+    pub(super) fn shortest(mut self, events_max: usize) -> Result<SearchResult, Refusal> {
         let begin = self.sample.after(&[])?;
         if begin.rows == self.wanted {
-            return Ok(Found {
+            return Ok(SearchResult {
                 sequences: vec![Vec::new()],
                 is_cut: false,
             });
@@ -89,10 +89,10 @@ impl<'t> Search<'t> {
             let mut last = None;
             let mut next = Vec::new();
             for (sequence, state) in &level {
-                for cause in self.possible(sequence, state) {
+                for cause in self.enabled_events(sequence, state) {
                     let is_over = last.is_some_and(|last| self.plays == last);
                     if is_over || self.plays == PLAYS_MAX {
-                        return Ok(Found {
+                        return Ok(SearchResult {
                             sequences: found,
                             is_cut: !is_over,
                         });
@@ -102,7 +102,7 @@ impl<'t> Search<'t> {
                     let reached = self.sample.after(&longer)?;
                     if reached.rows == self.wanted {
                         last = last.or(Some(self.plays + MORE_PLAYS));
-                        if !found.contains(&killed(&longer)) {
+                        if !found.contains(&with_kills(&longer)) {
                             found.push(longer);
                         }
                     } else if known.insert((reached.rows.clone(), reached.down.clone())) {
@@ -112,18 +112,18 @@ impl<'t> Search<'t> {
             }
             if !found.is_empty() {
                 found.truncate(ANSWERS_MAX);
-                return Ok(Found {
+                return Ok(SearchResult {
                     sequences: found,
                     is_cut: false,
                 });
             }
             level = next;
         }
-        Ok(Found::default())
+        Ok(SearchResult::default())
     }
 
     /// Returns the events to try in a state, the most frequent ones first.
-    fn possible(&self, sequence: &[Cause], state: &Reached) -> Vec<Cause> {
+    fn enabled_events(&self, sequence: &[Cause], state: &ReachedState) -> Vec<Cause> {
         let mut causes = Vec::new();
         let stops = [StopKind::Kill, StopKind::Clean, StopKind::PowerLoss];
         if sequence.is_empty() && !self.gone.is_empty() {
@@ -170,7 +170,7 @@ impl<'t> Search<'t> {
 }
 
 /// Returns the sequence with a kill for each power loss. A power loss is an answer only if this sequence is none.
-fn killed(sequence: &[Cause]) -> Vec<Cause> {
+fn with_kills(sequence: &[Cause]) -> Vec<Cause> {
     let plain = |cause: &Cause| match cause {
         Cause::Stop(ids, StopKind::PowerLoss) => Cause::Stop(ids.clone(), StopKind::Kill),
         other => other.clone(),

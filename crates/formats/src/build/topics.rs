@@ -7,7 +7,7 @@ use models::config::{
 };
 use models::message::{Command, Election};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use super::{Refusal, refuse};
@@ -376,7 +376,7 @@ pub fn alteration(topic: TopicIndex, before: TopicSettings, key: &str, value: &C
 }
 
 /// The order that sets `min.insync.replicas` of the cluster, or of one topic, with what holds for each topic concerned then.
-pub fn min_isr_order(config: &Config, given: &Given, topic: Option<TopicIndex>) -> Command {
+pub fn min_isr_order(config: &Config, given: &ClusterConfigs, topic: Option<TopicIndex>) -> Command {
     let all = (0..config.topics.len()).map(|at| TopicIndex(at as u16));
     let concerned = all.filter(|each| topic.is_none_or(|topic| topic == *each));
     let held = |each: TopicIndex| holding(given, &config.topics[usize::from(each.0)].name).min_isr;
@@ -385,7 +385,7 @@ pub fn min_isr_order(config: &Config, given: &Given, topic: Option<TopicIndex>) 
 }
 
 /// Returns the effective settings of a topic: its own values, then those of all brokers.
-pub fn holding(given: &Given, topic: &str) -> TopicSettings {
+pub fn holding(given: &ClusterConfigs, topic: &str) -> TopicSettings {
     let stock = TopicSettings::STOCK;
     let min_isr = given.effective(topic, MIN_ISR).and_then(|value| value.parse().ok());
     let unclean = match given.effective(topic, UNCLEAN) {

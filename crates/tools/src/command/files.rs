@@ -7,7 +7,7 @@ use sim_text::input::quote::quoted;
 use super::{Context, Words};
 use crate::ids::{NodeId, TopicPartition};
 use crate::tools::dump_log::Index;
-use crate::tools::files::Listed;
+use crate::tools::files::ListFormat;
 
 /// Words in the name of a broker's log directory, before the id of the broker.
 const PROCESSES: [&str; 7] = ["kafka", "broker", "server", "node", "data", "logs", "kafka-logs"];
@@ -102,7 +102,7 @@ pub struct Ls {
     /// The directory that the path means.
     pub directory: Directory,
     /// The flags.
-    pub form: Listed,
+    pub form: ListFormat,
 }
 
 /// `ls -lh /var/lib/kafka-1/orders-0`
@@ -115,7 +115,7 @@ pub(super) fn ls(words: &Words, context: &Context<'_>) -> Result<Ls, String> {
     Ok(Ls {
         path: path.clone(),
         directory: Directory::of(path, context)?,
-        form: Listed {
+        form: ListFormat {
             long: has('l') || words.program == "ll",
             human: has('h'),
         },

@@ -116,7 +116,7 @@ impl ProcessCommand {
 
 /// Parses a program that changes processes, disks or links. Returns `None` for other programs.
 pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<ProcessCommand, String>> {
-    let of_meant = |change| meant(words, context).map(|node| ProcessCommand::change(change, node));
+    let of_meant = |change| target_node(words, context).map(|node| ProcessCommand::change(change, node));
     let of_zookeeper = |change| {
         let server = context.nodes.server(&words.program)?;
         Ok(ProcessCommand::Change(change, vec![server], Vec::new()))
@@ -181,7 +181,7 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
 }
 
 /// Returns the node that a command means: by the file that it starts with, its comment, a process id, or a name.
-fn meant(words: &Words, context: &Context<'_>) -> Result<NodeId, String> {
+fn target_node(words: &Words, context: &Context<'_>) -> Result<NodeId, String> {
     let (nodes, args) = (context.nodes, &words.args);
     let by_name = || {
         let values = args.iter().map(|word| word.trim_start_matches("--node-id="));

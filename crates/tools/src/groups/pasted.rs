@@ -8,6 +8,9 @@ use sim_text::encoding;
 use crate::tools::pasted::{Fault, UnreadLine, is_prompt};
 use crate::tools::{PartitionIndex, TopicPartition};
 
+#[doc(hidden)]
+pub use self::PastedGroups as Pasted;
+
 /// Columns that each table has.
 const NEEDED: [&str; 5] = ["TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG"];
 /// Other columns, of some releases.
@@ -35,7 +38,7 @@ pub type Snapshot = BTreeMap<(String, TopicPartition), Row>;
 
 /// The content of a paste.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Pasted {
+pub struct PastedGroups {
     /// The tables in order.
     pub tables: Vec<Snapshot>,
     /// Rows that cannot be parsed.
@@ -48,10 +51,10 @@ pub fn parse(text: &str) -> Vec<Snapshot> {
 }
 
 /// Parses all tables of a text, in order, and lists the rows that cannot be parsed.
-pub fn read(text: &str) -> Pasted {
+pub fn read(text: &str) -> PastedGroups {
     let text = encoding::plain(text);
     let lines: Vec<&str> = text.lines().map(|line| line.trim_start_matches(['>', ' '])).collect();
-    let mut pasted = Pasted::default();
+    let mut pasted = PastedGroups::default();
     let mut head: Option<Head<'_>> = None;
     // True below the column names, up to the next blank line.
     let mut is_inside = false;
@@ -86,7 +89,7 @@ pub fn read(text: &str) -> Pasted {
             is_inside = false;
         }
     }
-    pasted.tables = merged(pasted.tables);
+    pasted.tables = merge_tables(pasted.tables);
     pasted
 }
 
@@ -140,7 +143,7 @@ impl<'t> Head<'t> {
     }
 
     /// Parses a row, from as many lines as possible. Returns their number.
-    fn row(&self, lines: &[&str]) -> Option<(usize, Option<OfGroup>)> {
+    fn row(&self, lines: &[&str]) -> Option<(usize, Option<KeyedRow>)> {
         let count = |line: &str| words(line, self.has_separators).take(LINES_MAX).count();
         let is_whole = lines.get(1).is_none_or(|next| !(1..WORDS_MAX).contains(&count(next)));
         if self.lines == 1 && is_whole {
@@ -225,7 +228,7 @@ fn words(line: &str, has_separators: bool) -> impl Iterator<Item = &str> {
 }
 
 /// Joins tables of different groups that follow each other, as `--all-groups` prints them.
-fn merged(tables: Vec<Snapshot>) -> Vec<Snapshot> {
+fn merge_tables(tables: Vec<Snapshot>) -> Vec<Snapshot> {
     let mut moments: Vec<Snapshot> = Vec::new();
     let mut known: BTreeSet<String> = BTreeSet::new();
     for table in tables.into_iter().filter(|table| !table.is_empty()) {
@@ -244,4 +247,4 @@ fn merged(tables: Vec<Snapshot>) -> Vec<Snapshot> {
     moments
 }
 /// A row, with its group and partition.
-type OfGroup = ((String, TopicPartition), Row);
+type KeyedRow = ((String, TopicPartition), Row);

@@ -1,8 +1,8 @@
 //! The output of `kafka-configs` for topics and brokers.
 
 mod all;
+mod cluster;
 mod described;
-mod given;
 mod names;
 mod topics;
 
@@ -10,11 +10,14 @@ use crate::ids::BrokerId;
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{KafkaRelease, Release};
 
+pub use cluster::{ClusterConfigs, Move, Settings};
 pub use described::broker_default;
 pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
-pub use given::{Given, Move, Settings};
 pub use names::MESSAGE_FORMAT;
 pub use names::{is_dynamic, is_topic_setting, type_number};
+
+#[doc(hidden)]
+pub use self::ClusterConfigs as Given;
 
 /// Selects the settings that `--describe` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

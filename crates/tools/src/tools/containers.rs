@@ -39,7 +39,7 @@ impl Container {
     }
 
     /// Fills a template. Returns the line of the headings and the line of the values.
-    fn filled(&self, template: &str) -> Result<(String, String), String> {
+    fn fill_template(&self, template: &str) -> Result<(String, String), String> {
         let (mut headings, mut values, mut rest) = (String::new(), String::new(), template);
         while let Some((before, inside)) = rest.split_once("{{") {
             let (name, after) = inside.split_once("}}").ok_or("a `{{` of the template is not closed")?;
@@ -57,7 +57,9 @@ pub fn list(containers: &[Container], template: &str) -> Result<ToolOutput, Stri
     let template = template.replace(r"\t", "\t");
     let columns = template.strip_prefix("table ");
     let template = columns.unwrap_or(&template);
-    let rows = containers.iter().map(|container| Ok(container.filled(template)?.1));
+    let rows = containers
+        .iter()
+        .map(|container| Ok(container.fill_template(template)?.1));
     let mut rows = rows.collect::<Result<Vec<String>, String>>()?;
     if columns.is_none() {
         return Ok(ToolOutput::success(rows));
@@ -67,7 +69,7 @@ pub fn list(containers: &[Container], template: &str) -> Result<ToolOutput, Stri
         image: String::new(),
         state: ContainerState::Running,
     };
-    rows.insert(0, any.filled(template)?.0);
+    rows.insert(0, any.fill_template(template)?.0);
     let width = |at: usize| {
         rows.iter()
             .filter_map(|row| row.split('\t').nth(at))

@@ -108,7 +108,7 @@ pub fn leader_election(
     }
     let causes = errors.iter().map(|error| format!("\tSuppressed: {error}"));
     let summary = format!("{} replica(s) could not be elected", failed.len());
-    ToolOutput::failure(stdout, thrown(edition, &summary, causes))
+    ToolOutput::failure(stdout, exception_lines(edition, &summary, causes))
 }
 
 /// Returns the output of the tool if the controller does not respond within 30 s.
@@ -117,7 +117,10 @@ pub fn leader_election(
 pub fn timed_out(edition: KafkaRelease, cause: &str) -> ToolOutput {
     let message = "Timeout waiting for election results";
     let cause = format!("Caused by: org.apache.kafka.common.errors.TimeoutException: {cause}");
-    ToolOutput::failure(vec![message.to_owned()], thrown(edition, message, [cause].into_iter()))
+    ToolOutput::failure(
+        vec![message.to_owned()],
+        exception_lines(edition, message, [cause].into_iter()),
+    )
 }
 
 fn is_reported(scope: Scope, answer: ElectionResult) -> bool {
@@ -183,7 +186,7 @@ fn no_leader_under(partition: &TopicPartition, strategy: &str) -> String {
 }
 
 /// Returns the lines of an exception. Up to 3.6 the tool does not catch the exception, later releases print it.
-fn thrown(edition: KafkaRelease, message: &str, details: impl Iterator<Item = String>) -> Vec<String> {
+fn exception_lines(edition: KafkaRelease, message: &str, details: impl Iterator<Item = String>) -> Vec<String> {
     let exception = format!(
         "{}.AdminCommandFailedException: {message}",
         edition.command_exceptions()

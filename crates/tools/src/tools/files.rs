@@ -3,6 +3,9 @@
 use super::ToolOutput;
 use super::dump_log::TIME;
 
+#[doc(hidden)]
+pub use self::ListFormat as Listed;
+
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
@@ -32,7 +35,7 @@ impl File {
 
 /// The form of a listing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Listed {
+pub struct ListFormat {
     /// `-l`
     pub long: bool,
     /// `-h`
@@ -40,13 +43,13 @@ pub struct Listed {
 }
 
 /// Returns the output of `ls` at a time in milliseconds since the beginning.
-pub fn list(mut files: Vec<File>, form: Listed, now: i64) -> ToolOutput {
+pub fn list(mut files: Vec<File>, form: ListFormat, now: i64) -> ToolOutput {
     files.sort_by(|one, other| one.name.cmp(&other.name));
     if !form.long {
         return ToolOutput::success(files.into_iter().map(|file| file.name).collect());
     }
     let size = |file: &File| match form.human {
-        true => human(file.size),
+        true => human_size(file.size),
         false => file.size.to_string(),
     };
     let width = files.iter().map(|file| size(file).len()).max().unwrap_or(0);
@@ -59,7 +62,7 @@ pub fn list(mut files: Vec<File>, form: Listed, now: i64) -> ToolOutput {
 }
 
 /// Returns a size as `ls -h` does: rounded up, with one digit after the point below 10.
-fn human(bytes: u64) -> String {
+fn human_size(bytes: u64) -> String {
     const UNITS: [&str; 5] = ["", "K", "M", "G", "T"];
     let (mut unit, mut size) = (0, 1_u64);
     while bytes / size >= 1024 && unit + 1 < UNITS.len() {
@@ -120,7 +123,7 @@ mod tests {
             (10_485_760, "10M"),
             (63_988, "63K"),
         ] {
-            assert_eq!(human(bytes), text);
+            assert_eq!(human_size(bytes), text);
         }
         assert_eq!(date(TIME), "Sep 13 12:26");
         assert_eq!(date(1_709_251_140_000), "Feb 29 23:59");

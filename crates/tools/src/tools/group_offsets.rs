@@ -8,6 +8,15 @@ use super::output::comma_list;
 use super::usage::{CONSUMER_GROUPS, misused};
 use super::{KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
 
+#[doc(hidden)]
+pub use self::ResetOffsetsError as Unreset;
+
+#[doc(hidden)]
+pub use self::DeleteOffsetError as Undeletable;
+
+#[doc(hidden)]
+pub use self::DeleteGroupError as Undeleted;
+
 /// The offsets of each group.
 pub type GroupOffsets = BTreeMap<String, BTreeMap<TopicPartition, i64>>;
 
@@ -47,7 +56,7 @@ fn rows(edition: KafkaRelease, new: &GroupOffsets) -> Vec<Vec<String>> {
 }
 
 /// Returns a table behind an empty line. Its last column has at least 15 characters.
-fn padded(edition: KafkaRelease, widths: &[usize], mut rows: Vec<Vec<String>>) -> Vec<String> {
+fn padded_table(edition: KafkaRelease, widths: &[usize], mut rows: Vec<Vec<String>>) -> Vec<String> {
     for cell in rows.iter_mut().filter_map(|row| row.last_mut()) {
         *cell = format!("{cell:<15}");
     }
@@ -68,7 +77,7 @@ pub fn reset(edition: KafkaRelease, new: &GroupOffsets) -> Vec<String> {
     let rows: Vec<Vec<String>> = [head].into_iter().chain(rows(edition, new)).collect();
     match edition.release() >= Release::V4_2 {
         true => [String::new()].into_iter().chain(table(&[15, 15, 10], &rows)).collect(),
-        false => padded(edition, &[30, 30, 10], rows),
+        false => padded_table(edition, &[30, 30, 10], rows),
     }
 }
 
@@ -102,7 +111,7 @@ pub fn falls_back(name: &TopicPartition) -> [String; 2] {
 
 /// The reason why `--reset-offsets` changes no offset.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Unreset {
+pub enum ResetOffsetsError {
     /// No flag names the new offsets.
     NoTarget,
     /// Neither `--topic` nor `--all-topics`.
@@ -126,40 +135,40 @@ pub enum Unreset {
 }
 
 /// Returns the output of a reset that fails.
-pub fn not_reset(edition: KafkaRelease, why: &Unreset) -> ToolOutput {
+pub fn not_reset(edition: KafkaRelease, why: &ResetOffsetsError) -> ToolOutput {
     let usage = |sentence: String| misused(edition, CONSUMER_GROUPS, sentence);
     let unknown = format!("{ERRORS}.UnknownTopicOrPartitionException");
     let is_unwrapped = edition.release() >= Release::V4_2;
     match why {
-        Unreset::NoTarget => usage(
+        ResetOffsetsError::NoTarget => usage(
             "Option '[reset-offsets]' requires one of the following scenarios: [[to-offset], [to-current], [to-datetime], \
              [from-file], [by-duration], [to-earliest], [to-latest], [shift-by]]"
                 .to_owned(),
         ),
-        Unreset::NoScope => usage("One of the reset scopes should be defined: --all-topics, --topic.".to_owned()),
-        Unreset::NotCommitted(name) => usage(format!(
+        ResetOffsetsError::NoScope => usage("One of the reset scopes should be defined: --all-topics, --topic.".to_owned()),
+        ResetOffsetsError::NotCommitted(name) => usage(format!(
             "Cannot shift offset for partition {name} since there is no current committed offset"
         )),
-        Unreset::DateWithoutTime => wrapped(&[
+        ResetOffsetsError::DateWithoutTime => runtime_exception(&[
             "java.text.ParseException: Error parsing timestamp. It does not contain a 'T' according to ISO8601 format",
         ]),
-        Unreset::Date(text) => wrapped(&[&format!(r#"java.text.ParseException: Unparseable date: "{text}""#)]),
-        Unreset::Duration => thrown("java.time.format.DateTimeParseException", "Text cannot be parsed to a Duration"),
-        Unreset::File => thrown("java.lang.RuntimeException", "a line of the file is not topic,partition,offset"),
-        Unreset::UnknownTopic if is_unwrapped => thrown(&unknown, UNKNOWN_PARTITION),
-        Unreset::UnknownTopic => {
+        ResetOffsetsError::Date(text) => runtime_exception(&[&format!(r#"java.text.ParseException: Unparseable date: "{text}""#)]),
+        ResetOffsetsError::Duration => exception_output("java.time.format.DateTimeParseException", "Text cannot be parsed to a Duration"),
+        ResetOffsetsError::File => exception_output("java.lang.RuntimeException", "a line of the file is not topic,partition,offset"),
+        ResetOffsetsError::UnknownTopic if is_unwrapped => exception_output(&unknown, UNKNOWN_PARTITION),
+        ResetOffsetsError::UnknownTopic => {
             let cause = format!("{unknown}: {UNKNOWN_PARTITION}");
-            wrapped(&[&format!("{EXECUTION}: {cause}"), &cause])
+            runtime_exception(&[&format!("{EXECUTION}: {cause}"), &cause])
         }
         // Differs from Kafka: the tool fails at once. Before 4.2 it asks for the leaders until its timeout.
-        Unreset::UnknownPartitions(_) if !is_unwrapped => {
+        ResetOffsetsError::UnknownPartitions(_) if !is_unwrapped => {
             let cause = timed_out("listOffsets(api=METADATA)");
-            wrapped(&[&format!("{EXECUTION}: {cause}"), &cause])
+            runtime_exception(&[&format!("{EXECUTION}: {cause}"), &cause])
         }
-        Unreset::UnknownPartitions(names) => {
-            thrown(&unknown, &format!(r#"The partitions "{}" do not exist"#, comma_list(names)))
+        ResetOffsetsError::UnknownPartitions(names) => {
+            exception_output(&unknown, &format!(r#"The partitions "{}" do not exist"#, comma_list(names)))
         }
-        Unreset::Leaderless(names) => thrown(
+        ResetOffsetsError::Leaderless(names) => exception_output(
             &format!("{ERRORS}.LeaderNotAvailableException"),
             &format!(r#"The partitions "{}" have no leader"#, comma_list(names)),
         ),
@@ -167,14 +176,14 @@ pub fn not_reset(edition: KafkaRelease, why: &Unreset) -> ToolOutput {
 }
 
 /// Returns the output of a command that ends with an exception.
-fn thrown(class: &str, message: &str) -> ToolOutput {
+fn exception_output(class: &str, message: &str) -> ToolOutput {
     let sentence = format!("Error: Executing consumer group command failed due to {message}");
     ToolOutput::success(vec![String::new(), sentence]).after([format!("{class}: {message}")])
 }
 
 /// Returns the output for a `RuntimeException` with these causes, the outer one first.
-fn wrapped(causes: &[&str]) -> ToolOutput {
-    let mut output = thrown("java.lang.RuntimeException", causes[0]);
+fn runtime_exception(causes: &[&str]) -> ToolOutput {
+    let mut output = exception_output("java.lang.RuntimeException", causes[0]);
     output
         .stderr
         .extend(causes.iter().map(|cause| format!("Caused by: {cause}")));
@@ -183,7 +192,7 @@ fn wrapped(causes: &[&str]) -> ToolOutput {
 
 /// The reason why the offset of a partition cannot be deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Undeletable {
+pub enum DeleteOffsetError {
     /// The group does not exist.
     UnknownGroup,
     /// The topic or the partition does not exist.
@@ -193,7 +202,7 @@ pub enum Undeletable {
 }
 
 /// A topic, the number of a partition unless the topic is unknown, and the error of its deletion.
-pub type DeletedOffset = (String, Option<PartitionIndex>, Option<Undeletable>);
+pub type DeletedOffset = (String, Option<PartitionIndex>, Option<DeleteOffsetError>);
 
 /// Returns the output of `--delete-offsets`.
 pub fn offsets_deleted(
@@ -213,11 +222,11 @@ pub fn offsets_deleted(
             ),
             &format!("Request succeeded for deleting offsets from group {group}."),
         ),
-        Some(Undeletable::UnknownGroup) => either(
+        Some(DeleteOffsetError::UnknownGroup) => either(
             &format!("Error: '{group}' does not exist."),
             "Error: The group id does not exist.",
         ),
-        Some(Undeletable::UnknownPartition | Undeletable::Subscribed) => either(
+        Some(DeleteOffsetError::UnknownPartition | DeleteOffsetError::Subscribed) => either(
             "Error: Encounter some partition level error, see the follow-up details:",
             "Error: Encountered some partition-level error, see the follow-up details.",
         ),
@@ -236,15 +245,15 @@ pub fn offsets_deleted(
     };
     let head = cells(["TOPIC", "PARTITION", "STATUS"]);
     let rows = [head].into_iter().chain(results.into_iter().map(row)).collect();
-    let table = padded(edition, if is_new { &[15, 10] } else { &[30, 15] }, rows);
+    let table = padded_table(edition, if is_new { &[15, 10] } else { &[30, 15] }, rows);
     let lines = error.map(|_| String::new()).into_iter().chain([sentence]).chain(table);
     ToolOutput::success(lines.collect())
 }
 
-impl Undeletable {
+impl DeleteOffsetError {
     fn exception(self) -> String {
         match self {
-            Self::UnknownGroup => Undeleted::NotFound.exception().to_owned(),
+            Self::UnknownGroup => DeleteGroupError::NotFound.exception().to_owned(),
             Self::UnknownPartition => format!("UnknownTopicOrPartitionException: {UNKNOWN_PARTITION}"),
             Self::Subscribed => {
                 "GroupSubscribedToTopicException: Deleting offsets of a topic is forbidden while the consumer \
@@ -257,14 +266,14 @@ impl Undeletable {
 
 /// The reason why a group cannot be deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Undeleted {
+pub enum DeleteGroupError {
     /// It has members.
     NotEmpty,
     /// It does not exist.
     NotFound,
 }
 
-impl Undeleted {
+impl DeleteGroupError {
     fn exception(self) -> &'static str {
         match self {
             Self::NotEmpty => "GroupNotEmptyException: The group is not empty.",
@@ -274,7 +283,7 @@ impl Undeleted {
 }
 
 /// Returns the output of `--delete`: the failures come first.
-pub fn groups_deleted(edition: KafkaRelease, results: Vec<(String, Option<Undeleted>)>) -> ToolOutput {
+pub fn groups_deleted(edition: KafkaRelease, results: Vec<(String, Option<DeleteGroupError>)>) -> ToolOutput {
     let results = hash_map_order(results, InitialTable::Default, |(name, _)| string_hash(name));
     let (deleted, failed): (Vec<_>, Vec<_>) = results.iter().partition(|(_, error)| error.is_none());
     let names: Vec<&str> = deleted.iter().map(|(name, _)| name.as_str()).collect();
@@ -297,7 +306,7 @@ pub fn groups_deleted(edition: KafkaRelease, results: Vec<(String, Option<Undele
         "Error: Deletion of some consumer groups failed:".to_owned(),
     ];
     lines.extend(failed.iter().filter_map(|(name, error)| {
-        let exception = error.map(Undeleted::exception)?;
+        let exception = error.map(DeleteGroupError::exception)?;
         Some(format!(
             "* Group '{name}' could not be deleted due to: {wrapper}{ERRORS}.{exception}"
         ))

@@ -7,7 +7,10 @@ use super::output::comma_list;
 use super::{KafkaRelease, Release, ToolOutput, TopicPartition};
 
 #[doc(hidden)]
-pub use super::group_offsets::{Undeleted, adjusted, reset_unsaid};
+pub use super::group_offsets::{DeleteGroupError, adjusted, reset_unsaid};
+
+#[doc(hidden)]
+pub use self::DeleteGroupError as Undeleted;
 
 /// A group with everything that the tool prints.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -30,9 +30,12 @@ use rows::pieces;
 use unread::Problem;
 pub use unread::{Fault, UnreadLine};
 
+#[doc(hidden)]
+pub use self::PastedTopics as Pasted;
+
 /// The parsed content of a paste.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pasted {
+pub struct PastedTopics {
     /// The topics in the order of their first line.
     pub topics: Vec<PastedTopic>,
     /// Lines that may be rows and cannot be parsed, and topics with missing rows, in order.
@@ -66,7 +69,7 @@ pub struct TopicHead {
 }
 
 /// Parses a paste.
-pub fn parse(text: &str) -> Pasted {
+pub fn parse(text: &str) -> PastedTopics {
     let text = encoding::plain(text);
     let mut reader = Reader::default();
     for piece in pieces(&text) {
@@ -84,7 +87,7 @@ pub fn parse(text: &str) -> Pasted {
     reader.check_whole(&text);
     let dialect = reader.dialect();
     let lines = text.lines().filter(|line| !line.trim().is_empty()).count();
-    Pasted {
+    PastedTopics {
         topics: reader.topics,
         unread: reader.unread,
         understood: reader.understood,

@@ -6,6 +6,9 @@ use crate::ids::DirectoryId;
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{KafkaRelease, Release};
 
+#[doc(hidden)]
+pub use self::VoterChangeError as Unchanged;
+
 /// Printed for a number that the leader does not have.
 const UNKNOWN: i64 = -1;
 
@@ -152,7 +155,7 @@ pub enum VoterChange {
 
 /// Reasons why the voters stay the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unchanged {
+pub enum VoterChangeError {
     /// The controller is a voter already.
     Duplicate,
     /// The controller is not a voter, or it is the only voter.
@@ -161,7 +164,7 @@ pub enum Unchanged {
 
 impl Quorum {
     /// Returns the output of `add-controller` or `remove-controller`. This quorum is the state before the command.
-    pub fn changed(&self, change: VoterChange, id: i32, result: Result<(), Unchanged>) -> ToolOutput {
+    pub fn changed(&self, change: VoterChange, id: i32, result: Result<(), VoterChangeError>) -> ToolOutput {
         let known = self.voters.iter().chain(&self.observers).find(|member| member.id == id);
         let directory = known.map_or(DirectoryId::UNASSIGNED, Member::directory);
         let address = known.map_or("", |member| &member.address);
@@ -183,11 +186,11 @@ impl Quorum {
                 let line = format!("Removed  KRaft controller {id} with directory id {directory}");
                 return ToolOutput::success(vec![line]);
             }
-            (Err(Unchanged::Duplicate), _) => {
+            (Err(VoterChangeError::Duplicate), _) => {
                 let message = format!("The voter id for {me} is already part of the set of voters [{voters}].");
                 ("DuplicateVoterException", message)
             }
-            (Err(Unchanged::NotFound), _) => {
+            (Err(VoterChangeError::NotFound), _) => {
                 let message = format!("Cannot remove voter {me} from the set of voters [{voters}]");
                 ("VoterNotFoundException", message)
             }
@@ -285,7 +288,7 @@ mod tests {
             "Added controller 9 with directory id AAAAAAAAAAkAAAAAAAAAAQ and endpoints: CONTROLLER://localhost:30101";
         assert_eq!(printed, [line]);
         quorum.voters.push(quorum.observers.remove(0));
-        let refused = quorum.changed(VoterChange::Add, 9, Err(Unchanged::Duplicate));
+        let refused = quorum.changed(VoterChange::Add, 9, Err(VoterChangeError::Duplicate));
         assert!(
             refused.stderr[0].starts_with("org.apache.kafka.common.errors.DuplicateVoterException: The voter id for ")
         );

@@ -201,7 +201,7 @@ pub fn verify(
     lines.extend(rows.iter().map(|row| status(edition, row)));
     if !anything_moves && throttles == Throttles::Clear {
         lines.push(String::new());
-        lines.extend(clearing(
+        lines.extend(throttle_removal_lines(
             rows.iter().map(|row| row.partition.topic.as_str()).collect(),
             brokers,
         ));
@@ -210,7 +210,7 @@ pub fn verify(
 }
 
 /// Returns the lines about removed throttles.
-fn clearing(mut topics: Vec<&str>, brokers: &[BrokerId]) -> [String; 2] {
+fn throttle_removal_lines(mut topics: Vec<&str>, brokers: &[BrokerId]) -> [String; 2] {
     topics.sort_unstable();
     topics.dedup();
     let mut brokers = brokers.to_vec();
@@ -232,7 +232,7 @@ fn clearing(mut topics: Vec<&str>, brokers: &[BrokerId]) -> [String; 2] {
 /// Returns the output of a `--cancel` that also removes throttles. The tool omits a line feed between the two parts.
 pub fn cancel_and_clear(cancelled: &[TopicPartition], topics: Vec<&str>, brokers: &[BrokerId]) -> ToolOutput {
     let mut output = cancel(cancelled);
-    let [of_brokers, of_topics] = clearing(topics, brokers);
+    let [of_brokers, of_topics] = throttle_removal_lines(topics, brokers);
     if let Some(last) = output.stdout.last_mut() {
         last.push_str(&of_brokers);
     }

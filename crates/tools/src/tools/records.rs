@@ -5,9 +5,12 @@ use models::message::Code;
 use super::{ControlPlane, KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
 use crate::tools::produced::ProduceResult;
 
+#[doc(hidden)]
+pub use self::DeleteRecordsResult as Deleted;
+
 /// The result for one partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Deleted {
+pub enum DeleteRecordsResult {
     /// The smallest log start offset of its live replicas.
     LowWatermark(i64),
     /// The error of this partition.
@@ -17,7 +20,7 @@ pub enum Deleted {
 }
 
 /// Returns the output of the tool. The tool succeeds even if a partition has an error.
-pub fn delete_records(partitions: &[(TopicPartition, Deleted)]) -> ToolOutput {
+pub fn delete_records(partitions: &[(TopicPartition, DeleteRecordsResult)]) -> ToolOutput {
     let mut lines = vec![
         "Executing records delete operation".to_owned(),
         "Records delete operation completed:".to_owned(),
@@ -25,16 +28,16 @@ pub fn delete_records(partitions: &[(TopicPartition, Deleted)]) -> ToolOutput {
     let mut errors = Vec::new();
     for (partition, deleted) in partitions {
         let (code, exception) = match deleted {
-            Deleted::LowWatermark(offset) => {
+            DeleteRecordsResult::LowWatermark(offset) => {
                 lines.push(format!("partition: {partition}\tlow_watermark: {offset}"));
                 continue;
             }
-            Deleted::Refused(code) => (code.name(), exception(*code)),
-            Deleted::CompactedTopic => ("POLICY_VIOLATION", POLICY_VIOLATION.to_owned()),
+            DeleteRecordsResult::Refused(code) => (code.name(), exception(*code)),
+            DeleteRecordsResult::CompactedTopic => ("POLICY_VIOLATION", POLICY_VIOLATION.to_owned()),
         };
         lines.push(format!("partition: {partition}\terror: {exception}"));
         // The tool reports only errors of the cluster twice.
-        if *deleted == Deleted::Refused(Code::RequestTimedOut) {
+        if *deleted == DeleteRecordsResult::Refused(Code::RequestTimedOut) {
             continue;
         }
         errors.push(format!(
@@ -267,13 +270,13 @@ mod tests {
     #[test]
     fn prints_what_kafka_3_9_printed() {
         let partition = || TopicPartition::new("del", 0);
-        let printed = delete_records(&[(partition(), Deleted::LowWatermark(50))]);
+        let printed = delete_records(&[(partition(), DeleteRecordsResult::LowWatermark(50))]);
         assert_eq!(printed.exit_code, 0);
         assert_eq!(
             printed.stdout_text(),
             "Executing records delete operation\nRecords delete operation completed:\npartition: del-0\tlow_watermark: 50\n"
         );
-        let refused = delete_records(&[(partition(), Deleted::Refused(Code::OffsetOutOfRange))]);
+        let refused = delete_records(&[(partition(), DeleteRecordsResult::Refused(Code::OffsetOutOfRange))]);
         let error = "partition: del-0\terror: org.apache.kafka.common.errors.OffsetOutOfRangeException: The requested offset \
                      is not within the range of offsets maintained by the server.";
         assert_eq!((refused.exit_code, refused.stdout[2].as_str()), (0, error));

@@ -5,8 +5,11 @@ mod timeout;
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 use timeout::timed_out;
-pub use timeout::{AdminCall, Timeout, Waited, connection_warning};
+pub use timeout::{AdminCall, Timeout, TimeoutPhase, connection_warning};
 use timeout::{EXECUTION, logged};
+
+#[doc(hidden)]
+pub use self::TimeoutPhase as Waited;
 
 /// Reasons why a command had no effect.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

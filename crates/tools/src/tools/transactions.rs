@@ -11,9 +11,18 @@ pub use models::library::transactional::CallResult as Answer;
 use super::java_hash::{InitialTable, bucket, hash_map_order, string_hash, topic_partition_hash};
 use super::{ToolOutput, TopicPartition};
 
+#[doc(hidden)]
+pub use self::TransactionListing as Listed;
+
+#[doc(hidden)]
+pub use self::TransactionDescription as Described;
+
+#[doc(hidden)]
+pub use self::HangingTransaction as Hanging;
+
 /// A row of `list`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Listed {
+pub struct TransactionListing {
     /// `transactional.id`
     pub id: String,
     /// The broker that coordinates it.
@@ -54,7 +63,7 @@ fn table(head: &[&str], rows: Vec<Vec<String>>) -> ToolOutput {
 }
 
 /// Returns the output of `list`.
-pub fn list(mut transactions: Vec<Listed>) -> ToolOutput {
+pub fn list(mut transactions: Vec<TransactionListing>) -> ToolOutput {
     // Kafka: `TransactionStateManager.listTransactionStates` reads a hash table of ids for each of its partitions.
     transactions.sort_by_key(|one| {
         (
@@ -64,7 +73,7 @@ pub fn list(mut transactions: Vec<Listed>) -> ToolOutput {
             one.producer,
         )
     });
-    let row = |one: Listed| {
+    let row = |one: TransactionListing| {
         let numbers = [one.coordinator.to_string(), one.producer.to_string()];
         let [coordinator, producer] = numbers;
         vec![one.id, coordinator, producer, one.state.name().to_owned()]
@@ -77,7 +86,7 @@ pub fn list(mut transactions: Vec<Listed>) -> ToolOutput {
 
 /// A `transactional.id` for `describe`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Described {
+pub struct TransactionDescription {
     /// `transactional.id`
     pub id: String,
     /// The broker that coordinates it.
@@ -96,7 +105,7 @@ pub struct Described {
 }
 
 /// Returns the output of `describe --transactional-id`.
-pub fn describe(one: &Described) -> ToolOutput {
+pub fn describe(one: &TransactionDescription) -> ToolOutput {
     let or_none = |number: Option<i64>| number.map_or_else(|| "None".to_owned(), |number| number.to_string());
     let hash = |own: &&TopicPartition| topic_partition_hash(&own.topic, own.partition.0);
     let partitions = hash_map_order(one.partitions.iter().collect(), InitialTable::Default, hash);
@@ -156,7 +165,7 @@ pub fn describe_producers(producers: &[ProducerState], first_time: i64) -> ToolO
 
 /// An open transaction without a coordinator that will end it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hanging {
+pub struct HangingTransaction {
     pub partition: TopicPartition,
     pub producer: ProducerState,
     /// Minutes since its last record.
@@ -164,8 +173,8 @@ pub struct Hanging {
 }
 
 /// Returns the output of `find-hanging`.
-pub fn hanging(all: &[Hanging]) -> ToolOutput {
-    let row = |one: &Hanging| {
+pub fn hanging(all: &[HangingTransaction]) -> ToolOutput {
+    let row = |one: &HangingTransaction| {
         vec![
             one.partition.topic.clone(),
             one.partition.partition.to_string(),

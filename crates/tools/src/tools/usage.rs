@@ -21,7 +21,7 @@ pub fn misused(edition: KafkaRelease, flags: &str, sentence: String) -> ToolOutp
     let head = [("Option", "Description"), ("------", "-----------")];
     let mut rows = Vec::new();
     for (flag, description) in head.into_iter().chain(of_release) {
-        let (left, right) = (wrapped(flag), wrapped(description));
+        let (left, right) = (wrap(flag), wrap(description));
         let cell = |lines: &[String], at: usize| lines.get(at).cloned().unwrap_or_default();
         rows.extend((0..left.len().max(right.len())).map(|at| [cell(&left, at), cell(&right, at)]));
     }
@@ -33,7 +33,7 @@ pub fn misused(edition: KafkaRelease, flags: &str, sentence: String) -> ToolOutp
 }
 
 /// Breaks a text into the lines of a column. `\n` starts a paragraph, and its further lines are indented.
-fn wrapped(text: &str) -> Vec<String> {
+fn wrap(text: &str) -> Vec<String> {
     let mut lines = Vec::new();
     for paragraph in text.trim().split("\\n") {
         let mut line = String::new();

@@ -7,7 +7,7 @@ use models::rules::{Features, Reads, Rules, UncleanShutdown};
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
 use models::terms::{Election, UncleanElection};
 
-use super::outage::{Ended, Leaderless};
+use super::outage::{LeaderlessPartition, ShutdownKind};
 
 /// The controller of a release.
 pub(super) struct Controller {
@@ -16,11 +16,16 @@ pub(super) struct Controller {
 }
 
 /// An election, or none.
-pub(super) type Elected = Option<(u32, Choice)>;
+pub(super) type ElectedLeader = Option<(u32, Choice)>;
 
 impl Controller {
     /// Returns the leader after a broker has started, whose last process has ended in this way.
-    pub(super) fn after_start(&self, partition: &Leaderless, broker: u32, ended: Ended) -> Elected {
+    pub(super) fn after_start(
+        &self,
+        partition: &LeaderlessPartition,
+        broker: u32,
+        ended: ShutdownKind,
+    ) -> ElectedLeader {
         let started = BrokerId(broker);
         let is_live = |id: BrokerId| id == started || !partition.down.contains(&id.0);
         let mut state = state(partition);
@@ -29,7 +34,7 @@ impl Controller {
             return outcome.and_then(|(next, choice)| Some((next.leader?.0, choice)));
         }
         let leaves = self.features.elr.is_on() && self.features.unclean_shutdown == UncleanShutdown::LeavesElr;
-        if ended == Ended::Crash && leaves {
+        if ended == ShutdownKind::Crash && leaves {
             let isr = without(&state.isr, started);
             let others = |id: BrokerId| id != started && is_live(id);
             state = self
@@ -42,7 +47,7 @@ impl Controller {
     }
 
     /// Returns the leader after `kafka-leader-election --election-type unclean`, while no other broker starts.
-    pub(super) fn after_unclean(&self, partition: &Leaderless) -> Elected {
+    pub(super) fn after_unclean(&self, partition: &LeaderlessPartition) -> ElectedLeader {
         let state = state(partition);
         let is_live = |id: BrokerId| !partition.down.contains(&id.0);
         if self.has_zookeeper {
@@ -55,7 +60,7 @@ impl Controller {
     }
 
     /// Returns the election of a change that no operator has ordered. Up to 3.8, KRaft ignores the setting of the topic.
-    fn default(&self, partition: &Leaderless) -> Election {
+    fn default(&self, partition: &LeaderlessPartition) -> Election {
         match self.features.unclean_setting.is_on() {
             true => default_election(partition.unclean),
             false => Election::Online,
@@ -64,7 +69,7 @@ impl Controller {
 
     fn change(
         &self,
-        partition: &Leaderless,
+        partition: &LeaderlessPartition,
         state: &PartitionState,
         acceptable: &dyn Fn(BrokerId) -> bool,
         isr: Brokers,
@@ -88,7 +93,7 @@ impl Controller {
     }
 }
 
-fn state(partition: &Leaderless) -> PartitionState {
+fn state(partition: &LeaderlessPartition) -> PartitionState {
     let ids = |ids: &[u32]| ids.iter().copied().map(BrokerId).collect();
     PartitionState {
         replicas: ids(&partition.replicas),

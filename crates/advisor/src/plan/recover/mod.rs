@@ -23,7 +23,13 @@ use sim_tools::tools::view::{PartitionView, TopicView};
 use crate::import::replicas;
 use decide::Controller;
 
-pub use outage::{Ended, Leaderless};
+pub use outage::{LeaderlessPartition, ShutdownKind};
+
+#[doc(hidden)]
+pub use self::ShutdownKind as Ended;
+
+#[doc(hidden)]
+pub use self::LeaderlessPartition as Leaderless;
 
 /// A broker that brings a leader back.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +47,7 @@ pub struct Case {
     /// The names of the partitions, such as `orders-0`.
     pub partitions: Vec<String>,
     /// The state of the first of them.
-    pub state: Leaderless,
+    pub state: LeaderlessPartition,
     /// The brokers that bring a leader back. The first one is the best.
     pub starts: Vec<Start>,
     /// The leader after an unclean election now, if a replica runs. It can lack acknowledged records.
@@ -77,14 +83,14 @@ pub fn recover(topics: &[TopicView], scenario: &Scenario) -> Result<Recovery, Re
         has_zookeeper: matches!(scenario.control, Control::ZooKeeper { .. }),
     };
     let down: BTreeSet<u32> = scenario.state.offline().map(|id| id.0).collect();
-    let mut groups: BTreeMap<Leaderless, Vec<String>> = BTreeMap::new();
+    let mut groups: BTreeMap<LeaderlessPartition, Vec<String>> = BTreeMap::new();
     for topic in topics {
         for row in topic.partitions.iter().filter(|row| row.leader.is_none()) {
             let name = format!("{}-{}", topic.name, row.partition);
             groups.entry(leaderless(topic, row, &down)).or_default().push(name);
         }
     }
-    let mut known: BTreeMap<Leaderless, bool> = BTreeMap::new();
+    let mut known: BTreeMap<LeaderlessPartition, bool> = BTreeMap::new();
     let mut cases = Vec::new();
     for (state, partitions) in groups {
         let mut case = case(&controller, state, partitions);
@@ -125,12 +131,12 @@ fn features(scenario: &Scenario) -> Features {
     known.features
 }
 
-fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> Leaderless {
+fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> LeaderlessPartition {
     let ids = |ids: &[BrokerId]| -> Vec<u32> { ids.iter().map(|id| id.0).collect() };
     let replicas = ids(replicas(row));
     let moved = row.reassignment.as_ref();
     let is_unclean = |name: &str, value: &str| name == "unclean.leader.election.enable" && value == "true";
-    Leaderless {
+    LeaderlessPartition {
         down: replicas.iter().copied().filter(|id| down.contains(id)).collect(),
         isr: ids(&row.isr),
         elr: ids(&row.elr),
@@ -146,7 +152,7 @@ fn leaderless(topic: &TopicView, row: &PartitionView, down: &BTreeSet<u32>) -> L
     }
 }
 
-fn case(controller: &Controller, state: Leaderless, partitions: Vec<String>) -> Case {
+fn case(controller: &Controller, state: LeaderlessPartition, partitions: Vec<String>) -> Case {
     let start = |broker: &u32| {
         let election = |ended| {
             let elected = controller.after_start(&state, *broker, ended);
@@ -154,8 +160,8 @@ fn case(controller: &Controller, state: Leaderless, partitions: Vec<String>) -> 
         };
         let start = Start {
             broker: *broker,
-            after_clean: election(Ended::Clean),
-            after_crash: election(Ended::Crash),
+            after_clean: election(ShutdownKind::Clean),
+            after_crash: election(ShutdownKind::Crash),
         };
         (start.after_clean.is_some() || start.after_crash.is_some()).then_some(start)
     };
@@ -182,7 +188,7 @@ fn rank(choice: Option<Choice>) -> u8 {
 }
 
 /// Returns the partition on brokers 1, 2, 3, ... in the order of its replicas.
-fn shape(state: &Leaderless) -> Leaderless {
+fn shape(state: &LeaderlessPartition) -> LeaderlessPartition {
     let number = |id: &u32| {
         state
             .replicas
@@ -191,7 +197,7 @@ fn shape(state: &Leaderless) -> Leaderless {
             .map(|at| at as u32 + 1)
     };
     let renumbered = |ids: &[u32]| -> Vec<u32> { ids.iter().filter_map(number).collect() };
-    let mut shape = Leaderless {
+    let mut shape = LeaderlessPartition {
         replicas: renumbered(&state.replicas),
         isr: renumbered(&state.isr),
         elr: renumbered(&state.elr),

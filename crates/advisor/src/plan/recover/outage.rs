@@ -5,7 +5,7 @@ use sim_formats::scenario::schema::NodeId;
 
 /// How the last process of a broker ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Ended {
+pub enum ShutdownKind {
     /// By a controlled shutdown, which writes `.kafka_cleanshutdown`.
     Clean,
     /// By a crash, a kill or a power failure.
@@ -14,7 +14,7 @@ pub enum Ended {
 
 /// A partition without a leader.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Leaderless {
+pub struct LeaderlessPartition {
     /// All replicas, the preferred leader first.
     pub replicas: Vec<u32>,
     /// The in-sync replicas.

@@ -8,18 +8,18 @@ use sim_formats::build::{Refusal, build_session};
 use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
 
-use super::decide::{Controller, Elected};
-use super::outage::{Ended, Leaderless, nodes};
+use super::decide::{Controller, ElectedLeader};
+use super::outage::{LeaderlessPartition, ShutdownKind, nodes};
 
 /// The topic of the simulated partition.
 const TOPIC: &str = "t";
 
 /// Returns true if the cluster elects the leaders that the rules name.
-pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &Leaderless) -> Result<bool, Refusal> {
+pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &LeaderlessPartition) -> Result<bool, Refusal> {
     for broker in &shape.down {
-        for ended in [Ended::Clean, Ended::Crash] {
+        for ended in [ShutdownKind::Clean, ShutdownKind::Crash] {
             let expected = controller.after_start(shape, *broker, ended);
-            let leader = played(base, shape, ended, |cluster| {
+            let leader = leader_after(base, shape, ended, |cluster| {
                 cluster.change(NodeId(*broker), ProcessChange::Start);
             })?;
             if !is_same(expected, leader) {
@@ -27,7 +27,7 @@ pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &Leaderl
             }
         }
     }
-    let leader = played(base, shape, Ended::Crash, |cluster| {
+    let leader = leader_after(base, shape, ShutdownKind::Crash, |cluster| {
         let elect = format!("kafka-leader-election --election-type unclean --topic {TOPIC} --partition 0");
         // The answer of the tool says the same as the table behind it.
         let _ = cluster.submit(&elect);
@@ -35,15 +35,15 @@ pub(super) fn confirms(base: &Scenario, controller: &Controller, shape: &Leaderl
     Ok(is_same(controller.after_unclean(shape), leader))
 }
 
-fn is_same(expected: Elected, leader: Option<u32>) -> bool {
+fn is_same(expected: ElectedLeader, leader: Option<u32>) -> bool {
     expected.map(|(id, _)| id) == leader
 }
 
 /// Returns the leader after a change.
-fn played(
+fn leader_after(
     base: &Scenario,
-    shape: &Leaderless,
-    ended: Ended,
+    shape: &LeaderlessPartition,
+    ended: ShutdownKind,
     change: impl FnOnce(&mut Cluster<'_>),
 ) -> Result<Option<u32>, Refusal> {
     let scenario = scenario(base, shape, ended);
@@ -57,7 +57,7 @@ fn played(
 }
 
 /// Returns a cluster with this partition, and with one more broker, which runs.
-fn scenario(base: &Scenario, shape: &Leaderless, ended: Ended) -> Scenario {
+fn scenario(base: &Scenario, shape: &LeaderlessPartition, ended: ShutdownKind) -> Scenario {
     let more = shape.replicas.len() as u32 + 1;
     let control = match &base.control {
         Control::ZooKeeper { .. } => Control::ZooKeeper {
@@ -86,8 +86,8 @@ fn scenario(base: &Scenario, shape: &Leaderless, ended: Ended) -> Scenario {
     };
     let offline = nodes(&shape.down);
     let (down, stopped) = match ended {
-        Ended::Clean => (Vec::new(), offline),
-        Ended::Crash => (offline, Vec::new()),
+        ShutdownKind::Clean => (Vec::new(), offline),
+        ShutdownKind::Crash => (offline, Vec::new()),
     };
     scenario.state = StartState {
         down,

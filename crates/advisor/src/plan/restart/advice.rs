@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::{Layout, Partition};
-use super::limits::{Blocked, in_sync};
+use super::limits::{BlockedPartition, in_sync};
 
 /// A change that makes a restart possible.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,7 +35,7 @@ pub struct Advice {
 }
 
 /// Returns the changes for all blocked partitions, after the brokers in `returned` have joined all ISRs again.
-pub(super) fn of(layout: &Layout, blocked: &[Blocked], returned: &BTreeSet<u32>) -> Vec<Advice> {
+pub(super) fn of(layout: &Layout, blocked: &[BlockedPartition], returned: &BTreeSet<u32>) -> Vec<Advice> {
     let mut load: BTreeMap<u32, usize> = layout.brokers.iter().map(|id| (*id, 0)).collect();
     for id in layout.partitions.iter().flat_map(|one| &one.replicas) {
         *load.entry(*id).or_default() += 1;

@@ -6,12 +6,12 @@ use super::super::{Layout, Partition};
 
 /// The in-sync replicas that a partition keeps during a restart.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Required {
+pub(super) struct RequiredIsr {
     /// The number for partitions that have more than `min.insync.replicas`.
     pub(super) keep: usize,
 }
 
-impl Required {
+impl RequiredIsr {
     /// Returns the number for one partition.
     pub(super) fn of(self, partition: &Partition) -> usize {
         let others = partition.replicas.len().saturating_sub(1);
@@ -21,7 +21,7 @@ impl Required {
 
 /// A partition that refuses writes as soon as one of its in-sync replicas stops, or that gets no leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Blocked {
+pub(super) struct BlockedPartition {
     /// The index of the partition in the layout.
     pub(super) partition: usize,
     /// The in-sync replicas among the brokers to restart.
@@ -35,12 +35,17 @@ pub(super) struct Limits {
     /// partition with these replicas.
     pub(super) groups: BTreeMap<Vec<u32>, (usize, usize)>,
     /// The partitions that allow no broker to stop.
-    pub(super) blocked: Vec<Blocked>,
+    pub(super) blocked: Vec<BlockedPartition>,
 }
 
 impl Limits {
     /// Returns the limits for the restart of `brokers`, after the brokers in `returned` have joined all ISRs again.
-    pub(super) fn of(layout: &Layout, brokers: &BTreeSet<u32>, returned: &BTreeSet<u32>, required: Required) -> Self {
+    pub(super) fn of(
+        layout: &Layout,
+        brokers: &BTreeSet<u32>,
+        returned: &BTreeSet<u32>,
+        required: RequiredIsr,
+    ) -> Self {
         let mut limits = Self::default();
         for (index, partition) in layout.partitions.iter().enumerate() {
             let in_sync = in_sync(layout, partition, returned);
@@ -52,7 +57,7 @@ impl Limits {
                 continue;
             }
             if spare == 0 {
-                limits.blocked.push(Blocked {
+                limits.blocked.push(BlockedPartition {
                     partition: index,
                     brokers: stopped.clone(),
                 });
@@ -85,7 +90,7 @@ pub(super) fn in_sync(layout: &Layout, partition: &Partition, returned: &BTreeSe
 }
 
 /// Returns those of the brokers that can restart together before anything else, because no partition needs them now.
-pub(super) fn restartable_now(layout: &Layout, brokers: &BTreeSet<u32>, required: Required) -> BTreeSet<u32> {
+pub(super) fn restartable_now(layout: &Layout, brokers: &BTreeSet<u32>, required: RequiredIsr) -> BTreeSet<u32> {
     let mut chosen = BTreeSet::new();
     for broker in brokers {
         chosen.insert(*broker);

@@ -25,7 +25,7 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Layout;
-use limits::{Limits, Required};
+use limits::{Limits, RequiredIsr};
 use rounds::{Group, distribute};
 
 pub use advice::{Advice, Change};
@@ -68,7 +68,7 @@ pub fn fewest_in_sync(layout: &Layout, plan: &Plan) -> Vec<Option<usize>> {
 
 /// Returns rounds in which the requested brokers restart.
 pub fn plan(layout: &Layout, request: &Request) -> Plan {
-    let required = Required { keep: request.keep };
+    let required = RequiredIsr { keep: request.keep };
     let start: BTreeSet<u32> = layout.down.intersection(&request.brokers).copied().collect();
     let out_of_sync = lagging(layout);
     let lagging: BTreeSet<u32> = out_of_sync.intersection(&request.brokers).copied().collect();

@@ -162,7 +162,7 @@ fn play(base: &Scenario, layout: &Layout, plan: &Plan, indexes: &[usize]) -> Res
     let outages = operator.cluster.guide().lasting_outages();
     let lasted = |outage: &sim_cluster::Outage| outage.to.map(|to| Span::from_us(to.as_us() - outage.from.as_us()));
     let longest = outages.iter().filter(since).filter_map(lasted).max();
-    let mut proof = checked(&built, &operator, begin.0);
+    let mut proof = replay_and_check(&built, &operator, begin.0);
     proof.leaderless_max = longest.unwrap_or(Span::ZERO);
     proof.stuck = operator.stuck;
     Ok(proof)
@@ -237,7 +237,7 @@ impl Operator<'_> {
             self.down.insert(*id);
         }
         if !brokers.is_empty() {
-            self.wait_until(|operator| operator.missing().is_empty());
+            self.wait_until(|operator| operator.lagging_partitions().is_empty());
         }
     }
 
@@ -266,8 +266,8 @@ impl Operator<'_> {
             self.cluster.change(NodeId(*id), ProcessChange::Start);
             self.down.remove(id);
         }
-        self.wait_until(|operator| operator.missing().is_empty());
-        self.stuck.extend(self.missing());
+        self.wait_until(|operator| operator.lagging_partitions().is_empty());
+        self.stuck.extend(self.lagging_partitions());
         let elected = self
             .cluster
             .submit("kafka-leader-election --election-type preferred --all-topic-partitions");
@@ -286,7 +286,7 @@ impl Operator<'_> {
     }
 
     /// Returns the partitions whose ISR differs from the replicas on running brokers.
-    fn missing(&self) -> Vec<String> {
+    fn lagging_partitions(&self) -> Vec<String> {
         let view = self.cluster.view(Seen::ByController);
         let states: BTreeMap<String, BTreeSet<u32>> = view
             .partitions()
@@ -307,7 +307,7 @@ impl Operator<'_> {
 }
 
 /// Repeats the run, counts the writes from a step on, and looks for partitions below their minimum.
-fn checked(built: &ClusterSetup, operator: &Operator<'_>, begin: usize) -> Proof {
+fn replay_and_check(built: &ClusterSetup, operator: &Operator<'_>, begin: usize) -> Proof {
     let mut proof = Proof {
         partitions: operator.partitions.len(),
         ..Proof::default()

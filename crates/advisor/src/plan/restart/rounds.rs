@@ -42,12 +42,12 @@ pub(super) fn distribute(count: usize, groups: &[Group]) -> Distribution {
     let mut proven = rounds_min;
     while rounds.len() > proven {
         match conflicts.exact(rounds.len() - 1) {
-            Exact::Found(fewer) => rounds = fewer,
-            Exact::Impossible => proven = rounds.len(),
-            Exact::Unknown => break,
+            SearchOutcome::Found(fewer) => rounds = fewer,
+            SearchOutcome::Impossible => proven = rounds.len(),
+            SearchOutcome::Unknown => break,
         }
     }
-    conflicts.even_out(&mut rounds);
+    conflicts.balance(&mut rounds);
     Distribution {
         rounds,
         rounds_min: proven,
@@ -55,7 +55,7 @@ pub(super) fn distribute(count: usize, groups: &[Group]) -> Distribution {
 }
 
 /// The result of a search for a number of rounds.
-enum Exact {
+enum SearchOutcome {
     Found(Vec<Vec<usize>>),
     Impossible,
     /// The search reached its limit.
@@ -128,10 +128,10 @@ impl Conflicts<'_> {
 
     /// Puts each broker into the first round that allows it.
     fn first_fit(&self, order: &[usize], rounds_max: usize) -> Vec<Vec<usize>> {
-        let mut placed = Placed::new(self, rounds_max);
+        let mut placed = PartialAssignment::new(self, rounds_max);
         let mut rounds: Vec<Vec<usize>> = Vec::new();
         for broker in order {
-            let round = placed.allowed(*broker, rounds_max).next();
+            let round = placed.allowed_rounds(*broker, rounds_max).next();
             let round = round.expect("there are as many rounds as brokers, or as in the last colouring");
             placed.put(*broker, round);
             if round == rounds.len() {
@@ -143,9 +143,9 @@ impl Conflicts<'_> {
     }
 
     /// Searches all distributions to this number of rounds.
-    fn exact(&self, rounds_max: usize) -> Exact {
+    fn exact(&self, rounds_max: usize) -> SearchOutcome {
         let mut search = Search {
-            placed: Placed::new(self, rounds_max),
+            placed: PartialAssignment::new(self, rounds_max),
             round_of: vec![None; self.count()],
             placements_left: WORK_MAX / (self.count() * rounds_max).max(1),
         };
@@ -156,23 +156,23 @@ impl Conflicts<'_> {
                     rounds[round.expect("the search has placed all brokers")].push(broker);
                 }
                 rounds.retain(|round| !round.is_empty());
-                Exact::Found(rounds)
+                SearchOutcome::Found(rounds)
             }
-            Some(false) => Exact::Impossible,
-            None => Exact::Unknown,
+            Some(false) => SearchOutcome::Impossible,
+            None => SearchOutcome::Unknown,
         }
     }
 
     /// Moves brokers from large rounds to small ones, so that fewer of them are down at the same time.
-    fn even_out(&self, rounds: &mut [Vec<usize>]) {
-        let mut placed = Placed::new(self, rounds.len());
+    fn balance(&self, rounds: &mut [Vec<usize>]) {
+        let mut placed = PartialAssignment::new(self, rounds.len());
         for (round, brokers) in rounds.iter().enumerate() {
             brokers.iter().for_each(|broker| placed.put(*broker, round));
         }
         loop {
             let moves = (0..rounds.len()).flat_map(|from| rounds[from].iter().map(move |broker| (from, *broker)));
             let better = moves.flat_map(|(from, broker)| {
-                let smaller = placed.allowed(broker, rounds.len());
+                let smaller = placed.allowed_rounds(broker, rounds.len());
                 smaller.map(move |to| (from, broker, to))
             });
             let gain =
@@ -191,7 +191,7 @@ impl Conflicts<'_> {
 }
 
 /// The rounds of some brokers, with the rounds that the others may join.
-struct Placed<'c> {
+struct PartialAssignment<'c> {
     conflicts: &'c Conflicts<'c>,
     rounds_max: usize,
     /// Number of brokers of each group in each round.
@@ -200,7 +200,7 @@ struct Placed<'c> {
     full: Vec<u32>,
 }
 
-impl<'c> Placed<'c> {
+impl<'c> PartialAssignment<'c> {
     fn new(conflicts: &'c Conflicts<'c>, rounds_max: usize) -> Self {
         Self {
             conflicts,
@@ -239,7 +239,7 @@ impl<'c> Placed<'c> {
     }
 
     /// Returns the first rounds, up to this number, that a broker may join.
-    fn allowed(&self, broker: usize, rounds: usize) -> impl Iterator<Item = usize> + '_ {
+    fn allowed_rounds(&self, broker: usize, rounds: usize) -> impl Iterator<Item = usize> + '_ {
         let full = &self.full[broker * self.rounds_max..][..rounds];
         full.iter()
             .enumerate()
@@ -250,7 +250,7 @@ impl<'c> Placed<'c> {
 
 /// A search by backtracking. It places the broker with the fewest possible rounds first.
 struct Search<'c> {
-    placed: Placed<'c>,
+    placed: PartialAssignment<'c>,
     round_of: Vec<Option<usize>>,
     placements_left: usize,
 }
@@ -265,10 +265,13 @@ impl Search<'_> {
         let unplaced = (0..self.round_of.len()).filter(|broker| self.round_of[*broker].is_none());
         let next = unplaced.min_by_key(|broker| {
             let groups = self.placed.conflicts.of_broker[*broker].len();
-            (self.placed.allowed(*broker, open).count(), std::cmp::Reverse(groups))
+            (
+                self.placed.allowed_rounds(*broker, open).count(),
+                std::cmp::Reverse(groups),
+            )
         });
         let broker = next.expect("some broker has no round yet");
-        let rounds: Vec<usize> = self.placed.allowed(broker, open).collect();
+        let rounds: Vec<usize> = self.placed.allowed_rounds(broker, open).collect();
         for round in rounds {
             self.placements_left = self.placements_left.checked_sub(1)?;
             self.placed.put(broker, round);

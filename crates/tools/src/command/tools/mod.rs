@@ -200,16 +200,16 @@ pub(super) fn parse(mut words: Words, context: &Context<'_>) -> Result<ToolCall,
                 "kafka-topics --alter changes no settings: use `kafka-configs --alter --add-config`".to_owned(),
             );
         }
-        Err(error) => return Err(explained(&name, &error)),
+        Err(error) => return Err(explain_error(&name, &error)),
     };
     let given = matches.subcommand_matches(&name).expect("the tool is the only verb");
-    call.ignored = ignored(grammar, given)?;
+    call.ignored = ignored_flags(grammar, given)?;
     if given.contains_id(ZOOKEEPER) {
         context.nodes.server(&format!("{name} --zookeeper"))?;
     }
     call.bootstrap = given.get_one(BOOTSTRAP).cloned().unwrap_or_default();
     call.servers = context.nodes.servers(&call.bootstrap, context.container);
-    call.tool = Tool::from_arg_matches(&matches).map_err(|error| explained(&name, &error))?;
+    call.tool = Tool::from_arg_matches(&matches).map_err(|error| explain_error(&name, &error))?;
     match &mut call.tool {
         Tool::Storage(storage) => storage.locate(context)?,
         Tool::MetadataQuorum(quorum) => quorum.locate(context)?,
@@ -258,7 +258,7 @@ fn with_contents(words: &mut Words, tool: &clap::Command, context: &Context<'_>)
 ///
 /// # Errors
 /// If a given flag is not modelled.
-fn ignored(tool: &clap::Command, given: &ArgMatches) -> Result<Vec<String>, String> {
+fn ignored_flags(tool: &clap::Command, given: &ArgMatches) -> Result<Vec<String>, String> {
     let is_given =
         |arg: &&Arg| given.value_source(arg.get_id().as_str()) == Some(clap::parser::ValueSource::CommandLine);
     let mut found = Vec::new();
@@ -274,7 +274,7 @@ fn ignored(tool: &clap::Command, given: &ArgMatches) -> Result<Vec<String>, Stri
 }
 
 /// Returns an error of the parser as one sentence.
-fn explained(tool: &str, error: &clap::Error) -> String {
+fn explain_error(tool: &str, error: &clap::Error) -> String {
     let part = |kind| error.get(kind).map(|value| without_values(&value.to_string()));
     let flag = part(ContextKind::InvalidArg).unwrap_or_default();
     match (error.kind(), error.source()) {

@@ -1,6 +1,6 @@
 //! All settings of a topic or a broker, for `kafka-configs --describe --all`.
 
-use super::given::Given;
+use super::cluster::ClusterConfigs;
 use super::names::on_brokers;
 use super::topics::of_release;
 use super::{ConfigSource, DescribedConfig, Entity, Synonym};
@@ -125,7 +125,7 @@ fn of_brokers(release: Release) -> Vec<BrokerSetting> {
         .collect()
 }
 
-impl Given {
+impl ClusterConfigs {
     /// Returns the settings that `kafka-configs --describe --all` lists for this entity if the broker `asked` responds.
     pub fn all(&self, entity: &Entity, asked: BrokerId) -> Vec<DescribedConfig> {
         let own = self.described(entity, asked);
@@ -186,7 +186,7 @@ mod tests {
 
     fn listed(edition: KafkaRelease, entity: &Entity) -> Vec<String> {
         let files = [("min.insync.replicas".to_owned(), "2".to_owned())];
-        let given = Given::new(edition, Settings::from(files));
+        let given = ClusterConfigs::new(edition, Settings::from(files));
         describe(entity, Listing::All, &given.all(entity, BrokerId(1))).stdout
     }
 

@@ -158,7 +158,7 @@ fn heads(line: &str, start: usize) -> Vec<Head> {
         }
         let first = heads.last().map_or(own, |last| first_word(line, last, own));
         heads.push(Head {
-            name: known(&line[first..colon]),
+            name: known_column(&line[first..colon]),
             start: first,
             value: colon + 1,
         });
@@ -190,7 +190,7 @@ fn first_word(line: &str, before: &Head, own: usize) -> usize {
     }
 }
 
-fn known(name: &str) -> Option<&'static str> {
+fn known_column(name: &str) -> Option<&'static str> {
     let is_same = |column: &&'static str| {
         let letters = |text: &'static str| text.bytes().filter(|letter| *letter != b' ');
         let given = name.bytes().filter(|letter| !letter.is_ascii_whitespace());

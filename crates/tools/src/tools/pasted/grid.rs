@@ -26,7 +26,7 @@ impl Grid {
         ['|', '\t', ';', ','].into_iter().find_map(|separator| {
             let columns: Vec<Option<&'static str>> = cells(&line, separator)
                 .iter()
-                .map(|(start, end)| known(&line[*start..*end]))
+                .map(|(start, end)| known_column(&line[*start..*end]))
                 .collect();
             let has_all = NEEDED.iter().all(|name| columns.contains(&Some(name)));
             has_all.then_some(Grid { separator, columns })
@@ -90,7 +90,7 @@ impl Grid {
     }
 }
 
-fn known(name: &str) -> Option<&'static str> {
+fn known_column(name: &str) -> Option<&'static str> {
     let letters = |name: &str| name.split_whitespace().collect::<String>().to_ascii_lowercase();
     let name = letters(name.trim_matches(['*', '_']));
     COLUMNS.into_iter().find(|column| letters(column) == name)
@@ -108,7 +108,10 @@ fn cells(line: &str, separator: char) -> Vec<(usize, usize)> {
     }
     ends.push(line.len());
     let starts = [0].into_iter().chain(ends.iter().map(|end| end + 1));
-    let mut cells: Vec<(usize, usize)> = starts.zip(&ends).map(|(start, end)| inner(line, start, *end)).collect();
+    let mut cells: Vec<(usize, usize)> = starts
+        .zip(&ends)
+        .map(|(start, end)| trimmed_range(line, start, *end))
+        .collect();
     if separator == '|' {
         // Bars begin and end a line.
         let is_empty = |cell: Option<&(usize, usize)>| cell.is_some_and(|(start, end)| start == end);
@@ -122,7 +125,7 @@ fn cells(line: &str, separator: char) -> Vec<(usize, usize)> {
     cells
 }
 
-fn inner(line: &str, start: usize, end: usize) -> (usize, usize) {
+fn trimmed_range(line: &str, start: usize, end: usize) -> (usize, usize) {
     let text = line[start..end].trim_end_matches(is_outside);
     let inner = text.trim_start_matches(is_outside);
     (start + text.len() - inner.len(), start + text.len())

@@ -1,10 +1,10 @@
 //! Errors about a paste that cannot be parsed.
 
-use super::{Pasted, UnreadLine};
+use super::{PastedTopics, UnreadLine};
 
 const HELP: &str = "  = help: kafka-topics.sh --bootstrap-server HOST:PORT --describe | sim validate -\n";
 
-impl Pasted {
+impl PastedTopics {
     /// Returns the errors of this paste, one for each line that cannot be parsed. Returns `None` without errors. `source` is
     /// the origin of the paste: `standard input`, or a file.
     pub fn errors(&self, source: &str) -> Option<String> {

@@ -68,13 +68,13 @@ impl<'t> Row<'t> {
         }
     }
 
-    pub(super) fn of(line: &Physical<'t>) -> Row<'t> {
+    pub(super) fn of(line: &PhysicalLine<'t>) -> Row<'t> {
         Row::without_quote(line.number, line.source, line.offset)
     }
 
     /// Joins lines. Spaces at a break carry no information: a new column begins with its name, and anything else continues
     /// the last word.
-    pub(super) fn joined(lines: &[&Physical<'t>]) -> Row<'t> {
+    pub(super) fn joined(lines: &[&PhysicalLine<'t>]) -> Row<'t> {
         let is_mark = |letter: char| letter.is_whitespace() || BREAKS.contains(&letter);
         let mut row = Row::of(lines[0]);
         let mut text = row.text.into_owned();
@@ -144,7 +144,7 @@ impl<'t> Row<'t> {
 pub(super) const PARTS_MAX: usize = 64;
 
 /// A line of the text.
-pub(super) struct Physical<'t> {
+pub(super) struct PhysicalLine<'t> {
     pub(super) number: usize,
     pub(super) source: &'t str,
     /// Number of bytes that quote the line in a mail.
@@ -166,8 +166,8 @@ pub(super) enum Kind {
     Around,
 }
 
-impl<'t> Physical<'t> {
-    pub(super) fn new(number: usize, source: &'t str) -> Physical<'t> {
+impl<'t> PhysicalLine<'t> {
+    pub(super) fn new(number: usize, source: &'t str) -> PhysicalLine<'t> {
         let mut offset = 0;
         while let Some(rest) = source[offset..].trim_start().strip_prefix('>') {
             offset = source.len() - rest.len();
@@ -184,7 +184,7 @@ impl<'t> Physical<'t> {
             '\t' => (width / TAB + 1) * TAB,
             _ => width + 1,
         };
-        Physical {
+        PhysicalLine {
             number,
             source,
             offset,
@@ -198,7 +198,7 @@ impl<'t> Physical<'t> {
     }
 
     /// Returns true if a terminal of this width has no space for the next column or the next word in this line.
-    pub(super) fn is_full(&self, width: usize, next: &Physical<'_>) -> bool {
+    pub(super) fn is_full(&self, width: usize, next: &PhysicalLine<'_>) -> bool {
         let word = next.text().split_whitespace().next();
         let missing = word.map_or(0, |word| word.chars().count()).max(TAB);
         next.number == self.number + 1 && self.width + missing >= width

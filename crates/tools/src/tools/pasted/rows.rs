@@ -1,16 +1,16 @@
 //! Joins the lines of a row that a terminal has broken, and finds the text around the table.
 
 use super::grid::Grid;
-use super::row::{Kind, PARTS_MAX, Physical};
+use super::row::{Kind, PARTS_MAX, PhysicalLine};
 use super::row::{Piece, Row};
 
 /// Returns the rows of all tables in a text, and all other lines that are not blank, in order.
 pub(super) fn pieces(text: &str) -> Vec<Piece<'_>> {
     let numbered = (1..).zip(text.lines());
-    let lines: Vec<Physical<'_>> = numbered.map(|(number, line)| Physical::new(number, line)).collect();
+    let lines: Vec<PhysicalLine<'_>> = numbered.map(|(number, line)| PhysicalLine::new(number, line)).collect();
     let mut pieces = Vec::new();
     // The lines between two blank lines come from one terminal.
-    let is_end = |line: &Physical<'_>| matches!(line.kind, Kind::Blank | Kind::Around);
+    let is_end = |line: &PhysicalLine<'_>| matches!(line.kind, Kind::Blank | Kind::Around);
     let (mut at, mut block) = (0, (0, 0));
     while let Some(line) = lines.get(at) {
         if let Some(grid) = Grid::of(line.source) {
@@ -29,7 +29,7 @@ pub(super) fn pieces(text: &str) -> Vec<Piece<'_>> {
                 let rest = lines[at..]
                     .iter()
                     .take_while(|line| matches!(line.kind, Kind::Rest | Kind::Blank));
-                let rest: Vec<&Physical<'_>> = rest.filter(|line| line.kind == Kind::Rest).collect();
+                let rest: Vec<&PhysicalLine<'_>> = rest.filter(|line| line.kind == Kind::Rest).collect();
                 let row = row(line, &rest, block.1);
                 at = row.parts.last().map_or(at, |part| part.number);
                 pieces.push(Piece::Row(row));
@@ -45,8 +45,8 @@ pub(super) fn pieces(text: &str) -> Vec<Piece<'_>> {
 ///
 /// A terminal breaks only lines that reach its last column. A row that cannot be parsed otherwise may continue after a
 /// shorter line, too.
-fn row<'t>(first: &Physical<'t>, rest: &[&Physical<'t>], width: usize) -> Row<'t> {
-    let lines: Vec<&Physical<'t>> = [first].into_iter().chain(rest.iter().copied()).collect();
+fn row<'t>(first: &PhysicalLine<'t>, rest: &[&PhysicalLine<'t>], width: usize) -> Row<'t> {
+    let lines: Vec<&PhysicalLine<'t>> = [first].into_iter().chain(rest.iter().copied()).collect();
     let full = lines
         .windows(2)
         .take_while(|pair| pair[0].is_full(width, pair[1]))

@@ -9,7 +9,7 @@ use crate::tools::release::{KafkaRelease, Release};
 pub struct Timeout {
     pub call: AdminCall,
     /// The state of the call at the timeout.
-    pub waited: Waited,
+    pub waited: TimeoutPhase,
     /// The deadline of the call, in milliseconds since 1970.
     pub deadline_ms: i64,
     /// The time of the timeout, in milliseconds since 1970.
@@ -37,7 +37,7 @@ pub enum AdminCall {
 
 /// The state of a call at its timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Waited {
+pub enum TimeoutPhase {
     /// The request was sent, and the response is missing.
     ForAnswer {
         /// Correlation id of the request.
@@ -114,20 +114,20 @@ fn timeout_message(edition: KafkaRelease, timeout: &Timeout) -> String {
     } = timeout;
     let call = call.name();
     match (edition.release(), waited) {
-        (Release::V2_5, Waited::ForAnswer { .. } | Waited::ToSend | Waited::ForNode) => {
+        (Release::V2_5, TimeoutPhase::ForAnswer { .. } | TimeoutPhase::ToSend | TimeoutPhase::ForNode) => {
             format!("Call(callName={call}, deadlineMs={deadline_ms}) timed out at {timed_out_at_ms} after 1 attempt(s)")
         }
         (
             _,
-            Waited::ForAnswer {
+            TimeoutPhase::ForAnswer {
                 next_allowed_try_ms, ..
             },
         ) => format!(
             "Call(callName={call}, deadlineMs={deadline_ms}, tries=1, nextAllowedTryMs={next_allowed_try_ms}) timed out \
              at {timed_out_at_ms} after 1 attempt(s)"
         ),
-        (_, Waited::ToSend) => format!("{WAITING_TO_SEND} Call: {call}"),
-        (_, Waited::ForNode) => format!("{WAITING_FOR_NODE} Call: {call}"),
+        (_, TimeoutPhase::ToSend) => format!("{WAITING_TO_SEND} Call: {call}"),
+        (_, TimeoutPhase::ForNode) => format!("{WAITING_FOR_NODE} Call: {call}"),
     }
 }
 
@@ -138,7 +138,7 @@ fn timeout_cause(edition: KafkaRelease, timeout: &Timeout) -> Option<String> {
     match (edition.release(), timeout.waited) {
         (
             _,
-            Waited::ForAnswer {
+            TimeoutPhase::ForAnswer {
                 correlation_id, node, ..
             },
         ) => Some(format!(
@@ -146,9 +146,9 @@ fn timeout_cause(edition: KafkaRelease, timeout: &Timeout) -> Option<String> {
              disconnected",
             timeout.call.name()
         )),
-        (Release::V2_5, Waited::ToSend) => Some(format!("{TIMEOUT}: {WAITING_TO_SEND}")),
-        (Release::V2_5, Waited::ForNode) => Some(format!("{TIMEOUT}: {WAITING_FOR_NODE}")),
-        (_, Waited::ToSend | Waited::ForNode) => None,
+        (Release::V2_5, TimeoutPhase::ToSend) => Some(format!("{TIMEOUT}: {WAITING_TO_SEND}")),
+        (Release::V2_5, TimeoutPhase::ForNode) => Some(format!("{TIMEOUT}: {WAITING_FOR_NODE}")),
+        (_, TimeoutPhase::ToSend | TimeoutPhase::ForNode) => None,
     }
 }
 

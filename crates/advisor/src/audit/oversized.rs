@@ -7,7 +7,7 @@ use sim_formats::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 use sim_tools::tools::view::TopicView;
 
 /// A scenario that exceeds the limits of a simulation.
-pub struct Large {
+pub struct OversizedScenario {
     /// The scenario without its topics, clients and events, and with one broker.
     pub base: Scenario,
     /// Its topics. All replicas are in sync.
@@ -24,7 +24,7 @@ pub fn is_large(scenario: &Scenario) -> bool {
 ///
 /// # Errors
 /// If the replicas cannot be placed.
-pub fn large(text: &str) -> Option<Result<Large, Refusal>> {
+pub fn large(text: &str) -> Option<Result<OversizedScenario, Refusal>> {
     let scenario: Scenario = ron_options().from_str(text).ok()?;
     if !is_large(&scenario) {
         return None;
@@ -39,5 +39,5 @@ pub fn large(text: &str) -> Option<Result<Large, Refusal>> {
     base.settings = scenario.settings;
     base.switches = scenario.switches;
     base.racks = scenario.racks;
-    Some(topics.map(|topics| Large { base, topics }))
+    Some(topics.map(|topics| OversizedScenario { base, topics }))
 }

@@ -31,7 +31,7 @@ const FETCHING: &str = "follower.replication.throttled.replicas";
 
 /// All dynamic settings of a cluster, and the static settings of its brokers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Given {
+pub struct ClusterConfigs {
     edition: KafkaRelease,
     files: Settings,
     topics: BTreeMap<String, Settings>,
@@ -39,7 +39,7 @@ pub struct Given {
     everywhere: Settings,
 }
 
-impl Given {
+impl ClusterConfigs {
     /// Returns the settings of a new cluster. `files` has the static settings of its brokers. With eligible leader replicas,
     /// a new cluster has a dynamic `min.insync.replicas`.
     pub fn new(edition: KafkaRelease, files: Settings) -> Self {
@@ -122,7 +122,7 @@ impl Given {
         removed: &[String],
         arguments: &str,
     ) -> Result<(), ConfigRefusal> {
-        self.judge(entity, set, removed).map_err(|refusal| match refusal {
+        self.validate(entity, set, removed).map_err(|refusal| match refusal {
             ConfigRefusal::Rejected { class, message, .. } => ConfigRefusal::Rejected {
                 class,
                 message,
@@ -136,7 +136,7 @@ impl Given {
         Ok(())
     }
 
-    fn judge(&self, entity: &Entity, set: &[(String, String)], removed: &[String]) -> Result<(), ConfigRefusal> {
+    fn validate(&self, entity: &Entity, set: &[(String, String)], removed: &[String]) -> Result<(), ConfigRefusal> {
         let rejected = |class: &'static str, message: String| {
             Err(ConfigRefusal::Rejected {
                 class,
@@ -331,7 +331,7 @@ mod tests {
 
     #[test]
     fn a_topic_has_its_own_value_before_that_of_all_brokers() {
-        let mut given = Given::new(KafkaRelease::Kraft3_9, Settings::new());
+        let mut given = ClusterConfigs::new(KafkaRelease::Kraft3_9, Settings::new());
         let min = |value| [pair(MIN_INSYNC_REPLICAS, value)];
         given.create("own", min("1").into_iter().collect());
         let all = given.alter(&Entity::BrokerDefault, &min("2"), &[], "");
@@ -343,7 +343,7 @@ mod tests {
 
     #[test]
     fn what_only_a_restart_can_change_is_refused() {
-        let mut given = Given::new(KafkaRelease::Kraft4_3, Settings::new());
+        let mut given = ClusterConfigs::new(KafkaRelease::Kraft4_3, Settings::new());
         let set = [pair("replica.lag.time.max.ms", "1")];
         let refused = given.alter(&Entity::Broker(BrokerId(1)), &set, &[], "ARGS");
         let Err(ConfigRefusal::Rejected { message, arguments, .. }) = refused else {
