@@ -5,7 +5,7 @@ use std::path::Path;
 
 use autopsy::world::Moment;
 use scenarios::builtin::{self, Builtin};
-use sim_advisor::import::{Files, Imported};
+use sim_advisor::import::{Files, ImportResult};
 use sim_formats::build::names;
 use sim_formats::scenario::load;
 use sim_formats::scenario::schema::Scenario;
@@ -87,7 +87,7 @@ fn table(given: &str) -> Option<String> {
 }
 
 /// Makes a scenario of a pasted table, whose state it has.
-pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<Imported, CallError> {
+pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<ImportResult, CallError> {
     let mut files = Files::default();
     if let Some(preset) = settings.preset() {
         files.set_preset(preset);

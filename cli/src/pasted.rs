@@ -2,7 +2,7 @@
 //! table.
 
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
-use sim_tools::tools::pasted::{self, Fault, Pasted, UnreadLine};
+use sim_tools::tools::pasted::{self, Fault, PastedTopics, UnreadLine};
 
 use crate::exit::CallError;
 use crate::file_kind::File;
@@ -37,7 +37,7 @@ pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
 }
 
 /// Parses a table of topics. Refuses a text with a row that cannot be read, with missing rows, or without a table.
-pub fn topics(file: &str, text: &str) -> Result<Pasted, CallError> {
+pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     let read = pasted::parse(text);
     if !read.unread.is_empty() {
         return Err(unread(file, &read.unread).into());

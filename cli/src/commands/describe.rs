@@ -14,7 +14,7 @@ use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 use sim_text::input::time_span::TimeSpan;
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::pasted::{Table, differences};
 use sim_tools::tools::release::Dialect;
@@ -32,7 +32,7 @@ use crate::{input, pasted, trace_position, traces};
 struct State {
     built: ClusterSetup,
     values: Vec<slots::Value>,
-    given: Option<Given>,
+    given: Option<ClusterConfigs>,
     /// Set if this build does not repeat the whole trace.
     partial: Option<PartialReplay>,
 }

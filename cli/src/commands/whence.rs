@@ -3,7 +3,7 @@
 use autopsy::world::Moment;
 use serde_json::{Value, json};
 use sim_advisor::import::Files;
-use sim_advisor::infer::{Cause, Explained, explain};
+use sim_advisor::infer::{Cause, Inference, explain};
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
@@ -41,7 +41,7 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
 /// The shortest sequences of events between two tables.
 struct Sequences<'a> {
     args: &'a Whence,
-    explained: Explained,
+    explained: Inference,
 }
 
 impl Report for Sequences<'_> {

@@ -7,7 +7,7 @@ use sim_core::{Action, Instant, Offer, Span, Timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
@@ -56,7 +56,7 @@ pub trait Choices<'c> {
     fn settings_source(
         &mut self,
         _timed: &Timed<'c, Kafka>,
-        _given: &Given,
+        _given: &ClusterConfigs,
         _line: usize,
         asked: BrokerId,
     ) -> BrokerId {

@@ -8,14 +8,14 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::Span;
 use sim_formats::build::NEVER;
 use sim_tools::tools::KafkaRelease;
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 
 use crate::execution::NotModelled;
 
 /// The static and the dynamic settings of brokers and topics, and the release that gives them their defaults.
 #[derive(Clone)]
 pub struct ClusterSettings {
-    configs: Given,
+    configs: ClusterConfigs,
     release: KafkaRelease,
     version: (u32, u32),
     log_directories: fn(BrokerId) -> String,
@@ -23,7 +23,7 @@ pub struct ClusterSettings {
 
 impl ClusterSettings {
     /// Returns settings whose brokers have the release of their tools. `log_directories` returns the directory of each broker.
-    pub fn new(configs: Given, release: KafkaRelease, log_directories: fn(BrokerId) -> String) -> Self {
+    pub fn new(configs: ClusterConfigs, release: KafkaRelease, log_directories: fn(BrokerId) -> String) -> Self {
         Self {
             configs,
             release,
@@ -39,11 +39,11 @@ impl ClusterSettings {
     }
 
     /// Returns the values that files and operators have set.
-    pub(crate) fn configs(&self) -> &Given {
+    pub(crate) fn configs(&self) -> &ClusterConfigs {
         &self.configs
     }
 
-    pub(crate) fn configs_mut(&mut self) -> &mut Given {
+    pub(crate) fn configs_mut(&mut self) -> &mut ClusterConfigs {
         &mut self.configs
     }
 

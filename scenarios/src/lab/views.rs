@@ -15,7 +15,7 @@ use sim_formats::expect::{Meeting, Verdict, meets};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_tools::groups::lag::{Commit, evaluate};
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::Filter;
 use sim_tools::tools::groups::{GroupTable, GroupView};
 use sim_tools::tools::pasted::named_cells::Style;
@@ -180,7 +180,7 @@ fn moment<'p>(played: &'p Played, at: &str) -> Option<&'p [Value]> {
 }
 
 /// Returns the broker settings at a label, if operators changed any.
-fn given<'p>(played: &'p Played, at: &str) -> Option<&'p Given> {
+fn given<'p>(played: &'p Played, at: &str) -> Option<&'p ClusterConfigs> {
     let labelled = played.entries.iter().find_map(|entry| match entry {
         Entry::Label { name, given, .. } if name == at => Some(given),
         Entry::Label { .. } | Entry::Line { .. } => None,
@@ -203,7 +203,12 @@ fn world<'p>(played: &'p Played, values: &[Value]) -> World<'p> {
     world
 }
 
-fn describe(played: &Played, (values, given): (&[Value], Option<&Given>), seen: Seen, topic: Option<&str>) -> String {
+fn describe(
+    played: &Played,
+    (values, given): (&[Value], Option<&ClusterConfigs>),
+    seen: Seen,
+    topic: Option<&str>,
+) -> String {
     let world = world(played, values);
     let view = View::new(&played.built, &world, seen).with(given);
     let dialect = dialect(&played.built);

@@ -2,7 +2,7 @@
 
 use std::sync::PoisonError;
 
-use sim_shell::{Entered, Lines, Machine};
+use sim_shell::{EnteredCommand, Lines, Machine};
 use sim_tools::command::Command;
 use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
 use sim_tools::command::tools::Tool;
@@ -17,7 +17,7 @@ impl Control {
     /// Runs lines up to the first one that fails, and returns their output.
     pub(crate) fn run(&self, text: &str) -> Result<String, Error> {
         let mut lines = Lines::default();
-        let mut entered: Vec<Entered> = text.lines().flat_map(|line| lines.push(line)).collect();
+        let mut entered: Vec<EnteredCommand> = text.lines().flat_map(|line| lines.push(line)).collect();
         entered.extend(lines.finish());
         let mut output = String::new();
         for one in &entered {
@@ -26,7 +26,7 @@ impl Control {
         Ok(output)
     }
 
-    fn run_one(&self, entered: &Entered) -> Result<String, Error> {
+    fn run_one(&self, entered: &EnteredCommand) -> Result<String, Error> {
         let words = entered.own().unwrap_or_default();
         if let Some(fault) = LinkFault::parse(&words) {
             let (fault, line) = (fault?, words.join(" "));

@@ -1,7 +1,7 @@
 //! Prints the results of `sim audit` as JSON.
 
 use serde_json::{Value, json};
-use sim_advisor::audit::{Answer, Question, Unit, Weakness};
+use sim_advisor::audit::{Answer, FailureDomain, Question, Weakness};
 
 use super::{AuditReport, GroupResult};
 use crate::report::each;
@@ -13,8 +13,8 @@ pub(super) fn json(audited: &AuditReport<'_>) -> Value {
     let single = &audited.single;
     let failures = each(&single.failures, |failure| {
         let (broker, rack) = match &failure.unit {
-            Unit::Broker(id) => (Some(id), None),
-            Unit::Rack(name) => (None, Some(name)),
+            FailureDomain::Broker(id) => (Some(id), None),
+            FailureDomain::Rack(name) => (None, Some(name)),
         };
         json!({
             "broker": broker,

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use models::config::TimeModel;
 use serde_json::Value;
 use sim_advisor::audit::{
-    Answer, Change, Condition, Effects, Group, Large, Limits, Question, Release, answers, groups, large,
+    Answer, Change, Condition, Effects, Group, Limits, OversizedScenario, Question, Release, answers, groups, large,
     single_failures, warnings,
 };
 use sim_cluster::view::{Seen, View, dialect};
@@ -60,7 +60,7 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
     let given = args.layout.as_str();
     let text = input::tables(given)?;
     if let Some(large) = text.as_deref().and_then(large) {
-        let Large { base, topics } = large.map_err(|problem| input::with_position(*problem, given))?;
+        let OversizedScenario { base, topics } = large.map_err(|problem| input::with_position(*problem, given))?;
         let racks = racks(args, &base)?;
         let base = Scenario {
             racks: BTreeMap::new(),

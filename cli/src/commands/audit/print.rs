@@ -1,6 +1,6 @@
 //! Prints the results of `sim audit` as text.
 
-use sim_advisor::audit::{ALL_ORDERS_MAX, Answer, Condition, Harm, Question};
+use sim_advisor::audit::{ALL_ORDERS_MAX, Answer, Condition, Impact, Question};
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
@@ -67,7 +67,7 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
     }
     print_bounds(out, args, answered);
     suggest(out, answered, &audited.folder);
-    if single.already.contains_key(&Harm::Leader) {
+    if single.already.contains_key(&Impact::Leader) {
         let layout = quoted(&args.layout);
         writeln!(out, "\n  get leaders back  sim plan recover {layout}");
     }

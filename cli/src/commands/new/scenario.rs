@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use serde_json::{Value, json};
-use sim_advisor::import::{Files, Form, Imported};
+use sim_advisor::import::{Files, Form, ImportResult};
 use sim_formats::build::names;
 use sim_formats::scenario::load::{self, to_ron};
 use sim_formats::scenario::schema::Scenario;
@@ -107,7 +107,7 @@ fn check(scenario: &Scenario, from: &[String]) -> Result<(), CallError> {
 /// The file of a new scenario, and what it leaves open.
 struct NewScenario {
     path: String,
-    imported: Imported,
+    imported: ImportResult,
 }
 
 impl Report for NewScenario {

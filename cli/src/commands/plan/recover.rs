@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
-use sim_advisor::import::{Files, Imported};
+use sim_advisor::import::{Files, ImportResult};
 use sim_advisor::plan::recover::{Case, Recovery, Start, recover};
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
 /// A plan with its assumptions and warnings.
 struct RecoveryPlan {
     plan: Recovery,
-    imported: Imported,
+    imported: ImportResult,
     warnings: Vec<String>,
 }
 
@@ -77,7 +77,7 @@ impl Report for RecoveryPlan {
 }
 
 /// Returns the topics of a table or of a scenario, and the cluster in this state.
-fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, Imported), CallError> {
+fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportResult), CallError> {
     let text = input::tables(given)?;
     let Some(text) = text.filter(|text| File::of(text) != Some(File::Scenario)) else {
         let given = read(call, given)?;

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use sim_formats::scenario::schema::Scenario;
-use sim_shell::terminal::{Pause, Saved, Terminal};
-use sim_shell::{Entered, Shell, Shown};
+use sim_shell::terminal::{Pause, Terminal, TerminalSnapshot};
+use sim_shell::{EnteredCommand, Shell, ShellOutput};
 
 use crate::exit::CallError;
 
@@ -22,7 +22,7 @@ pub enum Undo {
 pub struct History {
     terminal: Terminal,
     shell: Shell,
-    done: Vec<Entered>,
+    done: Vec<EnteredCommand>,
     /// The states before the last commands, the oldest first.
     before: VecDeque<Snapshot>,
 }
@@ -31,7 +31,7 @@ pub struct History {
 struct Snapshot {
     /// The number of earlier lines.
     lines: usize,
-    terminal: Saved,
+    terminal: TerminalSnapshot,
     shell: Shell,
 }
 
@@ -56,12 +56,12 @@ impl History {
     }
 
     /// Returns the lines that were executed and not undone.
-    pub fn done(&self) -> &[Entered] {
+    pub fn done(&self) -> &[EnteredCommand] {
         &self.done
     }
 
     /// Runs a line. Its output ends with the outages and losses since the last one.
-    pub fn run(&mut self, line: Entered, undo: Undo) -> Shown {
+    pub fn run(&mut self, line: EnteredCommand, undo: Undo) -> ShellOutput {
         if undo == Undo::Possible && !line.is_remark() {
             if self.before.len() == UNDO_MAX {
                 self.before.pop_front();

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use rustyline::Editor;
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
-use sim_shell::{Entered, Lines};
+use sim_shell::{EnteredCommand, Lines};
 
 use super::completion::WordCompleter;
 use crate::exit::CallError;
@@ -15,7 +15,7 @@ pub enum Source {
     /// A person types them.
     Terminal(Box<Prompt>),
     /// All commands of a file.
-    Notes(VecDeque<Entered>),
+    Notes(VecDeque<EnteredCommand>),
 }
 
 /// A terminal with line editing, history and completion.
@@ -23,7 +23,7 @@ pub struct Prompt {
     editor: Option<Editor<WordCompleter, DefaultHistory>>,
     lines: Lines,
     /// Complete commands of a pasted block.
-    ready: VecDeque<Entered>,
+    ready: VecDeque<EnteredCommand>,
     /// Whether the last command was pasted together with others.
     is_pasted: bool,
 }
@@ -44,7 +44,7 @@ impl Prompt {
     }
 
     /// Reads the next command. Ctrl-C discards the current one, or ends the records of a producer. Returns `None` after Ctrl-D.
-    fn read(&mut self, prompt: &str) -> Result<Option<Entered>, CallError> {
+    fn read(&mut self, prompt: &str) -> Result<Option<EnteredCommand>, CallError> {
         if let Some(entered) = self.ready.pop_front() {
             return Ok(Some(entered));
         }
@@ -83,7 +83,7 @@ impl Prompt {
 
 impl Source {
     /// Returns the commands of a file.
-    pub fn notes(commands: Vec<Entered>) -> Self {
+    pub fn notes(commands: Vec<EnteredCommand>) -> Self {
         Self::Notes(commands.into())
     }
 
@@ -98,7 +98,7 @@ impl Source {
     }
 
     /// Returns the next command.
-    pub fn next(&mut self, prompt: &str) -> Result<Option<Entered>, CallError> {
+    pub fn next(&mut self, prompt: &str) -> Result<Option<EnteredCommand>, CallError> {
         match self {
             Self::Terminal(terminal) => terminal.read(prompt),
             Self::Notes(commands) => Ok(commands.pop_front()),

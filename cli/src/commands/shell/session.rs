@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::path::Path;
 
 use sim_formats::scenario::schema::Scenario;
-use sim_shell::Entered;
+use sim_shell::EnteredCommand;
 use sim_shell::terminal::Pause;
 use sim_text::input::diagnostic::Kind;
 use sim_text::whole_file;
@@ -20,7 +20,7 @@ use crate::output::{Output, counted};
 pub struct Session {
     history: History,
     /// The lines that were read and not yet executed.
-    pending: VecDeque<Entered>,
+    pending: VecDeque<EnteredCommand>,
     /// The exit code at the end.
     exit: Exit,
     /// The output of the last command.
@@ -61,7 +61,7 @@ impl Session {
         Ok(exit)
     }
 
-    fn next(&mut self, source: &mut Source) -> Result<Option<Entered>, CallError> {
+    fn next(&mut self, source: &mut Source) -> Result<Option<EnteredCommand>, CallError> {
         match self.pending.pop_front() {
             Some(line) => Ok(Some(line)),
             None => source.next(&self.history.terminal().prompt()),
@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// Prints a command of a file, or of several that were pasted together.
-    fn repeat(&self, out: &mut Output, source: &Source, line: &Entered) {
+    fn repeat(&self, out: &mut Output, source: &Source, line: &EnteredCommand) {
         if source.is_notes() || source.is_pasted() {
             out.verbatim(with_prompts(line));
         }
@@ -127,8 +127,8 @@ impl Session {
 }
 
 /// Says how many lines are output of earlier commands, and so do not run.
-fn hint_outputs<'e>(out: &mut Output, lines: impl Iterator<Item = &'e Entered>) {
-    let outputs: Vec<&String> = lines.flat_map(Entered::outputs).collect();
+fn hint_outputs<'e>(out: &mut Output, lines: impl Iterator<Item = &'e EnteredCommand>) {
+    let outputs: Vec<&String> = lines.flat_map(EnteredCommand::outputs).collect();
     let Some(first) = outputs.iter().find(|line| !line.trim().is_empty()) else {
         return;
     };
@@ -146,7 +146,7 @@ fn file(name: &str) -> Option<String> {
 }
 
 /// Returns the lines of a command with prompts. Comments and empty lines have none.
-fn with_prompts(entered: &Entered) -> String {
+fn with_prompts(entered: &EnteredCommand) -> String {
     let mut text = String::new();
     for (at, line) in entered.lines.iter().enumerate() {
         let is_command = !line.trim().is_empty() && !line.trim_start().starts_with('#');

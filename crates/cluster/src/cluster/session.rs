@@ -12,7 +12,7 @@ use sim_formats::scenario::schema::{Control, Scenario, Start, Topic};
 use sim_formats::scenario::settings::node_setting;
 use sim_formats::trace::what;
 use sim_tools::command::ProduceResult;
-use sim_tools::tools::configs::{Entity, Given};
+use sim_tools::tools::configs::{ClusterConfigs, Entity};
 use sim_tools::tools::{BrokerId, Offset, TopicPartition};
 
 use super::simulation::Simulation;
@@ -51,14 +51,14 @@ fn log_directory(id: BrokerId) -> String {
 }
 
 /// Returns the settings at the beginning: the static ones of the brokers, and those of the topics.
-fn given(built: &ClusterSetup, scenario: &Scenario) -> Given {
+fn given(built: &ClusterSetup, scenario: &Scenario) -> ClusterConfigs {
     let files = scenario.settings.iter().filter_map(|(word, value)| {
         let setting = node_setting(word)?;
         let name = setting.broker_name.unwrap_or(setting.name);
         Some((name.to_owned(), value.to_string()))
     });
     let files = control_settings(scenario).chain(files).collect();
-    let mut given = Given::new(edition(built), files);
+    let mut given = ClusterConfigs::new(edition(built), files);
     for topic in &scenario.topics {
         given.create(&topic.name, admin::topic_configs(topic).into_iter().collect());
     }
@@ -395,7 +395,7 @@ impl Cluster<'_> {
     }
 
     /// Returns the settings of topics and brokers.
-    pub fn settings(&self) -> &Given {
+    pub fn settings(&self) -> &ClusterConfigs {
         self.simulation.core.settings.configs()
     }
 

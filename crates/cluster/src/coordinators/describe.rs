@@ -13,7 +13,7 @@ use sim_tools::command::tools::admin::Position;
 use sim_tools::groups::Assignor;
 use sim_tools::tools::TopicPartition;
 use sim_tools::tools::groups::{GroupState, GroupView, MemberView, Progress};
-use sim_tools::tools::transactions::Listed;
+use sim_tools::tools::transactions::TransactionListing;
 
 use super::shards::Coordinators;
 use crate::context::Context;
@@ -80,12 +80,12 @@ impl Coordinators {
     }
 
     /// Returns the transactions whose coordinators work, for `list`.
-    pub(crate) fn listed_transactions(&self, world: &World<'_>) -> Vec<Listed> {
+    pub(crate) fn listed_transactions(&self, world: &World<'_>) -> Vec<TransactionListing> {
         let config = world.config();
         let listed = self.ids.keys().filter_map(|id| {
             let (coordinator, stored) = self.current_transaction(world, id)?;
             let place = partition_for(world, TRANSACTION_STATE, id)?;
-            Some(Listed {
+            Some(TransactionListing {
                 id: id.clone(),
                 coordinator: coordinator.0,
                 partition: config.placed(place).number,

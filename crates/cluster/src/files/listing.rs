@@ -8,7 +8,7 @@ use sim_tools::command::files::{Directory, Ls, SegmentPath};
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::tools::nodes::DumpLog;
 use sim_tools::tools::dump_log::{dump, dump_index, without_horizons};
-use sim_tools::tools::files::{File, Listed, list};
+use sim_tools::tools::files::{File, ListFormat, list};
 use sim_tools::tools::release::Release;
 use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
 
@@ -116,7 +116,7 @@ impl LogManager<'_, '_> {
         id: BrokerId,
         path: &str,
         of: Option<&TopicPartition>,
-        form: Listed,
+        form: ListFormat,
     ) -> Option<ToolOutput> {
         let now = self.core.milliseconds(self.core.now());
         let places = self.places(id);

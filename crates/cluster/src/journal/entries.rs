@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::state::slots::Value;
 use models::terms::ids::RecordId;
 use sim_core::Span;
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::groups::GroupView;
 
 use crate::exchanges::{Exchange, Moment};
@@ -56,7 +56,7 @@ pub enum Entry {
         /// The state at that moment.
         values: Vec<Value>,
         /// All settings, if operators have changed settings of brokers.
-        given: Option<Given>,
+        given: Option<ClusterConfigs>,
         /// The consumer groups.
         groups: Vec<GroupView>,
     },

@@ -2,7 +2,7 @@
 
 use models::state::slots::Value;
 use sim_core::{Instant, Span};
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::groups::GroupView;
 
 use super::entries::{About, Entry};
@@ -61,7 +61,7 @@ impl Journal<'_, '_> {
         now: Instant,
         name: &str,
         values: Vec<Value>,
-        given: Option<Given>,
+        given: Option<ClusterConfigs>,
         groups: Vec<GroupView>,
     ) {
         let (step, time) = self.moment(now);

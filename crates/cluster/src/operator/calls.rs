@@ -4,7 +4,7 @@ use models::World;
 use models::terms::ids::BrokerId;
 use sim_core::Span;
 use sim_tools::command::tools::{Tool, ToolCall};
-use sim_tools::tools::topics::{AdminCall, Failure, Timeout, Waited, failed};
+use sim_tools::tools::topics::{AdminCall, Failure, Timeout, TimeoutPhase, failed};
 use sim_tools::tools::{KafkaRelease, ToolOutput};
 
 use super::configs::check_flags;
@@ -75,7 +75,7 @@ pub(crate) fn timeout_output(
     request: &ToolRequest,
     asked: BrokerId,
 ) -> Option<ToolOutput> {
-    let sent = Waited::ForAnswer {
+    let sent = TimeoutPhase::ForAnswer {
         correlation_id: 0,
         node: asked,
         next_allowed_try_ms: SOME_TIME,
@@ -86,7 +86,7 @@ pub(crate) fn timeout_output(
     let (call, waited) = if flags.describe && has_lost_zookeeper(context.world(), asked) {
         // The tool also asks the controller for reassignments, and prints that error first.
         match context.choices_mut().finds_no_controller(request.line) {
-            true => (AdminCall::ListPartitionReassignments, Waited::ForNode),
+            true => (AdminCall::ListPartitionReassignments, TimeoutPhase::ForNode),
             false => (AdminCall::DescribeConfigs, sent),
         }
     } else if has_controller(context.world()) {
@@ -99,7 +99,7 @@ pub(crate) fn timeout_output(
         return None;
     };
     let mut output = timed_out(context.settings().release(), call, waited);
-    if matches!(waited, Waited::ForAnswer { .. }) {
+    if matches!(waited, TimeoutPhase::ForAnswer { .. }) {
         let (choices, core) = context.choices_and_core();
         let warnings = choices.connection_warnings(&core.timed, request.line, asked);
         output.stderr.splice(0..0, warnings);
@@ -131,9 +131,9 @@ pub(crate) fn with_warnings(
 /// Returns the output of a tool that reaches no broker.
 pub(crate) fn no_response_output(edition: KafkaRelease, call: &ToolCall) -> ToolOutput {
     match &call.tool {
-        Tool::Topics(flags) if flags.create => timed_out(edition, AdminCall::CreateTopics, Waited::ForNode),
+        Tool::Topics(flags) if flags.create => timed_out(edition, AdminCall::CreateTopics, TimeoutPhase::ForNode),
         // Kafka: all other verbs list the topics first.
-        Tool::Topics(_) => timed_out(edition, AdminCall::ListTopics, Waited::ForNode),
+        Tool::Topics(_) => timed_out(edition, AdminCall::ListTopics, TimeoutPhase::ForNode),
         _ => {
             let program = &call.words.program;
             let error = format!("{program} gets no response: the broker does not run, or waits for others");
@@ -143,7 +143,7 @@ pub(crate) fn no_response_output(edition: KafkaRelease, call: &ToolCall) -> Tool
 }
 
 /// Returns the output of `kafka-topics` for a call without a response.
-pub fn timed_out(edition: KafkaRelease, call: AdminCall, waited: Waited) -> ToolOutput {
+pub fn timed_out(edition: KafkaRelease, call: AdminCall, waited: TimeoutPhase) -> ToolOutput {
     let timeout = Timeout {
         call,
         waited,

@@ -4,7 +4,7 @@ use models::coordinator::group::Request;
 use sim_core::Span;
 use sim_tools::command::tools::groups::ConsumerGroups;
 use sim_tools::tools::ToolOutput;
-use sim_tools::tools::group_offsets::{Undeleted, groups_deleted};
+use sim_tools::tools::group_offsets::{DeleteGroupError, groups_deleted};
 use sim_tools::tools::groups::{describe_all, list, without_coordinator};
 use sim_tools::tools::usage::{CONSUMER_GROUPS, misused};
 
@@ -117,8 +117,8 @@ fn delete_groups(context: &mut dyn ApplicationContext<'_>, names: Vec<String>) -
     let mut results = Vec::new();
     for name in names {
         let error = match context.coordinators().group(context, context.files(), &name) {
-            None => Some(Undeleted::NotFound),
-            Some(group) if !group.members.is_empty() => Some(Undeleted::NotEmpty),
+            None => Some(DeleteGroupError::NotFound),
+            Some(group) if !group.members.is_empty() => Some(DeleteGroupError::NotEmpty),
             Some(_) => None,
         };
         if error.is_none() {

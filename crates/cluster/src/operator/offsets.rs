@@ -12,7 +12,7 @@ use sim_formats::names::requested;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::groups::{ConsumerGroups, ResetTarget};
 use sim_tools::command::tools::values::Scope;
-use sim_tools::tools::group_offsets::{GroupOffsets, Undeletable, Unreset};
+use sim_tools::tools::group_offsets::{DeleteOffsetError, GroupOffsets, ResetOffsetsError};
 use sim_tools::tools::groups::GroupState;
 use sim_tools::tools::{ToolOutput, TopicPartition, group_offsets as text};
 
@@ -35,32 +35,37 @@ enum Target {
 
 /// The reason why a reset ends early.
 enum Stopped {
-    Wrong(Unreset),
+    Wrong(ResetOffsetsError),
     /// A partition has no leader.
     Unanswered,
 }
 
-impl From<Unreset> for Stopped {
-    fn from(why: Unreset) -> Self {
+impl From<ResetOffsetsError> for Stopped {
+    fn from(why: ResetOffsetsError) -> Self {
         Self::Wrong(why)
     }
 }
 
 impl Target {
     /// `now` is in milliseconds since 1970.
-    fn of(flags: &ResetTarget, now: i64) -> Result<Self, Unreset> {
+    fn of(flags: &ResetTarget, now: i64) -> Result<Self, ResetOffsetsError> {
         if flags.given().is_empty() {
-            return Err(Unreset::NoTarget);
+            return Err(ResetOffsetsError::NoTarget);
         }
         Ok(if let Some(text) = &flags.to_datetime {
             Self::At(Position::Time(datetime(text)?))
         } else if let Some(text) = &flags.by_duration {
             Self::At(Position::Time(
-                now.saturating_sub(duration(text).ok_or(Unreset::Duration)?),
+                now.saturating_sub(duration(text).ok_or(ResetOffsetsError::Duration)?),
             ))
         } else if let Some(text) = &flags.from_file {
             let lines = text.lines().filter(|line| !line.trim().is_empty());
-            Self::Listed(lines.map(listed).collect::<Option<_>>().ok_or(Unreset::File)?)
+            Self::Listed(
+                lines
+                    .map(listed)
+                    .collect::<Option<_>>()
+                    .ok_or(ResetOffsetsError::File)?,
+            )
         } else if flags.to_earliest || flags.to_latest {
             Self::At(if flags.to_earliest {
                 Position::Start
@@ -75,12 +80,12 @@ impl Target {
 }
 
 /// Returns the milliseconds since 1970. A time without a zone is in UTC. Kafka: `Utils.getDateTime`.
-fn datetime(text: &str) -> Result<i64, Unreset> {
-    let (_, time) = text.split_once('T').ok_or(Unreset::DateWithoutTime)?;
+fn datetime(text: &str) -> Result<i64, ResetOffsetsError> {
+    let (_, time) = text.split_once('T').ok_or(ResetOffsetsError::DateWithoutTime)?;
     let zone = if time.contains(['+', '-', 'Z']) { "" } else { "Z" };
     let parsed = format!("{text}{zone}").parse::<Timestamp>().ok();
     let with_milliseconds = parsed.filter(|_| time.contains('.')).map(Timestamp::as_millisecond);
-    with_milliseconds.ok_or_else(|| Unreset::Date(format!("{text}{zone}")))
+    with_milliseconds.ok_or_else(|| ResetOffsetsError::Date(format!("{text}{zone}")))
 }
 
 /// Returns the milliseconds of a duration such as `PT1H`.
@@ -165,15 +170,15 @@ fn new_offsets(
             planned.keys().cloned().collect()
         }
         _ if flags.all_topics => committed.keys().cloned().collect(),
-        _ if flags.topic.is_empty() => return Err(Unreset::NoScope.into()),
+        _ if flags.topic.is_empty() => return Err(ResetOffsetsError::NoScope.into()),
         _ => {
             let named: Option<Vec<_>> = flags.topic.iter().map(|scope| partitions_in(world, scope)).collect();
-            named.ok_or(Unreset::UnknownTopic)?.concat()
+            named.ok_or(ResetOffsetsError::UnknownTopic)?.concat()
         }
     };
     check_partitions(context.core(), &partitions)?;
     if let (Target::Shift(_), Some(name)) = (&target, partitions.iter().find(|name| !committed.contains_key(name))) {
-        return Err(Unreset::NotCommitted(name.clone()).into());
+        return Err(ResetOffsetsError::NotCommitted(name.clone()).into());
     }
     let mut offsets = BTreeMap::new();
     for name in text::in_tool_order(release, partitions) {
@@ -201,13 +206,13 @@ fn new_offsets(
 }
 
 /// Kafka: `checkAllTopicPartitionsValid`. Before 4.2 the tool waits for a leader.
-fn check_partitions(core: &Core<'_>, partitions: &[TopicPartition]) -> Result<(), Unreset> {
+fn check_partitions(core: &Core<'_>, partitions: &[TopicPartition]) -> Result<(), ResetOffsetsError> {
     let (known, missing): (Vec<_>, Vec<_>) = partitions
         .iter()
         .cloned()
         .partition(|name| has_partition(core.world(), name));
     if !missing.is_empty() {
-        return Err(Unreset::UnknownPartitions(missing));
+        return Err(ResetOffsetsError::UnknownPartitions(missing));
     }
     let is_leaderless = |name: &TopicPartition| {
         let place = names::partition(core.world().config(), name);
@@ -217,7 +222,7 @@ fn check_partitions(core: &Core<'_>, partitions: &[TopicPartition]) -> Result<()
     let leaderless: Vec<_> = known.into_iter().filter(is_leaderless).collect();
     match leaderless.is_empty() || core.settings.version() < (4, 2) {
         true => Ok(()),
-        false => Err(Unreset::Leaderless(leaderless)),
+        false => Err(ResetOffsetsError::Leaderless(leaderless)),
     }
 }
 
@@ -239,14 +244,14 @@ pub(super) fn delete_offsets(context: &mut dyn ApplicationContext<'_>, group: &s
     let mut results = Vec::new();
     for scope in scopes {
         let Some(partitions) = partitions_in(context.world(), scope) else {
-            results.push((scope.topic.clone(), None, Some(Undeletable::UnknownPartition)));
+            results.push((scope.topic.clone(), None, Some(DeleteOffsetError::UnknownPartition)));
             continue;
         };
         for name in partitions {
             let error = match &known {
-                None => Some(Undeletable::UnknownGroup),
-                Some(_) if !has_partition(context.world(), &name) => Some(Undeletable::UnknownPartition),
-                Some(_) if is_subscribed(context, group, &name.topic) => Some(Undeletable::Subscribed),
+                None => Some(DeleteOffsetError::UnknownGroup),
+                Some(_) if !has_partition(context.world(), &name) => Some(DeleteOffsetError::UnknownPartition),
+                Some(_) if is_subscribed(context, group, &name.topic) => Some(DeleteOffsetError::Subscribed),
                 Some(_) => None,
             };
             if error.is_none() {

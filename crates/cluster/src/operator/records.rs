@@ -6,7 +6,7 @@ use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Action, Span};
 use sim_formats::names::{partition, topic};
 use sim_tools::command::tools::admin::{DeleteRecords, GetOffsets};
-use sim_tools::tools::records::{Deleted, delete_records};
+use sim_tools::tools::records::{DeleteRecordsResult, delete_records};
 use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::session::OperatorContext;
@@ -54,7 +54,7 @@ pub(crate) fn run_delete_records(context: &mut dyn OperatorContext<'_>, flags: &
     for (target, below) in &flags.offset_json_file {
         let name = target.clone();
         if is_only_compacted(context.core(), &name.topic) {
-            results.push((name, Deleted::CompactedTopic));
+            results.push((name, DeleteRecordsResult::CompactedTopic));
             continue;
         }
         let place = partition(context.world().config(), &name);
@@ -63,7 +63,10 @@ pub(crate) fn run_delete_records(context: &mut dyn OperatorContext<'_>, flags: &
             let is_asked = ask_to_delete(context, leader, place, below.map(Offset));
             is_asked.then(|| await_deletion(context, leader, place))?
         });
-        results.push((name, deleted.unwrap_or(Deleted::Refused(Code::RequestTimedOut))));
+        results.push((
+            name,
+            deleted.unwrap_or(DeleteRecordsResult::Refused(Code::RequestTimedOut)),
+        ));
     }
     delete_records(&results)
 }
@@ -83,17 +86,21 @@ fn ask_to_delete(
 }
 
 /// Waits until all live replicas have deleted their records too. Returns `None` if the leader has not responded.
-fn await_deletion(context: &mut dyn OperatorContext<'_>, leader: BrokerId, partition: Partition) -> Option<Deleted> {
+fn await_deletion(
+    context: &mut dyn OperatorContext<'_>,
+    leader: BrokerId,
+    partition: Partition,
+) -> Option<DeleteRecordsResult> {
     if let Err(code) = context.operator().response()? {
-        return Some(Deleted::Refused(code));
+        return Some(DeleteRecordsResult::Refused(code));
     }
     let start = replica_log(context.world(), leader, partition)?.start();
     let limit = context.now() + PURGE_TIMEOUT;
     if !context.run(limit, &Goal::Purged(partition, start)) {
-        return Some(Deleted::Refused(Code::RequestTimedOut));
+        return Some(DeleteRecordsResult::Refused(Code::RequestTimedOut));
     }
     let log = replica_log(context.world(), leader, partition)?;
-    Some(Deleted::LowWatermark(i64::from(log.start().0)))
+    Some(DeleteRecordsResult::LowWatermark(i64::from(log.start().0)))
 }
 
 /// Returns true if a topic keeps only the newest records, so that an operator cannot delete any.

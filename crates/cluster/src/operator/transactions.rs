@@ -10,7 +10,7 @@ use sim_formats::internal_topics::TRANSACTION_STATE;
 use sim_formats::names;
 use sim_formats::names::{requested, responded};
 use sim_tools::command::tools::groups::TransactionVerb;
-use sim_tools::tools::transactions::{Described, Hanging, ProducerState, TxnResult};
+use sim_tools::tools::transactions::{HangingTransaction, ProducerState, TransactionDescription, TxnResult};
 use sim_tools::tools::{ToolOutput, TopicPartition, transactions};
 
 use super::calls::SOME_TIME;
@@ -105,7 +105,7 @@ fn describe_transaction(core: &Core<'_>, coordinators: &Coordinators, id: &str, 
     let Some((coordinator, stored)) = coordinators.current_transaction(core.world(), id) else {
         return Some(transactions::unknown(id));
     };
-    let described = Described {
+    let described = TransactionDescription {
         id: id.to_owned(),
         coordinator: coordinator.0,
         producer: (stored.producer.id as u32, stored.producer.epoch.cast_unsigned()),
@@ -197,7 +197,7 @@ fn hanging_transactions(
                 let minutes = (now - producer.last_time) / 60_000;
                 producer.last_time += first_time;
                 let partition = partition.clone();
-                hanging.push(Hanging {
+                hanging.push(HangingTransaction {
                     partition,
                     producer,
                     minutes,

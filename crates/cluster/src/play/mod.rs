@@ -27,7 +27,7 @@ use sim_formats::names::name;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_formats::trace::{Run, TraceFile};
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::groups::GroupView;
 
 use crate::Cluster;
@@ -111,7 +111,7 @@ pub struct Played {
     /// The state at the end.
     pub values: Vec<Value>,
     /// All settings at the end, if operators have changed settings of brokers.
-    pub given: Option<Given>,
+    pub given: Option<ClusterConfigs>,
     /// The consumer groups at the end.
     pub groups: Vec<GroupView>,
     /// The virtual time at the end.

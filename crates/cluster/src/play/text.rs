@@ -10,7 +10,7 @@ use models::terms::ids::RecordId;
 use models::{Kafka, World};
 use sim_core::{Span, register};
 use sim_formats::build::{MIN_ISR, sentence};
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::Filter;
 use sim_tools::tools::groups::{GroupTable, GroupView, describe};
 use sim_tools::tools::logs::logs;
@@ -96,7 +96,11 @@ impl Played {
         self.tables_of((&self.values, self.given.as_ref(), &self.groups), show)
     }
 
-    fn tables_of(&self, (values, given, groups): (&[Value], Option<&Given>, &[GroupView]), show: &Show) -> String {
+    fn tables_of(
+        &self,
+        (values, given, groups): (&[Value], Option<&ClusterConfigs>, &[GroupView]),
+        show: &Show,
+    ) -> String {
         show.0
             .iter()
             .map(|wanted| match wanted {
@@ -225,7 +229,7 @@ fn group_tables(played: &Played, groups: &[GroupView]) -> String {
 }
 
 /// Returns one table of a state of a play. The groups are those at the end of the play.
-pub fn table(played: &Played, values: &[Value], given: Option<&Given>, wanted: Table) -> String {
+pub fn table(played: &Played, values: &[Value], given: Option<&ClusterConfigs>, wanted: Table) -> String {
     let mut world = World::new(&played.built.config);
     world.set_values(values.to_vec());
     let view = View::new(&played.built, &world, Seen::ByController).with(given);

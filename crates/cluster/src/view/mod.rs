@@ -18,11 +18,11 @@ use models::{World, authority_slot};
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN};
 use sim_formats::names;
 use sim_tools::tools;
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::logs::{LogRecord, PartitionLogs, ReplicaLog, Role as ToolRole};
 use sim_tools::tools::output::ToolOutput;
-use sim_tools::tools::quorum::{Quorum, Unchanged};
+use sim_tools::tools::quorum::{Quorum, VoterChangeError};
 use sim_tools::tools::release::{Dialect, KafkaRelease};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 use sim_tools::tools::{DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
@@ -82,11 +82,11 @@ pub(crate) fn quorum_of(world: &World<'_>, hosts: Hosts) -> Option<Quorum> {
 }
 
 /// Converts the result of a voter change for the tool. Returns an error for codes that the tool has no message for.
-pub(crate) fn unchanged(answer: Result<(), Code>) -> Result<Result<(), Unchanged>, Code> {
+pub(crate) fn unchanged(answer: Result<(), Code>) -> Result<Result<(), VoterChangeError>, Code> {
     match answer {
         Ok(()) => Ok(Ok(())),
-        Err(Code::DuplicateVoter) => Ok(Err(Unchanged::Duplicate)),
-        Err(Code::VoterNotFound) => Ok(Err(Unchanged::NotFound)),
+        Err(Code::DuplicateVoter) => Ok(Err(VoterChangeError::Duplicate)),
+        Err(Code::VoterNotFound) => Ok(Err(VoterChangeError::NotFound)),
         Err(code) => Err(code),
     }
 }
@@ -185,7 +185,7 @@ pub struct View<'v, 'm> {
     config: &'v Config,
     world: &'v World<'m>,
     seen: Seen,
-    given: Option<&'v Given>,
+    given: Option<&'v ClusterConfigs>,
     /// The broker that responds with the settings. `None` is the first live one.
     settings_source: Option<tools::BrokerId>,
     /// The metadata with the active reassignments, if it is not the metadata to show.
@@ -230,12 +230,12 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Adds the dynamic settings of brokers, which topics inherit.
-    pub fn with(self, given: Option<&'v Given>) -> Self {
+    pub fn with(self, given: Option<&'v ClusterConfigs>) -> Self {
         Self { given, ..self }
     }
 
     /// Adds all settings, as this broker reports them.
-    pub(crate) fn with_settings_of(self, given: &'v Given, settings_source: tools::BrokerId) -> Self {
+    pub(crate) fn with_settings_of(self, given: &'v ClusterConfigs, settings_source: tools::BrokerId) -> Self {
         Self {
             given: Some(given),
             settings_source: Some(settings_source),
@@ -309,7 +309,7 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Returns all settings that differ from Kafka's defaults, as the first live broker reports them.
-    fn inherited(&self, given: &Given, topic: &str) -> Vec<ConfigEntry> {
+    fn inherited(&self, given: &ClusterConfigs, topic: &str) -> Vec<ConfigEntry> {
         let first = || self.live_brokers().first().copied().unwrap_or(tools::BrokerId(0));
         let shown = given
             .shown(topic, self.settings_source.unwrap_or_else(first))

@@ -31,7 +31,7 @@ use sim_formats::preset::edition;
 use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 
 use self::delays::{Delays, Moment};
 use self::metadata_requests::{Answers, Asking, broker_to_ask, next_partition};
@@ -146,7 +146,13 @@ impl<'b> Choices<'b> for RecordingGuide {
         self.choose_metadata_source(&timed.world, line, asked)
     }
 
-    fn settings_source(&mut self, timed: &Timed<'b, Kafka>, given: &Given, line: usize, asked: BrokerId) -> BrokerId {
+    fn settings_source(
+        &mut self,
+        timed: &Timed<'b, Kafka>,
+        given: &ClusterConfigs,
+        line: usize,
+        asked: BrokerId,
+    ) -> BrokerId {
         self.choose_settings_source(&timed.world, given, line, asked)
     }
 
@@ -250,7 +256,7 @@ impl<'b> ClusterTemplate<'b> for Blueprint {
         let edition = edition(&blueprint.head);
         // The recorder starts each broker with this setting, unless the head has another value.
         let no_delay = ("group.initial.rebalance.delay.ms".to_owned(), "0".to_owned());
-        let configs = Given::new(
+        let configs = ClusterConfigs::new(
             edition,
             [no_delay].iter().chain(&blueprint.head.settings).cloned().collect(),
         );

@@ -10,7 +10,7 @@ use sim_tools::command::client::Produce;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::election::ElectionResult;
-use sim_tools::tools::topics::{AdminCall, Waited};
+use sim_tools::tools::topics::{AdminCall, TimeoutPhase};
 
 use super::RecordedCluster;
 use super::metadata_requests::{Asking, leaders_differ};
@@ -61,7 +61,7 @@ impl RecordedCluster<'_, '_> {
                 let output = timed_out(
                     self.cluster_settings().release(),
                     AdminCall::ListPartitionReassignments,
-                    Waited::ToSend,
+                    TimeoutPhase::ToSend,
                 );
                 self.end_tool(ticket, CALL_TIMEOUT, output);
             }

@@ -6,7 +6,7 @@ use sim_cluster::state::{has_metadata, image, is_working, life, live};
 use sim_cluster::view::View;
 use sim_formats::preset::edition;
 use sim_formats::recording::{NodeId, TopicPartition};
-use sim_tools::tools::configs::Given;
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::output::comma_list;
 use sim_tools::tools::topics::connection_warning;
 
@@ -50,7 +50,7 @@ impl RecordingGuide {
     pub(super) fn choose_settings_source(
         &mut self,
         world: &World<'_>,
-        given: &Given,
+        given: &ClusterConfigs,
         line: usize,
         asked: BrokerId,
     ) -> BrokerId {
