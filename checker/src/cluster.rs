@@ -16,7 +16,7 @@ use rustc_hash::{FxBuildHasher, FxHashSet};
 use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
 use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
-use sim_search::engine::{self, BfsOptions, SearchReport, Trouble};
+use sim_search::engine::{self, BfsOptions, SearchError, SearchReport};
 use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, Observed, TooLarge};
 use sim_search::search::drawing::Drawing;
 use sim_search::search::{Progress, Report, Search};
@@ -181,7 +181,7 @@ pub fn search(
     bounds: &BfsOptions,
     space: &Interned<'_, Kafka>,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<SearchReport<Decision<Kafka>>, Trouble> {
+) -> Result<SearchReport<Decision<Kafka>>, SearchError> {
     engine::search(bounds, space, watch)
 }
 

@@ -14,7 +14,7 @@ use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
 use sim_search::Search;
-use sim_search::engine::{BfsOptions, Checkpointing, SearchReport, SearchVerdict, Stopped, Trouble};
+use sim_search::engine::{BfsOptions, Checkpointing, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::{Interned, InternedSystem};
 use sim_search::search::OnViolation;
 
@@ -44,7 +44,7 @@ fn saved(bounds: &BfsOptions, path: &Path, resume: bool) -> BfsOptions {
     }
 }
 
-fn run(space: &Interned<'_, Kafka>, bounds: &BfsOptions) -> Result<Found, Trouble> {
+fn run(space: &Interned<'_, Kafka>, bounds: &BfsOptions) -> Result<Found, SearchError> {
     search(bounds, space, &mut |_| ControlFlow::Continue(()))
 }
 
@@ -147,7 +147,7 @@ fn a_damaged_or_foreign_checkpoint_is_refused() {
     let config = small(Features::KRAFT_4_3, &[]);
     let bounds = BfsOptions::default();
     let resumed = |bounds: &BfsOptions| run(&world(&config), &saved(bounds, &file, true));
-    assert!(matches!(resumed(&bounds), Err(Trouble::Io(..))), "there is no file");
+    assert!(matches!(resumed(&bounds), Err(SearchError::Io(..))), "there is no file");
     run(&world(&config), &saved(&bounds, &file, false)).expect("the folder can be written");
     resumed(&bounds).expect("the file is complete");
 
@@ -155,11 +155,11 @@ fn a_damaged_or_foreign_checkpoint_is_refused() {
         exact: true,
         ..bounds.clone()
     };
-    assert!(matches!(resumed(&other_bounds), Err(Trouble::OtherSubject(_))));
+    assert!(matches!(resumed(&other_bounds), Err(SearchError::OtherSubject(_))));
     let mut other_world = saved(&bounds, &file, true);
     other_world.checkpoint.as_mut().expect("it has a file").world = "large".to_owned();
     let refused = run(&world(&config), &other_world);
-    assert!(matches!(refused, Err(Trouble::OtherSubject(_))));
+    assert!(matches!(refused, Err(SearchError::OtherSubject(_))));
 
     let complete = fs::read(&file).expect("it was written");
     let mut damaged: Vec<Vec<u8>> = [0, 3, 40, complete.len() / 2, complete.len() - 1]
@@ -173,7 +173,7 @@ fn a_damaged_or_foreign_checkpoint_is_refused() {
     }
     for bytes in damaged {
         fs::write(&file, bytes).expect("the folder can be written");
-        assert!(matches!(resumed(&bounds), Err(Trouble::Damaged(..))));
+        assert!(matches!(resumed(&bounds), Err(SearchError::Damaged(..))));
     }
 }
 

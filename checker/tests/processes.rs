@@ -16,7 +16,7 @@ use models::config::Config;
 use models::rules::{Features, Switch};
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
-use sim_search::engine::{BfsOptions, Checkpointing, Processes, SearchReport, SearchVerdict, Stopped, Trouble};
+use sim_search::engine::{BfsOptions, Checkpointing, Processes, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::search::OnViolation;
 
 type Found = SearchReport<Decision<Kafka>>;
@@ -50,7 +50,7 @@ fn world(features: Features, records: u16, faults: &[(Fault, u8)]) -> Config {
 }
 
 /// Runs one of several processes. It ends after this many states.
-fn run(config: &Config, bounds: &BfsOptions, states: usize) -> Result<(Found, usize), Trouble> {
+fn run(config: &Config, bounds: &BfsOptions, states: usize) -> Result<(Found, usize), SearchError> {
     let steps = Steps::new(config, REGISTERED).expect("a KRaft cluster without a clock");
     let space = interned(config, REGISTERED, STEP).with_steps_at_once(Box::new(steps));
     let report = search(bounds, &space, &mut |come| match come.states < states {
@@ -66,7 +66,7 @@ fn together(
     config: &Config,
     count: usize,
     bounds: impl Fn(usize) -> (BfsOptions, usize) + Sync,
-) -> Vec<Result<(Found, usize), Trouble>> {
+) -> Vec<Result<(Found, usize), SearchError>> {
     let addresses = addresses(count);
     thread::scope(|scope| {
         let start = |own: usize| {

@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use checker::quorum::rule_tests::{self, RuleTest};
-use checker::quorum::{Draw, Grain, QuorumModel, Reduced, Sampled, Searched, Voters};
+use checker::quorum::{Draw, Granularity, QuorumModel, Reduced, Sampled, Searched, Voters};
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::{Config, Flushing, Rules};
 use models::consensus::zab;
@@ -15,7 +15,7 @@ const MAX_STATES: u64 = 1_000_000;
 const MAX_STATES_FOR_EVER: u64 = 20_000;
 /// Merges round trips, and states that differ by a swap of two voters.
 const ALIKE: Reduced = Reduced {
-    grain: Grain::RoundTrips,
+    grain: Granularity::RoundTrips,
     voters: Voters::Alike,
 };
 
@@ -79,13 +79,13 @@ fn controlled(switch: &str, off: &str, states: u64) {
 #[test]
 fn the_metadata_quorum_is_safe_with_a_lost_tail_and_another_leader() {
     let faults = Faults::entries(1).with(Kind::Election, 1).with(Kind::Power, 1);
-    holds(&raft(faults), Grain::Fine, 87_635);
+    holds(&raft(faults), Granularity::Fine, 87_635);
 }
 
 #[test]
 fn the_metadata_quorum_is_safe_with_two_elections_in_round_trips() {
     let faults = Faults::entries(1).with(Kind::Election, 2);
-    holds(&raft(faults), Grain::RoundTrips, 266_730);
+    holds(&raft(faults), Granularity::RoundTrips, 266_730);
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn an_ensemble_is_safe_with_a_lost_tail_and_another_leader() {
         faults,
         client: Layer::Absent,
     };
-    holds(&QuorumModel::Zab(config), Grain::Fine, 185_639);
+    holds(&QuorumModel::Zab(config), Granularity::Fine, 185_639);
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn an_ensemble_is_safe_with_two_elections() {
         faults: Faults::entries(1).with(Kind::Election, 2),
         client: Layer::Absent,
     };
-    holds(&QuorumModel::Zab(config), Grain::Fine, 811_577);
+    holds(&QuorumModel::Zab(config), Granularity::Fine, 811_577);
 }
 
 #[test]
@@ -236,7 +236,7 @@ fn serving(rules: zab::Rules, faults: Faults) -> QuorumModel {
 #[test]
 fn all_servers_of_an_ensemble_serve_a_client_one_tree() {
     let faults = Faults::entries(1).with(Kind::Election, 1).with(Kind::Kill, 1);
-    holds(&serving(zab::Rules::ALL_ON, faults), Grain::Fine, 631_439);
+    holds(&serving(zab::Rules::ALL_ON, faults), Granularity::Fine, 631_439);
 }
 
 #[test]
@@ -249,7 +249,7 @@ fn a_client_sees_another_tree_where_a_leader_commits_alone() {
         max_states: Some(MAX_STATES),
         ..BfsOptions::default()
     };
-    let searched = serving(rules, faults).search(Some("one-tree"), Grain::RoundTrips, &bounds, &mut |_| {
+    let searched = serving(rules, faults).search(Some("one-tree"), Granularity::RoundTrips, &bounds, &mut |_| {
         ControlFlow::Continue(())
     });
     let searched = searched.expect("nothing is written to disk");

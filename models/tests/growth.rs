@@ -6,7 +6,7 @@ use models::config::{
 };
 use models::consensus::net::Layer;
 use models::consensus::{net, raft, zab};
-use models::message::{Acks, Command, Knowledge};
+use models::message::{Acks, Command, InitialMetadata};
 use models::rules::Features;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Event;
@@ -98,7 +98,7 @@ fn enlarge(config: &mut Config, stage: usize) -> Vec<Action<Kafka>> {
                 records: [RecordId(1)].into_iter().collect(),
                 acks: Acks::All,
                 retries: 1,
-                knowledge: Knowledge::Fresh,
+                knowledge: InitialMetadata::Fresh,
             };
             vec![Action::Command(Node::Client(ClientId(1)), send)]
         }

@@ -12,9 +12,10 @@ use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
 
+use super::cause::connection;
 use super::judge::{BoundProperties, Judge};
 use super::text::wrapped;
-use super::{Explanation, Finding, Loss, LostMessage, connection};
+use super::{Explanation, Finding, Loss, LostMessage};
 use crate::narrate::{Names, ReplayedTrace, in_flight, short};
 use crate::quiescence::{Alone, Ending, Order, let_alone};
 
@@ -135,7 +136,7 @@ struct Rerun<'c> {
 
 /// Result of a replay.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Came {
+enum ReplayResult {
     /// A property failed.
     ToFailure,
     /// The replay reached its end.
@@ -160,15 +161,15 @@ impl<'c> Rerun<'c> {
     fn row(mut self, tale: &ReplayedTrace<'_>, explanation: &Explanation, change: TraceChange) -> Counterfactual {
         let came = self.play(tale, &change);
         match came {
-            Came::ToEnd(Ending::Rest) => self.found = self.court.at_rest(&self.world),
-            Came::ToEnd(Ending::Circle | Ending::Open) => self.found = self.court.for_good(&self.world),
-            Came::ToFailure => {}
+            ReplayResult::ToEnd(Ending::Rest) => self.found = self.court.at_rest(&self.world),
+            ReplayResult::ToEnd(Ending::Circle | Ending::Open) => self.found = self.court.for_good(&self.world),
+            ReplayResult::ToFailure => {}
         }
         let outcome = match (self.found.take(), came) {
             (Some(found), _) if found == explanation.finding => Outcome::Same,
             (Some(found), _) => Outcome::Other(found),
-            (None, Came::ToEnd(Ending::Circle | Ending::Open)) => Outcome::Unsettled,
-            (None, Came::ToEnd(Ending::Rest) | Came::ToFailure) => match &explanation.loss {
+            (None, ReplayResult::ToEnd(Ending::Circle | Ending::Open)) => Outcome::Unsettled,
+            (None, ReplayResult::ToEnd(Ending::Rest) | ReplayResult::ToFailure) => match &explanation.loss {
                 Some(loss) if !is_promised(&self.world, loss) => Outcome::NeverPromised,
                 Some(_) | None => Outcome::Holds,
             },
@@ -183,13 +184,13 @@ impl<'c> Rerun<'c> {
 
     /// Replays all decisions with the change, then runs the world to its end, unless the last decision closes a cycle.
     /// Stops at the first failure.
-    fn play(&mut self, tale: &ReplayedTrace<'_>, change: &TraceChange) -> Came {
+    fn play(&mut self, tale: &ReplayedTrace<'_>, change: &TraceChange) -> ReplayResult {
         let mut passed = Vec::new();
         for (at, decision) in tale.decisions().iter().enumerate() {
             let number = at + 1;
             if *change == TraceChange::ArrivesBefore(number) {
                 let came = self.let_alone(Order::UnderFaults);
-                if came != Came::ToEnd(Ending::Rest) {
+                if came != ReplayResult::ToEnd(Ending::Rest) {
                     return came;
                 }
             }
@@ -197,7 +198,7 @@ impl<'c> Rerun<'c> {
                 && message.lost == number
                 && self.delivering_fails(message.queue)
             {
-                return Came::ToFailure;
+                return ReplayResult::ToFailure;
             }
             if *change == TraceChange::Without(number) {
                 continue;
@@ -212,13 +213,13 @@ impl<'c> Rerun<'c> {
             self.decisions
                 .push(Decision::performed(&decision.action, &self.scratch));
             if self.fails() {
-                return Came::ToFailure;
+                return ReplayResult::ToFailure;
             }
         }
         // The trace ends in a cycle that can repeat forever. Liveness is judged there as in a quiescent world.
         // A cycle that only the change has made may be unfair, such as one retry of a request.
         if self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) && ends_in_a_cycle(tale) {
-            return Came::ToEnd(Ending::Rest);
+            return ReplayResult::ToEnd(Ending::Rest);
         }
         self.let_alone(Order::Canonical)
     }
@@ -237,7 +238,7 @@ impl<'c> Rerun<'c> {
         false
     }
 
-    fn let_alone(&mut self, order: Order<'_>) -> Came {
+    fn let_alone(&mut self, order: Order<'_>) -> ReplayResult {
         let Self {
             world,
             scratch,
@@ -255,8 +256,8 @@ impl<'c> Rerun<'c> {
             }
         });
         match found {
-            Some(_) => Came::ToFailure,
-            None => Came::ToEnd(ending),
+            Some(_) => ReplayResult::ToFailure,
+            None => ReplayResult::ToEnd(ending),
         }
     }
 

@@ -6,9 +6,10 @@ use models::decisions::partition_change::Choice;
 use models::message::Acks;
 use models::terms::ids::BrokerId;
 
-use super::loss::{Committed, Gone, Loss, PassedBy, Vanished, loss_of};
+use super::cause::in_brackets;
+use super::loss::{Committed, CopyLossCause, Gone, LastElectableCopy, Loss, loss_of};
 use super::text::{Paragraph, brokers};
-use super::{Causality, Cause, LostMessage, in_brackets};
+use super::{Causality, Cause, LostMessage};
 use crate::narrate::{Names, ReplayedTrace, partition_state, short};
 use crate::properties::{Losses, find};
 use crate::watch::Violation;
@@ -36,7 +37,7 @@ impl From<&Violation> for Finding {
 
 /// Causes of a violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Unfolding {
+pub struct ViolationCauses {
     /// Step in which the property failed.
     pub last: usize,
     /// Direct causes, latest first.
@@ -53,7 +54,7 @@ pub struct Explanation {
     /// History of the lost record, if the property is about one.
     pub loss: Option<Loss>,
     /// The last step and its causes.
-    pub unfolding: Unfolding,
+    pub unfolding: ViolationCauses,
     /// All steps that contributed, in order.
     pub slice: BTreeSet<usize>,
     /// Messages that these steps lost.
@@ -82,7 +83,7 @@ pub fn explain(tale: &ReplayedTrace<'_>, causality: &Causality, finding: &Findin
         .filter(|lost| slice.contains(&lost.lost))
         .copied()
         .collect();
-    let unfolding = Unfolding { last, causes, faults };
+    let unfolding = ViolationCauses { last, causes, faults };
     Explanation {
         finding: finding.clone(),
         loss,
@@ -123,7 +124,7 @@ impl Explanation {
     }
 
     fn of_unfolding(&self, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
-        let Unfolding { last, causes, faults } = &self.unfolding;
+        let ViolationCauses { last, causes, faults } = &self.unfolding;
         let words = |step: usize| tale.step(step).map_or_else(String::new, |step| short(tale, step));
         let mut all = vec![about("last", *last, words(*last))];
         for (at, (step, how)) in causes.iter().enumerate() {
@@ -162,7 +163,7 @@ fn of_loss(loss: &Loss, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
     if loss
         .gone
         .iter()
-        .any(|gone| matches!(gone.how, Vanished::OwnHighWatermark { .. }))
+        .any(|gone| matches!(gone.how, CopyLossCause::OwnHighWatermark { .. }))
     {
         all.extend(not_known(loss));
     }
@@ -246,7 +247,7 @@ fn promised(loss: &Loss, tale: &ReplayedTrace<'_>) -> Paragraph {
 fn of_gone(loss: &Loss, gone: &Gone) -> Paragraph {
     let (who, record) = (brokers(&gone.brokers), loss.record);
     let (label, words) = match &gone.how {
-        Vanished::OwnHighWatermark { to, leader } => {
+        CopyLossCause::OwnHighWatermark { to, leader } => {
             let follows = leader.map_or_else(String::new, |leader| {
                 format!(" when it started to follow broker {leader}")
             });
@@ -255,16 +256,16 @@ fn of_gone(loss: &Loss, gone: &Gone) -> Paragraph {
                 format!("{who} truncated its log to its own high watermark ({to}){follows}, and removed {record}."),
             )
         }
-        Vanished::Divergence { to, leader } => {
+        CopyLossCause::Divergence { to, leader } => {
             let place = format!("offset {to}, where the log of broker {leader} diverges");
             (
                 "cut",
                 format!("{who} truncated its log to {place}, and removed {record}."),
             )
         }
-        Vanished::Power => ("lost", format!("{who} had not flushed {record} when it lost power.")),
-        Vanished::Wipe => ("wiped", format!("the disk of {who} was wiped, and {record} with it.")),
-        Vanished::Otherwise => ("gone", format!("{record} was removed from the log of {who}.")),
+        CopyLossCause::Power => ("lost", format!("{who} had not flushed {record} when it lost power.")),
+        CopyLossCause::Wipe => ("wiped", format!("the disk of {who} was wiped, and {record} with it.")),
+        CopyLossCause::Otherwise => ("gone", format!("{record} was removed from the log of {who}.")),
     };
     let left = if gone.left.is_empty() {
         "No copy is left.".into()
@@ -274,7 +275,7 @@ fn of_gone(loss: &Loss, gone: &Gone) -> Paragraph {
     about(label, gone.step, format!("{words} {left}"))
 }
 
-fn of_passed(loss: &Loss, passed: &PassedBy) -> Paragraph {
+fn of_passed(loss: &Loss, passed: &LastElectableCopy) -> Paragraph {
     let until_then = brokers(&passed.until_then);
     let (record, down) = (loss.record, passed.stranded.iter().filter(|copy| copy.down));
     let down: Vec<BrokerId> = down.map(|copy| copy.broker).collect();

@@ -26,7 +26,7 @@ pub struct Committed {
 
 /// A follower that held the record at the time of the promise, without the new high watermark.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Unaware {
+pub struct LaggingFollower {
     pub broker: BrokerId,
     /// Its high watermark at that time.
     pub high_watermark: Offset,
@@ -36,7 +36,7 @@ pub struct Unaware {
 
 /// Cause for the loss of a copy.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Vanished {
+pub enum CopyLossCause {
     /// The follower truncated its log to its own high watermark when it began to follow.
     OwnHighWatermark {
         /// Truncation offset.
@@ -66,25 +66,25 @@ pub struct Gone {
     /// Brokers that lost their copy.
     pub brokers: Vec<BrokerId>,
     /// Cause of the loss.
-    pub how: Vanished,
+    pub how: CopyLossCause,
     /// Brokers that still had a copy.
     pub left: Vec<BrokerId>,
 }
 
 /// The step from which on no electable replica (ISR or ELR) had the record.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct PassedBy {
+pub struct LastElectableCopy {
     /// Step number.
     pub step: usize,
     /// Electable brokers with the record until then.
     pub until_then: Vec<BrokerId>,
     /// Remaining copies on brokers that were not electable.
-    pub stranded: Vec<Stranded>,
+    pub stranded: Vec<UnelectableCopy>,
 }
 
 /// A copy on a broker that is not electable.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Stranded {
+pub struct UnelectableCopy {
     pub broker: BrokerId,
     /// Whether its process was down.
     pub down: bool,
@@ -92,7 +92,7 @@ pub struct Stranded {
 
 /// The election after which no leader had the record.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Sealed {
+pub struct FinalElection {
     /// Step number.
     pub step: usize,
     /// The elected broker.
@@ -113,15 +113,15 @@ pub struct Loss {
     /// Step of the acknowledgement, the producer, and its `acks` setting.
     pub acked: Option<(usize, ClientId, Acks)>,
     /// Followers that held the record without the new high watermark.
-    pub unaware: Vec<Unaware>,
+    pub unaware: Vec<LaggingFollower>,
     /// Brokers that held the record. Each list is valid from the given step on; the first entry is the first copy.
     pub copies: Vec<(usize, Vec<BrokerId>)>,
     /// Copies that were lost after the promise, in order.
     pub gone: Vec<Gone>,
     /// The step from which on no electable replica had the record.
-    pub passed_by: Option<PassedBy>,
+    pub passed_by: Option<LastElectableCopy>,
     /// The election that made the loss final.
-    pub sealed: Option<Sealed>,
+    pub sealed: Option<FinalElection>,
 }
 
 impl Loss {
@@ -265,7 +265,7 @@ fn unaware(
     partition: Partition,
     at: (Offset, RecordId),
     promised: usize,
-) -> Vec<Unaware> {
+) -> Vec<LaggingFollower> {
     let held = holders(tale, partition, at, promised).into_iter();
     let behind = held.filter_map(|broker| {
         let high_watermark = log_of(tale, broker, partition, promised)?.high_watermark();
@@ -273,7 +273,7 @@ fn unaware(
             .lost_messages()
             .iter()
             .find(|lost| tells(tale, lost, broker, partition, at.0));
-        (high_watermark <= at.0).then_some(Unaware {
+        (high_watermark <= at.0).then_some(LaggingFollower {
             broker,
             high_watermark,
             lost_answer: lost_answer.copied(),
@@ -340,10 +340,10 @@ fn gone(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), 
     gone
 }
 
-fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> Vanished {
+fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> CopyLossCause {
     match step.action {
-        Action::Environment(Event::Power(_) | Event::PowerAll) => return Vanished::Power,
-        Action::Environment(Event::Wipe(_)) => return Vanished::Wipe,
+        Action::Environment(Event::Power(_) | Event::PowerAll) => return CopyLossCause::Power,
+        Action::Environment(Event::Wipe(_)) => return CopyLossCause::Wipe,
         Action::Environment(_)
         | Action::Deliver(_)
         | Action::DeliverOverdue(_)
@@ -357,15 +357,15 @@ fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: 
         ((node, *of) == (Node::Broker(broker), partition)).then_some(*to)
     });
     match (cut, step.received()) {
-        (Some(to), Some((_, Node::Broker(leader), _))) => Vanished::Divergence { to, leader },
+        (Some(to), Some((_, Node::Broker(leader), _))) => CopyLossCause::Divergence { to, leader },
         (Some(to), Some(_) | None) => {
             let leader = partition_state(tale, partition, step.number).and_then(|state| state.leader);
-            Vanished::OwnHighWatermark {
+            CopyLossCause::OwnHighWatermark {
                 to,
                 leader: leader.filter(|leader| *leader != broker),
             }
         }
-        (None, _) => Vanished::Otherwise,
+        (None, _) => CopyLossCause::Otherwise,
     }
 }
 
@@ -383,7 +383,7 @@ fn passed_by(
     partition: Partition,
     at: (Offset, RecordId),
     promised: usize,
-) -> Option<PassedBy> {
+) -> Option<LastElectableCopy> {
     if !candidates(tale, partition, at, tale.last()).is_empty() {
         return None;
     }
@@ -391,11 +391,11 @@ fn passed_by(
         .rev()
         .find(|after| !candidates(tale, partition, at, *after).is_empty())?;
     let stranded = holders(tale, partition, at, last + 1).into_iter();
-    let stranded = stranded.map(|broker| Stranded {
+    let stranded = stranded.map(|broker| UnelectableCopy {
         broker,
         down: !is_up(tale, broker, last + 1),
     });
-    Some(PassedBy {
+    Some(LastElectableCopy {
         step: last + 1,
         until_then: candidates(tale, partition, at, last),
         stranded: stranded.collect(),
@@ -403,7 +403,12 @@ fn passed_by(
 }
 
 /// Returns the first election after the promise from which on no leader had the record.
-fn sealed(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Option<Sealed> {
+fn sealed(
+    tale: &ReplayedTrace<'_>,
+    partition: Partition,
+    at: (Offset, RecordId),
+    promised: usize,
+) -> Option<FinalElection> {
     let mut sealed = None;
     for step in &tale.steps()[promised..] {
         let known = partition_state(tale, partition, step.number - 1).map(|state| state.leader_epoch);
@@ -421,7 +426,7 @@ fn sealed(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)
             if *of != partition || known == Some(*epoch) {
                 continue;
             }
-            let found = Sealed {
+            let found = FinalElection {
                 step: step.number,
                 leader: *leader,
                 epoch: *epoch,

@@ -9,7 +9,8 @@ use models::replication::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, Partition};
 
-use super::{Causality, Cause, in_brackets};
+use super::cause::in_brackets;
+use super::{Causality, Cause};
 use crate::narrate::coordination::{application, sender};
 use crate::narrate::{ReplayedTrace, is_up, listed, log_of, or_none, partition_state, short};
 

@@ -125,14 +125,14 @@ impl std::error::Error for Stuck {}
 #[derive(Clone, Debug)]
 pub struct ReplayedTrace<'c> {
     config: &'c Config,
-    story: Arc<Story>,
+    story: Arc<ReplayedSteps>,
     /// The step that [`ReplayedTrace::walk`] visits.
     visited: Option<Visited<'c>>,
 }
 
 /// The steps of a tale.
 #[derive(Debug)]
-struct Story {
+struct ReplayedSteps {
     slots: Vec<Slot>,
     initial: Vec<Value>,
     decisions: Vec<Decision<Kafka>>,
@@ -197,7 +197,7 @@ impl<'c> ReplayedTrace<'c> {
             }
             steps.push(step);
         }
-        let story = Story {
+        let story = ReplayedSteps {
             slots: after.slots().to_vec(),
             initial: initial.to_vec(),
             decisions: decisions.to_vec(),

@@ -7,6 +7,7 @@
 
 pub mod acks_respect_min_isr;
 pub mod applies;
+pub(crate) mod client_ledger;
 pub mod complete_replica_leads;
 pub mod controller_agreement;
 pub mod controller_fenced;
@@ -24,6 +25,7 @@ pub mod leader_returns;
 pub mod log_agreement;
 pub mod metadata_agreement;
 pub mod metadata_complete;
+mod need;
 pub mod no_acked_loss;
 pub mod no_committed_loss;
 pub mod no_cut_below_hw;
@@ -55,7 +57,7 @@ pub mod writes_end_with_leadership;
 use models::Kafka;
 use sim_core::{Registered, StepProperty};
 
-use applies::Need::*;
+use need::Need::*;
 use table::{checks, clients, ends, states, steps};
 
 pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
@@ -140,7 +142,7 @@ pub const PROPERTIES: &[Entry] = &[
 ];
 
 /// The descriptions of all properties.
-pub const ALL: &[About] = &table::descriptions::<{ PROPERTIES.len() }>();
+pub const ALL: &[About] = &table::descriptions::<{ PROPERTIES.len() }>(PROPERTIES);
 
 /// State properties that are checked by default.
 pub const REGISTERED: &[Registered<Kafka>] = checks!(ByDefault, states: Registered<Kafka>);

@@ -3,8 +3,7 @@
 use models::{Kafka, World};
 use sim_core::{Failure, Property, Registered, StepCheck, StepProperty, register};
 
-use super::PROPERTIES;
-use super::applies::Need;
+use super::need::Need;
 use crate::clients::{ClientProperty, Clients};
 
 /// Description of a property, as printed by `sim list properties NAME`.
@@ -54,7 +53,7 @@ pub enum Losses {
     OfLeader,
 }
 
-/// A row of [`PROPERTIES`].
+/// A row of [`PROPERTIES`](super::PROPERTIES).
 #[derive(Clone, Copy)]
 pub struct Entry {
     /// Description.
@@ -172,11 +171,11 @@ impl Entry {
 }
 
 /// Returns the descriptions of all properties.
-pub(super) const fn descriptions<const N: usize>() -> [About; N] {
-    let mut all = [PROPERTIES[0].about; N];
+pub(super) const fn descriptions<const N: usize>(entries: &[Entry]) -> [About; N] {
+    let mut all = [entries[0].about; N];
     let mut at = 0;
     while at < N {
-        all[at] = PROPERTIES[at].about;
+        all[at] = entries[at].about;
         at += 1;
     }
     all

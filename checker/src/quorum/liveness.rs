@@ -2,7 +2,7 @@
 //! majority. The search proceeds in rounds. A round is a timeout or a fault with all its consequences, because timeouts
 //! are far longer than round trips.
 
-use models::consensus::net::{Epoch, Healing, Layer, Links, NodeId, Slot};
+use models::consensus::net::{Epoch, Layer, LinkHealing, Links, NodeId, Slot};
 use models::consensus::raft::member::Role;
 use models::consensus::raft::settle::{goes_on, settled};
 use models::consensus::raft::{Config, Raft, Timer, Value, World};
@@ -10,7 +10,7 @@ use sim_core::{Action, Model, Offer, Op, Scratch};
 use sim_search::search::liveness::{Goal, Graph};
 use sim_search::system::{Steps, System};
 
-use super::rule_tests::Answer;
+use super::answer::Answer;
 
 /// Name of the liveness property.
 pub const LEADER_RETURNS: &str = "leader-returns";
@@ -37,7 +37,7 @@ impl<'c> Rounds<'c> {
 
     /// Drops messages on links that stay cut for good, so that equivalent states compare equal.
     fn forget(world: &mut World<'_>) {
-        if world.config().healing == Healing::Possible {
+        if world.config().healing == LinkHealing::Possible {
             return;
         }
         let mut values = world.values().to_vec();

@@ -9,23 +9,29 @@
 //! | [`model`] | one search, and its counterexample in words |
 //! | [`sampling`] | random runs |
 
+mod answer;
+mod checks;
 pub mod liveness;
 pub mod model;
 pub mod raft;
 pub mod rule_tests;
+pub mod sampling;
 pub mod zab;
 
-pub use crate::sample::quorum as sampling;
-pub use crate::sample::quorum::{Draw, Sampled};
 pub use model::{QuorumModel, Searched, Step};
+pub use sampling::{Draw, Sampled};
 
 // Other names of the same items, for existing users.
 #[doc(hidden)]
 pub use {model as subject, model::QuorumModel as Subject, rule_tests as needs};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::Granularity as Grain;
+
 /// Granularity of the steps of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Grain {
+pub enum Granularity {
     /// Every message is delivered in a step of its own.
     Fine,
     /// A request, its immediate response and the effects of both are one step.
@@ -45,13 +51,13 @@ pub enum Voters {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Reduced {
     /// Granularity of the steps.
-    pub grain: Grain,
+    pub grain: Granularity,
     /// Treatment of interchangeable voters.
     pub voters: Voters,
 }
 
-impl From<Grain> for Reduced {
-    fn from(grain: Grain) -> Self {
+impl From<Granularity> for Reduced {
+    fn from(grain: Granularity) -> Self {
         let voters = Voters::Apart;
         Self { grain, voters }
     }

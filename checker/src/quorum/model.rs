@@ -4,13 +4,14 @@ use std::ops::{ControlFlow, Range};
 
 use models::consensus::net::Quorum;
 use sim_core::trace::{Decision, perform};
-use sim_core::{Action, Arrival, Input, Op, Registered, Scratch, StepProperty, World};
-use sim_search::engine::{self, BfsOptions, SearchReport, SearchVerdict, Trouble};
-use sim_search::interned::{Answers, AtRest, Interned, Mirror, Shareable, Witnessing};
+use sim_core::{Action, Arrival, Input, Op, Scratch, World};
+use sim_search::engine::{self, BfsOptions, SearchError, SearchReport, SearchVerdict};
+use sim_search::interned::{AtRest, Interned, Shareable};
 use sim_search::search::Progress;
 
-use super::{Draw, Grain, Reduced, Sampled, Voters, raft, zab};
-use crate::sample::quorum::sample_quorum;
+use super::checks::Judged;
+use super::sampling::sample_quorum;
+use super::{Draw, Granularity, Reduced, Sampled, Voters, raft, zab};
 
 /// A quorum that can be searched.
 pub enum QuorumModel {
@@ -39,52 +40,6 @@ pub struct Step {
     pub action: String,
     /// Facts that the action announces.
     pub facts: Vec<String>,
-}
-
-/// Properties and witnesses of a model, and helpers for its searches.
-pub(crate) struct Judged<M: Shareable> {
-    pub(crate) properties: Vec<Registered<M>>,
-    pub(crate) steps: Vec<StepProperty<M>>,
-    pub(crate) at_rest: AtRest<M>,
-    pub(crate) witnesses: Vec<&'static str>,
-    pub(crate) witnessing: Witnessing<M>,
-    pub(crate) answers: Answers<M>,
-    /// Two interchangeable nodes, if there are any.
-    pub(crate) mirror: Option<Mirror<M>>,
-}
-
-impl<M: Shareable> Judged<M> {
-    /// Keeps all properties, or only the named one.
-    fn restricted(mut self, only: Option<&str>) -> Self {
-        if let Some(name) = only {
-            self.properties.retain(|property| property.name == name);
-            self.steps.retain(|property| property.name == name);
-            self.at_rest.properties.retain(|(known, _)| *known == name);
-        }
-        self
-    }
-
-    /// Returns the reason why this property fails after the last action.
-    fn reason(&self, property: &str, world: &World<'_, M>, scratch: &Scratch<M>) -> Option<String> {
-        let step = scratch.failures.iter().find(|(name, _)| *name == property);
-        let of_state = || {
-            let instances = self.properties.iter().filter(|known| known.name == property);
-            let mut instances = instances.flat_map(|known| (known.instances)(world.config()));
-            instances.find_map(|instance| {
-                let values: Vec<&M::Value> = instance.slots.iter().map(|slot| world.get(*slot)).collect();
-                (instance.check)(world.config(), &values).err()
-            })
-        };
-        let at_rest = || {
-            let mut known = self.at_rest.properties.iter().filter(|(name, _)| *name == property);
-            known.find_map(|(_, check)| check(world).err())
-        };
-        let failure = step
-            .map(|(_, failure)| failure.clone())
-            .or_else(of_state)
-            .or_else(at_rest);
-        failure.map(|failure| failure.reason)
-    }
 }
 
 impl QuorumModel {
@@ -122,7 +77,7 @@ impl QuorumModel {
         reduced: impl Into<Reduced>,
         bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<Searched, Trouble> {
+    ) -> Result<Searched, SearchError> {
         self.search_reduced(only, reduced.into(), bounds, watch)
     }
 
@@ -133,7 +88,7 @@ impl QuorumModel {
         reduced: Reduced,
         bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<Searched, Trouble> {
+    ) -> Result<Searched, SearchError> {
         match self {
             Self::Raft(config) => {
                 let start = models::consensus::raft::settle::settled(config);
@@ -153,7 +108,7 @@ fn search<M: Shareable + Quorum>(
     reduced: Reduced,
     bounds: &BfsOptions,
     watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<Searched, Trouble> {
+) -> Result<Searched, SearchError> {
     let witnesses = judged.witnesses.clone();
     let space = Interned::new(
         start.clone(),
@@ -167,8 +122,8 @@ fn search<M: Shareable + Quorum>(
         properties: judged.at_rest.properties.clone(),
     });
     let space = match reduced.grain {
-        Grain::Fine => space,
-        Grain::RoundTrips => space.with_round_trips(judged.answers),
+        Granularity::Fine => space,
+        Granularity::RoundTrips => space.with_round_trips(judged.answers),
     };
     let space = match (reduced.voters, judged.mirror.take()) {
         (Voters::Alike, Some(mirror)) => space.with_mirror(mirror),

@@ -11,7 +11,7 @@ use models::terms::ids::Offset;
 use sim_core::{Action, Failure, Offer, Op, Property, Registered, StepProperty, register, view};
 use sim_search::interned::{AtRest, Mirror};
 
-use super::model::Judged;
+use super::checks::Judged;
 
 view! { Raft, Slot, Value;
     /// The logs of two members.

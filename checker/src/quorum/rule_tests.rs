@@ -2,13 +2,13 @@
 
 use std::ops::{ControlFlow, Range};
 
-use models::consensus::net::{Faults, Healing, Kind, Layer};
+use models::consensus::net::{Faults, Kind, Layer, LinkHealing};
 use models::consensus::raft::{Config, Rules};
 use models::consensus::zab;
 use models::rules::Switch;
-use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict, Trouble};
+use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict};
 
-use super::{Draw, Grain, QuorumModel, Sampled, liveness};
+use super::{Draw, Granularity, QuorumModel, Sampled, liveness};
 
 /// A rule, the property that fails without it, and a world that shows the failure.
 #[derive(Clone, Copy)]
@@ -28,6 +28,7 @@ pub struct RuleTest {
     world: World,
 }
 
+pub use super::answer::Answer;
 #[doc(hidden)]
 pub use RuleTest as Need;
 
@@ -35,24 +36,11 @@ pub use RuleTest as Need;
 #[derive(Clone, Copy)]
 enum World {
     /// A search of a metadata quorum.
-    Raft(fn(Rules) -> Config, Grain),
+    Raft(fn(Rules) -> Config, Granularity),
     /// A search of a ZooKeeper ensemble.
-    Zab(fn(zab::Rules) -> zab::Config, Grain),
+    Zab(fn(zab::Rules) -> zab::Config, Granularity),
     /// A search for a fair run in which no leader returns.
     RaftForEver(fn(Rules) -> Config),
-}
-
-/// Result of a search.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Answer {
-    /// The violated property, if there is one.
-    pub found: Option<&'static str>,
-    /// Length of the shortest trace to the violation. For a liveness violation, the number of steps before the cycle.
-    pub shortest_steps: Option<usize>,
-    /// Number of distinct states.
-    pub distinct_states: u64,
-    /// Whether the search saw every state within the bounds, or found a violation.
-    pub is_complete: bool,
 }
 
 impl RuleTest {
@@ -60,7 +48,7 @@ impl RuleTest {
     ///
     /// # Errors
     /// Fails if a frontier that does not fit into memory cannot be written to a temporary file.
-    pub fn without(&self, threads: usize, max_states: u64) -> Result<Answer, Trouble> {
+    pub fn without(&self, threads: usize, max_states: u64) -> Result<Answer, SearchError> {
         self.search(self.off, threads, max_states)
     }
 
@@ -68,7 +56,7 @@ impl RuleTest {
     ///
     /// # Errors
     /// Fails if a frontier that does not fit into memory cannot be written to a temporary file.
-    pub fn with(&self, threads: usize, max_states: u64) -> Result<Answer, Trouble> {
+    pub fn with(&self, threads: usize, max_states: u64) -> Result<Answer, SearchError> {
         self.search("", threads, max_states)
     }
 
@@ -81,7 +69,7 @@ impl RuleTest {
 
     /// Returns the world with this value of the switch, or with all rules if `value` is empty. Returns `None` for
     /// searches of endless runs.
-    pub fn subject(&self, value: &str) -> Option<(QuorumModel, Grain)> {
+    pub fn subject(&self, value: &str) -> Option<(QuorumModel, Granularity)> {
         match self.world {
             World::Raft(world, grain) => Some((QuorumModel::Raft(world(self.rules(base(self.switch), value))), grain)),
             World::Zab(world, grain) => {
@@ -103,7 +91,7 @@ impl RuleTest {
         rules
     }
 
-    fn search(&self, value: &str, threads: usize, max_states: u64) -> Result<Answer, Trouble> {
+    fn search(&self, value: &str, threads: usize, max_states: u64) -> Result<Answer, SearchError> {
         if let World::RaftForEver(world) = self.world {
             return Ok(liveness::of_raft(&world(self.rules(Rules::NEWEST, value)), max_states));
         }
@@ -198,11 +186,11 @@ pub const ALL: &[RuleTest] = &[
         )
     }),
     for_ever(40, "pre_vote", "naive", "KIP-996", |rules| Config {
-        healing: Healing::Never,
+        healing: LinkHealing::Never,
         ..Config::new(3, rules, endless().with(Kind::Kill, 1))
     }),
     for_ever(40, "check_quorum", "off", "KAFKA-15489", |rules| Config {
-        healing: Healing::Never,
+        healing: LinkHealing::Never,
         ..Config::new(3, rules, endless().without_end(Kind::Expiry).with(Kind::Cut, 2))
     }),
     raft(41, "voter_identity", "id", "leader-completeness", "KIP-853", |rules| {
@@ -323,7 +311,7 @@ pub const ALL: &[RuleTest] = &[
     RuleTest {
         world: World::Zab(
             |rules| serving(rules, Faults::entries(1).with(Kind::Reset, 1).with(Kind::Election, 1)),
-            Grain::RoundTrips,
+            Granularity::RoundTrips,
         ),
         ..ensemble(
             "seen_zxid_checked",
@@ -351,7 +339,7 @@ const fn ensemble(
         off: "off",
         property,
         source,
-        world: World::Zab(world, Grain::Fine),
+        world: World::Zab(world, Granularity::Fine),
     }
 }
 
@@ -393,7 +381,7 @@ const fn raft(
         off,
         property,
         source,
-        world: World::Raft(world, Grain::Fine),
+        world: World::Raft(world, Granularity::Fine),
     }
 }
 
@@ -406,7 +394,7 @@ const fn coarse(
     world: fn(Rules) -> Config,
 ) -> RuleTest {
     RuleTest {
-        world: World::Raft(world, Grain::RoundTrips),
+        world: World::Raft(world, Granularity::RoundTrips),
         ..raft(entry, switch, off, property, source, world)
     }
 }

@@ -7,7 +7,7 @@ use models::consensus::zab::{Config, Fact, Ledger, Log, Member, Value, Zab};
 use sim_core::{Action, Failure, Offer, Op, Property, StepProperty, register, view};
 use sim_search::interned::AtRest;
 
-use super::model::Judged;
+use super::checks::Judged;
 
 view! { Zab, Slot, Value;
     /// The logs of two servers.

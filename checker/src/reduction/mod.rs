@@ -29,10 +29,12 @@ use models::config::{Config, Control, TimeModel};
 use models::message::{Lane, Msg, Standing};
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
-use models::terms::faults::{Fault, Faults};
+use models::terms::faults::Faults;
 use models::terms::ids::Node;
 use sim_core::{Action, Input, Offer, Registered};
 use sim_search::interned::reduction::{AtOnce, READS_MAX};
+
+use responses::is_over;
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.
@@ -197,9 +199,4 @@ fn delivered(offer: &Offer<Kafka>) -> Option<(Node, Option<&Msg>)> {
         Input::Disconnected(_) => Some((*to, None)),
         Input::Fired(_) | Input::Commanded(_) | Input::Local(_) => None,
     }
-}
-
-/// Whether no fault is left.
-fn is_over(faults: &Faults) -> bool {
-    !Fault::ALL.iter().any(|fault| faults.left(*fault).allows())
 }

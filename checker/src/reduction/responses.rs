@@ -5,9 +5,9 @@ use models::client::{Client, Work};
 use models::message::{Altered, FetchResult, Fetched};
 use models::replication::{FetchState, Replica, Role};
 use models::state::log::Log;
-use models::terms::faults::Faults;
+use models::terms::faults::{Fault, Faults};
 
-use super::{Class, is_over};
+use super::Class;
 
 /// The refusal of a registration, and its retry.
 pub(super) fn to_registering(life: &Life) -> Option<Class> {
@@ -54,4 +54,9 @@ pub(super) fn fetched(faults: &Faults, fetched: &Fetched, replica: &Replica, log
 pub(super) fn to_client(client: &Client) -> Option<Class> {
     let is_done = matches!(client.work, Work::Producer { left: 0, sending: None });
     (is_done && client.waits_for.is_none()).then_some(Class::ToIdleProducer)
+}
+
+/// Whether no fault is left.
+pub(super) fn is_over(faults: &Faults) -> bool {
+    !Fault::ALL.iter().any(|fault| faults.left(*fault).allows())
 }

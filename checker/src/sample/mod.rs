@@ -8,12 +8,12 @@
 //! | [`system`] | runs of any [`System`](sim_search::System), and shrinking of their violations |
 
 pub mod cluster;
-pub mod quorum;
 pub mod strategy;
 pub mod system;
 
 use std::ops::ControlFlow;
 
+pub use crate::quorum::sampling as quorum;
 use sim_core::{Candidate, Enabled, Model, Offer, Purpose, Sampler, Scratch, Seeded, StepProperty, Stream, World};
 
 /// A run in progress.

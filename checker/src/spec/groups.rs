@@ -14,7 +14,7 @@ use models::terms::{CoordinatorTimer, Lane, Timer};
 use models::{Kafka, World};
 
 use super::Guard;
-use super::hosted::{self, Disturbance, Hosted, ledger, switch};
+use super::hosted::{self, ExtraStep, Hosted, ledger, switch};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
 
@@ -176,7 +176,7 @@ impl Hosted for Failover {
         }
     }
 
-    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+    fn disturbances(&self, world: &World<'_>) -> Vec<ExtraStep> {
         members::expiries(world)
             .into_iter()
             .chain([hosted::change(world, 1)])

@@ -7,7 +7,7 @@ use models::{Kafka, World};
 
 use super::Guard;
 pub use super::groups::OWNS_ONCE;
-use super::hosted::{self, Disturbance, Hosted, switch};
+use super::hosted::{self, ExtraStep, Hosted, switch};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
 
@@ -84,7 +84,7 @@ impl Hosted for Handover {
         members::describe(world, action)
     }
 
-    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+    fn disturbances(&self, world: &World<'_>) -> Vec<ExtraStep> {
         members::expiries(world)
     }
 

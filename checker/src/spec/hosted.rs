@@ -61,7 +61,7 @@ impl Display for Step {
 }
 
 /// A step that a model adds, and the place of its kind in [`Hosted::budget`] if it has a limit.
-pub(super) struct Disturbance(pub(super) Action<Kafka>, pub(super) String, pub(super) Option<usize>);
+pub(super) struct ExtraStep(pub(super) Action<Kafka>, pub(super) String, pub(super) Option<usize>);
 
 /// A model that runs on a small cluster.
 pub(super) trait Hosted: Debug {
@@ -84,7 +84,7 @@ pub(super) trait Hosted: Debug {
     }
 
     /// Returns the faults and commands that the model has. Those that the cluster does not offer are left out.
-    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance>;
+    fn disturbances(&self, world: &World<'_>) -> Vec<ExtraStep>;
 
     /// Returns the names of the properties, and those of the witnesses.
     fn claims(&self) -> (Vec<&'static str>, Vec<&'static str>);
@@ -136,9 +136,9 @@ pub(super) fn coordinator(world: &World<'_>) -> (BrokerId, Partition) {
 }
 
 /// Returns the end of the session of the coordinator's broker.
-pub(super) fn change(world: &World<'_>, kind: usize) -> Disturbance {
+pub(super) fn change(world: &World<'_>, kind: usize) -> ExtraStep {
     let expiry = Action::Fire(Node::Controller, Timer::Session(coordinator(world).0));
-    Disturbance(expiry, "another broker becomes the coordinator".into(), Some(kind))
+    ExtraStep(expiry, "another broker becomes the coordinator".into(), Some(kind))
 }
 
 pub(super) fn violates<P: Property<Kafka> + 'static>(world: &World<'_>) -> bool {
@@ -224,14 +224,14 @@ pub(super) fn successors<H: Hosted, S: System<State = State, Action = Step>>(
     let mut worlds = kept.unwrap_or_else(|| Box::new(Worlds::new(model.config(state.plan))));
     worlds.load(&state.changed);
     let described = |action: &Action<Kafka>| {
-        Some(Disturbance(
+        Some(ExtraStep(
             action.clone(),
             model.describe(&worlds.before, action, &state.left)?,
             None,
         ))
     };
-    let ordinary: Vec<Disturbance> = free(&worlds.enabled).filter_map(described).collect();
-    for Disturbance(action, text, kind) in ordinary.into_iter().chain(model.disturbances(&worlds.before)) {
+    let ordinary: Vec<ExtraStep> = free(&worlds.enabled).filter_map(described).collect();
+    for ExtraStep(action, text, kind) in ordinary.into_iter().chain(model.disturbances(&worlds.before)) {
         let mut left = state.left.clone();
         match kind.map(|kind| &mut left[kind]) {
             Some(0) => continue,

@@ -9,7 +9,7 @@ use models::terms::{Event, Lane};
 use models::{Kafka, World};
 
 use super::Guard;
-use super::hosted::{self, DATA, Disturbance, Hosted, LEADER, PRODUCER, ledger};
+use super::hosted::{self, DATA, ExtraStep, Hosted, LEADER, PRODUCER, ledger};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
 
@@ -85,20 +85,20 @@ impl Hosted for Idempotence {
         vec![self.repeats]
     }
 
-    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+    fn disturbances(&self, world: &World<'_>) -> Vec<ExtraStep> {
         let (leader, promises) = (Node::Broker(LEADER), ledger(world).promises(DATA));
         let late = sim_core::Action::Environment(Event::Late(PRODUCER, leader, Lane::Client));
-        let mut all = vec![Disturbance(
+        let mut all = vec![ExtraStep(
             late,
             "the producer repeats its requests on another connection".into(),
             Some(0),
         )];
         if promises.decided.is_none() {
             let create = sim_core::Action::Command(Node::Controller, Command::CreateTopic(TopicIndex(0)));
-            all.push(Disturbance(create, "the topic is created".into(), None));
+            all.push(ExtraStep(create, "the topic is created".into(), None));
         } else if promises.committed.range(promises.purged..).next().is_some() {
             let delete = sim_core::Action::Command(leader, Command::DeleteRecords(DATA, None));
-            all.push(Disturbance(delete, "the partition deletes its records".into(), None));
+            all.push(ExtraStep(delete, "the partition deletes its records".into(), None));
         }
         all
     }

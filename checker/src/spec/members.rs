@@ -13,7 +13,7 @@ use models::terms::{CoordinatorTimer, Timer};
 use models::{Kafka, World};
 use sim_core::Action;
 
-use super::hosted::{self, DATA, Disturbance, LEADER};
+use super::hosted::{self, DATA, ExtraStep, LEADER};
 use crate::properties::shared::subscriber;
 
 pub(super) const GROUP: GroupIndex = GroupIndex(0);
@@ -96,12 +96,12 @@ pub(super) fn describe(world: &World<'_>, action: &Action<Kafka>) -> Option<Stri
 }
 
 /// Returns the end of each member's session. They count as the first kind of faults.
-pub(super) fn expiries(world: &World<'_>) -> Vec<Disturbance> {
+pub(super) fn expiries(world: &World<'_>) -> Vec<ExtraStep> {
     let (broker, home) = hosted::coordinator(world);
     let expiry = |id| {
         let timer = Timer::Coordinator(home, CoordinatorTimer::Session(id, 0));
         let text = format!("the session of {} expires while it is suspended", name(world, id));
-        Disturbance(Action::Fire(Node::Broker(broker), timer), text, Some(0))
+        ExtraStep(Action::Fire(Node::Broker(broker), timer), text, Some(0))
     };
     ids(world).map(expiry).collect()
 }

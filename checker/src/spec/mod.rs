@@ -1,5 +1,6 @@
 //! Published specifications and small clusters as models for the search, and the report that `sim spec` prints about them.
 
+mod bounds;
 pub mod cleaner;
 pub mod directories;
 pub mod groups;
@@ -14,106 +15,24 @@ mod replicas;
 pub mod replication;
 mod report;
 pub mod small;
+mod specification;
 pub mod tiered;
 pub mod timestamps;
 pub mod transactions;
 pub mod two_phase_commit;
 
-use std::error::Error;
-use std::fmt::{self, Display, Formatter};
 use std::ops::ControlFlow;
 
+pub use bounds::{BoundsError, Guard, Symmetry};
 pub use replicas::{MAX_REPLICAS, Replica, ReplicaSet};
 pub use report::{Invariant, SpecReport};
+pub use specification::Specification;
 
 use sim_search::search::{Progress, Search};
 
+use bounds::in_range;
 use isr_negotiation::IsrNegotiation;
-use replication::{Replication, Variant};
-
-/// A specification with its bounds and symmetry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Specification {
-    /// One of the five replication specifications.
-    Replication(Variant, replication::Bounds, Symmetry),
-    /// ISR negotiation between a fixed leader and the controller.
-    IsrNegotiation(isr_negotiation::Bounds, Symmetry),
-}
-
-/// Whether states that differ only in interchangeable names count as one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Symmetry {
-    /// They count separately.
-    Off,
-    /// They count as one.
-    On,
-}
-
-/// Whether a safeguard is active.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Guard {
-    /// As in Kafka today.
-    On,
-    /// As before the safeguard.
-    Off,
-}
-
-/// A bound outside its valid range.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BoundsError {
-    /// Name of the command-line option, without the dashes.
-    pub bound: &'static str,
-    /// Requested value.
-    pub value: usize,
-    /// Minimum.
-    pub min: usize,
-    /// Maximum.
-    pub max: usize,
-}
-
-impl Display for BoundsError {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let BoundsError { bound, value, min, max } = self;
-        write!(
-            f,
-            "`--{bound} {value}` is out of range: the model has room for {min} to {max}"
-        )
-    }
-}
-
-impl Error for BoundsError {}
-
-fn in_range(bound: &'static str, value: usize, min: usize, max: usize) -> Result<(), BoundsError> {
-    if (min..=max).contains(&value) {
-        Ok(())
-    } else {
-        Err(BoundsError { bound, value, min, max })
-    }
-}
-
-impl Specification {
-    /// Returns the name used on the command line.
-    pub fn name(&self) -> &'static str {
-        match self {
-            Specification::Replication(variant, ..) => variant.name(),
-            Specification::IsrNegotiation(..) => "isr-negotiation",
-        }
-    }
-}
-
-/// Prints the bounds in words.
-impl Display for Specification {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let symmetry = match self {
-            Specification::Replication(_, bounds, symmetry) => write!(f, "{bounds}").map(|()| symmetry),
-            Specification::IsrNegotiation(bounds, symmetry) => write!(f, "{bounds}").map(|()| symmetry),
-        }?;
-        match symmetry {
-            Symmetry::Off => write!(f, ", symmetry off"),
-            Symmetry::On => write!(f, ", symmetry on"),
-        }
-    }
-}
+use replication::Replication;
 
 /// Counts all states of a specification by level, and the states that violate each invariant.
 ///

@@ -3,7 +3,7 @@
 use std::io;
 use std::ops::ControlFlow;
 
-use sim_search::engine::{BfsOptions, SearchReport, Space, Trouble, systems};
+use sim_search::engine::{BfsOptions, SearchError, SearchReport, Space, systems};
 use sim_search::search::{Progress, Search, Trace};
 use sim_search::system::System;
 
@@ -34,10 +34,10 @@ impl<S: System> Space for PackedSpace<'_, S> {
         &self,
         bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<SearchReport<S::Action>, Trouble> {
+    ) -> Result<SearchReport<S::Action>, SearchError> {
         if let Some(checkpoint) = &bounds.checkpoint {
             let error = io::Error::new(io::ErrorKind::Unsupported, "a specification has no checkpoints");
-            return Err(Trouble::Io(checkpoint.path.clone(), error));
+            return Err(SearchError::Io(checkpoint.path.clone(), error));
         }
         let search = Search {
             max_states: bounds.max_states.map(|states| states as usize),

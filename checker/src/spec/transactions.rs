@@ -12,7 +12,7 @@ use models::terms::{CoordinatorTimer, Event, Lane, Timer};
 use models::{Kafka, World};
 
 use super::Guard;
-use super::hosted::{self, DATA, Disturbance, Hosted, LEADER, PRODUCER, ledger, switch};
+use super::hosted::{self, DATA, ExtraStep, Hosted, LEADER, PRODUCER, ledger, switch};
 pub use super::hosted::{State, Step as Action};
 use sim_search::system::Findings;
 
@@ -131,7 +131,7 @@ impl Hosted for Transactions {
         ]
     }
 
-    fn disturbances(&self, world: &World<'_>) -> Vec<Disturbance> {
+    fn disturbances(&self, world: &World<'_>) -> Vec<ExtraStep> {
         use sim_core::Action::{Deliver, Environment, Fire};
         let (id, home) = hosted::coordinator(world);
         let (coordinator, timeout) = (
@@ -139,12 +139,12 @@ impl Hosted for Transactions {
             Timer::Coordinator(home, CoordinatorTimer::Timeout(ID)),
         );
         let mut all = vec![
-            Disturbance(
+            ExtraStep(
                 Fire(PRODUCER, Timer::Delivery),
                 "the producer gives up a write, and aborts".into(),
                 Some(0),
             ),
-            Disturbance(
+            ExtraStep(
                 Fire(coordinator, timeout),
                 "the transaction reaches its timeout".into(),
                 Some(2),
@@ -154,7 +154,7 @@ impl Hosted for Transactions {
         let next = hosted::message(world, &Deliver(Slot::Queue(PRODUCER, coordinator, Lane::Client)));
         if matches!(next, Some(Call::Transaction(_, _, txn::Request::End(..)))) {
             let late = Environment(Event::Late(PRODUCER, coordinator, Lane::Client));
-            all.push(Disturbance(
+            all.push(ExtraStep(
                 late,
                 "the producer repeats EndTxn on another connection".into(),
                 Some(1),

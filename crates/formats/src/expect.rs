@@ -2,6 +2,10 @@
 
 use crate::scenario::schema::Expectation;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ExpectationResult as Meeting;
+
 /// Result of a run or a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict<'v> {
@@ -17,7 +21,7 @@ pub enum Verdict<'v> {
 
 /// Result of the comparison with the expectation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meeting {
+pub enum ExpectationResult {
     /// The verdict meets the expectation.
     AsExpected,
     /// The verdict contradicts the expectation.
@@ -26,26 +30,26 @@ pub enum Meeting {
     Open,
 }
 
-impl Meeting {
+impl ExpectationResult {
     /// Returns the exit code of the program.
     pub fn exit_code(self) -> u8 {
         match self {
-            Meeting::AsExpected => 0,
-            Meeting::Unexpected => 1,
-            Meeting::Open => 3,
+            ExpectationResult::AsExpected => 0,
+            ExpectationResult::Unexpected => 1,
+            ExpectationResult::Open => 3,
         }
     }
 }
 
 /// Compares a verdict with an expectation.
-pub fn meets(expect: &Expectation, verdict: Verdict<'_>) -> Meeting {
+pub fn meets(expect: &Expectation, verdict: Verdict<'_>) -> ExpectationResult {
     match (expect, verdict) {
-        (Expectation::Holds | Expectation::Any, Verdict::Holds | Verdict::NoneFound) => Meeting::AsExpected,
-        (Expectation::Any, Verdict::Violated(_)) => Meeting::AsExpected,
-        (Expectation::Holds, Verdict::Violated(_)) => Meeting::Unexpected,
-        (Expectation::Violates(wanted), Verdict::Violated(found)) if wanted == found => Meeting::AsExpected,
-        (Expectation::Violates(_), Verdict::Violated(_) | Verdict::Holds) => Meeting::Unexpected,
-        (Expectation::Violates(_), Verdict::NoneFound) | (_, Verdict::Inconclusive) => Meeting::Open,
+        (Expectation::Holds | Expectation::Any, Verdict::Holds | Verdict::NoneFound) => ExpectationResult::AsExpected,
+        (Expectation::Any, Verdict::Violated(_)) => ExpectationResult::AsExpected,
+        (Expectation::Holds, Verdict::Violated(_)) => ExpectationResult::Unexpected,
+        (Expectation::Violates(wanted), Verdict::Violated(found)) if wanted == found => ExpectationResult::AsExpected,
+        (Expectation::Violates(_), Verdict::Violated(_) | Verdict::Holds) => ExpectationResult::Unexpected,
+        (Expectation::Violates(_), Verdict::NoneFound) | (_, Verdict::Inconclusive) => ExpectationResult::Open,
     }
 }
 

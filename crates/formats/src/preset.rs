@@ -6,6 +6,10 @@ use sim_tools::tools::{ControlPlane, KafkaRelease};
 
 use crate::recording::{Head, Mode};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::DisabledRule as TurnedBack;
+
 /// The setting by which a broker speaks to others as an older release did.
 pub const INTER_BROKER_PROTOCOL: &str = "inter.broker.protocol.version";
 
@@ -55,12 +59,12 @@ pub struct Preset {
     /// Name of the preset, `kraft-4.3`.
     pub name: &'static str,
     /// Rules of the preset that the recorded release does not have.
-    pub turned_back: Vec<TurnedBack>,
+    pub turned_back: Vec<DisabledRule>,
 }
 
 /// A rule of a later release that the recorded one does not have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TurnedBack {
+pub enum DisabledRule {
     /// Brokers speak as before 0.11 to each other: a follower cuts to its high watermark, records have no epochs (KIP-101).
     SpeaksWithoutEpochs,
     /// Brokers speak as 0.11 to 1.1 did: the answer where an epoch ended names no epoch, and a fetch neither (KIP-279,
@@ -75,8 +79,8 @@ impl fmt::Display for Preset {
         for (i, turned_back) in self.turned_back.iter().enumerate() {
             f.write_str(if i == 0 { " that " } else { " and " })?;
             f.write_str(match turned_back {
-                TurnedBack::SpeaksWithoutEpochs => "cuts to the high watermark",
-                TurnedBack::AnswersWithoutEpoch => "names no epoch to its followers",
+                DisabledRule::SpeaksWithoutEpochs => "cuts to the high watermark",
+                DisabledRule::AnswersWithoutEpoch => "names no epoch to its followers",
             })?;
         }
         Ok(())
@@ -101,14 +105,14 @@ impl Preset {
 }
 
 /// Returns the rules that `inter.broker.protocol.version` disables.
-fn spoken(head: &Head) -> Option<TurnedBack> {
+fn spoken(head: &Head) -> Option<DisabledRule> {
     let mut numbers = head
         .setting(INTER_BROKER_PROTOCOL)?
         .split(['.', '-'])
         .map(str::parse::<u32>);
     match (numbers.next()?.ok()?, numbers.next()?.ok()?) {
-        (0, ..=10) => Some(TurnedBack::SpeaksWithoutEpochs),
-        (0, _) | (1, _) => Some(TurnedBack::AnswersWithoutEpoch),
+        (0, ..=10) => Some(DisabledRule::SpeaksWithoutEpochs),
+        (0, _) | (1, _) => Some(DisabledRule::AnswersWithoutEpoch),
         (2.., _) => None,
     }
 }

@@ -11,7 +11,7 @@ use crate::coordinator::group::member::Stage;
 use crate::coordinator::group::{Committed, Fetched, Response};
 use crate::fact::{Fact, Progress};
 use crate::library::subscription::{
-    self, Remedy, commit_request, fetch_request, fetched_position, offsets_refused, remedy,
+    self, FetchErrorAction, commit_request, fetch_request, fetched_position, offsets_refused, remedy,
 };
 use crate::message::coordination::Call;
 use crate::message::{Msg, Visible};
@@ -232,8 +232,8 @@ fn on_records(
             own.task = Some(Task::Commit(partition, last.plus(1)));
         }
         Err(code) => match remedy(*code) {
-            Remedy::Reset => drop(own.positions.insert(partition, reset(cx.config(), me))),
-            Remedy::FindLeader => return Err(partition),
+            FetchErrorAction::Reset => drop(own.positions.insert(partition, reset(cx.config(), me))),
+            FetchErrorAction::FindLeader => return Err(partition),
         },
     }
     Ok(())

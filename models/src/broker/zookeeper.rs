@@ -10,7 +10,7 @@ use crate::Context;
 use crate::config::TimeModel;
 use crate::fact::Fact;
 use crate::message::Msg;
-use crate::message::zk_control::{Occasion, UpdateMetadata};
+use crate::message::zk_control::{MetadataReason, UpdateMetadata};
 use crate::message::zookeeper::{Request, ZkResponse};
 use crate::metadata::{BrokerState, Record, Registration};
 // A footprint names the slot and the type of its content with one word.
@@ -97,7 +97,7 @@ pub fn on_update_metadata(at: ZkBrokerSide<'_>, cx: &mut Context<'_>, request: &
         }
         cluster.apply(&Record::Partition(*partition, state.clone()));
     }
-    let begins = request.occasion == Occasion::Beginning && cx.config().pace == TimeModel::Free;
+    let begins = request.occasion == MetadataReason::Beginning && cx.config().pace == TimeModel::Free;
     if begins && matches!(at.life.stage, Stage::Leaving(_)) {
         at.ask_to_leave(cx);
     }

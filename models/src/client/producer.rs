@@ -6,7 +6,7 @@ use super::ClientSide;
 use crate::Context;
 use crate::config::{ClientKind, TimeModel};
 use crate::fact::Fact;
-use crate::message::{Knowledge, Msg};
+use crate::message::{InitialMetadata, Msg};
 use crate::state::client::{Sending, Work};
 use crate::terms::{Acks, BrokerId, Code, LeaderEpoch, Node, Offset, RecordId, Records, Timer};
 
@@ -38,9 +38,9 @@ pub fn on_send_next(at: ClientSide<'_>, cx: &mut Context<'_>) {
     take(at, cx, sending);
 }
 
-/// Sends the records of a command. With `Knowledge::Fresh` the client first drops its metadata.
-pub fn on_send(at: ClientSide<'_>, cx: &mut Context<'_>, sending: Sending, knowledge: Knowledge) {
-    if knowledge == Knowledge::Fresh {
+/// Sends the records of a command. With `InitialMetadata::Fresh` the client first drops its metadata.
+pub fn on_send(at: ClientSide<'_>, cx: &mut Context<'_>, sending: Sending, knowledge: InitialMetadata) {
+    if knowledge == InitialMetadata::Fresh {
         (at.client.leader, at.client.seen, at.client.outdated) = (None, None, false);
     }
     if at.client.is_idle() {

@@ -10,6 +10,10 @@ use crate::message::EpochEnd;
 use crate::state::application::Position;
 use crate::terms::{Code, LeaderEpoch, Offset};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::FetchErrorAction as Remedy;
+
 /// The result of a position's validation (KIP-320).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Validation {
@@ -22,7 +26,7 @@ pub enum Validation {
 
 /// The next step of a consumer after an error of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Remedy {
+pub enum FetchErrorAction {
     /// It applies its reset policy.
     Reset,
     /// It refreshes its metadata, and repeats the request.
@@ -42,10 +46,10 @@ pub fn validate(position: Offset, end: EpochEnd) -> Validation {
 /// Classifies the error of a leader. Kafka: `FetchCollector.handleInitializeErrors`.
 ///
 /// Differs from Kafka: it repeats a request after `UNKNOWN_LEADER_EPOCH` without new metadata.
-pub fn remedy(error: Code) -> Remedy {
+pub fn remedy(error: Code) -> FetchErrorAction {
     match error == Code::OffsetOutOfRange {
-        true => Remedy::Reset,
-        false => Remedy::FindLeader,
+        true => FetchErrorAction::Reset,
+        false => FetchErrorAction::FindLeader,
     }
 }
 

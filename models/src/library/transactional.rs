@@ -220,25 +220,25 @@ impl Transactional {
             .numbering
             .to_coordinator(request, (self.version, self.timeout), |one| host.name(one));
         let response = host.ask(sent).ok_or(CallResult::TimedOut)?;
-        let producer = response.map_err(|error| self.fail(error, Refuser::Coordinator))?;
+        let producer = response.map_err(|error| self.fail(error, ErrorSource::Coordinator))?;
         let next = self.numbering.confirm(request, producer, self.version);
         next.map_or(Ok(()), |next| self.ask(host, next))
     }
 
     fn check_records(&mut self, host: &mut impl Host) -> Result<(), CallResult> {
         match host.take_refusal() {
-            Some(error) => Err(self.fail(error, Refuser::Leader)),
+            Some(error) => Err(self.fail(error, ErrorSource::Leader)),
             None => Ok(()),
         }
     }
 
     /// Returns the result of a call that failed, and keeps it for later calls.
-    fn fail(&mut self, error: CoordinatorError, refuser: Refuser) -> CallResult {
+    fn fail(&mut self, error: CoordinatorError, refuser: ErrorSource) -> CallResult {
         *self.error.insert(match (error, refuser, self.library) {
             (CoordinatorError::InvalidProducerIdMapping, ..) => CallResult::Unknown,
-            (CoordinatorError::InvalidTxnState, Refuser::Coordinator, _) => CallResult::OtherResult,
-            (_, Refuser::Leader, Library::Java) => CallResult::MustAbort,
-            (_, Refuser::Leader | Refuser::Coordinator, _) => CallResult::Fenced,
+            (CoordinatorError::InvalidTxnState, ErrorSource::Coordinator, _) => CallResult::OtherResult,
+            (_, ErrorSource::Leader, Library::Java) => CallResult::MustAbort,
+            (_, ErrorSource::Leader | ErrorSource::Coordinator, _) => CallResult::Fenced,
         })
     }
 
@@ -250,7 +250,7 @@ impl Transactional {
 
 /// The source of an error.
 #[derive(Clone, Copy)]
-enum Refuser {
+enum ErrorSource {
     Leader,
     Coordinator,
 }

@@ -13,6 +13,10 @@ use crate::terms::{
     TopicSettings,
 };
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::InitialMetadata as Knowledge;
+
 /// Commands of clients and operators.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Command {
@@ -27,7 +31,7 @@ pub enum Command {
         /// The number of retries.
         retries: u8,
         /// Whether the client keeps its metadata.
-        knowledge: Knowledge,
+        knowledge: InitialMetadata,
     },
     /// A consumer polls.
     Poll,
@@ -130,7 +134,7 @@ impl fmt::Display for Command {
 
 /// The metadata that a client starts with.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Knowledge {
+pub enum InitialMetadata {
     /// No metadata. The client requests it from any broker.
     Fresh,
     /// The metadata that the client already has.

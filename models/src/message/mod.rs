@@ -22,7 +22,7 @@ use crate::metadata::{Cluster, Record};
 use crate::terms::{BrokerEpoch, BrokerId, Directory, LeaderEpoch, Offset, Partition, RecordId, TopicId, members};
 use zk_control::{LeaderAndIsr, StopReplica, UpdateMetadata};
 
-pub use command::{Command, Knowledge};
+pub use command::{Command, InitialMetadata};
 pub use controller::{AlterPartition, Altered, ProposalId, RequestedState, Standing};
 pub use relayed::{Relayed, Sequence};
 pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, Visible};
@@ -30,6 +30,8 @@ pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, Visible};
 pub use crate::terms::{Acks, Code, Election, Lane, Records};
 
 // Names of earlier releases.
+#[doc(hidden)]
+pub use self::InitialMetadata as Knowledge;
 #[doc(hidden)]
 pub use self::RequestedState as Wish;
 

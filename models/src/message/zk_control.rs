@@ -10,6 +10,10 @@ use crate::terms::{
     BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Listed, Partition, TopicId, TopicIndex, TopicSettings,
 };
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::MetadataReason as Occasion;
+
 /// Identifies the sending controller and the intended receiver.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Sender {
@@ -46,12 +50,12 @@ pub struct UpdateMetadata {
     /// Deleted topics. In Kafka, a special leader id marks their partitions.
     pub deleted: Vec<TopicIndex>,
     /// Whether the receiver may see this controller for the first time.
-    pub occasion: Occasion,
+    pub occasion: MetadataReason,
 }
 
 /// Reason for sending metadata.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Occasion {
+pub enum MetadataReason {
     /// The controller or the receiving broker has just started.
     Beginning,
     /// The metadata has changed.

@@ -23,12 +23,12 @@ pub struct ControlledShutdowns(SmallVec<[Debt; 2]>);
 struct Debt {
     leaving: BrokerId,
     owed_by: BrokerId,
-    awaits: Awaits,
+    awaits: AwaitedEvent,
 }
 
 /// Next event that the confirmation requires.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-enum Awaits {
+enum AwaitedEvent {
     /// The broker applies the records of the shutdown.
     Records,
     /// The broker sends a heartbeat after it has read up to this offset.
@@ -48,25 +48,27 @@ pub struct Read {
 impl ControlledShutdowns {
     /// Starts a shutdown, which all `others` have to confirm.
     pub fn begin(&mut self, leaving: BrokerId, others: &[BrokerId]) {
-        others.iter().for_each(|id| self.owe(*id, leaving, Awaits::Records));
+        others
+            .iter()
+            .for_each(|id| self.owe(*id, leaving, AwaitedEvent::Records));
     }
 
     /// Requires all `others` to read up to the current end of the log (before KAFKA-14292).
     pub fn put_off(&mut self, leaving: BrokerId, others: &[BrokerId], end: Offset) {
         let has_heard = |id: &&BrokerId| {
             self.debt(**id, leaving)
-                .is_none_or(|debt| debt.awaits != Awaits::Records)
+                .is_none_or(|debt| debt.awaits != AwaitedEvent::Records)
         };
         let others: Brokers = others.iter().filter(has_heard).copied().collect();
         for id in others {
-            self.owe(id, leaving, Awaits::Heartbeat(end));
+            self.owe(id, leaving, AwaitedEvent::Heartbeat(end));
         }
     }
 
     /// Records that a broker has applied the records of a shutdown.
     pub fn applied(&mut self, by: BrokerId, leaving: BrokerId) {
         if self.debt(by, leaving).is_some() {
-            self.owe(by, leaving, Awaits::Heartbeat(Offset::ZERO));
+            self.owe(by, leaving, AwaitedEvent::Heartbeat(Offset::ZERO));
         }
     }
 
@@ -75,7 +77,7 @@ impl ControlledShutdowns {
         all.find(|debt| (debt.leaving, debt.owed_by) == (leaving, owed_by))
     }
 
-    fn owe(&mut self, owed_by: BrokerId, leaving: BrokerId, awaits: Awaits) {
+    fn owe(&mut self, owed_by: BrokerId, leaving: BrokerId, awaits: AwaitedEvent) {
         self.0.retain(|debt| (debt.leaving, debt.owed_by) != (leaving, owed_by));
         self.0.push(Debt {
             leaving,
@@ -87,7 +89,7 @@ impl ControlledShutdowns {
 
     /// Handles a heartbeat, which confirms the shutdowns that its broker has read.
     pub fn heard(&mut self, from: BrokerId, read: Read) {
-        let is_paid = |awaits| matches!(awaits, Awaits::Heartbeat(end) if end <= read.up_to);
+        let is_paid = |awaits| matches!(awaits, AwaitedEvent::Heartbeat(end) if end <= read.up_to);
         self.0.retain(|debt| debt.owed_by != from || !is_paid(debt.awaits));
     }
 

@@ -12,6 +12,10 @@ use crate::coordinator::{RequestId, group, txn};
 use crate::message::coordination::{Marking, Turn, Verification};
 use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Mark, Offset, Partition, TransactionIndex};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ClockedTimer as Alarm;
+
 /// The coordinator on a replica. It has a state only while the replica has the role of a leader.
 ///
 /// `G` and `T` identify groups and transactional ids: indexes in a slot, and names elsewhere.
@@ -28,7 +32,7 @@ pub struct Coordinator<G: Ord = GroupIndex, T: Ord = TransactionIndex> {
     pub slot: InSlot,
     /// With a clock: the time at which each armed timer fires. A slot has none.
     #[serde(skip, default = "BTreeMap::new")]
-    pub deadlines: BTreeMap<Alarm<G, T>, Instant>,
+    pub deadlines: BTreeMap<ClockedTimer<G, T>, Instant>,
 }
 
 impl<G: Ord, T: Ord> Default for Coordinator<G, T> {
@@ -146,7 +150,7 @@ impl Coordinator {
 
 /// A timer of a coordinator with a clock.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Alarm<G, T> {
+pub enum ClockedTimer<G, T> {
     Group(G, group::Timer),
     /// A request for this group has waited for its append for `offsets.commit.timeout.ms`.
     Append(G, RequestId),

@@ -14,6 +14,10 @@ use crate::message::{AlterPartition, Command, ProposalId};
 use crate::metadata::{Assignment, Cluster, PartitionState, Record};
 use crate::terms::{BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Partition, Timer, TopicIndex};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::RequestPurpose as Doing;
+
 /// The controller component of a broker. It is active while the broker owns `/controller`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct KafkaController {
@@ -32,7 +36,7 @@ pub struct Active {
     /// Topics to delete.
     pub doomed: SmallVec<[TopicIndex; 1]>,
     /// Purpose of the ZooKeeper request in flight.
-    pub doing: Option<Doing>,
+    pub doing: Option<RequestPurpose>,
     /// Queued events.
     pub events: SmallVec<[ControllerEvent; 1]>,
     /// Whether the session has expired during a request. Tracked only with `ExpiredController::Continues`.
@@ -49,7 +53,7 @@ pub enum Session {
 
 /// Purpose of a ZooKeeper request in flight, which determines how the response is handled.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Doing {
+pub enum RequestPurpose {
     ReadingBrokers,
     /// Reads the partitions with ISR changes by their leaders.
     ReadingIsrChanges,

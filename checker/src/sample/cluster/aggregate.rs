@@ -26,14 +26,14 @@ pub struct Tried {
     /// Number of runs without a violation in which acknowledged records are gone, and the lowest seed of them.
     pub losing: Option<(u64, u64)>,
     /// Coverage of the runs.
-    pub thoroughness: Thoroughness,
+    pub thoroughness: Coverage,
     /// Whether the caller interrupted it.
     pub interrupted: bool,
 }
 
 /// Coverage of the runs.
 #[derive(Clone, Debug, Default)]
-pub struct Thoroughness {
+pub struct Coverage {
     /// Fault kinds in the budget, and whether each one happened.
     pub faults: Vec<(Fault, bool)>,
     /// Number of switches, and the number of those that were read.
@@ -158,7 +158,7 @@ impl Tried {
     }
 }
 
-fn thoroughness(plan: &Plan<'_>, runs: &[Run]) -> Thoroughness {
+fn thoroughness(plan: &Plan<'_>, runs: &[Run]) -> Coverage {
     let (mut reached, mut fired, mut reads) = (Reached::default(), 0, 0);
     let mut states: BTreeSet<u64> = BTreeSet::new();
     let mut grown = Vec::new();
@@ -185,7 +185,7 @@ fn thoroughness(plan: &Plan<'_>, runs: &[Run]) -> Thoroughness {
         window.iter().sum::<u64>() * 1000 / window.len() as u64
     };
     let budget = plan.config.faults.iter().filter(|(_, budget)| budget.allows());
-    Thoroughness {
+    Coverage {
         faults: budget
             .map(|(fault, _)| (fault, fired & (1 << fault as u32) != 0))
             .collect(),
@@ -197,7 +197,7 @@ fn thoroughness(plan: &Plan<'_>, runs: &[Run]) -> Thoroughness {
     }
 }
 
-impl Thoroughness {
+impl Coverage {
     /// Returns the witnesses that were never reached.
     pub fn unreached(&self) -> impl Iterator<Item = &'static str> + '_ {
         witness::ALL

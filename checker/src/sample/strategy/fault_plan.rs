@@ -6,7 +6,7 @@ use models::config::Config;
 use models::terms::faults::Fault;
 use sim_core::{Budget, Candidate, Purpose, Span, Stream};
 
-use crate::explore::SamplerKind;
+use super::kind::SamplerKind;
 
 /// Possible numbers of faults in a run. Most real bugs need few.
 const COUNTS: &[u64] = &[1, 2, 2, 3, 3, 4, 4, 5, 6];

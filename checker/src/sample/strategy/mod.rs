@@ -3,6 +3,7 @@
 mod class_uniform;
 mod fault_plan;
 mod guided;
+pub(crate) mod kind;
 mod pct;
 mod pos;
 mod quorum_swarm;

@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::{
-    ClientConfig, ClientKind, ConsumerConfig, Coordination, ProducerConfig, Reset, SenderConfig, TimeModel, Wants,
+    ClientConfig, ClientKind, ConsumerConfig, Coordination, ProducerConfig, SenderConfig, TimeModel, Wants,
 };
 use models::message::Acks;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 
-use super::coordination::{Applications, is_hosted, rules};
-use super::topics::{Placed, uses_transactions};
+use super::coordination::{Applications, is_hosted, model_reset, rules};
+use super::topics::{Placed, placed_partitions, uses_transactions};
 use super::{Refusal, byte, refuse};
 use crate::internal_topics::{COORDINATOR, GROUP_OFFSETS, TRANSACTIONS, writer};
 use crate::scenario::event::Event;
 use crate::scenario::producer::configured;
-use crate::scenario::schema::{self, Client, PartitionIndex, Scenario};
+use crate::scenario::schema::{self, Client, Scenario};
 use crate::scenario::settings::SELECTOR;
 
 /// The name of the client that writes what the script writes without naming one.
@@ -156,7 +156,7 @@ fn named(
         if !matches!(client, Client::Producer { .. } | Client::Consumer { .. }) {
             continue;
         }
-        let partitions = partitions(placed, client.topic(), client.partition());
+        let partitions = placed_partitions(placed, client.topic(), client.partition());
         let share = partitions.len() as u32;
         for (turn, partition) in partitions.into_iter().enumerate() {
             let mut kind = kind(client, partition, (turn as u32, share), pace, &path)?;
@@ -196,7 +196,9 @@ fn with_library(
     (client, properties): (&Client, &[(String, String)]),
     path: &str,
 ) -> Result<Member, Refusal> {
-    let first = partitions(placed, client.topic(), client.partition()).first().copied();
+    let first = placed_partitions(placed, client.topic(), client.partition())
+        .first()
+        .copied();
     let partition = first.ok_or_else(|| refuse(path, format!("topic `{}` has no such partition", client.topic())))?;
     let sender = SenderConfig {
         partition: client.partition().map(|_| partition),
@@ -243,7 +245,10 @@ pub(super) fn enlist(
         };
         members.push(Member::new(None, config));
     }
-    if let Some(partition) = partitions(placed, GROUP_OFFSETS, None).first().filter(|_| !is_hosted) {
+    if let Some(partition) = placed_partitions(placed, GROUP_OFFSETS, None)
+        .first()
+        .filter(|_| !is_hosted)
+    {
         let id = Some(COORDINATOR.to_owned());
         let config = writer(COORDINATOR, *partition);
         members.push(Member::new(id, config));
@@ -265,16 +270,6 @@ pub(super) fn enlist(
         first_scripted,
     };
     Ok((roster, hosted.map(|hosted| hosted.coordination)))
-}
-
-pub(crate) fn partitions(placed: &Placed, topic: &str, number: Option<PartitionIndex>) -> Vec<Partition> {
-    let of_topic = |at: &usize| placed.topics[usize::from(placed.partitions[*at].topic.0)].name == topic;
-    let wanted = |at: &usize| number.is_none_or(|number| placed.partitions[*at].number == number.0);
-    (0..placed.partitions.len())
-        .filter(of_topic)
-        .filter(wanted)
-        .map(|at| Partition(at as u16))
-        .collect()
 }
 
 /// The part that one model client has of a client: `turn` of so many that `share` its records.
@@ -359,8 +354,8 @@ fn first_fresh(scenario: &Scenario, placed: &Placed) -> Option<Partition> {
             topic,
             partition,
             ..
-        } => partitions(placed, topic, Some(*partition)).first().copied(),
-        Event::ProduceBatch { topic, partition, .. } => partitions(placed, topic, *partition).first().copied(),
+        } => placed_partitions(placed, topic, Some(*partition)).first().copied(),
+        Event::ProduceBatch { topic, partition, .. } => placed_partitions(placed, topic, *partition).first().copied(),
         _ => None,
     })
 }
@@ -371,13 +366,5 @@ pub fn model_acks(acks: schema::Acks) -> Acks {
         schema::Acks::All => Acks::All,
         schema::Acks::One => Acks::Leader,
         schema::Acks::None => Acks::None,
-    }
-}
-
-pub(super) fn model_reset(reset: schema::Reset) -> Reset {
-    match reset {
-        schema::Reset::Earliest => Reset::Earliest,
-        schema::Reset::Latest => Reset::Latest,
-        schema::Reset::None => Reset::Fail,
     }
 }

@@ -16,8 +16,7 @@ use sim_tools::groups::Protocol;
 use sim_tools::ids::PartitionIndex;
 use sim_tools::tools::java_hash::string_hash;
 
-use super::clients::{model_reset, partitions};
-use super::topics::{Placed, internal_topic};
+use super::topics::{Placed, internal_topic, placed_partitions};
 use super::{Refusal, byte, refuse};
 use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use crate::scenario::names::switch_value;
@@ -175,7 +174,7 @@ impl<'p> Applications<'p> {
         partition: Option<PartitionIndex>,
         path: &str,
     ) -> Result<Vec<Partition>, Refusal> {
-        match partitions(self.placed, topic, partition) {
+        match placed_partitions(self.placed, topic, partition) {
             _ if COUNTS.iter().any(|(name, _)| *name == topic) => {
                 Err(refuse(path, format!("only its coordinators use `{topic}` here")))
             }
@@ -257,7 +256,7 @@ impl<'p> Applications<'p> {
 
     /// Returns the partition of an internal topic that stores this id. Kafka: `partitionFor`.
     fn home(&self, topic: &str, id: &str) -> Partition {
-        let all = partitions(self.placed, topic, None);
+        let all = placed_partitions(self.placed, topic, None);
         all[string_hash(id).checked_abs().unwrap_or(0) as usize % all.len()]
     }
 }
@@ -359,5 +358,13 @@ fn outcome(end: TransactionEnd) -> TxnResult {
     match end {
         TransactionEnd::Commit => TxnResult::Commit,
         TransactionEnd::Abort => TxnResult::Abort,
+    }
+}
+
+pub(super) fn model_reset(reset: Reset) -> models::config::Reset {
+    match reset {
+        Reset::Earliest => models::config::Reset::Earliest,
+        Reset::Latest => models::config::Reset::Latest,
+        Reset::None => models::config::Reset::Fail,
     }
 }

@@ -64,16 +64,16 @@ impl ClusterSetup {
             order(&mut timed, &Action::Command(Node::Client(id), Command::Refresh));
         }
         settle(&mut timed, 0, skip);
-        let mut start = Preparing(timed);
+        let mut start = Prelude(timed);
         start_state::prepare(&mut start);
         start.0
     }
 }
 
 /// A cluster with a clock that is brought into its start state.
-struct Preparing<'c>(Timed<'c, Kafka>);
+struct Prelude<'c>(Timed<'c, Kafka>);
 
-impl Preparation for Preparing<'_> {
+impl Preparation for Prelude<'_> {
     fn world(&self) -> &World<'_> {
         &self.0.world
     }

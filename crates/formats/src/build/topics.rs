@@ -462,3 +462,13 @@ pub(super) fn flush(value: Option<&str>) -> Flush {
         Flush::Never
     }
 }
+
+pub(super) fn placed_partitions(placed: &Placed, topic: &str, number: Option<PartitionIndex>) -> Vec<Partition> {
+    let of_topic = |at: &usize| placed.topics[usize::from(placed.partitions[*at].topic.0)].name == topic;
+    let wanted = |at: &usize| number.is_none_or(|number| placed.partitions[*at].number == number.0);
+    (0..placed.partitions.len())
+        .filter(of_topic)
+        .filter(wanted)
+        .map(|at| Partition(at as u16))
+        .collect()
+}

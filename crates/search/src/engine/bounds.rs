@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 use std::time::Duration;
 
-use super::checkpoint::{Checkpointing, Trouble};
+use super::checkpoint::{Checkpointing, SearchError};
 use super::report::SearchReport;
 use crate::search::{OnViolation, Progress};
 
@@ -75,7 +75,7 @@ pub trait Space {
         &self,
         bounds: &BfsOptions,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<SearchReport<Self::Action>, Trouble>;
+    ) -> Result<SearchReport<Self::Action>, SearchError>;
 }
 
 impl BfsOptions {
@@ -87,7 +87,7 @@ impl BfsOptions {
         &self,
         space: &S,
         watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<SearchReport<S::Action>, Trouble> {
+    ) -> Result<SearchReport<S::Action>, SearchError> {
         space.search(self, watch)
     }
 }

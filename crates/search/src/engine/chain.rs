@@ -3,84 +3,13 @@
 //! The next step of a chain is the first one in the order of slots and offers. A chain also ends if it returns to one of its states, or
 //! after [`CHAIN_MAX`] steps. The search takes all steps of each stored state, so an endless chain cannot postpone a step indefinitely.
 
-use super::moves::{MoveOutcome, Moves};
-use super::recent::Recent;
+use super::chain_buffers::{Chain, Pending, Turn};
+use super::moves::MoveOutcome;
 use super::source::Change;
 use super::thread::Thread;
 
 /// Maximum number of steps of a chain.
 const CHAIN_MAX: usize = 64;
-
-/// The cache of a thread has 2 to this power rows. It is small, so that it stays in the cache of the processor.
-const RECENT_BITS: u32 = 13;
-
-/// Reusable memory for chains.
-#[derive(Default)]
-pub(super) struct Chain {
-    /// The moves of the expanded state whose offers may go first, in the order of slots and offers.
-    initial: Vec<Pending>,
-    /// The same moves of the current state of the chain.
-    pending: Vec<Pending>,
-    /// The sums of the states of the chain.
-    sums: Vec<u64>,
-    /// The values that the chain has replaced.
-    replaced: Vec<Change>,
-    /// States of earlier chains of this thread, each with the number of steps behind it. A chain that joins one of them ends in a state
-    /// that the search has found before.
-    recent: Option<Recent>,
-}
-
-impl Chain {
-    /// Creates the memory of a thread. `has_cache` permits it to compare states by their sums.
-    pub(super) fn new(has_cache: bool) -> Chain {
-        Chain {
-            recent: has_cache.then(|| Recent::new(RECENT_BITS)),
-            ..Chain::default()
-        }
-    }
-
-    /// Drops the states of earlier chains.
-    pub(super) fn forget(&mut self) {
-        self.recent = self.recent.as_ref().map(|_| Recent::new(RECENT_BITS));
-    }
-}
-
-/// A move whose offer goes first in some states.
-#[derive(Clone, Copy)]
-struct Pending {
-    /// The set of slots that it reads.
-    slots: u64,
-    offer: u32,
-    slot: u16,
-    turn: Turn,
-}
-
-/// Whether a move goes first in the current state.
-#[derive(Clone, Copy)]
-enum Turn {
-    /// Its slots have changed since it was looked up.
-    Unknown,
-    Waits,
-    /// It goes first, with this outcome.
-    First(u32),
-}
-
-impl Pending {
-    #[inline]
-    fn of(moves: &Moves, number: u32) -> Pending {
-        let known = &moves.moves[number as usize];
-        Pending {
-            slots: known.slots,
-            offer: known.offer,
-            slot: known.slot,
-            turn: if known.goes_first {
-                Turn::First(known.first)
-            } else {
-                Turn::Waits
-            },
-        }
-    }
-}
 
 impl Thread<'_, '_> {
     /// Prepares the chains from the current state, which has these moves.

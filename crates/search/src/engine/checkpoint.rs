@@ -35,7 +35,7 @@ pub struct Checkpointing {
 
 /// Reasons why a search cannot start or continue.
 #[derive(Debug)]
-pub enum Trouble {
+pub enum SearchError {
     /// A temporary file or a checkpoint cannot be written or read.
     Io(PathBuf, io::Error),
     /// The file is no checkpoint, or a damaged one.
@@ -46,7 +46,7 @@ pub enum Trouble {
     Process(String),
 }
 
-impl fmt::Display for Trouble {
+impl fmt::Display for SearchError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Io(path, error) => write!(f, "{}: {error}", path.display()),
@@ -60,7 +60,7 @@ impl fmt::Display for Trouble {
     }
 }
 
-impl std::error::Error for Trouble {}
+impl std::error::Error for SearchError {}
 
 impl Checkpointing {
     /// Removes the files of a complete search. A failed removal does no harm.
@@ -156,9 +156,9 @@ pub(super) fn write(path: &Path, content: impl FnOnce(&mut Writer) -> io::Result
 }
 
 /// Reads a checkpoint of this build.
-pub(super) fn read<T>(path: &Path, content: impl FnOnce(&mut Reader) -> io::Result<T>) -> Result<T, Trouble> {
-    let damaged = |error: io::Error| Trouble::Damaged(path.to_owned(), error.to_string());
-    let file = File::open(path).map_err(|error| Trouble::Io(path.to_owned(), error))?;
+pub(super) fn read<T>(path: &Path, content: impl FnOnce(&mut Reader) -> io::Result<T>) -> Result<T, SearchError> {
+    let damaged = |error: io::Error| SearchError::Damaged(path.to_owned(), error.to_string());
+    let file = File::open(path).map_err(|error| SearchError::Io(path.to_owned(), error))?;
     let mut file = BufReader::new(file);
     let mut start = vec![0; MAGIC.len() + 8];
     file.read_exact(&mut start).map_err(|_| damaged(cut_off()))?;

@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use super::report::Stopped;
+use super::tally::Stopped;
 use super::tally::Tally;
 use crate::search::Progress;
 
@@ -12,7 +12,7 @@ pub(crate) type Watch<'w> = dyn FnMut(Progress) -> ControlFlow<()> + 'w;
 /// The states of the level to expand and of the next one. A search begins with the initial states in the next level.
 pub(super) trait Frontier {
     /// A failure of a file or of another process.
-    type Trouble;
+    type Error;
 
     fn tally(&mut self) -> &mut Tally;
 
@@ -20,7 +20,7 @@ pub(super) trait Frontier {
     fn is_expanded(&self) -> bool;
 
     /// Expands the next blocks. Returns the reason if a bound ends the search.
-    fn round(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Self::Trouble>;
+    fn round(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Self::Error>;
 
     /// Whether the next level has states.
     fn has_next(&self) -> bool;
@@ -29,7 +29,7 @@ pub(super) trait Frontier {
     fn may_lead_further(&self) -> bool;
 
     /// Makes the next level the one to expand.
-    fn advance(&mut self) -> Result<(), Self::Trouble>;
+    fn advance(&mut self) -> Result<(), Self::Error>;
 }
 
 /// Searches all levels. Returns the reason if a bound ends the search.
@@ -37,7 +37,7 @@ pub(super) fn search<F: Frontier>(
     frontier: &mut F,
     max_depth: Option<usize>,
     watch: &mut Watch<'_>,
-) -> Result<Option<Stopped>, F::Trouble> {
+) -> Result<Option<Stopped>, F::Error> {
     while !frontier.tally().is_over() {
         if !frontier.is_expanded() {
             match frontier.round(watch)? {

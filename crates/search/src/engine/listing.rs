@@ -1,10 +1,7 @@
 //! Lists the moves of a new state: inherits them from its parent, or looks them up.
 
 use super::moves::MoveOutcome;
-use super::thread::Thread;
-
-/// Moves of a state that can be asleep.
-pub(super) const SLEEPERS: usize = 64;
+use super::thread::{SLEEPERS, Thread};
 
 impl Thread<'_, '_> {
     /// Lists all moves of the new state.

@@ -16,7 +16,7 @@
 //! | `moves` | known moves, their outcomes and verdicts |
 //! | `learning`, `register` | new ones: each thread asks the world, and then adds them under a lock |
 //! | `listing` | the moves of a new state |
-//! | `chain` | steps that go first, whose states are not stored |
+//! | `chain`, `chain_buffers` | steps that go first, whose states are not stored |
 //! | `memo` | hash table from the values of some slots to a number |
 //! | `block`, `level` | states to expand |
 //! | `known`, `fingerprints` | set of the known states |
@@ -34,6 +34,7 @@
 mod block;
 mod bounds;
 mod chain;
+mod chain_buffers;
 mod checkpoint;
 mod distributed;
 mod fingerprints;
@@ -52,60 +53,24 @@ mod report;
 mod shared;
 pub(crate) mod source;
 pub mod systems;
-mod tally;
+pub(crate) mod tally;
 mod thread;
-mod walk;
-
-use std::ops::ControlFlow;
-
-use sim_core::trace::Decision;
+pub(crate) mod walk;
 
 pub use bounds::{BfsOptions, Processes, Space};
-pub use checkpoint::{Checkpointing, Trouble};
-pub use report::{Counted, SearchReport, SearchVerdict, Stopped};
+pub use checkpoint::{Checkpointing, SearchError};
+pub use report::{Counted, SearchReport, SearchVerdict};
 pub use source::{Change, Marks};
+pub use tally::Stopped;
 
-use crate::interned::{Interned, KINDS, Shareable};
-use crate::search::Progress;
-use tally::Names;
+pub use crate::interned::search::search;
 
 // Names of earlier releases.
 #[doc(hidden)]
 pub use self::BfsOptions as Compact;
 #[doc(hidden)]
+pub use self::SearchError as Trouble;
+#[doc(hidden)]
 pub use self::SearchReport as CompactReport;
 #[doc(hidden)]
 pub use self::SearchVerdict as CompactVerdict;
-
-/// Searches a world within these bounds, and reports progress to `watch`.
-///
-/// # Errors
-/// Same as [`BfsOptions::run`].
-pub fn search<M: Shareable>(
-    bounds: &BfsOptions,
-    space: &Interned<'_, M>,
-    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<SearchReport<Decision<M>>, Trouble> {
-    let at_rest = |state: &[u32]| space.violated_at_rest(state);
-    search_world(bounds, space, space.searched(&at_rest), watch)
-}
-
-/// Searches `world`, which `space` has returned.
-pub(crate) fn search_world<M: Shareable>(
-    bounds: &BfsOptions,
-    space: &Interned<'_, M>,
-    world: source::World<'_>,
-    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> Result<SearchReport<Decision<M>>, Trouble> {
-    let names = space.properties().len().max(space.witnesses().len());
-    assert!(names <= 32, "a set of properties or witnesses has 32 bits");
-    let (found, steps) = walk::search(bounds, world, watch)?;
-    let names = Names {
-        properties: space.properties(),
-        witnesses: space.witnesses(),
-        kinds: &KINDS,
-    };
-    Ok(SearchReport::new(found, &names, bounds.exact, || {
-        space.single_steps(&steps)
-    }))
-}

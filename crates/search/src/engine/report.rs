@@ -1,8 +1,6 @@
 //! The result of a search.
 
-use serde::{Deserialize, Serialize};
-
-use super::tally::{Found, Names};
+use super::tally::{Found, Names, Stopped};
 use crate::search::{Extent, Report, Trace, Verdict, Why};
 use crate::system::System;
 
@@ -53,19 +51,6 @@ pub enum SearchVerdict<A> {
     Inconclusive(Stopped),
 }
 
-/// Reasons why a search ends early.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Stopped {
-    /// Too many states.
-    MaxStates,
-    /// Too many steps.
-    MaxDepth,
-    /// Too much memory.
-    MaxMemory,
-    /// The caller ended it.
-    Interrupted,
-}
-
 /// Violations of one property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Counted {
@@ -78,7 +63,7 @@ pub struct Counted {
 
 impl<A> SearchReport<A> {
     /// Names the results of a search. `trace` returns the steps to its first violation.
-    pub(super) fn new(found: Found, names: &Names<'_>, exact: bool, trace: impl FnOnce() -> Vec<A>) -> Self {
+    pub(crate) fn new(found: Found, names: &Names<'_>, exact: bool, trace: impl FnOnce() -> Vec<A>) -> Self {
         let (tally, counts) = (&found.tally, &found.tally.counts);
         let count = |(at, name): (usize, &&'static str)| Counted {
             name,

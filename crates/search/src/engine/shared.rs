@@ -72,7 +72,7 @@ pub(super) struct Asked {
 
 /// Data that threads write often. It has its own lines in the cache of a processor, so that reading its neighbours stays quick.
 #[repr(align(128))]
-pub(super) struct Apart<T>(pub(super) T);
+pub(super) struct CachePadded<T>(pub(super) T);
 
 /// Everything that the threads share.
 pub(super) struct Shared<'w> {
@@ -88,7 +88,7 @@ pub(super) struct Shared<'w> {
     pub(super) visit: Option<Visit<'w>>,
     pub(super) at_rest: Option<JudgeAtRest<'w>>,
     pub(super) source: NewSource<'w>,
-    pub(super) register: Apart<Mutex<Register>>,
+    pub(super) register: CachePadded<Mutex<Register>>,
     pub(super) desks: Vec<Mutex<ExpandedBlock>>,
     /// By block and partition: fingerprints with the numbers of their candidates.
     pub(super) sorted: Vec<Mutex<Vec<(u64, u32)>>>,
@@ -124,7 +124,7 @@ impl<'w> Shared<'w> {
             visit: world.visit,
             at_rest: world.at_rest,
             source: world.source,
-            register: Apart(Mutex::new(Register::new(Moves::new(world.width, world.budget)))),
+            register: CachePadded(Mutex::new(Register::new(Moves::new(world.width, world.budget)))),
             desks: (0..blocks).map(desk).collect(),
             sorted: (0..blocks * PARTITIONS).map(|_| Mutex::default()).collect(),
             seen: (0..PARTITIONS).map(|_| Mutex::new(Known::new(exact))).collect(),

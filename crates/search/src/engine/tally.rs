@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 
 use super::parents::Parents;
-use super::report::Stopped;
 use crate::search::{OnViolation, Progress};
 
 /// The results of a search so far. States have numbers in the order of their discovery.
@@ -67,7 +66,7 @@ impl Tally {
 }
 
 /// The result of a search.
-pub(super) struct Found {
+pub(crate) struct Found {
     pub(super) tally: Tally,
     pub(super) stopped: Option<Stopped>,
     /// By witness: its distance from the start.
@@ -77,10 +76,10 @@ pub(super) struct Found {
 }
 
 /// The names behind the numbers of a result.
-pub(super) struct Names<'n> {
-    pub(super) properties: &'n [&'static str],
-    pub(super) witnesses: &'n [&'static str],
-    pub(super) kinds: &'n [&'static str],
+pub(crate) struct Names<'n> {
+    pub(crate) properties: &'n [&'static str],
+    pub(crate) witnesses: &'n [&'static str],
+    pub(crate) kinds: &'n [&'static str],
 }
 
 /// A violation: the step to it. Without a step, `source` is the violating state.
@@ -147,4 +146,17 @@ impl Counts {
         self.first_step = self.first_step.or(other.first_step.take());
         self.first_state = self.first_state.or(other.first_state.take());
     }
+}
+
+/// Reasons why a search ends early.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Stopped {
+    /// Too many states.
+    MaxStates,
+    /// Too many steps.
+    MaxDepth,
+    /// Too much memory.
+    MaxMemory,
+    /// The caller ended it.
+    Interrupted,
 }

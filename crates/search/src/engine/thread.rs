@@ -4,10 +4,9 @@ use std::hint::black_box;
 use std::sync::atomic::Ordering;
 
 use super::block::{Block, Head};
-use super::chain::Chain;
+use super::chain_buffers::Chain;
 use super::fingerprints::{Fingerprints, PARTITIONS, partition};
 use super::known::Known;
-use super::listing::SLEEPERS;
 use super::moves::{MoveOutcome, Moves};
 use super::parents::Siblings;
 use super::phases::{BLOCK, Phase, lock};
@@ -17,6 +16,9 @@ use super::tally::Counts;
 
 /// Fingerprints that are read from memory together.
 const BATCH: usize = 64;
+
+/// Moves of a state that can be asleep.
+pub(super) const SLEEPERS: usize = 64;
 
 /// A thread with its copy of the moves.
 pub(super) struct Thread<'s, 'w> {

@@ -5,15 +5,15 @@ use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use super::bounds::BfsOptions;
-use super::checkpoint::{self, Checkpointing, Reader, Schedule, Trouble, Writer};
+use super::checkpoint::{self, Checkpointing, Reader, Schedule, SearchError, Writer};
 use super::distributed::{Mesh, STRIP_BLOCKS, Strips, share};
 use super::level::Level;
 use super::levels::{self, Frontier, Watch};
 use super::parents::{self, Parents};
 use super::phases::{BLOCK, Phase, ROUND, lock};
-use super::report::Stopped;
 use super::shared::Shared;
 use super::source::World;
+use super::tally::Stopped;
 use super::tally::{Counts, Found, Tally};
 use super::thread::Thread;
 use crate::search::Progress;
@@ -22,11 +22,11 @@ use crate::search::Progress;
 const BYTES_OF_MOVES: usize = 64;
 
 /// Searches a world. Returns the result, and the numbers of the steps to its first violation. Any number of threads finds the same.
-pub(super) fn search(
+pub(crate) fn search(
     bounds: &BfsOptions,
     world: World<'_>,
     watch: &mut Watch<'_>,
-) -> Result<(Found, Vec<u16>), Trouble> {
+) -> Result<(Found, Vec<u16>), SearchError> {
     let tally = Tally::new(Counts::new(world.kinds, world.properties), bounds.on_violation);
     let mesh = bounds.processes.as_ref().map(Mesh::connect).transpose()?;
     let blocks = if mesh.is_some() { STRIP_BLOCKS } else { ROUND };
@@ -45,9 +45,9 @@ pub(super) fn search(
 }
 
 /// Only temporary files are read and written without a path.
-impl From<io::Error> for Trouble {
-    fn from(error: io::Error) -> Trouble {
-        Trouble::Io(std::env::temp_dir(), error)
+impl From<io::Error> for SearchError {
+    fn from(error: io::Error) -> SearchError {
+        SearchError::Io(std::env::temp_dir(), error)
     }
 }
 
@@ -58,7 +58,7 @@ struct Process<'x, 's, 'w> {
 }
 
 impl Process<'_, '_, '_> {
-    fn begin(&mut self) -> Result<(), Trouble> {
+    fn begin(&mut self) -> Result<(), SearchError> {
         match (&self.walk.bounds.checkpoint, &mut self.mesh) {
             (Some(from), Some(mesh)) if from.resume => self.walk.resume_together(from, mesh)?,
             (Some(from), None) if from.resume => self.walk.resume(from)?,
@@ -69,7 +69,7 @@ impl Process<'_, '_, '_> {
 }
 
 impl Frontier for Process<'_, '_, '_> {
-    type Trouble = Trouble;
+    type Error = SearchError;
 
     fn tally(&mut self) -> &mut Tally {
         &mut self.walk.tally
@@ -82,7 +82,7 @@ impl Frontier for Process<'_, '_, '_> {
         }
     }
 
-    fn round(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Trouble> {
+    fn round(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, SearchError> {
         let walk = &mut self.walk;
         let is_last = walk.bounds.max_depth == Some(walk.tally.begun);
         walk.shared.is_last_level.store(is_last, Ordering::Relaxed);
@@ -101,7 +101,7 @@ impl Frontier for Process<'_, '_, '_> {
         true
     }
 
-    fn advance(&mut self) -> Result<(), Trouble> {
+    fn advance(&mut self) -> Result<(), SearchError> {
         self.walk.now = std::mem::take(&mut self.walk.next);
         self.mesh.as_mut().map_or(Ok(()), |mesh| self.walk.share_level(mesh))
     }
@@ -140,7 +140,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     }
 
     /// Expands the next blocks without other processes. Returns the reason if a bound ends the search.
-    fn round_alone(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Trouble> {
+    fn round_alone(&mut self, watch: &mut Watch<'_>) -> Result<Option<Stopped>, SearchError> {
         self.round()?;
         let stopped = match self.over_a_bound()? {
             _ if self.tally.is_over() => None,
@@ -201,7 +201,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     }
 
     /// Continues from a checkpoint.
-    pub(super) fn resume(&mut self, from: &Checkpointing) -> Result<(), Trouble> {
+    pub(super) fn resume(&mut self, from: &Checkpointing) -> Result<(), SearchError> {
         let is_same = checkpoint::read(&from.path, |input| {
             let is_same = input.record::<String>()? == self.name(from);
             if is_same {
@@ -211,7 +211,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
         });
         match is_same? {
             true => Ok(()),
-            false => Err(Trouble::OtherSubject(from.path.clone())),
+            false => Err(SearchError::OtherSubject(from.path.clone())),
         }
     }
 
@@ -345,7 +345,11 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
         self.tally.progress(self.occupied())
     }
 
-    fn found(mut self, stopped: Option<Stopped>, mut mesh: Option<&mut Mesh>) -> Result<(Found, Vec<u16>), Trouble> {
+    fn found(
+        mut self,
+        stopped: Option<Stopped>,
+        mut mesh: Option<&mut Mesh>,
+    ) -> Result<(Found, Vec<u16>), SearchError> {
         let mut steps = Vec::new();
         if let Some(violation) = self.tally.violation {
             let (_, path) = parents::path(violation.source, |state| self.parent(state, mesh.as_deref_mut()))?;
@@ -368,7 +372,7 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
     }
 
     /// Returns the parent of a state and the step. Each process has the parents of its own states.
-    fn parent(&self, state: u64, mesh: Option<&mut Mesh>) -> Result<Option<(u64, u32)>, Trouble> {
+    fn parent(&self, state: u64, mesh: Option<&mut Mesh>) -> Result<Option<(u64, u32)>, SearchError> {
         let own = self.tally.parents.parent(state);
         match mesh {
             Some(mesh) => Ok(share(mesh, &own)?.into_iter().flatten().next()),

@@ -76,7 +76,7 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
         known.insert(fingerprint, 0);
         prints.push(fingerprint);
         graph.add(&mut worker, &words, None);
-        let mut duties = Duties::default();
+        let mut duties = FairActions::default();
         let mut out = Successors::default();
         while graph.firsts.len() < prints.len() {
             let from = graph.firsts.len();
@@ -229,13 +229,13 @@ pub struct Told<M: Shareable> {
 }
 
 /// Numbers of the actions that must happen eventually.
-struct Duties<M: Shareable> {
+struct FairActions<M: Shareable> {
     actions: IndexSet<Action<M>, FxBuildHasher>,
     /// By offer, once it is known.
     known: Vec<Option<Option<u16>>>,
 }
 
-impl<M: Shareable> Default for Duties<M> {
+impl<M: Shareable> Default for FairActions<M> {
     fn default() -> Self {
         Self {
             actions: IndexSet::default(),
@@ -244,7 +244,7 @@ impl<M: Shareable> Default for Duties<M> {
     }
 }
 
-impl<M: Shareable> Duties<M> {
+impl<M: Shareable> FairActions<M> {
     fn of(&mut self, worker: &Worker<M>, offer: u32) -> Option<u16> {
         let at = offer as usize;
         if at >= self.known.len() {

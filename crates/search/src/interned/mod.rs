@@ -5,12 +5,13 @@
 //! | `arena` | the IDs of values, operations and steps |
 //! | [`reduction`] | steps that a search takes at once |
 //! | [`first`] | steps for which all others wait |
-//! | [`dead`] | parts of values that nothing reads again |
+//! | [`dead`], `dead_check` | parts of values that nothing reads again |
 //! | `observed` | the values that properties see in a search |
 //! | `plan` | the offers of a value, as IDs |
 //! | `memory` | tables of IDs |
 //! | `graph` | all states and steps in memory; endless fair runs |
 //! | `successors` | the successors of a state, as differences to it |
+//! | `states`, `search` | states as arrays of IDs; runs the engine on them |
 //! | `system` | the world as a [`System`](crate::System), for searches in any order |
 //! | `worker` | the cache of one thread: offers, outcomes of steps, results of operations, verdicts |
 //!
@@ -20,24 +21,22 @@
 
 mod arena;
 pub mod dead;
+mod dead_check;
 pub mod first;
 mod graph;
 mod memory;
 mod observed;
 mod plan;
 pub mod reduction;
+pub(crate) mod search;
+mod states;
 mod successors;
 mod system;
 mod worker;
 
-use std::ops::ControlFlow;
-
 use serde::de::DeserializeOwned;
-use sim_core::trace::Decision;
 use sim_core::{Action, Failure, Instance, Model, Offer, Op, Registered, StepProperty, World};
 
-use crate::engine::{self, BfsOptions, SearchReport, Space, Trouble};
-use crate::search::Progress;
 use arena::Arena;
 pub use dead::DeadParts;
 pub use first::GoFirst;
@@ -49,6 +48,10 @@ pub use system::{Ids, InternedSystem, Numbered};
 pub use worker::Worker;
 
 // Names of earlier releases.
+#[doc(hidden)]
+pub use self::QuiescentCheck as Resting;
+#[doc(hidden)]
+pub use self::WitnessFn as Witnessing;
 #[doc(hidden)]
 pub use self::reduction as at_once;
 
@@ -93,7 +96,7 @@ impl<M> Shareable for M where
 }
 
 /// Returns the witnesses that an operation reaches: bit `i` is the `i`-th of them.
-pub type Witnessing<M> = fn(&<M as Model>::Config, &Op<M>) -> u32;
+pub type WitnessFn<M> = fn(&<M as Model>::Config, &Op<M>) -> u32;
 
 /// Whether the second of two deliveries is the response to the first.
 pub type Answers<M> = fn(&Offer<M>, &Offer<M>) -> bool;
@@ -104,11 +107,11 @@ pub struct AtRest<M: Model> {
     /// Whether an offer happens by itself, or ends a fault.
     pub goes_on: fn(&Offer<M>) -> bool,
     /// Names and checks.
-    pub properties: Vec<(&'static str, Resting<M>)>,
+    pub properties: Vec<(&'static str, QuiescentCheck<M>)>,
 }
 
 /// Checks a quiescent world.
-pub type Resting<M> = fn(&World<'_, M>) -> Result<(), Failure>;
+pub type QuiescentCheck<M> = fn(&World<'_, M>) -> Result<(), Failure>;
 
 /// Maps a value to its counterpart in another state.
 pub type Renamed<M> = Box<dyn Fn(&<M as Model>::Value) -> <M as Model>::Value + Sync>;
@@ -136,7 +139,7 @@ pub struct Interned<'c, M: Model> {
     initial: World<'c, M>,
     names: Vec<&'static str>,
     witnesses: Vec<&'static str>,
-    witnessing: Witnessing<M>,
+    witnessing: WitnessFn<M>,
     instances: Vec<Placed<M>>,
     /// Per slot, the instances that read it.
     readers: Vec<Vec<u32>>,
@@ -144,7 +147,7 @@ pub struct Interned<'c, M: Model> {
     on_steps: Vec<(StepProperty<M>, u32)>,
     goes_on: fn(&Offer<M>) -> bool,
     /// Properties of quiescent states, with their bits.
-    at_rest: Vec<(Resting<M>, u32)>,
+    at_rest: Vec<(QuiescentCheck<M>, u32)>,
     /// Recognises the responses that are delivered together with their requests.
     round_trips: Option<Answers<M>>,
     /// The steps that are taken at once, and the places of the slots that can offer them.
@@ -168,7 +171,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         properties: &[Registered<M>],
         on_steps: &[StepProperty<M>],
         witnesses: Vec<&'static str>,
-        witnessing: Witnessing<M>,
+        witnessing: WitnessFn<M>,
     ) -> Self {
         let slots = initial.slots().len();
         assert!(slots <= usize::from(u16::MAX), "a world has at most 65,535 slots");
@@ -275,13 +278,6 @@ impl<'c, M: Shareable> Interned<'c, M> {
         }
     }
 
-    /// Returns a worker that takes no step at once. Tests compare its states with the reduced ones.
-    pub fn plain_worker(&self) -> Worker<M> {
-        let mut worker = self.worker();
-        worker.take_nothing_at_once();
-        worker
-    }
-
     /// Returns the same world, in which a state and its image count as one. This is sound only if each step and each property has an
     /// image, too. The initial state need not be its own image.
     #[must_use]
@@ -352,86 +348,6 @@ impl<'c, M: Shareable> Interned<'c, M> {
     /// Returns the numbers of calls of handlers, operations and properties, by all threads.
     pub fn runs(&self) -> (u64, u64, u64) {
         self.arena.runs()
-    }
-}
-
-/// States as arrays of value IDs, one for each slot.
-impl<M: Shareable> Interned<'_, M> {
-    /// Creates the memory of one thread. No result depends on it.
-    pub fn worker(&self) -> Worker<M> {
-        Worker::new(
-            self.initial.slots().len(),
-            self.instances.len(),
-            self.initial.index(M::faults()),
-        )
-    }
-
-    pub(crate) fn properties(&self) -> &[&'static str] {
-        &self.names
-    }
-
-    pub(crate) fn witnesses(&self) -> &[&'static str] {
-        &self.witnesses
-    }
-
-    /// Returns the number of slots.
-    pub fn width(&self) -> usize {
-        self.initial.slots().len()
-    }
-
-    /// Returns the initial state with its fingerprint.
-    pub fn initial(&self) -> (Vec<u32>, u64) {
-        let (state, fingerprint, _) = self.start();
-        (state, fingerprint)
-    }
-
-    /// Returns the initial state with its fingerprint, and the steps at once that lead to it.
-    fn start(&self) -> (Vec<u32>, u64, Vec<Decision<M>>) {
-        let arena = &self.arena;
-        let values = self.initial.values().iter().enumerate();
-        let mut state: Vec<u32> = values.map(|(at, value)| arena.value(at, value.clone())).collect();
-        let mut worker = self.worker();
-        let decisions = worker.settle(self, &mut state);
-        let mixes = state.iter().enumerate().map(|(at, id)| arena.mix(at, *id));
-        let fingerprint = mixes.fold(0, u64::wrapping_add);
-        let fingerprint = match &self.mirror {
-            None => fingerprint,
-            Some(_) => worker.common(self, &state),
-        };
-        (state, fingerprint, decisions)
-    }
-
-    /// Adds all successors of a state in canonical order.
-    pub fn successors(&self, worker: &mut Worker<M>, state: &[u32], fingerprint: u64, out: &mut Successors) {
-        worker.successors(self, state, fingerprint, out);
-    }
-
-    /// Returns the decisions that lead from the initial state along the successors with these numbers.
-    pub fn decisions(&self, path: &[u16]) -> Vec<Decision<M>> {
-        self.follow(self.worker(), path)
-    }
-
-    /// Returns the decisions of a path that names each step, also those that are taken at once.
-    pub(crate) fn single_steps(&self, path: &[u16]) -> Vec<Decision<M>> {
-        self.follow(self.plain_worker(), path)
-    }
-
-    fn follow(&self, mut worker: Worker<M>, path: &[u16]) -> Vec<Decision<M>> {
-        let (start, _, mut decisions) = self.start();
-        decisions.extend(worker.follow(self, &start, path));
-        decisions
-    }
-}
-
-impl<M: Shareable> Space for Interned<'_, M> {
-    type Action = Decision<M>;
-
-    fn search(
-        &self,
-        bounds: &BfsOptions,
-        watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-    ) -> Result<SearchReport<Decision<M>>, Trouble> {
-        engine::search(bounds, self, watch)
     }
 }
 

@@ -6,8 +6,9 @@ use std::sync::Mutex;
 
 use sim_core::Op;
 
+use super::search::search_world;
 use super::{Interned, Shareable, Successors};
-use crate::engine::{self, BfsOptions, SearchVerdict};
+use crate::engine::{BfsOptions, SearchVerdict};
 use crate::search::OnViolation;
 
 /// The inputs of all properties in one search. IDs of values are comparable between searches of the same [`Interned`].
@@ -74,7 +75,7 @@ impl<M: Shareable> Interned<'_, M> {
         };
         let mut world = self.searched(&at_rest);
         world.visit = Some(&visit);
-        let report = engine::search_world(&bounds, self, world, &mut |_| ControlFlow::Continue(())).ok()?;
+        let report = search_world(&bounds, self, world, &mut |_| ControlFlow::Continue(())).ok()?;
         if report.frontier > 0 || matches!(report.verdict, SearchVerdict::Inconclusive(_)) {
             return None;
         }

@@ -105,7 +105,7 @@ pub struct Worker<M: Shareable> {
     verdicts: Vec<FxHashMap<[u32; 3], bool>>,
     /// Reusable list of the slots that may have offers in the current state.
     offering: Vec<(u16, Run)>,
-    making: Making,
+    making: PartialSuccessor,
     /// By slot, then by value: its shares in the fingerprints of a state and of its image.
     images: Vec<Vec<Option<(u64, u64)>>>,
     /// By value of the budget, slot and value: the value without its dead parts.
@@ -120,7 +120,7 @@ pub struct Worker<M: Shareable> {
 
 /// The successor under construction.
 #[derive(Default)]
-struct Making {
+struct PartialSuccessor {
     words: Vec<u32>,
     /// The changed slots with their previous values. A slot can occur twice.
     changed: Vec<(u16, u32)>,
@@ -154,7 +154,7 @@ struct Mark {
     marks: Marks,
 }
 
-impl Making {
+impl PartialSuccessor {
     fn set(&mut self, at: u16, id: u32) {
         let word = &mut self.words[usize::from(at)];
         if *word != id {
@@ -210,7 +210,7 @@ impl<M: Shareable> Worker<M> {
             ids: Vec::new(),
             verdicts: vec![FxHashMap::default(); instances],
             offering: Vec::new(),
-            making: Making::default(),
+            making: PartialSuccessor::default(),
             images: vec![Vec::new(); slots],
             alive: Vec::new(),
             wanted: None,

@@ -1,16 +1,11 @@
-//! Exhaustive search of any [`System`]. This file has its options and `report` its results. The [`engine`](crate::engine) runs it.
+//! Exhaustive search of any [`System`](crate::System). This file has its options and `report` its results. The [`engine`](crate::engine) runs it.
 
 pub mod drawing;
 pub mod fairness;
 pub mod liveness;
 mod report;
 
-use std::ops::ControlFlow;
-
 pub use report::{Extent, Judged, Reached, Report, Trace, Traces, Unfinished, Verdict, Why};
-
-use crate::engine::systems;
-use crate::system::System;
 
 /// The property that a state without successors violates, where deadlocks are looked for.
 pub const NO_DEADLOCK: &str = "no-deadlock";
@@ -156,49 +151,5 @@ impl Search {
             Order::BreadthFirst | Order::Iterative => Traces::Shortest,
             Order::DepthFirst => Traces::AsFound,
         }
-    }
-
-    /// Searches `system`.
-    pub fn run<S: System>(&self, system: &S) -> Report<S> {
-        self.run_watched(system, &mut |_| ControlFlow::Continue(()))
-    }
-
-    /// Searches `system`, and reports progress to `watch` at least every 8,192 states. If `watch` breaks, the search ends and reports
-    /// its results so far.
-    pub fn run_watched<S: System>(&self, system: &S, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> Report<S> {
-        systems::search(system, self, watch).report()
-    }
-
-    /// Like [`run_watched`](Self::run_watched), with several threads. The result is the same. A depth-first search uses one of them.
-    ///
-    /// ```
-    /// # use std::ops::ControlFlow;
-    /// # use sim_search::{Findings, Search, Steps, System};
-    /// /// Counts from 0 to 999.
-    /// struct Counter;
-    ///
-    /// impl System for Counter {
-    ///     type State = u32;
-    ///     type Action = &'static str;
-    ///
-    ///     fn initial(&self) -> Vec<u32> {
-    ///         vec![0]
-    ///     }
-    ///
-    ///     fn successors(&self, state: &u32, steps: &mut Steps<Self>) {
-    ///         steps.add("count", (state + 1) % 1_000);
-    ///     }
-    /// #   fn properties(&self) -> Vec<&'static str> { Vec::new() }
-    /// #   fn judge(&self, _: &u32, _: &mut Findings) {}
-    /// }
-    ///
-    /// let report = Search::breadth_first().run_on(2, &Counter, &mut |_| ControlFlow::Continue(()));
-    /// assert_eq!(report.states, 1_000);
-    /// ```
-    pub fn run_on<S>(&self, threads: usize, system: &S, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> Report<S>
-    where
-        S: System<State: Send + Sync> + Sync,
-    {
-        systems::search_on(threads, system, self, watch).report()
     }
 }

@@ -14,6 +14,10 @@ pub use offers::{of_links, of_process, of_queue, on_queue};
 
 pub use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::LinkHealing as Healing;
+
 /// Names of the slots, in canonical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Slot {
@@ -218,7 +222,7 @@ pub trait Quorum:
     /// Returns all nodes, voters first.
     fn nodes(config: &Self::Config) -> NodeSet;
     /// Returns whether cut links can heal.
-    fn healing(config: &Self::Config) -> Healing;
+    fn healing(config: &Self::Config) -> LinkHealing;
     /// Returns whether each node has a state machine in a separate slot.
     fn controllers(config: &Self::Config) -> Layer;
     /// Returns whether there is a client with connections to all members.
@@ -238,7 +242,7 @@ pub enum Layer {
 
 /// Whether cut links can heal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Healing {
+pub enum LinkHealing {
     /// Cut links can heal at any time.
     Possible,
     /// Links stay cut.

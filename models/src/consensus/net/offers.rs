@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use sim_core::{Action, Arrival, Broken, Hold, Input, Offer, Offers, Op, Queue};
 
-use super::{End, Fault, Healing, Kind, Layer, Links, Local, Mark, MemberEvent, Quorum, Slot, environment};
+use super::{End, Fault, Kind, Layer, LinkHealing, Links, Local, Mark, MemberEvent, Quorum, Slot, environment};
 use crate::terms::members::{Lane, NodeId};
 
 /// Offers to end a running process. For a stopped process, offers to start it or to replace its disk.
@@ -72,7 +72,7 @@ pub fn of_links<M: Quorum>(config: &M::Config, links: &Links, out: &mut Offers<'
     for (at, a) in nodes.iter().enumerate() {
         for b in &nodes[at + 1..] {
             if links.is_cut(*a, *b) || links.is_cut(*b, *a) {
-                if M::healing(config) == Healing::Possible {
+                if M::healing(config) == LinkHealing::Possible {
                     out.push(heal(*a, *b));
                 }
                 continue;

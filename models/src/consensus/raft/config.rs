@@ -3,7 +3,7 @@
 use sim_core::Budget;
 
 use super::Rules;
-use crate::consensus::net::{Faults, Healing, Kind, Layer};
+use crate::consensus::net::{Faults, Kind, Layer, LinkHealing};
 use crate::message::raft::VoterKey;
 use crate::terms::Directory;
 use crate::terms::members::{NodeId, NodeSet};
@@ -29,7 +29,7 @@ pub struct Config {
     /// Whether each node runs a controller.
     pub controllers: Layer,
     /// Whether cut links can heal.
-    pub healing: Healing,
+    pub healing: LinkHealing,
     /// When a leader flushes the entries that it appended.
     pub flushing: Flushing,
 }
@@ -55,7 +55,7 @@ impl Config {
             commit_news: Layer::Absent,
             followers: Layer::Absent,
             controllers: Layer::Absent,
-            healing: Healing::Possible,
+            healing: LinkHealing::Possible,
             flushing: Flushing::Later,
         }
     }

@@ -10,7 +10,7 @@ use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
 /// Age of a message, by its epoch.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Heard {
+pub(super) enum MessageAge {
     /// The message is from an earlier epoch.
     Old,
     /// The message is from the member's epoch, which the message may have raised.
@@ -76,9 +76,9 @@ impl Side<'_> {
     }
 
     /// Moves to `epoch` if it is newer, then follows `leader` if this member has no leader yet.
-    pub(super) fn learn(&mut self, cx: &mut Context<'_>, epoch: Epoch, leader: Option<NodeId>) -> Heard {
+    pub(super) fn learn(&mut self, cx: &mut Context<'_>, epoch: Epoch, leader: Option<NodeId>) -> MessageAge {
         if epoch < self.member.epoch() {
-            return Heard::Old;
+            return MessageAge::Old;
         }
         if epoch > self.member.epoch() {
             self.leave(cx, Role::Unattached);
@@ -92,7 +92,7 @@ impl Side<'_> {
         if let Some(leader) = leader.filter(|leader| *leader != self.me && self.member.state().leader.is_none()) {
             self.follow(cx, leader);
         }
-        Heard::Current
+        MessageAge::Current
     }
 
     /// Becomes a follower of `leader` in the current epoch.
@@ -299,7 +299,7 @@ pub fn on_check_quorum(mut at: Side<'_>, cx: &mut Context<'_>) {
 /// Handles a vote or pre-vote request. Kafka: `handleVoteRequest`.
 pub fn on_vote(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, vote: &Vote) {
     // Rejects a request for another directory ID of this voter, but adopts its epoch. Kafka: INVALID_VOTER_KEY.
-    let is_current = at.learn(cx, vote.epoch, None) == Heard::Current;
+    let is_current = at.learn(cx, vote.epoch, None) == MessageAge::Current;
     let is_meant = match cx.config().rules.voter_identity {
         VoterIdentity::Id => true,
         VoterIdentity::IdAndDir => vote.voter == at.member.key(at.me),
@@ -351,7 +351,7 @@ pub fn on_vote_response(
     (ballot, epoch, leader): (Ballot, Epoch, Option<NodeId>),
     is_granted: bool,
 ) {
-    if at.learn(cx, epoch, leader) == Heard::Old {
+    if at.learn(cx, epoch, leader) == MessageAge::Old {
         return;
     }
     match (&mut at.member.role, ballot) {
@@ -389,7 +389,7 @@ fn possible(cx: &Context<'_>, refused: NodeSet) -> NodeSet {
 /// Differs from Kafka: the receiver responds only if the epoch is outdated. Without a clock, the leader resends the request only after
 /// its connection broke.
 pub fn on_begin(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch) {
-    if at.learn(cx, epoch, Some(from)) == Heard::Old {
+    if at.learn(cx, epoch, Some(from)) == MessageAge::Old {
         let state = at.member.state();
         return cx.reply(from, Msg::Current(state.epoch, state.leader));
     }

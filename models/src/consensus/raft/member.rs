@@ -11,6 +11,10 @@ use crate::message::raft::VoterKey;
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 use crate::terms::{Directory, Offset};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::DelayedFetch as Parked;
+
 /// The file `quorum-state`. Kafka: `QuorumStateData`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct QuorumState {
@@ -30,7 +34,7 @@ impl QuorumState {
 
 /// A fetch that waits at the leader for new data.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct Parked {
+pub struct DelayedFetch {
     /// Directory ID of the fetching replica.
     pub directory: Directory,
     /// Fetch offset.
@@ -45,7 +49,7 @@ pub struct Leading {
     /// Acknowledged end offset of each other voter.
     pub ends: BTreeMap<NodeId, Offset>,
     /// Waiting fetches.
-    pub parked: BTreeMap<NodeId, Parked>,
+    pub parked: BTreeMap<NodeId, DelayedFetch>,
     /// End offset of the log when the epoch began.
     pub start: Offset,
 }

@@ -4,7 +4,7 @@ use alloc::collections::BTreeMap;
 
 use sim_core::Budget;
 
-use super::member::{Contact, Following, Leading, Parked, QuorumState, Role};
+use super::member::{Contact, DelayedFetch, Following, Leading, QuorumState, Role};
 use super::rules::PreVote;
 use super::{Config, Ledger, Value};
 use crate::consensus::net::{Kind, Layer, Links, Mark, Slot};
@@ -117,7 +117,7 @@ impl Mirror {
             .collect()
     }
 
-    fn parked(self, fetches: &BTreeMap<NodeId, Parked>) -> BTreeMap<NodeId, Parked> {
+    fn parked(self, fetches: &BTreeMap<NodeId, DelayedFetch>) -> BTreeMap<NodeId, DelayedFetch> {
         let mut fetches = self.keyed(fetches);
         for parked in fetches.values_mut() {
             parked.high_watermark = self.told(parked.high_watermark);

@@ -7,8 +7,8 @@ use sim_core::{Action, Input, Model, Never, Offer, Offers, Op, Queue, Span};
 use super::member::{Contact, Following, Role};
 use super::{Command, Config, Controller, Fact, Flushing, Ledger, Log, Member, Raft, Stage, Timer, Value, step};
 use crate::consensus::net::{
-    Fault, Healing, Kind, Layer, Links, Local, Mark, MemberEvent, Quorum, Slot, lanes, of_links, of_process, of_queue,
-    offered_by, on_queue,
+    Fault, Kind, Layer, LinkHealing, Links, Local, Mark, MemberEvent, Quorum, Slot, lanes, of_links, of_process,
+    of_queue, offered_by, on_queue,
 };
 use crate::message::raft::Msg;
 use crate::terms::members::{Lane, NodeId, NodeSet};
@@ -18,7 +18,7 @@ impl Quorum for Raft {
         config.nodes()
     }
 
-    fn healing(config: &Config) -> Healing {
+    fn healing(config: &Config) -> LinkHealing {
         config.healing
     }
 

@@ -2,8 +2,8 @@
 
 use alloc::vec::Vec;
 
-use super::election::Heard;
-use super::member::{Contact, Fetching, Parked, Role};
+use super::election::MessageAge;
+use super::member::{Contact, DelayedFetch, Fetching, Role};
 use super::{Context, Fact, Side};
 use crate::consensus::net::Layer;
 use crate::message::raft::{Content, Entry, Fetch, Fetched, Msg, Notice, Tip};
@@ -149,7 +149,7 @@ pub fn on_fetch(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, fetch: &Fe
             leading.ends.insert(from, fetch.from.end);
         }
         if cx.arrival() == sim_core::Arrival::InOrder {
-            let parked = Parked {
+            let parked = DelayedFetch {
                 directory: fetch.replica.directory,
                 offset: fetch.from.end,
                 high_watermark: fetch.high_watermark,
@@ -218,7 +218,7 @@ pub fn on_fetch_response(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, e
 
 /// Adopts the epoch and leader of a response. Returns true if the follower was waiting for this response.
 fn expects(at: &mut Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: Epoch) -> bool {
-    if at.learn(cx, epoch, Some(from)) == Heard::Old {
+    if at.learn(cx, epoch, Some(from)) == MessageAge::Old {
         return false;
     }
     let leader = at.member.state().leader;

@@ -8,8 +8,8 @@ use super::client::of_client;
 use super::member::{Role, Stage};
 use super::{Client, Command, Config, Fact, Ledger, Log, Member, Stages, Timer, Value, Zab, step};
 use crate::consensus::net::{
-    Fault, Healing, Kind, Layer, Links, Local, Mark, MemberEvent, Quorum, Slot, lanes, of_links, of_process, of_queue,
-    offered_by, on_queue,
+    Fault, Kind, Layer, LinkHealing, Links, Local, Mark, MemberEvent, Quorum, Slot, lanes, of_links, of_process,
+    of_queue, offered_by, on_queue,
 };
 use crate::message::zab::Msg;
 use crate::terms::members::{Lane, NodeId, NodeSet};
@@ -19,8 +19,8 @@ impl Quorum for Zab {
         config.nodes()
     }
 
-    fn healing(_config: &Config) -> Healing {
-        Healing::Possible
+    fn healing(_config: &Config) -> LinkHealing {
+        LinkHealing::Possible
     }
 
     fn controllers(_config: &Config) -> Layer {

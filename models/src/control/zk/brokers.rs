@@ -9,10 +9,10 @@ use crate::config::Config;
 use crate::decisions::zk_election::{self, Outcome};
 use crate::fact::Fact;
 use crate::message::Msg;
-use crate::message::zk_control::{Fate, Occasion};
+use crate::message::zk_control::{Fate, MetadataReason};
 use crate::metadata::{Assignment, BrokerState, Cluster, PartitionState, Record, Registration};
 use crate::rules::BounceDetection;
-use crate::state::zk::{Active, ControllerEvent, Doing, Plan, Planned, Resume, Session, Stop, Then};
+use crate::state::zk::{Active, ControllerEvent, Plan, Planned, RequestPurpose, Resume, Session, Stop, Then};
 use crate::terms::{BrokerEpoch, BrokerId, Brokers, Code, ControllerEpoch, Directory, Node, Partition, TopicIndex};
 
 /// Returns a function that checks whether a broker is registered and not shutting down.
@@ -52,7 +52,7 @@ impl KafkaControllerSide<'_> {
             cx.announce(Fact::Registered(*id, known.epoch));
         }
         self.schedule_balance(cx);
-        self.update_metadata(cx, &alive, &[], Occasion::Beginning);
+        self.update_metadata(cx, &alive, &[], MetadataReason::Beginning);
         self.bring_online(cx, &alive);
         let mut plan = Plan::new(Then::Nothing);
         for id in cx.config().broker_ids().filter(|id| !alive.contains(id)) {
@@ -79,7 +79,7 @@ impl KafkaControllerSide<'_> {
         }
         if !states.is_empty() {
             let everybody = self.known_brokers();
-            self.update_metadata(cx, &everybody, &states, Occasion::Change);
+            self.update_metadata(cx, &everybody, &states, MetadataReason::Change);
         }
     }
 
@@ -128,7 +128,7 @@ impl KafkaControllerSide<'_> {
         let Some(active) = &mut self.controller.active else {
             return;
         };
-        if active.doing != Some(Doing::ReadingBrokers) {
+        if active.doing != Some(RequestPurpose::ReadingBrokers) {
             return;
         }
         active.doing = None;
@@ -158,7 +158,7 @@ impl KafkaControllerSide<'_> {
                 .for_each(|id| self.remove_replicas(cx, &cluster, &mut plan, *id));
             if plan.planned.is_empty() {
                 let everybody = self.known_brokers();
-                self.update_metadata(cx, &everybody, &[], Occasion::Change);
+                self.update_metadata(cx, &everybody, &[], MetadataReason::Change);
             }
         }
         self.carry_out(cx, plan);
@@ -190,8 +190,8 @@ impl KafkaControllerSide<'_> {
             .collect();
         let cluster = active.cluster.clone();
         let new: Brokers = new.iter().map(|(id, _)| *id).collect();
-        self.update_metadata(cx, &others, &[], Occasion::Change);
-        self.update_metadata(cx, &new, &all, Occasion::Beginning);
+        self.update_metadata(cx, &others, &[], MetadataReason::Change);
+        self.update_metadata(cx, &new, &all, MetadataReason::Beginning);
         self.bring_online(cx, &new);
         let mut plan = Plan::new(Then::Nothing);
         self.elect_offline(cx, &cluster, &mut plan);

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::KafkaControllerSide;
 use crate::Context;
 use crate::message::Msg;
-use crate::message::zk_control::{LeaderAndIsr, Occasion, Sender, StopReplica, UpdateMetadata};
+use crate::message::zk_control::{LeaderAndIsr, MetadataReason, Sender, StopReplica, UpdateMetadata};
 use crate::metadata::{Cluster, PartitionState};
 use crate::state::zk::{Planned, Stop};
 use crate::terms::{BrokerId, Brokers, Node, Partition, TopicId, TopicIndex, TopicSettings};
@@ -58,7 +58,7 @@ impl KafkaControllerSide<'_> {
         });
         let states: Vec<_> = known.collect();
         let everybody = self.known_brokers();
-        self.update_metadata(cx, &everybody, &states, Occasion::Change);
+        self.update_metadata(cx, &everybody, &states, MetadataReason::Change);
     }
 
     /// Sends a replica its role.
@@ -89,7 +89,7 @@ impl KafkaControllerSide<'_> {
         cx: &mut Context<'_>,
         to: &[BrokerId],
         states: &[(Partition, PartitionState)],
-        occasion: Occasion,
+        occasion: MetadataReason,
     ) {
         let brokers = self.known_brokers();
         // Kafka: `LeaderAndIsr.LeaderDuringDelete` marks these partitions.
@@ -138,7 +138,7 @@ impl KafkaControllerSide<'_> {
                     brokers: brokers.clone(),
                     partitions: Vec::new(),
                     deleted: [topic].into(),
-                    occasion: Occasion::Change,
+                    occasion: MetadataReason::Change,
                 };
                 cx.send(Node::Broker(*id), Msg::UpdateMetadata(request.into()));
             }

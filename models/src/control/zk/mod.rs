@@ -19,15 +19,20 @@ use crate::rules::{ExpiredController, ZkWriteFencing};
 use crate::state::{Slot, Value};
 use crate::terms::{BrokerEpoch, BrokerId, Code, Node, Timer};
 
-pub use crate::message::zk_control::{Fate, LeaderAndIsr, Occasion, Sender, StopReplica, UpdateMetadata};
+pub use crate::message::zk_control::{Fate, LeaderAndIsr, MetadataReason, Sender, StopReplica, UpdateMetadata};
 pub use crate::state::broker::ControllerFence;
 pub use crate::state::zk::{
-    Active, ControllerEvent, Doing, KafkaController, Leaving, Phase, Plan, Planned, Resume, Session, Stop, Then,
+    Active, ControllerEvent, KafkaController, Leaving, Phase, Plan, Planned, RequestPurpose, Resume, Session, Stop,
+    Then,
 };
 
 // Names of earlier releases.
 #[doc(hidden)]
 pub use self::ControllerFence as Allegiance;
+#[doc(hidden)]
+pub use self::MetadataReason as Occasion;
+#[doc(hidden)]
+pub use self::RequestPurpose as Doing;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The controller on a broker.
@@ -190,8 +195,8 @@ impl KafkaControllerSide<'_> {
 
     fn handle(&mut self, cx: &mut Context<'_>, event: ControllerEvent) {
         match event {
-            ControllerEvent::BrokerChange => self.wait_for(cx, Doing::ReadingBrokers),
-            ControllerEvent::IsrChange => self.wait_for(cx, Doing::ReadingIsrChanges),
+            ControllerEvent::BrokerChange => self.wait_for(cx, RequestPurpose::ReadingBrokers),
+            ControllerEvent::IsrChange => self.wait_for(cx, RequestPurpose::ReadingIsrChanges),
             ControllerEvent::Recheck => self.recheck(cx),
             ControllerEvent::Alter(from, alter) => self.alter(cx, from, &alter),
             ControllerEvent::Shutdown(id, epoch) => self.shut_down(cx, id, epoch),
@@ -206,7 +211,7 @@ impl KafkaControllerSide<'_> {
         }
     }
 
-    fn wait_for(&mut self, cx: &mut Context<'_>, doing: Doing) {
+    fn wait_for(&mut self, cx: &mut Context<'_>, doing: RequestPurpose) {
         if let Some(active) = &mut self.controller.active {
             active.doing = Some(doing);
         }
@@ -219,10 +224,10 @@ impl KafkaControllerSide<'_> {
         let Some(active) = &self.controller.active else { return };
         let request = match &active.doing {
             None => return,
-            Some(Doing::ReadingBrokers) => Request::ReadBrokers,
-            Some(Doing::ReadingIsrChanges) => Request::ReadIsrChanges,
-            Some(Doing::ReadingState(partition, _)) => Request::ReadState(*partition),
-            Some(Doing::Writing(plan)) => Request::Multi {
+            Some(RequestPurpose::ReadingBrokers) => Request::ReadBrokers,
+            Some(RequestPurpose::ReadingIsrChanges) => Request::ReadIsrChanges,
+            Some(RequestPurpose::ReadingState(partition, _)) => Request::ReadState(*partition),
+            Some(RequestPurpose::Writing(plan)) => Request::Multi {
                 author: active.epoch,
                 check: fenced.then_some(active.epoch),
                 writes: plan.writes(),

@@ -11,7 +11,7 @@ use crate::message::zk_control::Fate;
 use crate::message::zookeeper::Write;
 use crate::metadata::{Assignment, Cluster, PartitionState};
 use crate::rules::{IsrAuthority, ReassignmentIsr};
-use crate::state::zk::{ControllerEvent, Doing, Leaving, Phase, Plan, Resume, Stop, Then, Why};
+use crate::state::zk::{ControllerEvent, Leaving, Phase, Plan, RequestPurpose, Resume, Stop, Then, Why};
 use crate::terms::{BrokerId, Brokers, Code, Partition, TopicIndex, UncleanElection};
 
 impl KafkaControllerSide<'_> {
@@ -191,7 +191,7 @@ impl KafkaControllerSide<'_> {
         if gone.is_empty() || knows {
             self.take_out(cx, partition, leaving);
         } else {
-            self.wait_for(cx, Doing::ReadingState(partition, leaving));
+            self.wait_for(cx, RequestPurpose::ReadingState(partition, leaving));
         }
     }
 
@@ -200,7 +200,7 @@ impl KafkaControllerSide<'_> {
         let Some(active) = &mut self.controller.active else {
             return;
         };
-        let Some(Doing::ReadingState(_, leaving)) = active.doing.clone() else {
+        let Some(RequestPurpose::ReadingState(_, leaving)) = active.doing.clone() else {
             return;
         };
         active.doing = None;

@@ -11,11 +11,11 @@ use crate::config::{Balance, Creation, TimeModel};
 use crate::decisions::isr::Candidate;
 use crate::decisions::placement;
 use crate::decisions::zk_election::{self, Outcome};
-use crate::message::zk_control::Occasion;
+use crate::message::zk_control::MetadataReason;
 use crate::message::zookeeper::Write;
 use crate::message::{AlterPartition, Command};
 use crate::metadata::{Assignment, Cluster, PartitionState, Record, Recovery};
-use crate::state::zk::{Doing, Plan, Then};
+use crate::state::zk::{Plan, RequestPurpose, Then};
 use crate::terms::{BrokerId, Brokers, Code, Election, Partition, Timer, TopicIndex, TopicSettings, UncleanElection};
 
 impl KafkaControllerSide<'_> {
@@ -24,7 +24,7 @@ impl KafkaControllerSide<'_> {
         let Some(active) = &mut self.controller.active else {
             return;
         };
-        if active.doing != Some(Doing::ReadingIsrChanges) {
+        if active.doing != Some(RequestPurpose::ReadingIsrChanges) {
             return;
         }
         active.doing = None;
@@ -35,7 +35,7 @@ impl KafkaControllerSide<'_> {
             self.soon_if_done(*partition);
         }
         let everybody = self.known_brokers();
-        self.update_metadata(cx, &everybody, changes, Occasion::Change);
+        self.update_metadata(cx, &everybody, changes, MetadataReason::Change);
         self.go_on(cx);
     }
 

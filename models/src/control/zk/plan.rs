@@ -10,7 +10,7 @@ use crate::message::zookeeper::Changed;
 use crate::message::{Altered, Msg};
 use crate::metadata::PartitionState;
 use crate::rules::ZkWriteFencing;
-use crate::state::zk::{ControllerEvent, Doing, Phase, Plan, Planned, Then};
+use crate::state::zk::{ControllerEvent, Phase, Plan, Planned, RequestPurpose, Then};
 use crate::terms::{Choice, Code, Node, Partition};
 
 impl KafkaControllerSide<'_> {
@@ -19,7 +19,7 @@ impl KafkaControllerSide<'_> {
         if plan.topics.is_empty() && plan.planned.is_empty() {
             self.finish(cx, &plan, &[]);
         } else {
-            self.wait_for(cx, Doing::Writing(Box::new(plan)));
+            self.wait_for(cx, RequestPurpose::Writing(Box::new(plan)));
         }
     }
 
@@ -28,7 +28,7 @@ impl KafkaControllerSide<'_> {
         let Some(active) = &mut self.controller.active else {
             return;
         };
-        let Some(Doing::Writing(plan)) = active.doing.clone() else {
+        let Some(RequestPurpose::Writing(plan)) = active.doing.clone() else {
             return;
         };
         active.doing = None;

@@ -8,7 +8,7 @@ use sim_core::Span;
 use super::{Host, Record, Runtime};
 use crate::coordinator::group::{Context, Effect, Entry, Group, Input, Request, Timer};
 use crate::coordinator::{CoordinatorError, RequestId};
-use crate::state::coordinator::{Alarm, HostedGroup};
+use crate::state::coordinator::{ClockedTimer, HostedGroup};
 
 /// `offsets.commit.timeout.ms`
 const APPEND_TIMEOUT: Span = Span::from_s(5);
@@ -30,7 +30,7 @@ impl<H: Host> Runtime<'_, H> {
             }
         }
         if !waits_for_members {
-            self.arm(Alarm::Append(name.clone(), id), self.host.now() + APPEND_TIMEOUT);
+            self.arm(ClockedTimer::Append(name.clone(), id), self.host.now() + APPEND_TIMEOUT);
         }
         self.to_group(name, input);
         Ok(())
@@ -70,11 +70,11 @@ impl<H: Host> Runtime<'_, H> {
             let own = self.state.groups.get_mut(name).expect("the group has had an input");
             match effect {
                 Effect::Respond(id, response) => {
-                    self.state.deadlines.remove(&Alarm::Append(name.clone(), id));
+                    self.state.deadlines.remove(&ClockedTimer::Append(name.clone(), id));
                     self.host.respond_for_group(own, id, response);
                 }
                 Effect::SetTimer(timer, span) if H::HAS_CLOCK => {
-                    self.arm(Alarm::Group(name.clone(), timer), self.host.now() + span);
+                    self.arm(ClockedTimer::Group(name.clone(), timer), self.host.now() + span);
                 }
                 Effect::SetTimer(timer @ (Timer::InitialDelay | Timer::Session(_)), _) => {
                     own.timers.insert(timer);
@@ -85,7 +85,7 @@ impl<H: Host> Runtime<'_, H> {
                 ) => {}
                 Effect::CancelTimer(timer) => {
                     own.timers.remove(&timer);
-                    self.state.deadlines.remove(&Alarm::Group(name.clone(), timer));
+                    self.state.deadlines.remove(&ClockedTimer::Group(name.clone(), timer));
                 }
                 Effect::Append(entries) => self.append(Record::Group(name.clone(), entries)),
             }

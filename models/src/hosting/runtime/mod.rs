@@ -19,7 +19,7 @@ use alloc::vec::Vec;
 use sim_core::{Instant, Span};
 
 use crate::coordinator::{CoordinatorError, group, txn};
-use crate::state::coordinator::{Alarm, Coordinator, Owner};
+use crate::state::coordinator::{ClockedTimer, Coordinator, Owner};
 use crate::terms::Offset;
 
 pub(super) use groups::in_context;
@@ -88,23 +88,23 @@ impl<H: Host> Runtime<'_, H> {
     /// With a clock: fires the earliest timer that is due and that `may_fire` accepts, and returns it.
     pub fn fire(
         &mut self,
-        may_fire: impl Fn(&Alarm<H::Group, H::Transaction>) -> bool,
-    ) -> Option<Alarm<H::Group, H::Transaction>> {
+        may_fire: impl Fn(&ClockedTimer<H::Group, H::Transaction>) -> bool,
+    ) -> Option<ClockedTimer<H::Group, H::Transaction>> {
         let now = self.host.now();
         let deadlines = self.state.deadlines.iter();
         let due = deadlines.filter(|(alarm, at)| **at <= now && may_fire(alarm));
         let alarm = due.min_by_key(|(_, at)| **at)?.0.clone();
         self.state.deadlines.remove(&alarm);
         match &alarm {
-            Alarm::Group(name, timer) => self.to_group(name, group::Input::Fired(timer.clone())),
+            ClockedTimer::Group(name, timer) => self.to_group(name, group::Input::Fired(timer.clone())),
             // The entry stays in the log, and counts if it is replicated later.
-            Alarm::Append(name, request) => {
+            ClockedTimer::Append(name, request) => {
                 let response = group::Response::Refused(CoordinatorError::CoordinatorNotAvailable);
                 let own = self.state.groups.entry(name.clone()).or_default();
                 self.host.respond_for_group(own, *request, response);
             }
-            Alarm::Transaction(id, timer) => self.to_transaction(id, txn::Input::Fired(*timer)),
-            Alarm::Markers(id) => self.retry_markers(id),
+            ClockedTimer::Transaction(id, timer) => self.to_transaction(id, txn::Input::Fired(*timer)),
+            ClockedTimer::Markers(id) => self.retry_markers(id),
         }
         Some(alarm)
     }
@@ -125,7 +125,7 @@ impl<H: Host> Runtime<'_, H> {
         self.state.writes.push_back((end, owner));
     }
 
-    fn arm(&mut self, alarm: Alarm<H::Group, H::Transaction>, at: Instant) {
+    fn arm(&mut self, alarm: ClockedTimer<H::Group, H::Transaction>, at: Instant) {
         if H::HAS_CLOCK {
             self.state.deadlines.insert(alarm, at);
         }
@@ -136,7 +136,7 @@ impl<G: Ord, T: Ord> Coordinator<G, T> {
     /// Extends all sessions, as the heartbeats would have done that a driver has skipped.
     pub fn extend_sessions(&mut self, by: Span) {
         for (alarm, at) in &mut self.deadlines {
-            if matches!(alarm, Alarm::Group(_, group::Timer::Session(_))) {
+            if matches!(alarm, ClockedTimer::Group(_, group::Timer::Session(_))) {
                 *at += by;
             }
         }

@@ -8,7 +8,7 @@ use sim_core::Span;
 use super::{Host, Record, Runtime};
 use crate::coordinator::txn::{Context, Effect, Input, Marker, Metadata, Request, Response, Timer, Transaction};
 use crate::coordinator::{CoordinatorError, RequestId, TopicPartition};
-use crate::state::coordinator::{Alarm, Delivery, HostedTransaction};
+use crate::state::coordinator::{ClockedTimer, Delivery, HostedTransaction};
 use crate::terms::{BrokerId, Code, Partition};
 
 /// The pause before a marker is sent again.
@@ -87,7 +87,7 @@ impl<H: Host> Runtime<'_, H> {
             }
             Err(_) => {
                 markers.insert(partition, (marker, Delivery::Failed));
-                self.arm(Alarm::Markers(id.clone()), self.host.now() + BACKOFF);
+                self.arm(ClockedTimer::Markers(id.clone()), self.host.now() + BACKOFF);
             }
         }
     }
@@ -135,11 +135,13 @@ impl<H: Host> Runtime<'_, H> {
                 // Without a clock the timeout follows from the state, and so does the expiry.
                 Effect::SetTimer(next) => {
                     for timer in [Timer::Timeout, Timer::Expiry] {
-                        self.state.deadlines.remove(&Alarm::Transaction(id.clone(), timer));
+                        self.state
+                            .deadlines
+                            .remove(&ClockedTimer::Transaction(id.clone(), timer));
                     }
                     if let Some((timer, span)) = next {
                         let at = self.host.checked_at(timer, self.host.now() + span);
-                        self.arm(Alarm::Transaction(id.clone(), timer), at);
+                        self.arm(ClockedTimer::Transaction(id.clone(), timer), at);
                     }
                 }
                 Effect::TakeProducerId => self.host.take_producer_id(),

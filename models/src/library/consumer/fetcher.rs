@@ -7,7 +7,7 @@ use core::mem;
 
 use super::state::{Consumer, Cursor, Fatal, Found, Host, Notice, Offsets, Query, Question, Record, ResetPolicy};
 use crate::coordinator::TopicPartition;
-use crate::library::subscription::{Remedy, Validation, remedy, validate};
+use crate::library::subscription::{FetchErrorAction, Validation, remedy, validate};
 use crate::state::application::Position;
 use crate::terms::{LeaderEpoch, Offset};
 
@@ -52,8 +52,10 @@ impl Consumer {
                     processed.extend(last.map(|last| (partition, i64::from(last.0) + 1)));
                 }
                 Found::Error(error, successor) => match remedy(error) {
-                    Remedy::Reset => self.reset(partition, Fatal::OutOfRange),
-                    Remedy::FindLeader => self.lose_leader(&partition, question.broker, successor, host.now()),
+                    FetchErrorAction::Reset => self.reset(partition, Fatal::OutOfRange),
+                    FetchErrorAction::FindLeader => {
+                        self.lose_leader(&partition, question.broker, successor, host.now())
+                    }
                 },
             }
         }

@@ -6,7 +6,7 @@ use super::parts::{Offers, environment, fire, fire_sessions, firing, ordered};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::control::zookeeper::ensemble;
-use crate::message::zk_control::{Occasion, UpdateMetadata};
+use crate::message::zk_control::{MetadataReason, UpdateMetadata};
 use crate::message::zookeeper::ZkResponse;
 use crate::state::Slot;
 use crate::state::ensemble::ZkServer;
@@ -202,10 +202,10 @@ pub(super) fn answered(config: &Config, offer: Offer<Kafka>, id: BrokerId, answe
 pub(super) fn told(config: &Config, offer: Offer<Kafka>, id: BrokerId, request: &UpdateMetadata) -> Offer<Kafka> {
     let me = Node::Broker(id);
     let local = |partition| match request.occasion {
-        Occasion::Beginning => Local::AskAgain(partition),
-        Occasion::Change => Local::Told(partition),
+        MetadataReason::Beginning => Local::AskAgain(partition),
+        MetadataReason::Change => Local::Told(partition),
     };
-    if config.pace == TimeModel::Clock && request.occasion == Occasion::Change {
+    if config.pace == TimeModel::Clock && request.occasion == MetadataReason::Change {
         return offer;
     }
     config

@@ -14,7 +14,7 @@ use crate::scenario::nodes::has_quorum;
 use crate::scenario::schema::{Acks, Client, Clock, Control, NodeId, Start};
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
-    let mut lives = Lives::of(judge);
+    let mut lives = ProcessStates::of(judge);
     let mut times = Times::default();
     let mut labels = BTreeSet::new();
     for (index, event) in judge.scenario.script.iter().enumerate() {
@@ -420,19 +420,19 @@ impl Life {
 }
 
 /// The state of each process after the events so far.
-struct Lives {
+struct ProcessStates {
     lives: BTreeMap<NodeId, Life>,
     /// Whether the cluster stores its metadata in ZooKeeper.
     zookeeper: bool,
 }
 
-impl Lives {
-    fn of(judge: &Judge<'_>) -> Lives {
+impl ProcessStates {
+    fn of(judge: &Judge<'_>) -> ProcessStates {
         let life = match judge.scenario.start {
             Start::Settled => Life::Running,
             Start::Cold => Life::Unknown,
         };
-        Lives {
+        ProcessStates {
             lives: judge.processes().map(|node| (node, life)).collect(),
             zookeeper: matches!(judge.scenario.control, Control::ZooKeeper { .. }),
         }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use serde::{Deserialize, Serialize};
 
 use super::super::block::Block;
-use super::super::checkpoint::Trouble;
+use super::super::checkpoint::SearchError;
 use super::super::fingerprints::PARTITIONS;
 use super::super::known::Known;
 use super::super::level::Level;
@@ -28,7 +28,7 @@ struct StateBatch {
 }
 
 /// Takes the states of this process from a level, in their order.
-struct Stock {
+struct StateSupply {
     level: Level,
     /// Start and end of the strips of this process.
     strips: VecDeque<(u64, u64)>,
@@ -37,7 +37,7 @@ struct Stock {
     state: Vec<u32>,
 }
 
-impl Stock {
+impl StateSupply {
     /// Returns the place of the next state.
     fn next(&mut self) -> Option<u64> {
         while self.strips.front().is_some_and(|(start, end)| start == end) {
@@ -47,7 +47,7 @@ impl Stock {
     }
 
     /// Moves the next state to a block.
-    fn move_to(&mut self, block: &mut Block) -> Result<(), Trouble> {
+    fn move_to(&mut self, block: &mut Block) -> Result<(), SearchError> {
         if self.at == self.block.len() {
             self.block = self.level.pop()?.expect("a strip has all its states");
             self.at = 0;
@@ -66,7 +66,7 @@ impl Stock {
     }
 
     /// Packs the states before this end.
-    fn parcels(&mut self, cut: &Cut, end: u64) -> Result<Vec<(u64, u64, Block)>, Trouble> {
+    fn parcels(&mut self, cut: &Cut, end: u64) -> Result<Vec<(u64, u64, Block)>, SearchError> {
         let mut parcels: Vec<(u64, u64, Block)> = Vec::new();
         while let Some(place) = self.next().filter(|place| *place < end) {
             let strip = cut.strip(place);
@@ -84,8 +84,8 @@ impl Stock {
 }
 
 impl Walk<'_, '_, '_> {
-    fn stock(&mut self, strips: VecDeque<(u64, u64)>) -> Stock {
-        Stock {
+    fn stock(&mut self, strips: VecDeque<(u64, u64)>) -> StateSupply {
+        StateSupply {
             level: std::mem::take(&mut self.now),
             strips,
             block: Block::default(),
@@ -95,7 +95,7 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Keeps the strips of this process of a level that all processes have, and its partitions of the known fingerprints.
-    pub(super) fn share_out(&mut self, mesh: &Mesh) -> Result<(), Trouble> {
+    pub(super) fn share_out(&mut self, mesh: &Mesh) -> Result<(), SearchError> {
         let count = mesh.count();
         let cut = Cut::first(self.now.len(), count);
         let mut stock = self.stock(VecDeque::from([(0, self.now.len())]));
@@ -122,14 +122,14 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Deals the states of this level again.
-    pub(super) fn deal(&mut self, mesh: &mut Mesh) -> Result<(), Trouble> {
+    pub(super) fn deal(&mut self, mesh: &mut Mesh) -> Result<(), SearchError> {
         let (own, count) = (mesh.own, mesh.count());
         let cut = Cut::new(self.strips.len(), count);
         let mut stock = self.stock(self.strips.of(own, count).into());
         let values = self.thread.source.save();
         let restore = |values: &Vec<u8>| self.thread.source.restore(values);
         let ids: Result<Vec<Renumbered>, String> = mesh.share(&values)?.iter().map(restore).collect();
-        let ids = ids.map_err(Trouble::Process)?;
+        let ids = ids.map_err(SearchError::Process)?;
         let mut own_blocks = VecDeque::new();
         let hand = HAND * count as u64;
         for first in (0..cut.strips).step_by(hand as usize) {
@@ -156,7 +156,7 @@ impl Walk<'_, '_, '_> {
             let received = mesh.exchange(frames.collect())?;
             for (frame, ids) in received.iter().zip(&ids) {
                 let parcels: Vec<StateBatch> =
-                    postcard::from_bytes(frame).map_err(|error| Trouble::Process(error.to_string()))?;
+                    postcard::from_bytes(frame).map_err(|error| SearchError::Process(error.to_string()))?;
                 for parcel in parcels {
                     let block = self.thread.renew(&Block::restore(&parcel.block), ids);
                     kept.insert((parcel.strip, parcel.start), block);

@@ -1,12 +1,12 @@
 //! Exchanges frames of bytes between the processes of a search, and names a process that fails.
 
-use std::sync::mpsc::{Receiver, Sender};
-use std::thread::JoinHandle;
 use std::time::Duration;
 
 use super::super::bounds::Processes;
-use super::super::checkpoint::Trouble;
+use super::super::checkpoint::SearchError;
 use super::super::recent::Recent;
+use super::transport::{Frame, Loss, Transport, trouble};
+use serde::{Deserialize, Serialize};
 
 /// The cache of fingerprints has 2 to this power rows.
 const RECENT_BITS: u32 = 18;
@@ -25,35 +25,9 @@ pub(in super::super) struct Mesh {
     pub(in super::super) shared_min: u64,
 }
 
-/// The thread that sends and receives frames. It closes all connections when `outgoing` is dropped.
-pub(super) struct Transport {
-    /// Frames, each with its receiver.
-    pub(super) outgoing: Sender<(usize, Frame)>,
-    /// By sender: its frames in their order.
-    pub(super) incoming: Vec<Receiver<Frame>>,
-    pub(super) thread: JoinHandle<()>,
-}
-
-/// A message between two processes.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Frame {
-    Data(Vec<u8>),
-    /// This process has failed. No frame follows.
-    Lost(usize, Loss),
-}
-
-/// How a process has failed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Loss {
-    /// Its connection has closed.
-    Ended,
-    /// Its heartbeats have stopped.
-    Silent,
-}
-
 impl Mesh {
     /// Connects to all other processes. Waits until they have started.
-    pub(in super::super) fn connect(processes: &Processes) -> Result<Mesh, Trouble> {
+    pub(in super::super) fn connect(processes: &Processes) -> Result<Mesh, SearchError> {
         Ok(Mesh {
             own: processes.own,
             addresses: processes.addresses.clone(),
@@ -70,7 +44,7 @@ impl Mesh {
     }
 
     /// Sends a frame to each process. Returns those that they send, in the order of the processes. The frame to this process comes back.
-    pub(in super::super) fn exchange(&mut self, mut frames: Vec<Vec<u8>>) -> Result<Vec<Vec<u8>>, Trouble> {
+    pub(in super::super) fn exchange(&mut self, mut frames: Vec<Vec<u8>>) -> Result<Vec<Vec<u8>>, SearchError> {
         self.send(|other| Frame::Data(std::mem::take(&mut frames[other])));
         for other in self.others() {
             frames[other] = match self.transport().incoming[other].recv() {
@@ -83,7 +57,7 @@ impl Mesh {
     }
 
     /// Sends the same frame to each process.
-    pub(in super::super) fn share(&mut self, frame: &[u8]) -> Result<Vec<Vec<u8>>, Trouble> {
+    pub(in super::super) fn share(&mut self, frame: &[u8]) -> Result<Vec<Vec<u8>>, SearchError> {
         self.exchange(vec![frame.to_vec(); self.count()])
     }
 
@@ -105,7 +79,7 @@ impl Mesh {
     }
 
     /// Names the process that has failed to all others, so that they do not name this one.
-    fn lost(&self, process: usize, loss: Loss) -> Trouble {
+    fn lost(&self, process: usize, loss: Loss) -> SearchError {
         self.send(|_| Frame::Lost(process, loss));
         let why = match loss {
             Loss::Ended => "it has ended".to_owned(),
@@ -129,7 +103,12 @@ impl Drop for Mesh {
     }
 }
 
-/// Returns an error that names a process.
-pub(super) fn trouble(addresses: &[String], process: usize, why: &str) -> Trouble {
-    Trouble::Process(format!("process {process} ({}): {why}", addresses[process]))
+/// Sends a value to all processes, and returns theirs.
+pub(in super::super) fn share<T: Serialize + for<'de> Deserialize<'de>>(
+    mesh: &mut Mesh,
+    own: &T,
+) -> Result<Vec<T>, SearchError> {
+    let frame = postcard::to_allocvec(own).expect("a value can be written to memory");
+    let read = |frame: &Vec<u8>| postcard::from_bytes(frame).map_err(|error| SearchError::Process(error.to_string()));
+    mesh.share(&frame)?.iter().map(read).collect()
 }

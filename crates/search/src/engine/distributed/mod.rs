@@ -3,6 +3,7 @@
 //! | file | job |
 //! |---|---|
 //! | `mesh` | exchanges of frames; failures of other processes |
+//! | `transport` | the frames, and the channels to the thread that carries them |
 //! | `net` | connections, with the feature `processes` |
 //! | `strips` | the parts of a level, in the order of one process |
 //! | `deal` | new strips of equal size |
@@ -20,23 +21,28 @@ mod mesh;
 #[cfg(all(feature = "processes", not(target_family = "wasm")))]
 mod net;
 mod strips;
+#[cfg_attr(
+    not(all(feature = "processes", not(target_family = "wasm"))),
+    allow(dead_code, reason = "only `net` creates a transport")
+)]
+mod transport;
 
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-use super::checkpoint::{self, Checkpointing, Trouble};
+use super::checkpoint::{self, Checkpointing, SearchError};
 use super::fingerprints::PARTITIONS;
 use super::levels::Watch;
 use super::parents::Siblings;
 use super::phases::{Phase, lock};
-use super::report::Stopped;
 use super::tally::Counts;
+use super::tally::Stopped;
 use super::walk::Walk;
 #[cfg(all(feature = "processes", not(target_family = "wasm")))]
 use net::open;
 
-pub(super) use mesh::Mesh;
+pub(super) use mesh::{Mesh, share};
 pub(super) use strips::{STRIP_BLOCKS, Strips};
 
 /// The results of a round of one process.
@@ -53,7 +59,7 @@ struct Round {
 
 impl Walk<'_, '_, '_> {
     /// Gives each process its part of a new level, if the level is large enough.
-    pub(super) fn share_level(&mut self, mesh: &mut Mesh) -> Result<(), Trouble> {
+    pub(super) fn share_level(&mut self, mesh: &mut Mesh) -> Result<(), SearchError> {
         self.strips.advance();
         if !self.strips.is_shared() && self.now.len() >= mesh.shared_min {
             self.share_out(mesh)?;
@@ -68,7 +74,7 @@ impl Walk<'_, '_, '_> {
         &mut self,
         mesh: &mut Mesh,
         watch: &mut Watch<'_>,
-    ) -> Result<Option<Stopped>, Trouble> {
+    ) -> Result<Option<Stopped>, SearchError> {
         let (sizes, blocks) = self.strips.round(mesh.count());
         let mut first = self.tally.expanded + sizes.iter().take(mesh.own).sum::<u64>();
         for desk in &self.shared.desks[..blocks] {
@@ -86,7 +92,7 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Drops the known successors of this process. Asks the owners of the partitions for them.
-    fn ask(&mut self, mesh: &mut Mesh, blocks: usize) -> Result<(), Trouble> {
+    fn ask(&mut self, mesh: &mut Mesh, blocks: usize) -> Result<(), SearchError> {
         let count = mesh.count();
         let lists = |partition: usize| (0..blocks).map(move |at| at * PARTITIONS + partition);
         let mut questions = vec![Vec::new(); count];
@@ -134,7 +140,12 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Adds the results of a round, in the order of the processes. Returns the reason if one of them has to stop.
-    fn gather(&mut self, mesh: &mut Mesh, blocks: usize, watch: &mut Watch<'_>) -> Result<Option<Stopped>, Trouble> {
+    fn gather(
+        &mut self,
+        mesh: &mut Mesh,
+        blocks: usize,
+        watch: &mut Watch<'_>,
+    ) -> Result<Option<Stopped>, SearchError> {
         let mut counts = Counts::new(self.tally.counts.kinds.len(), self.tally.counts.states.len());
         let (mut states, mut siblings) = (0, Vec::new());
         self.next.close();
@@ -188,7 +199,7 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Continues from the newest checkpoint that all processes have. Without one, the search begins anew.
-    pub(super) fn resume_together(&mut self, from: &Checkpointing, mesh: &mut Mesh) -> Result<(), Trouble> {
+    pub(super) fn resume_together(&mut self, from: &Checkpointing, mesh: &mut Mesh) -> Result<(), SearchError> {
         let paths = [from.path.clone(), from.before()];
         let expanded =
             |path: &PathBuf| checkpoint::read(path, |input| Ok((input.record::<String>()?, input.record()?)));
@@ -210,30 +221,23 @@ impl Walk<'_, '_, '_> {
     }
 
     /// Learns the values that the other processes have seen.
-    pub(super) fn learn_all_values(&mut self, mesh: &mut Mesh) -> Result<(), Trouble> {
+    pub(super) fn learn_all_values(&mut self, mesh: &mut Mesh) -> Result<(), SearchError> {
         let own = self.thread.source.save();
         for (process, values) in mesh.share(&own)?.iter().enumerate() {
             if process != mesh.own {
                 let restored = self.thread.source.restore(values);
-                restored.map_err(Trouble::Process)?;
+                restored.map_err(SearchError::Process)?;
             }
         }
         Ok(())
     }
 }
 
-/// Sends a value to all processes, and returns theirs.
-pub(super) fn share<T: Serialize + for<'de> Deserialize<'de>>(mesh: &mut Mesh, own: &T) -> Result<Vec<T>, Trouble> {
-    let frame = postcard::to_allocvec(own).expect("a value can be written to memory");
-    let read = |frame: &Vec<u8>| postcard::from_bytes(frame).map_err(|error| Trouble::Process(error.to_string()));
-    mesh.share(&frame)?.iter().map(read).collect()
-}
-
 /// Fails, because this build has no network.
 #[cfg(not(all(feature = "processes", not(target_family = "wasm"))))]
-fn open(_: &super::Processes) -> Result<mesh::Transport, Trouble> {
+fn open(_: &super::Processes) -> Result<transport::Transport, SearchError> {
     let why = "this build of `checker` lacks the feature `processes`";
-    Err(Trouble::Process(why.to_owned()))
+    Err(SearchError::Process(why.to_owned()))
 }
 
 /// Removes a list of numbers from the start of a frame.

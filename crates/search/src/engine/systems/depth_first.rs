@@ -9,7 +9,7 @@ use super::Searched;
 use super::notes::{About, Notes, Place, judged, stuck};
 use crate::engine::levels::Watch;
 use crate::engine::parents;
-use crate::engine::report::Stopped;
+use crate::engine::tally::Stopped;
 use crate::engine::tally::Tally;
 use crate::search::{Progress, Search};
 use crate::system::{Findings, Step, Steps, System};

@@ -9,7 +9,7 @@ use super::notes::{About, Notes, Place, judged};
 use crate::engine::levels::{self, Frontier, Watch};
 use crate::engine::parents::{self, Siblings};
 use crate::engine::phases::{BLOCK, Phase, ROUND, lock};
-use crate::engine::report::Stopped;
+use crate::engine::tally::Stopped;
 use crate::engine::tally::Tally;
 use crate::search::OnViolation;
 use crate::system::{Steps, System};
@@ -179,7 +179,7 @@ impl<S: System> Rounds<'_, '_, S> {
 }
 
 impl<S: System> Frontier for Rounds<'_, '_, S> {
-    type Trouble = Infallible;
+    type Error = Infallible;
 
     fn tally(&mut self) -> &mut Tally {
         &mut self.tally

@@ -15,8 +15,8 @@ use hmac_sha256::HMAC;
 use sim_core::digest::Digest;
 
 use super::super::super::bounds::Processes;
-use super::super::super::checkpoint::{Trouble, build};
-use super::super::mesh::trouble;
+use super::super::super::checkpoint::{SearchError, build};
+use super::super::transport::trouble;
 
 /// The first bytes of the greetings of all builds.
 const FAMILY: &[u8] = b"sim.processes/";
@@ -78,7 +78,7 @@ struct Identity {
 type Greeting = [u64; 5];
 
 /// Returns the connection to each other process. Waits until they have started.
-pub(super) fn connect(processes: &Processes) -> Result<Vec<Option<TcpStream>>, Trouble> {
+pub(super) fn connect(processes: &Processes) -> Result<Vec<Option<TcpStream>>, SearchError> {
     let Processes { addresses, own, .. } = processes;
     let me = Identity {
         own: *own as u64,

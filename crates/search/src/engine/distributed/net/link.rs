@@ -9,7 +9,7 @@ use std::time::Duration;
 use timely_communication::allocator::zero_copy::stream::Stream;
 use timely_communication::networking::MessageHeader;
 
-use super::super::mesh::Loss;
+use super::super::transport::Loss;
 
 /// Maximum bytes of one read from the socket.
 const CHUNK: usize = 1 << 16;

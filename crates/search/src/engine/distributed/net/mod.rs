@@ -20,15 +20,15 @@ use timely_communication::allocator::zero_copy::initialize::initialize_networkin
 use timely_communication::{Allocator, Bytesable, Hooks, Pull, Push};
 
 use super::super::bounds::Processes;
-use super::super::checkpoint::Trouble;
-use super::mesh::{Frame, Loss, Transport, trouble};
+use super::super::checkpoint::SearchError;
+use super::transport::{Frame, Loss, Transport, trouble};
 use link::Link;
 
 /// Number of heartbeats within the longest permitted silence.
 const HEARTBEATS: u32 = 10;
 
 /// Connects to all other processes, and starts the thread that carries the frames.
-pub(super) fn open(processes: &Processes) -> Result<Transport, Trouble> {
+pub(super) fn open(processes: &Processes) -> Result<Transport, SearchError> {
     let own = processes.own;
     let failed = |error: std::io::Error| trouble(&processes.addresses, own, &error.to_string());
     let losses: Vec<Arc<OnceLock<Loss>>> = processes.addresses.iter().map(|_| Arc::default()).collect();

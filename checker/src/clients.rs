@@ -2,11 +2,9 @@
 //!
 //! The properties of clients judge this form. A play derives it from its [`Ledger`], and a search from the slots of one property.
 
-mod ledger;
-
 use sim_core::Failure;
 
-pub use ledger::{Ledger, Observed, Readable};
+pub use crate::properties::client_ledger::{Ledger, Observed, Readable};
 
 /// All clients at one moment. Partitions without a leader and groups without a coordinator are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -6,9 +6,9 @@ use models::consensus::net::Quorum;
 use sim_core::{Instance, Sampler, World};
 use sim_search::interned::Shareable;
 
-use super::strategy::{QuorumSwarm, Uniform};
-use super::{WorldRun, sample};
-use crate::quorum::model::Judged;
+use super::checks::Judged;
+use crate::sample::strategy::{QuorumSwarm, Uniform};
+use crate::sample::{WorldRun, sample};
 
 /// Strategy that draws the next action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

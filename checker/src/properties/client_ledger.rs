@@ -9,8 +9,8 @@ use models::library::consumer::{Consumer, Notice};
 use models::state::log::Log;
 use models::terms::{Batch, Offset, RecordId};
 
-use super::{Clients, Group, GroupOffset, TransactionResult, TransactionalRecord};
-use crate::properties::{exactly_once, group_owns_once, rebalance_ends, transaction_ends};
+use super::{exactly_once, group_owns_once, rebalance_ends, transaction_ends};
+use crate::clients::{Clients, Group, GroupOffset, TransactionResult, TransactionalRecord};
 
 /// The coordinators and the leaders of a quiescent cluster.
 pub trait Observed {
