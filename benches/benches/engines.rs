@@ -7,10 +7,10 @@
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
-use checker::spec::Symmetry;
-use checker::spec::replication::{Bounds, Replication, Variant};
-use checker::spec::two_phase_commit::TwoPhaseCommit;
 use sim_search::{Findings, Search, Steps, System};
+use sim_specs::Symmetry;
+use sim_specs::replication::{Bounds, Replication, Variant};
+use sim_specs::two_phase_commit::TwoPhaseCommit;
 use stateright::{Checker, Model, Property};
 
 /// Adapts a system to Stateright, with one of its properties. The property must hold, because a violation would end the

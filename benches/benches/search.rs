@@ -3,12 +3,12 @@
 
 use checker::cluster::Cluster;
 use checker::properties::{REGISTERED, STEP};
-use checker::spec::Symmetry;
-use checker::spec::two_phase_commit::TwoPhaseCommit;
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use models::rules::Features;
 use models::settle::settled;
 use sim_search::Search;
+use sim_specs::Symmetry;
+use sim_specs::two_phase_commit::TwoPhaseCommit;
 
 use sim_benches::{smallest, tour};
 

@@ -1,5 +1,5 @@
 /* KIP-320 with 3 replicas, logs of 2 records, 2 records and leader epochs 0 to 2, for SPIN: the same states as
-   `checker::spec::replication`. It checks StrongIsr and WeakIsr in each state.
+   `sim_specs::replication`. It checks StrongIsr and WeakIsr in each state.
      spin -a kip-320.pml && gcc -O2 -DNOREDUCE -DSAFETY -o pan pan.c && ./pan -m10000 -w21 */
 
 /* Leaders and epochs count from 1, and 0 is none. A record is 4 times its ID plus its epoch. An ISR has a bit for each replica. */

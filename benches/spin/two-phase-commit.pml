@@ -1,4 +1,4 @@
-/* Two-phase commit with eight resource managers, for SPIN: the same states as `checker::spec::two_phase_commit`.
+/* Two-phase commit with eight resource managers, for SPIN: the same states as `sim_specs::two_phase_commit`.
      spin -a two-phase-commit.pml && gcc -O2 -DNOREDUCE -DSAFETY -o pan pan.c && ./pan -m10000 -w22 */
 byte manager[8]; /* 0 working, 1 prepared, 2 committed, 3 aborted */
 byte decision;   /* 0 none, 1 commit, 2 abort */

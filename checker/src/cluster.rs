@@ -107,11 +107,11 @@ impl<'c> Cluster<'c> {
     }
 
     fn expand(&self, state: &Shared, world: &World<'c>, offer: &Offer<Kafka>, steps: &mut Steps<Self>) {
-        let mut odometer = ChoiceEnumerator::default();
+        let mut enumerator = ChoiceEnumerator::default();
         let mut scratch = Scratch::watching(self.step_properties.clone());
         loop {
             let mut next = world.clone();
-            next.apply(offer, &mut odometer, &mut scratch);
+            next.apply(offer, &mut enumerator, &mut scratch);
             let mut choices: Vec<u32> = scratch.choices.iter().map(|choice| choice.taken).collect();
             while choices.last() == Some(&0) {
                 choices.pop();
@@ -131,7 +131,7 @@ impl<'c> Cluster<'c> {
             for name in reached.names() {
                 found.reached(name);
             }
-            if !odometer.advance() {
+            if !enumerator.advance() {
                 return;
             }
         }

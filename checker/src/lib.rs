@@ -4,7 +4,7 @@
 //! |---|---|
 //! | [`sample`] | random runs of clusters, quorums and any system, with one file per sampling strategy |
 //! | [`reduction`] | steps of a cluster that a search takes at once |
-//! | [`spec`] | published replication specifications and two-phase commit, with their exact state counts |
+//! | [`spec`] | small models of single mechanisms, and the published specifications of `sim-specs` |
 //! | [`cluster`] | the cluster world as a searchable system |
 //! | [`clients`] | consumer groups and transactions, for the properties of clients |
 //! | [`properties`] | properties of a cluster, one file each |

@@ -72,7 +72,7 @@ impl Seen {
 impl SettleDetector {
     /// The cluster as it is now.
     pub fn of(timed: &Timed<'_, Kafka>) -> Self {
-        let mut stillness = Self {
+        let mut detector = Self {
             seen: Vec::new(),
             changed: timed.now(),
             last_changes: Vec::new(),
@@ -80,8 +80,8 @@ impl SettleDetector {
             due: Cell::new(None),
             bytes: Vec::new(),
         };
-        stillness.grow(timed);
-        stillness
+        detector.grow(timed);
+        detector
     }
 
     /// Takes note of the slots that were added to the world.

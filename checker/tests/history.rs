@@ -99,8 +99,8 @@ fn with_suffix(config: &Config, decisions: &[Decision<Kafka>]) -> Vec<Decision<K
 /// Returns the anomalies that clients observe, and the number of records that they read.
 fn reproaches(config: &Config, decisions: &[Decision<Kafka>]) -> (Vec<Anomaly>, usize) {
     let initial = settled(config).into_values();
-    let tale = ReplayedTrace::of(config, &initial, &with_suffix(config, decisions)).expect("they fit");
-    let history = history_of(&tale);
+    let replayed = ReplayedTrace::of(config, &initial, &with_suffix(config, decisions)).expect("they fit");
+    let history = history_of(&replayed);
     let read = history.iter().map(|event| match &event.what {
         What::Polled { records, .. } => records.len(),
         What::Sent { .. } | What::Ok { .. } | What::Failed { .. } | What::Unknown { .. } => 0,

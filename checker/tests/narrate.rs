@@ -138,8 +138,8 @@ fn a_loss_is_told_with_every_changed_thing() {
         diff: Diff::Shown,
         ..Layout::default()
     };
-    told(&cluster("hw-truncation"), |tale| {
-        expect("replay-diff.txt", &page(tale, 1, tale.last(), layout))
+    told(&cluster("hw-truncation"), |replayed| {
+        expect("replay-diff.txt", &page(replayed, 1, replayed.last(), layout))
     });
 }
 
@@ -149,15 +149,15 @@ fn a_loss_is_told_in_one_sentence_a_step() {
         messages: Messages::Shown,
         ..Layout::default()
     };
-    told(&cluster("hw-truncation"), |tale| {
-        expect("replay-messages.txt", &page(tale, 1, tale.last(), layout))
+    told(&cluster("hw-truncation"), |replayed| {
+        expect("replay-messages.txt", &page(replayed, 1, replayed.last(), layout))
     });
 }
 
 #[test]
 fn logs_show_who_is_behind_and_who_leads() {
-    told(&cluster("hw-truncation"), |tale| {
-        let at = |step| LogsView::of(&tale.world_after(step)).to_string();
+    told(&cluster("hw-truncation"), |replayed| {
+        let at = |step| LogsView::of(&replayed.world_after(step)).to_string();
         let shown = [5, 6, 10, 13]
             .map(|step| format!("after step {step}\n{}", at(step)))
             .concat();
@@ -172,8 +172,8 @@ fn arrows_may_be_drawn_where_the_terminal_can() {
         glyphs: Glyphs::Unicode,
         ..Layout::default()
     };
-    told(&cluster("hw-truncation"), |tale| {
-        let text = page(tale, 1, tale.last(), layout);
+    told(&cluster("hw-truncation"), |replayed| {
+        let text = page(replayed, 1, replayed.last(), layout);
         assert!(
             text.contains('→') && text.contains('←') && !text.contains("->"),
             "{text}"
@@ -202,12 +202,16 @@ fn until_quiet(config: &Config, mut decisions: Vec<Decision<Kafka>>) -> Vec<Deci
     }
 }
 
-fn explained(tale: &ReplayedTrace<'_>, rivals: &[AlternativeRules<'_>]) -> String {
+fn explained(replayed: &ReplayedTrace<'_>, alternatives: &[AlternativeRules<'_>]) -> String {
     let judge = Judge::named("no-committed-loss").expect("a property of this name");
-    let (last, finding) = first_failure(tale, &judge).expect("a promised record is lost");
-    let explanation = explain(tale, &Causality::of(tale), &finding, last);
-    let rows = counterfactuals(tale, &explanation, rivals, &judge);
-    format!("{}\n{}", explanation.text(tale), table(tale, &explanation, &rows))
+    let (last, finding) = first_failure(replayed, &judge).expect("a promised record is lost");
+    let explanation = explain(replayed, &Causality::of(replayed), &finding, last);
+    let rows = counterfactuals(replayed, &explanation, alternatives, &judge);
+    format!(
+        "{}\n{}",
+        explanation.text(replayed),
+        table(replayed, &explanation, &rows)
+    )
 }
 
 #[test]
@@ -218,12 +222,12 @@ fn a_loss_is_explained_with_what_would_have_prevented_it() {
         config.topics[0].settings.unclean = UncleanElection::Allowed;
         config
     };
-    let rivals = [
+    let alternatives = [
         AlternativeRules::settled("kraft-4.3", &newest),
         AlternativeRules::settled("unclean.leader.election.enable=true", &unclean),
     ];
-    told(&cluster("hw-truncation"), |tale| {
-        expect("explain.txt", &explained(tale, &rivals))
+    told(&cluster("hw-truncation"), |replayed| {
+        expect("explain.txt", &explained(replayed, &alternatives))
     });
 }
 
@@ -239,8 +243,11 @@ fn an_answer_that_was_lost_with_its_connection_is_named() {
             choices: vec![],
         }),
     );
-    let tale = ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
-    let text = explained(&tale, &[]).split_whitespace().collect::<Vec<_>>().join(" ");
+    let replayed = ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
+    let text = explained(&replayed, &[])
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ");
     for claim in [
         "The response of step 8 with this high watermark for broker 2 was lost in step 10.",
         "the message of step 8 (broker 1 -> broker 2) arrives before still lost",
@@ -272,7 +279,7 @@ fn a_loss_by_power_is_told_as_one() {
         choices: vec![],
     });
     let decisions = until_quiet(&config, decisions);
-    let tale = ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
+    let replayed = ReplayedTrace::of(&config, &settled(&config).into_values(), &decisions).expect("the loss fits");
     let layout = Layout {
         diff: Diff::Shown,
         ..Layout::default()
@@ -281,29 +288,33 @@ fn a_loss_by_power_is_told_as_one() {
         property: "no-committed-loss".into(),
         about: "m1".into(),
     };
-    let explanation = explain(&tale, &Causality::of(&tale), &finding, tale.last());
+    let explanation = explain(&replayed, &Causality::of(&replayed), &finding, replayed.last());
     expect(
         "power.txt",
-        &format!("{}\n{}", page(&tale, 7, tale.last(), layout), explanation.text(&tale)),
+        &format!(
+            "{}\n{}",
+            page(&replayed, 7, replayed.last(), layout),
+            explanation.text(&replayed)
+        ),
     );
 }
 
 #[test]
 fn any_other_property_is_explained_by_the_steps_it_rests_on() {
-    told(&cluster("hw-truncation"), |tale| {
+    told(&cluster("hw-truncation"), |replayed| {
         let finding = Finding {
             property: "isr-complete".into(),
             about: "t-0".into(),
         };
-        let explanation = explain(tale, &Causality::of(tale), &finding, 10);
-        expect("explain-slice.txt", &explanation.text(tale));
+        let explanation = explain(replayed, &Causality::of(replayed), &finding, 10);
+        expect("explain-slice.txt", &explanation.text(replayed));
     });
 }
 
 #[test]
 fn why_a_value_is_what_it_is_is_told_as_a_tree() {
-    told(&cluster("hw-truncation"), |tale| {
-        let causality = Causality::of(tale);
+    told(&cluster("hw-truncation"), |replayed| {
+        let causality = Causality::of(replayed);
         let paths = [
             "broker3.t-0.log",
             "broker1.t-0.hw",
@@ -312,9 +323,9 @@ fn why_a_value_is_what_it_is_is_told_as_a_tree() {
             "c1.leader",
         ];
         let text = paths.map(|path| {
-            why(tale, &causality, path)
+            why(replayed, &causality, path)
                 .expect("the path names something")
-                .text(tale)
+                .text(replayed)
         });
         expect("why.txt", &text.join("\n"));
     });
@@ -322,11 +333,11 @@ fn why_a_value_is_what_it_is_is_told_as_a_tree() {
 
 #[test]
 fn the_graph_is_drawn_in_the_order_of_the_steps() {
-    told(&cluster("hw-truncation"), |tale| {
-        let causality = Causality::of(tale);
+    told(&cluster("hw-truncation"), |replayed| {
+        let causality = Causality::of(replayed);
         expect(
             "causality.dot",
-            &causality.to_dot(tale, &causality.slice(&[tale.last()])),
+            &causality.to_dot(replayed, &causality.slice(&[replayed.last()])),
         );
     });
 }
@@ -414,14 +425,18 @@ fn whatever_happens_can_be_told_and_explained() {
         let config = busy(preset.name);
         let initial = settled(&config).into_values();
         for seed in 0..8 {
-            let tale = ReplayedTrace::of(&config, &initial, &walk(&config, seed, 150)).expect("a walk fits itself");
-            let text = page(&tale, 1, tale.last(), layout);
+            let replayed = ReplayedTrace::of(&config, &initial, &walk(&config, seed, 150)).expect("a walk fits itself");
+            let text = page(&replayed, 1, replayed.last(), layout);
             let margins = text
                 .lines()
                 .filter(|line| line.contains("   <- ") || line.contains(", epoch "));
             margins.for_each(|line| assert!(line.chars().count() <= 100, "{line}"));
-            let causality = Causality::of(&tale);
-            for (step, sent) in tale.steps().iter().filter_map(|step| Some((step, step.received()?))) {
+            let causality = Causality::of(&replayed);
+            for (step, sent) in replayed
+                .steps()
+                .iter()
+                .filter_map(|step| Some((step, step.received()?)))
+            {
                 let (to, from, _) = sent;
                 let causes = causality.causes(step.number);
                 let sender = causes
@@ -438,8 +453,8 @@ fn whatever_happens_can_be_told_and_explained() {
                     property: "no-committed-loss".into(),
                     about: format!("m{record}"),
                 };
-                let explanation = explain(&tale, &causality, &finding, tale.last());
-                assert!(!explanation.text(&tale).is_empty());
+                let explanation = explain(&replayed, &causality, &finding, replayed.last());
+                assert!(!explanation.text(&replayed).is_empty());
             }
             for path in [
                 "broker2.u.v-0.isr",
@@ -448,17 +463,21 @@ fn whatever_happens_can_be_told_and_explained() {
                 "reader.work",
                 "broker3.t-0.leo",
             ] {
-                why(&tale, &causality, path).expect("the path names something");
+                why(&replayed, &causality, path).expect("the path names something");
             }
-            assert!(!LogsView::of(&tale.world_after(tale.last())).to_string().is_empty());
+            assert!(
+                !LogsView::of(&replayed.world_after(replayed.last()))
+                    .to_string()
+                    .is_empty()
+            );
         }
     }
 }
 
 #[test]
 fn a_path_that_names_nothing_says_which_part_and_what_could_stand_there() {
-    told(&cluster("hw-truncation"), |tale| {
-        let error = why(tale, &Causality::of(tale), "broker2.t-0.irs").expect_err("there is no such field");
+    told(&cluster("hw-truncation"), |replayed| {
+        let error = why(replayed, &Causality::of(replayed), "broker2.t-0.irs").expect_err("there is no such field");
         assert_eq!((error.part.as_str(), error.expected[0].as_str()), ("irs", "isr"));
     });
 }
@@ -472,7 +491,7 @@ fn a_judge_is_named_as_a_property_is() {
 }
 
 #[test]
-fn a_decision_that_does_not_fit_stops_the_tale_there() {
+fn a_decision_that_does_not_fit_stops_the_replay_there() {
     let config = cluster("hw-truncation");
     let mut decisions = loss();
     decisions.remove(4);

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::str::FromStr;
 
-use checker::spec::replication::{self, Replication, Variant};
-use checker::spec::two_phase_commit::TwoPhaseCommit;
-use checker::spec::{Specification, Symmetry, isr_negotiation, run_spec, run_spec_watched};
 use sim_search::{Search, Steps, System, Verdict};
+use sim_specs::replication::{self, Replication, Variant};
+use sim_specs::two_phase_commit::TwoPhaseCommit;
+use sim_specs::{Specification, Symmetry, isr_negotiation, run_spec, run_spec_watched};
 
 /// Returns the rows of a table, split at blanks, without comments.
 fn rows(table: &str) -> impl Iterator<Item = Vec<&str>> {

@@ -25,19 +25,19 @@ struct Sources(BTreeMap<Module, Source>);
 /// The modules that each module needs.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
-/// Crates whose files still form circles.
-const EXCEPTIONS: &[&str] = &[
-    //
-    "checker",
-    //
-    //
-    "crates/search",
-    //
-    //
-    //
-    //
-    "sim-core",
-    //
+/// The only circle that is allowed. The methods of the trait `Model` take offers, a stage and a context, and each of these types
+/// is generic over a model. A stage lends the slots of a world, so the parts of `World` belong to the circle, too.
+const AROUND_MODEL: [&str; 10] = [
+    "context",
+    "directory",
+    "fingerprint",
+    "footprint",
+    "model",
+    "offer",
+    "offers",
+    "outcome",
+    "property",
+    "world",
 ];
 
 #[test]
@@ -54,7 +54,7 @@ fn layers_have_no_import_circles() {
 fn crates() -> Vec<String> {
     let manifests = files("toml");
     let folders = manifests.iter().filter_map(|path| path.strip_suffix("/Cargo.toml"));
-    let product = folders.filter(|folder| !folder.starts_with("compat/") && !EXCEPTIONS.contains(folder));
+    let product = folders.filter(|folder| !folder.starts_with("compat/"));
     product.map(String::from).collect()
 }
 
@@ -92,6 +92,9 @@ fn assert_no_circles(what: &str, unit: fn(&str) -> &str) {
     for name in crates() {
         let graph = grouped(&name, unit);
         for circle in circles(&graph) {
+            if name == "sim-core" && circle.iter().eq(AROUND_MODEL) {
+                continue;
+            }
             text += &format!("\n{} {what} of {name} import each other:\n", circle.len());
             for one in &circle {
                 let needs: Vec<&str> = graph[one].intersection(&circle).map(String::as_str).collect();

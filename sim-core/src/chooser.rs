@@ -133,14 +133,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn odometer_tries_every_combination_once() {
-        let mut odometer = ChoiceEnumerator::default();
+    fn choice_enumerator_tries_every_combination_once() {
+        let mut enumerator = ChoiceEnumerator::default();
         let mut seen = Vec::new();
         loop {
-            let first = odometer.choose("first", 2);
-            let second = if first == 0 { odometer.choose("second", 3) } else { 9 };
+            let first = enumerator.choose("first", 2);
+            let second = if first == 0 { enumerator.choose("second", 3) } else { 9 };
             seen.push((first, second));
-            if !odometer.advance() {
+            if !enumerator.advance() {
                 break;
             }
         }

@@ -41,18 +41,18 @@ pub fn run<M: Model>(
 
 /// Returns all outcomes of a step, one for each combination of answers.
 pub fn outcomes<M: Model>(config: &M::Config, node: M::Node, input: &Input<M>, values: &[M::Value]) -> Vec<Outcome<M>> {
-    let mut odometer = ChoiceEnumerator::default();
+    let mut enumerator = ChoiceEnumerator::default();
     let mut all = Vec::new();
     loop {
         let mut values = values.to_vec();
         let mut effects = Effects::default();
-        run(config, node, input, &mut values, &mut odometer, &mut effects);
+        run(config, node, input, &mut values, &mut enumerator, &mut effects);
         all.push(Outcome {
             values,
             ops: effects.ops,
             choices: effects.choices,
         });
-        if !odometer.advance() {
+        if !enumerator.advance() {
             return all;
         }
     }

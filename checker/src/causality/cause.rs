@@ -23,8 +23,8 @@ pub enum Cause {
 
 impl Cause {
     /// Describes the link in words.
-    pub fn words(self, tale: &ReplayedTrace<'_>) -> String {
-        let names = Names::new(tale.config());
+    pub fn words(self, replayed: &ReplayedTrace<'_>) -> String {
+        let names = Names::new(replayed.config());
         match self {
             Self::Message(queue) => format!("message {}", connection(names, queue)),
             Self::Break(queue) => format!("broken connection {}", connection(names, queue)),
@@ -68,8 +68,8 @@ pub fn principal(causes: &[Cause]) -> Option<Cause> {
 }
 
 /// Returns ` [message broker 2 -> broker 1]`, or an empty string.
-pub(super) fn in_brackets(tale: &ReplayedTrace<'_>, causes: &[Cause]) -> String {
-    principal(causes).map_or_else(String::new, |cause| format!(" [{}]", cause.words(tale)))
+pub(super) fn in_brackets(replayed: &ReplayedTrace<'_>, causes: &[Cause]) -> String {
+    principal(causes).map_or_else(String::new, |cause| format!(" [{}]", cause.words(replayed)))
 }
 
 /// A message that was sent and never arrived.

@@ -85,12 +85,12 @@ pub struct Counterfactual {
 
 /// Reruns the trace with a change to each fault and each contributing step, in order, and then under the other rules.
 pub fn counterfactuals(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     explanation: &Explanation,
-    rivals: &[AlternativeRules<'_>],
+    alternatives: &[AlternativeRules<'_>],
     judge: &Judge,
 ) -> Vec<Counterfactual> {
-    let faults = tale
+    let faults = replayed
         .steps()
         .iter()
         .filter(|step| step.is_fault())
@@ -106,29 +106,31 @@ pub fn counterfactuals(
         rows.push(TraceChange::Without(*step));
     }
     let own = rows.into_iter().map(|change| {
-        let rerun = Rerun::new(tale.config(), tale.initial(), judge);
-        rerun.row(tale, explanation, change)
+        let rerun = Rerun::new(replayed.config(), replayed.initial(), judge);
+        rerun.row(replayed, explanation, change)
     });
-    let others = rivals.iter().map(|rival| under(tale, explanation, rival, judge));
+    let others = alternatives
+        .iter()
+        .map(|alternative| under(replayed, explanation, alternative, judge));
     own.chain(others).collect()
 }
 
 /// Reruns the same decisions under other rules.
 pub fn under(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     explanation: &Explanation,
-    rival: &AlternativeRules<'_>,
+    alternative: &AlternativeRules<'_>,
     judge: &Judge,
 ) -> Counterfactual {
-    let rerun = Rerun::new(rival.config, &rival.initial, judge);
-    rerun.row(tale, explanation, TraceChange::Under(rival.name.clone()))
+    let rerun = Rerun::new(alternative.config, &alternative.initial, judge);
+    rerun.row(replayed, explanation, TraceChange::Under(alternative.name.clone()))
 }
 
 /// A replay that skips decisions that no longer fit.
 struct Rerun<'c> {
     world: World<'c>,
     scratch: Scratch<Kafka>,
-    court: BoundProperties,
+    bound: BoundProperties,
     found: Option<Finding>,
     skipped: Vec<usize>,
     decisions: Vec<Decision<Kafka>>,
@@ -147,22 +149,22 @@ impl<'c> Rerun<'c> {
     fn new(config: &'c Config, initial: &[Value], judge: &Judge) -> Self {
         let mut world = World::new(config);
         world.set_values(initial.to_vec());
-        let (court, scratch) = judge.seated(&world);
+        let (bound, scratch) = judge.seated(&world);
         Self {
             world,
             scratch,
-            court,
+            bound,
             found: None,
             skipped: Vec::new(),
             decisions: Vec::new(),
         }
     }
 
-    fn row(mut self, tale: &ReplayedTrace<'_>, explanation: &Explanation, change: TraceChange) -> Counterfactual {
-        let came = self.play(tale, &change);
+    fn row(mut self, replayed: &ReplayedTrace<'_>, explanation: &Explanation, change: TraceChange) -> Counterfactual {
+        let came = self.play(replayed, &change);
         match came {
-            ReplayResult::ToEnd(Ending::Rest) => self.found = self.court.at_rest(&self.world),
-            ReplayResult::ToEnd(Ending::Circle | Ending::Open) => self.found = self.court.for_good(&self.world),
+            ReplayResult::ToEnd(Ending::Rest) => self.found = self.bound.at_rest(&self.world),
+            ReplayResult::ToEnd(Ending::Circle | Ending::Open) => self.found = self.bound.for_good(&self.world),
             ReplayResult::ToFailure => {}
         }
         let outcome = match (self.found.take(), came) {
@@ -184,9 +186,9 @@ impl<'c> Rerun<'c> {
 
     /// Replays all decisions with the change, then runs the world to its end, unless the last decision closes a cycle.
     /// Stops at the first failure.
-    fn play(&mut self, tale: &ReplayedTrace<'_>, change: &TraceChange) -> ReplayResult {
+    fn play(&mut self, replayed: &ReplayedTrace<'_>, change: &TraceChange) -> ReplayResult {
         let mut passed = Vec::new();
-        for (at, decision) in tale.decisions().iter().enumerate() {
+        for (at, decision) in replayed.decisions().iter().enumerate() {
             let number = at + 1;
             if *change == TraceChange::ArrivesBefore(number) {
                 let came = self.let_alone(Order::UnderFaults);
@@ -218,7 +220,7 @@ impl<'c> Rerun<'c> {
         }
         // The trace ends in a cycle that can repeat forever. Liveness is judged there as in a quiescent world.
         // A cycle that only the change has made may be unfair, such as one retry of a request.
-        if self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) && ends_in_a_cycle(tale) {
+        if self.skipped.is_empty() && passed.contains(&self.world.fingerprint()) && ends_in_a_cycle(replayed) {
             return ReplayResult::ToEnd(Ending::Rest);
         }
         self.let_alone(Order::Canonical)
@@ -242,14 +244,14 @@ impl<'c> Rerun<'c> {
         let Self {
             world,
             scratch,
-            court,
+            bound,
             found,
             decisions,
             ..
         } = self;
         let ending = let_alone(world, scratch, order, |world, scratch, action| {
             decisions.push(Decision::performed(action, scratch));
-            *found = court.after(world, scratch);
+            *found = bound.after(world, scratch);
             match found {
                 Some(_) => Alone::Ends,
                 None => Alone::GoesOn,
@@ -262,17 +264,17 @@ impl<'c> Rerun<'c> {
     }
 
     fn fails(&mut self) -> bool {
-        self.found = self.court.after(&self.world, &self.scratch);
+        self.found = self.bound.after(&self.world, &self.scratch);
         self.found.is_some()
     }
 }
 
-fn ends_in_a_cycle(tale: &ReplayedTrace<'_>) -> bool {
-    let steps = tale.decisions().len();
-    let last = tale.world_after(steps).fingerprint();
+fn ends_in_a_cycle(replayed: &ReplayedTrace<'_>) -> bool {
+    let steps = replayed.decisions().len();
+    let last = replayed.world_after(steps).fingerprint();
     (0..steps)
         .rev()
-        .any(|after| tale.world_after(after).fingerprint() == last)
+        .any(|after| replayed.world_after(after).fingerprint() == last)
 }
 
 fn is_promised(world: &World<'_>, loss: &Loss) -> bool {
@@ -286,18 +288,22 @@ fn is_promised(world: &World<'_>, loss: &Loss) -> bool {
 
 impl TraceChange {
     /// Describes the change.
-    pub fn text(&self, tale: &ReplayedTrace<'_>) -> String {
-        let words = |step: &usize| tale.step(*step).map_or_else(String::new, |step| short(tale, step));
+    pub fn text(&self, replayed: &ReplayedTrace<'_>) -> String {
+        let words = |step: &usize| {
+            replayed
+                .step(*step)
+                .map_or_else(String::new, |step| short(replayed, step))
+        };
         match self {
             Self::ArrivesBefore(step) => format!("all messages in flight arrive before step {step}: {}", words(step)),
             Self::Delivered(LostMessage { sent, lost, queue }) => {
                 let of = format!(
                     "the message of step {sent} ({})",
-                    connection(Names::new(tale.config()), *queue)
+                    connection(Names::new(replayed.config()), *queue)
                 );
                 format!("{of} arrives before step {lost}")
             }
-            Self::Without(step) if happens_by_itself(tale, *step) => format!("step {step} later: {}", words(step)),
+            Self::Without(step) if happens_by_itself(replayed, *step) => format!("step {step} later: {}", words(step)),
             Self::Without(step) => format!("without step {step}: {}", words(step)),
             Self::Under(rules) => format!("same steps under {rules}"),
         }
@@ -305,8 +311,8 @@ impl TraceChange {
 }
 
 /// A delivery or a timer can only be delayed. It happens at the end, if it still can.
-fn happens_by_itself(tale: &ReplayedTrace<'_>, step: usize) -> bool {
-    tale.step(step).is_some_and(|step| {
+fn happens_by_itself(replayed: &ReplayedTrace<'_>, step: usize) -> bool {
+    replayed.step(step).is_some_and(|step| {
         matches!(
             step.action,
             Action::Deliver(_) | Action::DeliverOverdue(_) | Action::Fire(..)
@@ -335,10 +341,10 @@ impl Outcome {
 }
 
 /// Returns the table below an explanation.
-pub fn table(tale: &ReplayedTrace<'_>, explanation: &Explanation, rows: &[Counterfactual]) -> String {
+pub fn table(replayed: &ReplayedTrace<'_>, explanation: &Explanation, rows: &[Counterfactual]) -> String {
     let lines: Vec<_> = rows
         .iter()
-        .map(|row| (row.change.text(tale), row.outcome.text(explanation)))
+        .map(|row| (row.change.text(replayed), row.outcome.text(explanation)))
         .collect();
     let longest = lines
         .iter()

@@ -10,20 +10,20 @@ use crate::narrate::{ReplayedTrace, Step, short};
 impl Causality {
     /// Returns a graph of these steps, or of all steps if the set is empty. Faults are filled; the last step has a
     /// double frame.
-    pub fn to_dot(&self, tale: &ReplayedTrace<'_>, only: &BTreeSet<usize>) -> String {
+    pub fn to_dot(&self, replayed: &ReplayedTrace<'_>, only: &BTreeSet<usize>) -> String {
         let shown = |step: usize| only.is_empty() || only.contains(&step);
         let mut text =
             String::from("digraph causality {\n  rankdir=TB;\n  node [shape=box, fontname=\"monospace\"];\n");
-        for step in tale.steps().iter().filter(|step| shown(step.number)) {
+        for step in replayed.steps().iter().filter(|step| shown(step.number)) {
             let _ = writeln!(
                 text,
                 "  s{} [label=\"{}\"{}];",
                 step.number,
-                label(tale, step),
-                look(tale, step)
+                label(replayed, step),
+                look(replayed, step)
             );
         }
-        for step in tale.steps().iter().filter(|step| shown(step.number)) {
+        for step in replayed.steps().iter().filter(|step| shown(step.number)) {
             for (later, causes) in self.effects(step.number) {
                 if shown(later) {
                     let _ = writeln!(text, "  s{} -> s{later}{};", step.number, style(causes));
@@ -34,14 +34,14 @@ impl Causality {
     }
 }
 
-fn label(tale: &ReplayedTrace<'_>, step: &Step) -> String {
-    let text = format!("{} {}", step.number, short(tale, step));
+fn label(replayed: &ReplayedTrace<'_>, step: &Step) -> String {
+    let text = format!("{} {}", step.number, short(replayed, step));
     text.replace('\\', "\\\\").replace('"', "\\\"")
 }
 
-fn look(tale: &ReplayedTrace<'_>, step: &Step) -> String {
+fn look(replayed: &ReplayedTrace<'_>, step: &Step) -> String {
     let filled = if step.is_fault() { ", style=filled" } else { "" };
-    let last = if step.number == tale.last() {
+    let last = if step.number == replayed.last() {
         ", peripheries=2"
     } else {
         ""

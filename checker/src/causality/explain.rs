@@ -62,15 +62,15 @@ pub struct Explanation {
 }
 
 /// Explains why a property failed in step `last`, which is usually the last step of the trace.
-pub fn explain(tale: &ReplayedTrace<'_>, causality: &Causality, finding: &Finding, last: usize) -> Explanation {
+pub fn explain(replayed: &ReplayedTrace<'_>, causality: &Causality, finding: &Finding, last: usize) -> Explanation {
     // The history of an acknowledged record is relevant for any property.
-    let story = loss_of(tale, causality, &finding.about);
+    let story = loss_of(replayed, causality, &finding.about);
     let mut roots = vec![last];
     roots.extend(story.iter().flat_map(Loss::named_steps));
     let is_loss = find(&finding.property).is_some_and(|property| property.losses == Losses::OfLeader);
     let loss = story.filter(|_| is_loss);
     let slice = causality.slice(&roots);
-    let is_fault = |step: &&usize| tale.step(**step).is_some_and(|step| step.is_fault());
+    let is_fault = |step: &&usize| replayed.step(**step).is_some_and(|step| step.is_fault());
     let faults = slice.iter().filter(is_fault).copied().collect();
     let causes = causality
         .causes(last)
@@ -95,8 +95,8 @@ pub fn explain(tale: &ReplayedTrace<'_>, causality: &Causality, finding: &Findin
 
 impl Explanation {
     /// Returns the explanation as text for one screen.
-    pub fn text(&self, tale: &ReplayedTrace<'_>) -> String {
-        let paragraphs = self.paragraphs(tale);
+    pub fn text(&self, replayed: &ReplayedTrace<'_>) -> String {
+        let paragraphs = self.paragraphs(replayed);
         let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
         format!("{}\n\n{paragraphs}", self.headline())
     }
@@ -116,23 +116,27 @@ impl Explanation {
     }
 
     /// Returns the paragraphs of the text, in its order.
-    pub fn paragraphs(&self, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
+    pub fn paragraphs(&self, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
         match &self.loss {
-            Some(loss) => of_loss(loss, tale),
-            None => self.of_unfolding(tale),
+            Some(loss) => of_loss(loss, replayed),
+            None => self.of_unfolding(replayed),
         }
     }
 
-    fn of_unfolding(&self, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
+    fn of_unfolding(&self, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
         let ViolationCauses { last, causes, faults } = &self.unfolding;
-        let words = |step: usize| tale.step(step).map_or_else(String::new, |step| short(tale, step));
+        let words = |step: usize| {
+            replayed
+                .step(step)
+                .map_or_else(String::new, |step| short(replayed, step))
+        };
         let mut all = vec![about("last", *last, words(*last))];
         for (at, (step, how)) in causes.iter().enumerate() {
             let label = if at == 0 { "because" } else { "" };
             all.push(about(
                 label,
                 *step,
-                format!("{}{}", words(*step), in_brackets(tale, how)),
+                format!("{}{}", words(*step), in_brackets(replayed, how)),
             ));
         }
         for (at, step) in faults.iter().take(FAULTS_MAX).enumerate() {
@@ -158,8 +162,8 @@ fn about(label: &'static str, step: usize, words: impl Into<String>) -> Paragrap
     }
 }
 
-fn of_loss(loss: &Loss, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
-    let mut all = vec![promised(loss, tale)];
+fn of_loss(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Vec<Paragraph> {
+    let mut all = vec![promised(loss, replayed)];
     if loss
         .gone
         .iter()
@@ -170,7 +174,7 @@ fn of_loss(loss: &Loss, tale: &ReplayedTrace<'_>) -> Vec<Paragraph> {
     all.extend(loss.gone.iter().map(|gone| of_gone(loss, gone)));
     all.extend(loss.passed_by.iter().map(|passed| of_passed(loss, passed)));
     if let Some(sealed) = &loss.sealed {
-        let before = partition_state(tale, loss.partition, sealed.step - 1);
+        let before = partition_state(replayed, loss.partition, sealed.step - 1);
         let in_isr = before.is_some_and(|state| state.isr.contains(&sealed.leader));
         let leader = sealed.leader;
         let words = match sealed.choice {
@@ -210,11 +214,11 @@ fn not_known(loss: &Loss) -> Option<Paragraph> {
     Some(about("not known", loss.promised_in(), words))
 }
 
-fn promised(loss: &Loss, tale: &ReplayedTrace<'_>) -> Paragraph {
+fn promised(loss: &Loss, replayed: &ReplayedTrace<'_>) -> Paragraph {
     let record = loss.record;
     let answered = loss
         .acked
-        .map(|(step, id, acks)| (step, Names::new(tale.config()).client(id), acks));
+        .map(|(step, id, acks)| (step, Names::new(replayed.config()).client(id), acks));
     let at_once = |known: &&Committed| answered.is_none_or(|(step, ..)| known.step <= step);
     match (loss.committed.as_ref().filter(at_once), answered) {
         (Some(committed), answered) => {

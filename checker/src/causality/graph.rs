@@ -14,7 +14,7 @@ use super::cause::{Cause, LostMessage};
 use super::queues::Queues;
 use crate::narrate::{ReplayedTrace, Step};
 
-/// Happens-before graph of a tale. Each node is a step. An edge means that the earlier step enabled or changed the
+/// Happens-before graph of a replayed trace. Each node is a step. An edge means that the earlier step enabled or changed the
 /// later one. The fault budget and the ledger add no edges, because no handler reads them.
 #[derive(Clone, Debug)]
 pub struct Causality {
@@ -24,10 +24,10 @@ pub struct Causality {
 }
 
 impl Causality {
-    /// Builds the graph of a tale.
-    pub fn of(tale: &ReplayedTrace<'_>) -> Self {
-        let mut weaver = CausalGraphBuilder::new(tale);
-        for step in tale.steps() {
+    /// Builds the graph of a replayed trace.
+    pub fn of(replayed: &ReplayedTrace<'_>) -> Self {
+        let mut weaver = CausalGraphBuilder::new(replayed);
+        for step in replayed.steps() {
             weaver.weave(step);
         }
         weaver.finish()
@@ -82,13 +82,13 @@ struct CausalGraphBuilder {
 }
 
 impl CausalGraphBuilder {
-    fn new(tale: &ReplayedTrace<'_>) -> Self {
+    fn new(replayed: &ReplayedTrace<'_>) -> Self {
         Self {
             edges: BTreeMap::new(),
             steps: 0,
             writers: BTreeMap::new(),
             armed: BTreeMap::new(),
-            queues: Queues::of(tale),
+            queues: Queues::of(replayed),
         }
     }
 

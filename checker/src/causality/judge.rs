@@ -64,12 +64,12 @@ impl BoundProperties {
     }
 }
 
-/// Returns the first step of a tale that violates a property, with the property. Liveness properties are not checked.
-pub fn first_failure(tale: &ReplayedTrace<'_>, judge: &Judge) -> Option<(usize, Finding)> {
-    let mut world = tale.world_after(0);
-    let (court, mut scratch) = judge.seated(&world);
-    tale.decisions().iter().enumerate().find_map(|(at, decision)| {
+/// Returns the first step of a replayed trace that violates a property, with the property. Liveness properties are not checked.
+pub fn first_failure(replayed: &ReplayedTrace<'_>, judge: &Judge) -> Option<(usize, Finding)> {
+    let mut world = replayed.world_after(0);
+    let (bound, mut scratch) = judge.seated(&world);
+    replayed.decisions().iter().enumerate().find_map(|(at, decision)| {
         perform(&mut world, decision, &mut scratch).expect("a tale consists of decisions that fit");
-        Some((at + 1, court.after(&world, &scratch)?))
+        Some((at + 1, bound.after(&world, &scratch)?))
     })
 }

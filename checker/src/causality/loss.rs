@@ -149,11 +149,11 @@ impl Loss {
 }
 
 /// Returns the history of the record that a property names (`m1`). Returns `None` if the record was never promised.
-pub fn loss_of(tale: &ReplayedTrace<'_>, causality: &Causality, about: &str) -> Option<Loss> {
+pub fn loss_of(replayed: &ReplayedTrace<'_>, causality: &Causality, about: &str) -> Option<Loss> {
     let record = RecordId(about.strip_prefix('m')?.parse().ok()?);
-    let (partition, offset) = place(tale, record)?;
-    let committed = committed(tale, partition, record);
-    let acked = acked(tale, partition, record);
+    let (partition, offset) = place(replayed, record)?;
+    let committed = committed(replayed, partition, record);
+    let acked = acked(replayed, partition, record);
     let promised = acked
         .map(|(step, ..)| step)
         .or(committed.as_ref().map(|known| known.step))
@@ -162,20 +162,20 @@ pub fn loss_of(tale: &ReplayedTrace<'_>, causality: &Causality, about: &str) -> 
         record,
         partition,
         offset,
-        unaware: unaware(tale, causality, partition, (offset, record), promised),
-        copies: copies(tale, partition, (offset, record)),
-        gone: gone(tale, partition, (offset, record), promised),
-        passed_by: passed_by(tale, partition, (offset, record), promised),
-        sealed: sealed(tale, partition, (offset, record), promised),
+        unaware: unaware(replayed, causality, partition, (offset, record), promised),
+        copies: copies(replayed, partition, (offset, record)),
+        gone: gone(replayed, partition, (offset, record), promised),
+        passed_by: passed_by(replayed, partition, (offset, record), promised),
+        sealed: sealed(replayed, partition, (offset, record), promised),
         committed,
         acked,
     })
 }
 
 /// Returns the partition and offset of a promised record, from the ledger or from a producer's acknowledgement.
-fn place(tale: &ReplayedTrace<'_>, record: RecordId) -> Option<(Partition, Offset)> {
-    tale.config().all_partitions().find_map(|partition| {
-        let known = promises(tale, partition, tale.last())?;
+fn place(replayed: &ReplayedTrace<'_>, record: RecordId) -> Option<(Partition, Offset)> {
+    replayed.config().all_partitions().find_map(|partition| {
+        let known = promises(replayed, partition, replayed.last())?;
         let acked = known
             .acked
             .iter()
@@ -188,13 +188,13 @@ fn place(tale: &ReplayedTrace<'_>, record: RecordId) -> Option<(Partition, Offse
                 .find(|known| known.stored.record == record)
                 .map(|known| known.stored.offset)
         };
-        let answered = || acked_at(tale, partition, record).map(|(_, offset)| offset);
+        let answered = || acked_at(replayed, partition, record).map(|(_, offset)| offset);
         Some((partition, acked.or_else(committed).or_else(answered)?))
     })
 }
 
-fn committed(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<Committed> {
-    facts(tale).find_map(|(step, node, fact)| {
+fn committed(replayed: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<Committed> {
+    facts(replayed).find_map(|(step, node, fact)| {
         let Fact::Committed {
             partition: of,
             quorum,
@@ -217,8 +217,8 @@ fn committed(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -
     })
 }
 
-fn acked(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<(usize, ClientId, Acks)> {
-    facts(tale).find_map(|(step, node, fact)| {
+fn acked(replayed: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<(usize, ClientId, Acks)> {
+    facts(replayed).find_map(|(step, node, fact)| {
         let Fact::Acked {
             partition: of,
             acks,
@@ -234,8 +234,8 @@ fn acked(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Op
 }
 
 /// Returns the step and offset of the producer's acknowledgement.
-fn acked_at(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<(usize, Offset)> {
-    facts(tale).find_map(|(step, _, fact)| {
+fn acked_at(replayed: &ReplayedTrace<'_>, partition: Partition, record: RecordId) -> Option<(usize, Offset)> {
+    facts(replayed).find_map(|(step, _, fact)| {
         let Fact::Acked {
             partition: of,
             base,
@@ -253,26 +253,27 @@ fn acked_at(tale: &ReplayedTrace<'_>, partition: Partition, record: RecordId) ->
     })
 }
 
-fn facts<'t>(tale: &'t ReplayedTrace<'_>) -> impl Iterator<Item = (&'t Step, Node, &'t Fact)> {
-    tale.steps()
+fn facts<'t>(replayed: &'t ReplayedTrace<'_>) -> impl Iterator<Item = (&'t Step, Node, &'t Fact)> {
+    replayed
+        .steps()
         .iter()
         .flat_map(|step| step.facts().map(move |(node, fact)| (step, node, fact)))
 }
 
 fn unaware(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     causality: &Causality,
     partition: Partition,
     at: (Offset, RecordId),
     promised: usize,
 ) -> Vec<LaggingFollower> {
-    let held = holders(tale, partition, at, promised).into_iter();
+    let held = holders(replayed, partition, at, promised).into_iter();
     let behind = held.filter_map(|broker| {
-        let high_watermark = log_of(tale, broker, partition, promised)?.high_watermark();
+        let high_watermark = log_of(replayed, broker, partition, promised)?.high_watermark();
         let lost_answer = causality
             .lost_messages()
             .iter()
-            .find(|lost| tells(tale, lost, broker, partition, at.0));
+            .find(|lost| tells(replayed, lost, broker, partition, at.0));
         (high_watermark <= at.0).then_some(LaggingFollower {
             broker,
             high_watermark,
@@ -284,7 +285,7 @@ fn unaware(
 
 /// Whether this lost message carried a high watermark above the offset to the follower.
 fn tells(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     lost: &LostMessage,
     follower: BrokerId,
     partition: Partition,
@@ -297,15 +298,15 @@ fn tells(
         let Msg::Fetched(fetched) = msg else { return false };
         matches!(&fetched.result, FetchResult::Records { high_watermark, .. } if *high_watermark > offset)
     };
-    let sent = tale.step(lost.sent);
+    let sent = replayed.step(lost.sent);
     (to, of) == (follower, partition)
         && sent.is_some_and(|step| step.sent().any(|(queue, msg)| queue == lost.queue && high(msg)))
 }
 
-fn copies(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<(usize, Vec<BrokerId>)> {
+fn copies(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<(usize, Vec<BrokerId>)> {
     let mut copies: Vec<(usize, Vec<BrokerId>)> = Vec::new();
-    for step in 0..=tale.last() {
-        let held = holders(tale, partition, at, step);
+    for step in 0..=replayed.last() {
+        let held = holders(replayed, partition, at, step);
         let known = copies.last().map_or(&[][..], |(_, held)| held);
         if held != known {
             copies.push((step, held));
@@ -314,15 +315,15 @@ fn copies(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)
     copies
 }
 
-fn gone(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Vec<Gone> {
+fn gone(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), promised: usize) -> Vec<Gone> {
     let mut gone: Vec<Gone> = Vec::new();
-    for step in &tale.steps()[promised..] {
-        let left = holders(tale, partition, at, step.number);
-        for broker in holders(tale, partition, at, step.number - 1) {
+    for step in &replayed.steps()[promised..] {
+        let left = holders(replayed, partition, at, step.number);
+        for broker in holders(replayed, partition, at, step.number - 1) {
             if left.contains(&broker) {
                 continue;
             }
-            let how = vanished(tale, step, broker, partition);
+            let how = vanished(replayed, step, broker, partition);
             match gone
                 .last_mut()
                 .filter(|last| last.step == step.number && last.how == how)
@@ -340,7 +341,7 @@ fn gone(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), 
     gone
 }
 
-fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> CopyLossCause {
+fn vanished(replayed: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> CopyLossCause {
     match step.action {
         Action::Environment(Event::Power(_) | Event::PowerAll) => return CopyLossCause::Power,
         Action::Environment(Event::Wipe(_)) => return CopyLossCause::Wipe,
@@ -359,7 +360,7 @@ fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: 
     match (cut, step.received()) {
         (Some(to), Some((_, Node::Broker(leader), _))) => CopyLossCause::Divergence { to, leader },
         (Some(to), Some(_) | None) => {
-            let leader = partition_state(tale, partition, step.number).and_then(|state| state.leader);
+            let leader = partition_state(replayed, partition, step.number).and_then(|state| state.leader);
             CopyLossCause::OwnHighWatermark {
                 to,
                 leader: leader.filter(|leader| *leader != broker),
@@ -370,48 +371,53 @@ fn vanished(tale: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: 
 }
 
 /// Returns the brokers with the record that are electable after `after` steps.
-fn candidates(tale: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId), after: usize) -> Vec<BrokerId> {
-    let electable = promises(tale, partition, after)
+fn candidates(
+    replayed: &ReplayedTrace<'_>,
+    partition: Partition,
+    at: (Offset, RecordId),
+    after: usize,
+) -> Vec<BrokerId> {
+    let electable = promises(replayed, partition, after)
         .map(|known| known.electable.clone())
         .unwrap_or_default();
-    let held = holders(tale, partition, at, after).into_iter();
+    let held = holders(replayed, partition, at, after).into_iter();
     held.filter(|broker| electable.contains(broker)).collect()
 }
 
 fn passed_by(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     partition: Partition,
     at: (Offset, RecordId),
     promised: usize,
 ) -> Option<LastElectableCopy> {
-    if !candidates(tale, partition, at, tale.last()).is_empty() {
+    if !candidates(replayed, partition, at, replayed.last()).is_empty() {
         return None;
     }
-    let last = (promised..tale.last())
+    let last = (promised..replayed.last())
         .rev()
-        .find(|after| !candidates(tale, partition, at, *after).is_empty())?;
-    let stranded = holders(tale, partition, at, last + 1).into_iter();
+        .find(|after| !candidates(replayed, partition, at, *after).is_empty())?;
+    let stranded = holders(replayed, partition, at, last + 1).into_iter();
     let stranded = stranded.map(|broker| UnelectableCopy {
         broker,
-        down: !is_up(tale, broker, last + 1),
+        down: !is_up(replayed, broker, last + 1),
     });
     Some(LastElectableCopy {
         step: last + 1,
-        until_then: candidates(tale, partition, at, last),
+        until_then: candidates(replayed, partition, at, last),
         stranded: stranded.collect(),
     })
 }
 
 /// Returns the first election after the promise from which on no leader had the record.
 fn sealed(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     partition: Partition,
     at: (Offset, RecordId),
     promised: usize,
 ) -> Option<FinalElection> {
     let mut sealed = None;
-    for step in &tale.steps()[promised..] {
-        let known = partition_state(tale, partition, step.number - 1).map(|state| state.leader_epoch);
+    for step in &replayed.steps()[promised..] {
+        let known = partition_state(replayed, partition, step.number - 1).map(|state| state.leader_epoch);
         for (_, fact) in step.facts() {
             let Fact::Decided {
                 partition: of,
@@ -432,7 +438,7 @@ fn sealed(
                 epoch: *epoch,
                 choice: *choice,
             };
-            let has_it = holders(tale, partition, at, step.number).contains(leader);
+            let has_it = holders(replayed, partition, at, step.number).contains(leader);
             sealed = if has_it { None } else { sealed.or(Some(found)) };
         }
     }

@@ -20,7 +20,7 @@ struct Followed {
     released_by: Option<usize>,
 }
 
-/// All queues of a tale.
+/// All queues of a replayed trace.
 pub(super) struct Queues {
     queues: BTreeMap<Slot, Followed>,
     lost: Vec<LostMessage>,
@@ -28,8 +28,8 @@ pub(super) struct Queues {
 
 impl Queues {
     /// Creates the queues of the initial state.
-    pub(super) fn of(tale: &ReplayedTrace<'_>) -> Self {
-        let world = tale.world_after(0);
+    pub(super) fn of(replayed: &ReplayedTrace<'_>) -> Self {
+        let world = replayed.world_after(0);
         let slots = world.slots().iter().filter(|slot| matches!(slot, Slot::Queue(..)));
         let followed = slots.map(|slot| {
             let value = world.get(*slot).clone();

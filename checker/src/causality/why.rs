@@ -55,7 +55,7 @@ pub struct Branch {
     pub cut: bool,
 }
 
-/// Explanation of a value at the end of a tale.
+/// Explanation of a value at the end of a replayed trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Why {
     pub path: String,
@@ -104,19 +104,21 @@ const FIELDS: [(&str, Field); 7] = [
 /// The controller has only the first three fields.
 const COMMITTED_FIELDS: usize = 3;
 
-/// Explains the value at a path at the end of the tale. Examples: `broker2.t-0.isr`, `controller.t-0.leader`,
+/// Explains the value at a path at the end of the replayed trace. Examples: `broker2.t-0.isr`, `controller.t-0.leader`,
 /// `broker1.life`, `c1.leader`.
 ///
 /// # Errors
 /// Fails if the path does not exist in this scenario. The error names the unknown part and the valid values.
-pub fn why(tale: &ReplayedTrace<'_>, causality: &Causality, path: &str) -> Result<Why, PathError> {
-    let parsed = parse(tale, path)?;
-    let texts: Vec<String> = (0..=tale.last()).map(|after| parsed.read(tale, after)).collect();
-    let writer = (1..=tale.last()).rev().find(|step| texts[*step] != texts[step - 1]);
+pub fn why(replayed: &ReplayedTrace<'_>, causality: &Causality, path: &str) -> Result<Why, PathError> {
+    let parsed = parse(replayed, path)?;
+    let texts: Vec<String> = (0..=replayed.last())
+        .map(|after| parsed.read(replayed, after))
+        .collect();
+    let writer = (1..=replayed.last()).rev().find(|step| texts[*step] != texts[step - 1]);
     let mut seen = BTreeSet::new();
     Ok(Why {
         path: path.into(),
-        value: texts[tale.last()].clone(),
+        value: texts[replayed.last()].clone(),
         before: writer.map(|step| texts[step - 1].clone()),
         root: writer.map(|step| grow(causality, step, Vec::new(), 1, &mut seen)),
     })
@@ -151,8 +153,8 @@ fn grow(causality: &Causality, step: usize, how: Vec<Cause>, level: usize, seen:
     }
 }
 
-fn parse(tale: &ReplayedTrace<'_>, path: &str) -> Result<Path, PathError> {
-    let config = tale.config();
+fn parse(replayed: &ReplayedTrace<'_>, path: &str) -> Result<Path, PathError> {
+    let config = replayed.config();
     let unknown = |part: &str, expected: Vec<String>| PathError {
         path: path.into(),
         part: part.into(),
@@ -209,10 +211,10 @@ fn parse(tale: &ReplayedTrace<'_>, path: &str) -> Result<Path, PathError> {
 
 impl Path {
     /// Returns the value after `after` steps, in words.
-    fn read(self, tale: &ReplayedTrace<'_>, after: usize) -> String {
+    fn read(self, replayed: &ReplayedTrace<'_>, after: usize) -> String {
         match self {
             Self::Committed(partition, field) => {
-                let Some(state) = partition_state(tale, partition, after) else {
+                let Some(state) = partition_state(replayed, partition, after) else {
                     return "nothing".into();
                 };
                 match field {
@@ -222,10 +224,10 @@ impl Path {
                     Field::Role | Field::Log | Field::End | Field::HighWatermark => String::new(),
                 }
             }
-            Self::Believed(id, partition, field) => believed(tale, id, partition, field, after),
-            Self::Life(id) => if is_up(tale, id, after) { "up" } else { "down" }.into(),
+            Self::Believed(id, partition, field) => believed(replayed, id, partition, field, after),
+            Self::Life(id) => if is_up(replayed, id, after) { "up" } else { "down" }.into(),
             Self::Client(id, field) => {
-                let Some(Value::Client(client)) = tale.value(Slot::Client(id), after) else {
+                let Some(Value::Client(client)) = replayed.value(Slot::Client(id), after) else {
                     return String::new();
                 };
                 match (field, &client.work) {
@@ -241,7 +243,7 @@ impl Path {
                     (ClientField::Work, Work::Producer { sending: None, .. }) => "idle".into(),
                     (ClientField::Work, Work::Consumer(consuming)) => format!("position {}", consuming.position),
                     (ClientField::Work, Work::Relay(relay)) => format!("{} in flight", relay.batches.len()),
-                    (ClientField::Work, Work::Application(own)) => application(tale.config(), own),
+                    (ClientField::Work, Work::Application(own)) => application(replayed.config(), own),
                     (ClientField::Work, Work::Sender(own)) => sender(own),
                 }
             }
@@ -249,15 +251,15 @@ impl Path {
     }
 }
 
-fn believed(tale: &ReplayedTrace<'_>, id: BrokerId, partition: Partition, field: Field, after: usize) -> String {
-    let log = log_of(tale, id, partition, after);
-    let Some(Value::Replica(replica)) = tale.value(Slot::Replica(id, partition), after) else {
+fn believed(replayed: &ReplayedTrace<'_>, id: BrokerId, partition: Partition, field: Field, after: usize) -> String {
+    let log = log_of(replayed, id, partition, after);
+    let Some(Value::Replica(replica)) = replayed.value(Slot::Replica(id, partition), after) else {
         return "no replica".into();
     };
     let log_text = |text: fn(&models::state::log::Log) -> String| log.map_or_else(String::new, text);
     match (field, &replica.role) {
         (Field::Isr, Role::Leader(leading)) => listed(&leading.isr),
-        (Field::Isr, Role::Follower(_) | Role::Offline) => match tale.value(Slot::Image(id), after) {
+        (Field::Isr, Role::Follower(_) | Role::Offline) => match replayed.value(Slot::Image(id), after) {
             Some(Value::Image(image)) => image
                 .0
                 .partition(partition)
@@ -279,13 +281,13 @@ fn believed(tale: &ReplayedTrace<'_>, id: BrokerId, partition: Partition, field:
 
 impl Why {
     /// Returns the tree as text, with causes indented below their effects.
-    pub fn text(&self, tale: &ReplayedTrace<'_>) -> String {
+    pub fn text(&self, replayed: &ReplayedTrace<'_>) -> String {
         let value = if self.value.is_empty() { "empty" } else { &self.value };
         match (&self.root, &self.before) {
             (Some(root), before) => {
                 let before = before.as_deref().filter(|before| !before.is_empty()).unwrap_or("empty");
                 let mut text = format!("{} is {value}; it was {before} before step {}\n", self.path, root.step);
-                root.write(tale, 0, &mut text);
+                root.write(replayed, 0, &mut text);
                 text
             }
             (None, _) => format!("{} is {value}, as at the beginning\n", self.path),
@@ -294,9 +296,11 @@ impl Why {
 }
 
 impl Branch {
-    fn write(&self, tale: &ReplayedTrace<'_>, level: usize, text: &mut String) {
-        let words = tale.step(self.step).map_or_else(String::new, |step| short(tale, step));
-        let how = in_brackets(tale, &self.how);
+    fn write(&self, replayed: &ReplayedTrace<'_>, level: usize, text: &mut String) {
+        let words = replayed
+            .step(self.step)
+            .map_or_else(String::new, |step| short(replayed, step));
+        let how = in_brackets(replayed, &self.how);
         let more = if self.cut { " .." } else { "" };
         *text += &format!(
             "{:indent$}step {}  {words}{more}{how}\n",
@@ -304,6 +308,8 @@ impl Branch {
             self.step,
             indent = 2 + 2 * level
         );
-        self.causes.iter().for_each(|cause| cause.write(tale, level + 1, text));
+        self.causes
+            .iter()
+            .for_each(|cause| cause.write(replayed, level + 1, text));
     }
 }

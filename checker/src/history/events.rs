@@ -143,7 +143,11 @@ impl fmt::Display for ClientEvent {
                     Acks::Leader => "1",
                     Acks::All => "all",
                 };
-                write!(f, "{client} sends {} to {partition} (acks={acks})", joined(records, " "))
+                write!(
+                    f,
+                    "{client} sends {} to {partition} (acks={acks})",
+                    joined(records, " ")
+                )
             }
             What::Ok { records, base } => write!(f, "{client} receives: {} at offset {base}", joined(records, " ")),
             What::Failed { first, code } => write!(f, "{client} receives: {first} is not stored ({code})"),

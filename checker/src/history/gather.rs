@@ -9,48 +9,48 @@ use sim_core::Action;
 use super::{ClientEvent, What};
 use crate::narrate::{Names, ReplayedTrace, Step};
 
-/// Returns the client history of a tale, ordered by step.
-pub fn history_of(tale: &ReplayedTrace<'_>) -> Vec<ClientEvent> {
+/// Returns the client history of a replayed trace, ordered by step.
+pub fn history_of(replayed: &ReplayedTrace<'_>) -> Vec<ClientEvent> {
     let mut history: Vec<ClientEvent> = Vec::new();
-    for step in tale.steps() {
-        history.extend(deleted(tale, step));
-        history.extend(purged(tale, step));
-        let told = told(tale, step, &history);
+    for step in replayed.steps() {
+        history.extend(deleted(replayed, step));
+        history.extend(purged(replayed, step));
+        let told = told(replayed, step, &history);
         history.extend(told);
         let sent = step.sent().flat_map(|(queue, msg)| sent(queue, msg));
-        history.extend(sent.map(|(client, partition, what)| event(tale, step, client, partition, what)));
+        history.extend(sent.map(|(client, partition, what)| event(replayed, step, client, partition, what)));
     }
     history
 }
 
-fn event(tale: &ReplayedTrace<'_>, step: &Step, client: ClientId, partition: Partition, what: What) -> ClientEvent {
+fn event(replayed: &ReplayedTrace<'_>, step: &Step, client: ClientId, partition: Partition, what: What) -> ClientEvent {
     ClientEvent {
         step: step.number,
-        client: Names::new(tale.config()).client(client).to_owned(),
-        partition: tale.config().partition_name(partition),
+        client: Names::new(replayed.config()).client(client).to_owned(),
+        partition: replayed.config().partition_name(partition),
         what,
     }
 }
 
 /// Returns an event for each partition of a topic that an operator deletes in this step.
-fn deleted<'t>(tale: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
+fn deleted<'t>(replayed: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
     let topic = match step.action {
         Action::Command(Node::Controller, Command::DeleteTopic(topic)) => Some(topic),
         Action::Command(..) | Action::Deliver(_) | Action::DeliverOverdue(_) => None,
         Action::Fire(..) | Action::Environment(_) => None,
     };
-    let partitions = tale.config().partitions.iter().zip(0..);
+    let partitions = replayed.config().partitions.iter().zip(0..);
     let own = partitions.filter(move |(placed, _)| topic == Some(placed.topic));
     own.map(|(_, partition)| ClientEvent {
         step: step.number,
         client: "the operator".to_owned(),
-        partition: tale.config().partition_name(Partition(partition)),
+        partition: replayed.config().partition_name(Partition(partition)),
         what: What::Deleted,
     })
 }
 
 /// Returns the record deletions of an operator in this step.
-fn purged<'t>(tale: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
+fn purged<'t>(replayed: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item = ClientEvent> + 't {
     step.facts().filter_map(|(_, fact)| {
         let Fact::Purged { partition, below, .. } = fact else {
             return None;
@@ -58,7 +58,7 @@ fn purged<'t>(tale: &'t ReplayedTrace<'_>, step: &'t Step) -> impl Iterator<Item
         Some(ClientEvent {
             step: step.number,
             client: "the operator".to_owned(),
-            partition: tale.config().partition_name(*partition),
+            partition: replayed.config().partition_name(*partition),
             what: What::Purged { below: *below },
         })
     })
@@ -85,7 +85,7 @@ fn sent(queue: Slot, msg: &Msg) -> Vec<(ClientId, Partition, What)> {
 }
 
 /// Returns the results that clients receive in this step.
-fn told(tale: &ReplayedTrace<'_>, step: &Step, history: &[ClientEvent]) -> Vec<ClientEvent> {
+fn told(replayed: &ReplayedTrace<'_>, step: &Step, history: &[ClientEvent]) -> Vec<ClientEvent> {
     let mut events = Vec::new();
     let read = match step.received() {
         Some((Node::Client(_), _, Msg::ReadAnswer { from, .. })) => Some(*from),
@@ -94,11 +94,11 @@ fn told(tale: &ReplayedTrace<'_>, step: &Step, history: &[ClientEvent]) -> Vec<C
     for (node, fact) in step.facts() {
         let Node::Client(client) = node else { continue };
         if let Some((partition, what)) = of_fact(fact, read) {
-            events.push(event(tale, step, client, partition, what));
+            events.push(event(replayed, step, client, partition, what));
         } else if let Fact::GaveUp { first, code, .. } = fact {
             let what = given_up(history, *first, *code);
             let is_it = |sent: &&ClientEvent| matches!(&sent.what, What::Sent { records, .. } if records[0] == *first);
-            let own = event(tale, step, client, tale.config().target(client), what);
+            let own = event(replayed, step, client, replayed.config().target(client), what);
             let partition = history
                 .iter()
                 .rfind(is_it)

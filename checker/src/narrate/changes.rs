@@ -66,15 +66,15 @@ impl Subject {
 }
 
 /// Returns all changes of a step in slot order, without queues and the fault budget.
-pub fn changes(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
+pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
     let mut lines = Vec::new();
-    for (slot, before, after) in tale.changes(step) {
+    for (slot, before, after) in replayed.changes(step) {
         match (&slot, before, after) {
             (Slot::Controller, Value::Controller(before), Value::Controller(after)) => {
-                of_controller(tale, &before.cluster, &after.cluster, &mut lines);
+                of_controller(replayed, &before.cluster, &after.cluster, &mut lines);
             }
             (Slot::ZooKeeper, Value::ZooKeeper(before), Value::ZooKeeper(after)) => {
-                of_zookeeper(tale, before, after, &mut lines);
+                of_zookeeper(replayed, before, after, &mut lines);
             }
             (Slot::Life(id), Value::Life(before), Value::Life(after)) => of_life(*id, before, after, &mut lines),
             (Slot::Replica(id, partition), Value::Replica(before), Value::Replica(after)) => {
@@ -88,7 +88,7 @@ pub fn changes(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
                 of_log(Subject::Replica(*id, *partition), before, after, &mut lines);
             }
             (Slot::Client(id), Value::Client(before), Value::Client(after)) => {
-                of_client(tale.config(), *id, before, after, &mut lines)
+                of_client(replayed.config(), *id, before, after, &mut lines)
             }
             // The sentence of the step covers these, or the lines of other slots do.
             (Slot::Faults | Slot::Links | Slot::Image(_) | Slot::Queue(..) | Slot::Ledger, _, _) => {}
@@ -99,10 +99,10 @@ pub fn changes(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
                     what,
                     detail: String::new(),
                 };
-                lines.extend(of_coordinator(tale.config(), before, after).into_iter().map(line));
+                lines.extend(of_coordinator(replayed.config(), before, after).into_iter().map(line));
             }
             (Slot::Committed, Value::Committed(before), Value::Committed(after)) => {
-                of_controller(tale, &before.cluster, &after.cluster, &mut lines);
+                of_controller(replayed, &before.cluster, &after.cluster, &mut lines);
             }
             (Slot::ZkServer(id), Value::ZkServer(before), Value::ZkServer(after)) => {
                 let (old, new) = (standing(before), standing(after));
@@ -158,18 +158,18 @@ pub fn decision(before: &PartitionState, after: &PartitionState) -> Option<Strin
 }
 
 /// Returns the controller's metadata before and after a step, if the step changed it.
-pub fn metadata_change<'t>(tale: &'t ReplayedTrace<'_>, step: &Step) -> Option<(&'t Cluster, &'t Cluster)> {
-    let (before, after) = tale.change(step, authority_slot(tale.config()))?;
+pub fn metadata_change<'t>(replayed: &'t ReplayedTrace<'_>, step: &Step) -> Option<(&'t Cluster, &'t Cluster)> {
+    let (before, after) = replayed.change(step, authority_slot(replayed.config()))?;
     let both = authority_of(before).zip(authority_of(after));
     both.filter(|(before, after)| before != after)
 }
 
 /// Returns the controller's decisions in this step, by partition.
-pub fn decisions(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<(Partition, String)> {
-    let Some((before, after)) = metadata_change(tale, step) else {
+pub fn decisions(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<(Partition, String)> {
+    let Some((before, after)) = metadata_change(replayed, step) else {
         return Vec::new();
     };
-    let decided = tale.config().all_partitions().filter_map(|partition| {
+    let decided = replayed.config().all_partitions().filter_map(|partition| {
         let text = decision(before.partition(partition)?, after.partition(partition)?)?;
         Some((partition, text))
     });
@@ -177,7 +177,7 @@ pub fn decisions(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<(Partition, Strin
 }
 
 /// Lists changes in ZooKeeper: broker registrations, the controller, and partition states.
-fn of_zookeeper(tale: &ReplayedTrace<'_>, before: &ZooKeeper, after: &ZooKeeper, lines: &mut Vec<Line>) {
+fn of_zookeeper(replayed: &ReplayedTrace<'_>, before: &ZooKeeper, after: &ZooKeeper, lines: &mut Vec<Line>) {
     let mut line = |what: String| {
         lines.push(Line {
             subject: Subject::ZooKeeper,
@@ -185,7 +185,7 @@ fn of_zookeeper(tale: &ReplayedTrace<'_>, before: &ZooKeeper, after: &ZooKeeper,
             detail: String::new(),
         });
     };
-    for id in tale.config().broker_ids() {
+    for id in replayed.config().broker_ids() {
         match (before.cluster.broker(id), after.cluster.broker(id)) {
             (None, Some(known)) => line(format!("registers broker {id} ({})", known.epoch)),
             (Some(_), None) => line(format!("removes broker {id}")),
@@ -198,10 +198,10 @@ fn of_zookeeper(tale: &ReplayedTrace<'_>, before: &ZooKeeper, after: &ZooKeeper,
         Some(id) => line(format!("controller is broker {id} ({})", after.controller_epoch)),
         None => line("there is no controller".into()),
     }
-    of_partitions(tale, Subject::ZooKeeper, &before.cluster, &after.cluster, lines);
+    of_partitions(replayed, Subject::ZooKeeper, &before.cluster, &after.cluster, lines);
 }
 
-fn of_controller(tale: &ReplayedTrace<'_>, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
+fn of_controller(replayed: &ReplayedTrace<'_>, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
     for (id, registration) in after.brokers() {
         let old = before.broker(*id).map(|old| old.state);
         if old != Some(registration.state) {
@@ -219,16 +219,22 @@ fn of_controller(tale: &ReplayedTrace<'_>, before: &Cluster, after: &Cluster, li
             });
         }
     }
-    of_partitions(tale, Subject::Controller, before, after, lines);
+    of_partitions(replayed, Subject::Controller, before, after, lines);
 }
 
-fn of_partitions(tale: &ReplayedTrace<'_>, subject: Subject, before: &Cluster, after: &Cluster, lines: &mut Vec<Line>) {
+fn of_partitions(
+    replayed: &ReplayedTrace<'_>,
+    subject: Subject,
+    before: &Cluster,
+    after: &Cluster,
+    lines: &mut Vec<Line>,
+) {
     // With a single partition, the decision is printed beside the sentence.
-    if Names::new(tale.config()).several() && before != after {
-        for partition in tale.config().all_partitions() {
+    if Names::new(replayed.config()).several() && before != after {
+        for partition in replayed.config().all_partitions() {
             let states = before.partition(partition).zip(after.partition(partition));
             if let Some(text) = states.and_then(|(before, after)| decision(before, after)) {
-                let what = format!("{}  {text}", tale.config().partition_name(partition));
+                let what = format!("{}  {text}", replayed.config().partition_name(partition));
                 lines.push(Line {
                     subject,
                     what,
@@ -440,14 +446,18 @@ fn work(config: &Config, work: &Work) -> String {
 
 /// Returns one line per sent message: `broker 1 sends Fetch 1 to broker 2`. Messages into a closed connection are
 /// marked.
-pub fn messages(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<String> {
-    let names = Names::new(tale.config());
+pub fn messages(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<String> {
+    let names = Names::new(replayed.config());
     let mut lines = Vec::new();
     let mut queues: Vec<(Slot, Value)> = Vec::new();
     for (slot, op) in &step.ops {
         let Slot::Queue(from, to, _) = *slot else { continue };
         let at = queues.iter().position(|(known, _)| known == slot).unwrap_or_else(|| {
-            queues.extend(tale.value(*slot, step.number - 1).map(|value| (*slot, value.clone())));
+            queues.extend(
+                replayed
+                    .value(*slot, step.number - 1)
+                    .map(|value| (*slot, value.clone())),
+            );
             queues.len() - 1
         });
         let before = in_flight(&queues[at].1);

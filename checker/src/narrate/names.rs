@@ -109,16 +109,21 @@ pub fn or_none(id: Option<BrokerId>) -> String {
 }
 
 /// Returns the log of a broker after `after` steps.
-pub fn log_of<'t>(tale: &'t ReplayedTrace<'_>, id: BrokerId, partition: Partition, after: usize) -> Option<&'t Log> {
-    match tale.value(Slot::Log(id, partition), after) {
+pub fn log_of<'t>(
+    replayed: &'t ReplayedTrace<'_>,
+    id: BrokerId,
+    partition: Partition,
+    after: usize,
+) -> Option<&'t Log> {
+    match replayed.value(Slot::Log(id, partition), after) {
         Some(Value::Log(log)) => Some(log),
         Some(_) | None => None,
     }
 }
 
 /// Whether a broker's process runs after `after` steps.
-pub fn is_up(tale: &ReplayedTrace<'_>, id: BrokerId, after: usize) -> bool {
-    matches!(tale.value(Slot::Life(id), after), Some(Value::Life(life)) if life.is_up())
+pub fn is_up(replayed: &ReplayedTrace<'_>, id: BrokerId, after: usize) -> bool {
+    matches!(replayed.value(Slot::Life(id), after), Some(Value::Life(life)) if life.is_up())
 }
 
 /// `1,2,3`, or `none`.

@@ -22,13 +22,13 @@ pub struct Note {
 }
 
 /// Returns all notes about a step.
-pub fn notes(tale: &ReplayedTrace<'_>, step: &Step) -> Vec<Note> {
+pub fn notes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Note> {
     step.facts()
-        .filter_map(|(node, fact)| note(tale, step, node, fact))
+        .filter_map(|(node, fact)| note(replayed, step, node, fact))
         .collect()
 }
 
-fn note(tale: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
+fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> Option<Note> {
     let alone = |text: String| Note { at: None, text };
     let beside = |partition: Partition, text: String| {
         let Node::Broker(id) = node else { return None };
@@ -49,15 +49,21 @@ fn note(tale: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> Optio
             base,
             records,
             ..
-        } => Some(alone(acknowledged(tale, step, *partition, (*acks, *base), records)?)),
+        } => Some(alone(acknowledged(
+            replayed,
+            step,
+            *partition,
+            (*acks, *base),
+            records,
+        )?)),
         Fact::Truncated {
             partition,
             records: stored,
             ..
-        } => beside(*partition, truncated(tale, step, *partition, stored)?),
-        Fact::Lost { partition, records, .. } => beside(*partition, lost(tale, step, *partition, records)?),
+        } => beside(*partition, truncated(replayed, step, *partition, stored)?),
+        Fact::Lost { partition, records, .. } => beside(*partition, lost(replayed, step, *partition, records)?),
         Fact::Led { partition, .. } => {
-            let missing = missing(tale, step, node, *partition);
+            let missing = missing(replayed, step, node, *partition);
             let text = format!(
                 "{} {} promised, and not in this log",
                 records(&missing),
@@ -106,13 +112,13 @@ fn committed(stored: &[Stored]) -> String {
 
 /// Describes the guarantee behind an acknowledgement.
 fn acknowledged(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     step: &Step,
     partition: Partition,
     (acks, base): (Acks, Offset),
     list: &[RecordId],
 ) -> Option<String> {
-    let known = promises(tale, partition, step.number - 1);
+    let known = promises(replayed, partition, step.number - 1);
     let committed = known.is_some_and(|known| known.committed.contains_key(&base));
     match acks {
         Acks::All if committed => Some("and promised here".into()),
@@ -144,8 +150,12 @@ fn list(stored: &[Stored]) -> String {
 }
 
 /// Returns the ledger's promises about a partition after `after` steps.
-pub(crate) fn promises<'t>(tale: &'t ReplayedTrace<'_>, partition: Partition, after: usize) -> Option<&'t Promises> {
-    match tale.value(Slot::Ledger, after) {
+pub(crate) fn promises<'t>(
+    replayed: &'t ReplayedTrace<'_>,
+    partition: Partition,
+    after: usize,
+) -> Option<&'t Promises> {
+    match replayed.value(Slot::Ledger, after) {
         Some(Value::Ledger(ledger)) => Some(ledger.promises(partition)),
         Some(_) | None => None,
     }
@@ -153,18 +163,19 @@ pub(crate) fn promises<'t>(tale: &'t ReplayedTrace<'_>, partition: Partition, af
 
 /// Returns the brokers whose log has this record at this offset after `after` steps.
 pub(crate) fn holders(
-    tale: &ReplayedTrace<'_>,
+    replayed: &ReplayedTrace<'_>,
     partition: Partition,
     at: (Offset, RecordId),
     after: usize,
 ) -> Vec<BrokerId> {
     let (offset, record) = at;
     let holds = |id: &BrokerId| {
-        let log = log_of(tale, *id, partition, after);
+        let log = log_of(replayed, *id, partition, after);
         log.and_then(|log| log.at(offset))
             .is_some_and(|(stored, _)| stored == record)
     };
-    tale.config()
+    replayed
+        .config()
         .placed(partition)
         .hosts
         .iter()
@@ -173,9 +184,9 @@ pub(crate) fn holders(
         .collect()
 }
 
-fn truncated(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
+fn truncated(replayed: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
     let before = step.number - 1;
-    let known = promises(tale, partition, before)?;
+    let known = promises(replayed, partition, before)?;
     let is_promised = |stored: &&Stored| {
         known
             .committed_at(stored.offset)
@@ -184,8 +195,8 @@ fn truncated(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: 
     let Some(first) = gone.iter().find(is_promised) else {
         return Some(format!("{} is removed; it was never committed", list(gone)));
     };
-    let live = holders(tale, partition, (first.offset, first.record), before);
-    let live = live.into_iter().filter(|id| is_up(tale, *id, before)).count();
+    let live = holders(replayed, partition, (first.offset, first.record), before);
+    let live = live.into_iter().filter(|id| is_up(replayed, *id, before)).count();
     // A follower that truncates while it applies metadata got no truncation offset from its leader.
     let unasked = step.received().is_some_and(|(_, from, _)| from == Node::Controller);
     let why = if unasked { ", without asking the leader" } else { "" };
@@ -195,16 +206,16 @@ fn truncated(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: 
     })
 }
 
-fn lost(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
+fn lost(replayed: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Stored]) -> Option<String> {
     let before = step.number - 1;
-    let known = promises(tale, partition, before)?;
+    let known = promises(replayed, partition, before)?;
     let was_committed = |stored: &&Stored| {
         known
             .committed_at(stored.offset)
             .is_some_and(|committed| committed.record == stored.record)
     };
     let stored = gone.iter().find(was_committed)?;
-    let all = holders(tale, partition, (stored.offset, stored.record), before);
+    let all = holders(replayed, partition, (stored.offset, stored.record), before);
     let wiped = matches!(step.action, Action::Environment(Event::Wipe(_)));
     let how = if wiped { "is wiped" } else { "is lost with the power" };
     Some(match all.len() {
@@ -214,12 +225,12 @@ fn lost(tale: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &[Sto
 }
 
 /// Returns acknowledged records that a new leader does not have.
-fn missing(tale: &ReplayedTrace<'_>, step: &Step, node: Node, partition: Partition) -> Vec<RecordId> {
+fn missing(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, partition: Partition) -> Vec<RecordId> {
     let Node::Broker(id) = node else { return Vec::new() };
-    let Some(known) = promises(tale, partition, step.number) else {
+    let Some(known) = promises(replayed, partition, step.number) else {
         return Vec::new();
     };
-    let Some(log) = log_of(tale, id, partition, step.number) else {
+    let Some(log) = log_of(replayed, id, partition, step.number) else {
         return Vec::new();
     };
     let missing = known

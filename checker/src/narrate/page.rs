@@ -74,28 +74,32 @@ pub struct Entry {
 }
 
 /// Creates the entry of a step.
-pub fn entry(tale: &ReplayedTrace<'_>, step: &Step) -> Entry {
-    let mut decided = decisions(tale, step);
-    let single = if Names::new(tale.config()).several() {
+pub fn entry(replayed: &ReplayedTrace<'_>, step: &Step) -> Entry {
+    let mut decided = decisions(replayed, step);
+    let single = if Names::new(replayed.config()).several() {
         None
     } else {
         decided.pop().map(|(_, text)| text)
     };
     Entry {
         number: step.number,
-        sentence: sentence(tale, step),
+        sentence: sentence(replayed, step),
         decision: single,
-        changes: changes(tale, step),
-        messages: messages(tale, step),
-        notes: notes(tale, step),
+        changes: changes(replayed, step),
+        messages: messages(replayed, step),
+        notes: notes(replayed, step),
     }
 }
 
 /// Renders the steps `from..=to` as text.
-pub fn page(tale: &ReplayedTrace<'_>, from: usize, to: usize, layout: Layout) -> String {
+pub fn page(replayed: &ReplayedTrace<'_>, from: usize, to: usize, layout: Layout) -> String {
     let mut text = String::new();
-    for step in tale.steps().iter().filter(|step| (from..=to).contains(&step.number)) {
-        text += &entry(tale, step).render(tale, layout);
+    for step in replayed
+        .steps()
+        .iter()
+        .filter(|step| (from..=to).contains(&step.number))
+    {
+        text += &entry(replayed, step).render(replayed, layout);
     }
     text
 }
@@ -106,11 +110,11 @@ pub fn violated(property: &str, reason: &str) -> String {
 }
 
 impl Entry {
-    /// Renders the lines of this step. The number column is as wide as the last step number of the tale.
-    pub fn render(&self, tale: &ReplayedTrace<'_>, layout: Layout) -> String {
-        let names = Names::new(tale.config());
-        let width = tale.last().to_string().len().max(2);
-        let mut paper = TextBuffer {
+    /// Renders the lines of this step. The number column is as wide as the last step number of the replayed trace.
+    pub fn render(&self, replayed: &ReplayedTrace<'_>, layout: Layout) -> String {
+        let names = Names::new(replayed.config());
+        let width = replayed.last().to_string().len().max(2);
+        let mut buffer = TextBuffer {
             text: String::new(),
             glyphs: layout.glyphs,
         };
@@ -121,23 +125,23 @@ impl Entry {
         let beside = |note: &&Note| note.at.is_none_or(|at| !subjects.contains(&at));
         let mut margin: Vec<String> = self.decision.iter().cloned().collect();
         margin.extend(self.notes.iter().filter(beside).map(|note| format!("<- {}", note.text)));
-        paper.line(&format!("{:>width$}  {}", self.number, self.sentence), MARGIN, &margin);
+        buffer.line(&format!("{:>width$}  {}", self.number, self.sentence), MARGIN, &margin);
         if layout.diff == Diff::Shown {
             let column = names.subject_width() + 1;
             for (at, line) in self.changes.iter().enumerate() {
                 let last = !self.changes[at + 1..].iter().any(|later| later.subject == line.subject);
-                self.change(&mut paper, line, &line.subject.name(names), column, last);
+                self.change(&mut buffer, line, &line.subject.name(names), column, last);
             }
         }
         if layout.messages == Messages::Shown {
             self.messages
                 .iter()
-                .for_each(|message| paper.line(&format!("      . {message}"), MARGIN, &[]));
+                .for_each(|message| buffer.line(&format!("      . {message}"), MARGIN, &[]));
         }
-        paper.text
+        buffer.text
     }
 
-    fn change(&self, paper: &mut TextBuffer, line: &Line, subject: &str, column: usize, last_of_subject: bool) {
+    fn change(&self, buffer: &mut TextBuffer, line: &Line, subject: &str, column: usize, last_of_subject: bool) {
         let mut start = format!("      {subject:<column$}{}", line.what);
         if !line.detail.is_empty() {
             let gap = DETAIL.saturating_sub(start.chars().count()).max(3);
@@ -148,7 +152,7 @@ impl Entry {
             .iter()
             .filter(|note| note.at == Some(line.subject) && last_of_subject);
         let notes: Vec<String> = notes.map(|note| format!("<- {}", note.text)).collect();
-        paper.line(&start, MARGIN, &notes);
+        buffer.line(&start, MARGIN, &notes);
     }
 }
 

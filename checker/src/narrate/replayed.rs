@@ -130,7 +130,7 @@ pub struct ReplayedTrace<'c> {
     visited: Option<Visited<'c>>,
 }
 
-/// The steps of a tale.
+/// The steps of a replayed trace.
 #[derive(Debug)]
 struct ReplayedSteps {
     slots: Vec<Slot>,
@@ -293,7 +293,7 @@ impl<'c> ReplayedTrace<'c> {
         world
     }
 
-    /// Visits the steps with these numbers in order. `visit` gets a tale that has the values before and after the step,
+    /// Visits the steps with these numbers in order. `visit` gets a replayed trace that has the values before and after the step,
     /// the step, and the world after it.
     pub fn walk(&self, numbers: RangeInclusive<usize>, mut visit: impl FnMut(&ReplayedTrace<'_>, &Step, &World<'_>)) {
         let (skipped, last) = (numbers.start().saturating_sub(1), self.last().min(*numbers.end()));

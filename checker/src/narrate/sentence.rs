@@ -24,17 +24,17 @@ use super::replayed::{ReplayedTrace, Step};
 
 /// Describes one step.
 pub(super) struct StepFormatter<'t, 'c> {
-    tale: &'t ReplayedTrace<'c>,
+    replayed: &'t ReplayedTrace<'c>,
     step: &'t Step,
     names: Names<'c>,
 }
 
 /// Returns a step in words, without its number.
-pub fn sentence(tale: &ReplayedTrace<'_>, step: &Step) -> String {
+pub fn sentence(replayed: &ReplayedTrace<'_>, step: &Step) -> String {
     StepFormatter {
-        tale,
+        replayed,
         step,
-        names: Names::new(tale.config()),
+        names: Names::new(replayed.config()),
     }
     .tell()
 }
@@ -167,7 +167,7 @@ impl StepFormatter<'_, '_> {
     fn checkpoint(&self, node: Node, partition: Partition) -> String {
         let (me, within) = (self.node(node), self.names.within(partition));
         let before = match node {
-            Node::Broker(id) => self.tale.value(Slot::Replica(id, partition), self.step.number - 1),
+            Node::Broker(id) => self.replayed.value(Slot::Replica(id, partition), self.step.number - 1),
             Node::Controller | Node::ZooKeeper | Node::Voter(_) | Node::Client(_) | Node::Server(_) => None,
         };
         match before {
@@ -180,7 +180,7 @@ impl StepFormatter<'_, '_> {
 
     /// Names the session that ends. The broker's name is omitted if the previous step stopped this broker.
     fn session(&self, id: BrokerId) -> String {
-        let before = self.tale.step(self.step.number - 1);
+        let before = self.replayed.step(self.step.number - 1);
         let just_now = before.is_some_and(|step| match &step.action {
             Action::Environment(event) => stops(*event) == Some(id),
             Action::Deliver(_) | Action::DeliverOverdue(_) | Action::Fire(..) | Action::Command(..) => false,
@@ -234,7 +234,7 @@ impl StepFormatter<'_, '_> {
 
     /// Whether this leader epoch is new in this step.
     fn is_new(&self, partition: Partition, epoch: LeaderEpoch) -> bool {
-        let before = partition_state(self.tale, partition, self.step.number - 1);
+        let before = partition_state(self.replayed, partition, self.step.number - 1);
         before.is_none_or(|state| state.leader_epoch != epoch)
     }
 
@@ -267,7 +267,7 @@ impl StepFormatter<'_, '_> {
                 .or_else(|| self.lacks_leader(node))
                 .unwrap_or_else(|| format!("client {me} is busy: {command}")),
             Command::Relay(_, to, partition, request) => {
-                let request = request.text(self.tale.config().partition_name(*partition));
+                let request = request.text(self.replayed.config().partition_name(*partition));
                 format!("client {me} -> broker {to}   {request}")
             }
             Command::CreateTopic(topic) => format!("topic {} is created", self.topic(*topic)),
@@ -284,11 +284,11 @@ impl StepFormatter<'_, '_> {
                 )
             }
             Command::Reassign(partition, target) => {
-                let name = self.tale.config().partition_name(*partition);
+                let name = self.replayed.config().partition_name(*partition);
                 format!("operator moves {name} to brokers {}", Listed(target))
             }
             Command::CancelReassignment(partition) => {
-                let name = self.tale.config().partition_name(*partition);
+                let name = self.replayed.config().partition_name(*partition);
                 format!("operator cancels the reassignment of {name}")
             }
             Command::AddPartitions(topic, count) => {
@@ -297,7 +297,7 @@ impl StepFormatter<'_, '_> {
             Command::AddController(id) => format!("operator adds controller {id} to the voters"),
             Command::RemoveController(id) => format!("operator removes controller {id} from the voters"),
             Command::DeleteRecords(partition, below) => {
-                let name = self.tale.config().partition_name(*partition);
+                let name = self.replayed.config().partition_name(*partition);
                 match below {
                     Some(offset) => format!("operator deletes the records of {name} below offset {offset}"),
                     None => format!("operator deletes all records of {name}"),
@@ -336,7 +336,7 @@ impl StepFormatter<'_, '_> {
     }
 
     fn topic(&self, topic: TopicIndex) -> &str {
-        &self.tale.config().topics[usize::from(topic.0)].name
+        &self.replayed.config().topics[usize::from(topic.0)].name
     }
 
     /// Describes the request that a client sends.
@@ -372,7 +372,7 @@ impl StepFormatter<'_, '_> {
             Event::Kill(id) => format!("broker {id} killed"),
             Event::Power(id) => format!("broker {id} loses power{}", self.power_loss(&[id])),
             Event::PowerAll => {
-                let all: Vec<BrokerId> = self.tale.config().broker_ids().collect();
+                let all: Vec<BrokerId> = self.replayed.config().broker_ids().collect();
                 format!("all brokers lose power{}", self.power_loss(&all))
             }
             Event::Wipe(id) => format!("the data of broker {id} is wiped"),
@@ -414,11 +414,14 @@ impl StepFormatter<'_, '_> {
 
     fn power_loss(&self, ids: &[BrokerId]) -> String {
         let after = self.step.number;
-        let gone = ids
-            .iter()
-            .flat_map(|id| self.tale.config().hosted(*id).map(move |partition| (*id, partition)));
+        let gone = ids.iter().flat_map(|id| {
+            self.replayed
+                .config()
+                .hosted(*id)
+                .map(move |partition| (*id, partition))
+        });
         let gone = gone.map(|(id, partition)| {
-            let batches = |after| log_of(self.tale, id, partition, after).map_or(0, |log| log.batches().len());
+            let batches = |after| log_of(self.replayed, id, partition, after).map_or(0, |log| log.batches().len());
             batches(after - 1).saturating_sub(batches(after))
         });
         let batches = match gone.sum::<usize>() {
@@ -427,7 +430,7 @@ impl StepFormatter<'_, '_> {
             lost => format!(" and {} unflushed batches", count(lost)),
         };
         let combined = |id: &BrokerId| Node::Voter(ControllerId(id.0));
-        let quorum = self.tale.config().quorum.as_ref();
+        let quorum = self.replayed.config().quorum.as_ref();
         let controllers = ids.iter().map(combined);
         let controllers = controllers.filter(|node| quorum.is_some_and(|roster| roster.member(*node).is_some()));
         let forgotten: String = controllers
@@ -440,8 +443,8 @@ impl StepFormatter<'_, '_> {
     /// Describes the loss of a controller by a power failure: entries of the metadata log, or its vote.
     fn forgotten(&self, node: Node) -> String {
         let after = self.step.number;
-        let member = self.tale.config().roster().member(node);
-        let manager = |after| match self.tale.value(Slot::RaftManager(member?), after)? {
+        let member = self.replayed.config().roster().member(node);
+        let manager = |after| match self.replayed.value(Slot::RaftManager(member?), after)? {
             Value::RaftManager(manager) => Some(manager),
             _ => None,
         };
@@ -482,15 +485,15 @@ fn stops(event: Event) -> Option<BrokerId> {
 
 /// Returns the controller's state of a partition after `after` steps.
 pub(crate) fn partition_state<'t>(
-    tale: &'t ReplayedTrace<'_>,
+    replayed: &'t ReplayedTrace<'_>,
     partition: Partition,
     after: usize,
 ) -> Option<&'t PartitionState> {
-    authority_of(tale.value(authority_slot(tale.config()), after)?)?.partition(partition)
+    authority_of(replayed.value(authority_slot(replayed.config()), after)?)?.partition(partition)
 }
 
 /// Returns a short description of a step for tables, without the controller's decision that follows from it.
-pub fn short(tale: &ReplayedTrace<'_>, step: &Step) -> String {
+pub fn short(replayed: &ReplayedTrace<'_>, step: &Step) -> String {
     let whole = if let Action::Fire(
         Node::Controller | Node::ZooKeeper | Node::Voter(_) | Node::Server(_),
         Timer::Session(id),
@@ -498,7 +501,7 @@ pub fn short(tale: &ReplayedTrace<'_>, step: &Step) -> String {
     {
         format!("the session of {} ends", broker(*id))
     } else {
-        sentence(tale, step)
+        sentence(replayed, step)
     };
     whole.replace("   ", ": ")
 }

@@ -241,9 +241,9 @@ pub(super) fn successors<H: Hosted, S: System<State = State, Action = Step>>(
         let Some(offer) = worlds.before.find(&action) else {
             continue;
         };
-        let mut odometer = ChoiceEnumerator::default();
+        let mut enumerator = ChoiceEnumerator::default();
         loop {
-            let (choices, places) = worlds.perform(model, &offer, &mut odometer, &left);
+            let (choices, places) = worlds.perform(model, &offer, &mut enumerator, &left);
             let (plan, changed, left) = (state.plan, worlds.changed(&places), left.clone());
             let after = State { plan, changed, left };
             if after != *state {
@@ -259,7 +259,7 @@ pub(super) fn successors<H: Hosted, S: System<State = State, Action = Step>>(
                 model.judge_step(&worlds.before, &action, &worlds.after, found);
             }
             worlds.restore(&places);
-            if !odometer.advance() {
+            if !enumerator.advance() {
                 break;
             }
         }
@@ -317,10 +317,10 @@ impl Worlds {
         &mut self,
         model: &impl Hosted,
         offer: &Offer<Kafka>,
-        odometer: &mut ChoiceEnumerator,
+        enumerator: &mut ChoiceEnumerator,
         left: &[u8],
     ) -> (Vec<u32>, Vec<usize>) {
-        self.after.apply(offer, odometer, &mut self.scratch);
+        self.after.apply(offer, enumerator, &mut self.scratch);
         let choices = self.scratch.choices.iter().map(|choice| choice.taken).collect();
         let mut places = Vec::new();
         loop {

@@ -1,83 +1,26 @@
-//! Published specifications and small clusters as models for the search, and the report that `sim spec` prints about them.
+//! Small models of single mechanisms, each with the guards that it needs. Re-exports the published specifications of `sim-specs`.
 
-mod bounds;
 pub mod cleaner;
 pub mod directories;
 pub mod groups;
 pub mod handover;
 mod hosted;
 pub mod idempotence;
-pub mod isr_negotiation;
 mod members;
-pub mod packed;
 pub mod recovery;
-mod replicas;
-pub mod replication;
-mod report;
 pub mod small;
-mod specification;
 pub mod tiered;
 pub mod timestamps;
 pub mod transactions;
-pub mod two_phase_commit;
 
-use std::ops::ControlFlow;
-
-pub use bounds::{BoundsError, Guard, Symmetry};
-pub use replicas::{MAX_REPLICAS, Replica, ReplicaSet};
-pub use report::{Invariant, SpecReport};
-pub use specification::Specification;
-
-use sim_search::search::{Progress, Search};
-
-use bounds::in_range;
-use isr_negotiation::IsrNegotiation;
-use replication::Replication;
-
-/// Counts all states of a specification by level, and the states that violate each invariant.
-///
-/// ```
-/// # use checker::spec::{Specification, Symmetry, run_spec, replication::{Bounds, Variant}};
-/// let bounds = Bounds::new(2, 2, 2, 1).expect("small enough");
-/// let report = run_spec(&Specification::Replication(Variant::Kip320, bounds, Symmetry::Off));
-/// assert_eq!((report.distinct, report.depth), (957, 15));
-/// assert_eq!(report.invariants["StrongIsr"].violating_states, 0);
-/// ```
-pub fn run_spec(spec: &Specification) -> SpecReport {
-    run_spec_watched(spec, &mut |_| ControlFlow::Continue(()))
-}
-
-/// Like [`run_spec`], and reports progress to `watch`. When `watch` breaks, the report covers the states reached by
-/// then.
-pub fn run_spec_watched(spec: &Specification, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> SpecReport {
-    run_spec_on(1, spec, watch)
-}
-
-/// Like [`run_spec_watched`], with several threads. The report is the same.
-pub fn run_spec_on(
-    threads: usize,
-    spec: &Specification,
-    watch: &mut dyn FnMut(Progress) -> ControlFlow<()>,
-) -> SpecReport {
-    let search = Search::breadth_first().count_all();
-    match *spec {
-        Specification::Replication(variant, bounds, symmetry) => {
-            let system = Replication::new(variant, bounds, symmetry);
-            SpecReport::new(spec, &search.run_on(threads, &system, watch))
-        }
-        Specification::IsrNegotiation(bounds, symmetry) => {
-            let system = IsrNegotiation::new(bounds, symmetry);
-            SpecReport::new(spec, &search.run_on(threads, &system, watch))
-        }
-    }
-}
+pub use sim_specs::*;
 
 /// Searches a small model. Returns the violated properties, and whether all witnesses were reached.
 #[cfg(test)]
 fn violations<S: sim_search::System>(system: &S) -> (Vec<&'static str>, bool) {
-    let search = Search {
+    let search = sim_search::Search {
         on_violation: sim_search::search::OnViolation::CountAll,
-        ..Search::breadth_first()
+        ..sim_search::Search::breadth_first()
     };
     let report = search.run(system);
     let violated = report.properties.iter().filter(|one| one.first.is_some());

@@ -250,9 +250,9 @@ fn register(at: LifeSide<'_>, cx: &mut Context<'_>) {
     }
 }
 
-fn beat(at: LifeSide<'_>, cx: &mut Context<'_>, wish: RequestedState) {
+fn beat(at: LifeSide<'_>, cx: &mut Context<'_>, requested_state: RequestedState) {
     if cx.config().has_zookeeper() {
         return zookeeper::ping(at.life, cx);
     }
-    cx.send(Node::Controller, Msg::Heartbeat(at.life.epoch, wish));
+    cx.send(Node::Controller, Msg::Heartbeat(at.life.epoch, requested_state));
 }

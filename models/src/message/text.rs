@@ -19,7 +19,7 @@ impl fmt::Display for Msg {
                 directory,
             } => write!(f, "Register {epoch} on {directory} after {previous} ended politely"),
             Self::DuplicateRegistration => f.write_str("DUPLICATE_BROKER_REGISTRATION"),
-            Self::Heartbeat(epoch, wish) => write!(f, "Heartbeat {epoch} {wish:?}"),
+            Self::Heartbeat(epoch, requested_state) => write!(f, "Heartbeat {epoch} {requested_state:?}"),
             Self::HeartbeatAnswer(epoch, standing) => write!(f, "HeartbeatAnswer {epoch} {standing:?}"),
             Self::Snapshot(_) => f.write_str("Snapshot"),
             Self::Metadata(records) => {

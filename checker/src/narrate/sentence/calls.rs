@@ -46,7 +46,7 @@ impl StepFormatter<'_, '_> {
     }
 
     pub(super) fn coordinator_timer(&self, node: Node, timer: CoordinatorTimer) -> String {
-        let (me, coordination) = (self.node(node), self.tale.config().coordination());
+        let (me, coordination) = (self.node(node), self.replayed.config().coordination());
         match timer {
             CoordinatorTimer::InitialDelay(group) => {
                 format!(
@@ -86,7 +86,7 @@ impl StepFormatter<'_, '_> {
 
     /// Returns true if the node is a member whose heartbeats continue after it has stopped.
     pub(super) fn hangs(&self, node: Node) -> bool {
-        matches!(node, Node::Client(id) if self.tale.config().coordination().members[&id].stops == Some(Stop::Hang))
+        matches!(node, Node::Client(id) if self.replayed.config().coordination().members[&id].stops == Some(Stop::Hang))
     }
 
     pub(super) fn lookup(&self, node: Node, asked: BrokerId) -> String {
@@ -139,13 +139,13 @@ impl StepFormatter<'_, '_> {
     /// Names the leader that an application looks up after `after` steps.
     fn wanted(&self, node: Node, after: usize) -> Option<String> {
         let Node::Client(id) = node else { return None };
-        let Some(Value::Client(client)) = self.tale.value(Slot::Client(id), after) else {
+        let Some(Value::Client(client)) = self.replayed.value(Slot::Client(id), after) else {
             return None;
         };
         let Work::Application(own) = &client.work else {
             return None;
         };
-        let (config, partition) = (self.tale.config(), own.network.lookup?);
+        let (config, partition) = (self.replayed.config(), own.network.lookup?);
         Some(match config.coordination().is_home(partition) {
             true => "its coordinator".into(),
             false => format!("the leader of {}", config.partition_name(partition)),

@@ -354,7 +354,7 @@ impl StepFormatter<'_, '_> {
     }
 
     pub(super) fn appended_at(&self) -> Option<Offset> {
-        self.tale.changes(self.step).find_map(|change| {
+        self.replayed.changes(self.step).find_map(|change| {
             let (_, Value::Log(before), Value::Log(after)) = change else {
                 return None;
             };

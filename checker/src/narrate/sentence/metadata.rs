@@ -42,7 +42,7 @@ impl StepFormatter<'_, '_> {
     /// Returns the new roles of a broker: the first two, and the number of the others.
     fn roles(&self, id: BrokerId) -> Option<String> {
         let roles = self
-            .tale
+            .replayed
             .config()
             .hosted(id)
             .filter_map(|partition| self.role(id, partition));
@@ -56,7 +56,7 @@ impl StepFormatter<'_, '_> {
     }
 
     fn role(&self, id: BrokerId, partition: Partition) -> Option<String> {
-        let change = self.tale.change(self.step, Slot::Replica(id, partition))?;
+        let change = self.replayed.change(self.step, Slot::Replica(id, partition))?;
         let (Value::Replica(before), Value::Replica(after)) = change else {
             return None;
         };
@@ -90,9 +90,9 @@ impl StepFormatter<'_, '_> {
         let Some(to) = self.truncated_to(Node::Broker(id), partition) else {
             return String::new();
         };
-        let before = log_of(self.tale, id, partition, self.step.number - 1);
+        let before = log_of(self.replayed, id, partition, self.step.number - 1);
         let own = before.is_some_and(|log| log.high_watermark() == to)
-            && self.tale.config().rules(id).truncation() == Truncation::HighWatermark;
+            && self.replayed.config().rules(id).truncation() == Truncation::HighWatermark;
         let to = if own {
             format!("its own HW {to}")
         } else {
@@ -108,11 +108,11 @@ impl StepFormatter<'_, '_> {
                 format!("{} min.insync.replicas={}", self.topic(*topic), settings.min_isr)
             }
             Record::Placed(partition, id) => {
-                let name = self.tale.config().partition_name(*partition);
+                let name = self.replayed.config().partition_name(*partition);
                 format!("{name} has a log directory on broker {id}")
             }
             Record::Partition(partition, state) => {
-                let name = self.tale.config().partition_name(*partition);
+                let name = self.replayed.config().partition_name(*partition);
                 let mut text = format!(
                     "{name} leader {} epoch {} ISR {}",
                     or_none(state.leader),
@@ -127,7 +127,9 @@ impl StepFormatter<'_, '_> {
                 text
             }
             Record::NoTopic(topic) => format!("{} is deleted", self.topic(*topic)),
-            Record::NoPartition(partition) => format!("{} is deleted", self.tale.config().partition_name(*partition)),
+            Record::NoPartition(partition) => {
+                format!("{} is deleted", self.replayed.config().partition_name(*partition))
+            }
         }
     }
 }

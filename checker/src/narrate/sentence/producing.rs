@@ -25,7 +25,7 @@ impl StepFormatter<'_, '_> {
         );
         let mut parts = vec![match &self.step.action {
             Action::Command(_, Command::SendNext) => {
-                let end = self.tale.config().records_of(id).end;
+                let end = self.replayed.config().records_of(id).end;
                 let taken: Vec<RecordId> = (end - before.left..end - after.left).map(RecordId).collect();
                 format!("{} takes {}", self.node(me), records(&taken))
             }
@@ -52,7 +52,7 @@ impl StepFormatter<'_, '_> {
     }
 
     fn sender(&self, id: ClientId, after: usize) -> Option<&Sender> {
-        let Value::Client(client) = self.tale.value(Slot::Client(id), after)? else {
+        let Value::Client(client) = self.replayed.value(Slot::Client(id), after)? else {
             return None;
         };
         let Work::Sender(own) = &client.work else { return None };
@@ -110,7 +110,7 @@ impl StepFormatter<'_, '_> {
 
     fn append(&self, to: Node, batch: &PartitionBatch, acks: Acks) -> String {
         let end = |after| match to {
-            Node::Broker(id) => log_of(self.tale, id, batch.partition, after).map(|log| log.end()),
+            Node::Broker(id) => log_of(self.replayed, id, batch.partition, after).map(|log| log.end()),
             _ => None,
         };
         let base = end(self.step.number - 1).filter(|before| Some(*before) < end(self.step.number));

@@ -89,7 +89,7 @@ pub(super) struct Shared<'w> {
     pub(super) at_rest: Option<JudgeAtRest<'w>>,
     pub(super) source: NewSource<'w>,
     pub(super) register: CachePadded<Mutex<Register>>,
-    pub(super) desks: Vec<Mutex<ExpandedBlock>>,
+    pub(super) expanded_blocks: Vec<Mutex<ExpandedBlock>>,
     /// By block and partition: fingerprints with the numbers of their candidates.
     pub(super) sorted: Vec<Mutex<Vec<(u64, u32)>>>,
     pub(super) seen: Vec<Mutex<Known>>,
@@ -103,7 +103,7 @@ pub(super) struct Shared<'w> {
 impl<'w> Shared<'w> {
     /// Prepares a search with at most this many blocks in a round. `exact` compares whole states.
     pub(super) fn new(world: World<'w>, threads: usize, exact: bool, blocks: usize) -> Self {
-        let desk = |_| {
+        let expanded_block = |_| {
             Mutex::new(ExpandedBlock {
                 block: Block::default(),
                 first: 0,
@@ -125,7 +125,7 @@ impl<'w> Shared<'w> {
             at_rest: world.at_rest,
             source: world.source,
             register: CachePadded(Mutex::new(Register::new(Moves::new(world.width, world.budget)))),
-            desks: (0..blocks).map(desk).collect(),
+            expanded_blocks: (0..blocks).map(expanded_block).collect(),
             sorted: (0..blocks * PARTITIONS).map(|_| Mutex::default()).collect(),
             seen: (0..PARTITIONS).map(|_| Mutex::new(Known::new(exact))).collect(),
             asked: (0..PARTITIONS).map(|_| Mutex::default()).collect(),

@@ -84,7 +84,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     /// Calculates the fingerprints of all successors of a block, sorted by partition.
     #[inline(never)]
     fn expand<const CHAINS: bool>(&mut self, at: usize) {
-        let mut desk = lock(&self.shared.desks[at]);
+        let mut expanded_block = lock(&self.shared.expanded_blocks[at]);
         let ExpandedBlock {
             block,
             first,
@@ -92,7 +92,7 @@ impl<'s, 'w> Thread<'s, 'w> {
             chains,
             counts,
             ..
-        } = &mut *desk;
+        } = &mut *expanded_block;
         let sorted = &self.shared.sorted[at * PARTITIONS..][..PARTITIONS];
         let mut sorted: Vec<_> = sorted.iter().map(lock).collect();
         sorted.iter_mut().for_each(|list| list.clear());
@@ -164,11 +164,13 @@ impl<'s, 'w> Thread<'s, 'w> {
             let seen = match &mut *seen {
                 Known::Fingerprints(seen) => seen,
                 Known::States(states) => {
-                    let desk = lock(&self.shared.desks[at]);
+                    let expanded_block = lock(&self.shared.expanded_blocks[at]);
                     list.retain(|(_, number)| {
-                        let candidate = &desk.candidates[*number as usize];
-                        desk.block.read(usize::from(candidate.source), &mut self.parent);
-                        self.change(candidate.outcome, desk.chains.of(*number as usize));
+                        let candidate = &expanded_block.candidates[*number as usize];
+                        expanded_block
+                            .block
+                            .read(usize::from(candidate.source), &mut self.parent);
+                        self.change(candidate.outcome, expanded_block.chains.of(*number as usize));
                         states.insert(&self.state, &mut self.bytes)
                     });
                     continue;
@@ -209,7 +211,7 @@ impl<'s, 'w> Thread<'s, 'w> {
     /// Creates the new successors of a block, in their order.
     #[inline(never)]
     fn create(&mut self, at: usize) {
-        let mut desk = lock(&self.shared.desks[at]);
+        let mut expanded_block = lock(&self.shared.expanded_blocks[at]);
         let ExpandedBlock {
             block,
             first,
@@ -219,7 +221,7 @@ impl<'s, 'w> Thread<'s, 'w> {
             found,
             siblings,
             counts,
-        } = &mut *desk;
+        } = &mut *expanded_block;
         is_new.clear();
         is_new.resize(candidates.len(), false);
         for list in &self.shared.sorted[at * PARTITIONS..][..PARTITIONS] {

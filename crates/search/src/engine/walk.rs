@@ -260,10 +260,10 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
         while blocks < ROUND
             && let Some(block) = self.now.pop()?
         {
-            let mut desk = lock(&self.shared.desks[blocks]);
-            desk.first = self.tally.expanded;
+            let mut expanded_block = lock(&self.shared.expanded_blocks[blocks]);
+            expanded_block.first = self.tally.expanded;
             self.tally.expanded += block.len() as u64;
-            desk.block = block;
+            expanded_block.block = block;
             blocks += 1;
         }
         self.shared.phases.begin(blocks);
@@ -281,16 +281,18 @@ impl<'x, 's, 'w> Walk<'x, 's, 'w> {
 
     /// Adds the results of a round, in the order of its blocks.
     fn collect(&mut self, blocks: usize) {
-        for desk in &self.shared.desks[..blocks] {
-            let mut desk = lock(desk);
-            self.tally.counts.take(&mut desk.counts);
+        for expanded_block in &self.shared.expanded_blocks[..blocks] {
+            let mut expanded_block = lock(expanded_block);
+            self.tally.counts.take(&mut expanded_block.counts);
             let first = self.tally.states;
-            for block in desk.found.drain(..) {
+            for block in expanded_block.found.drain(..) {
                 self.tally.states += block.len() as u64;
                 self.next.push(block);
             }
             if self.tally.states > first {
-                self.tally.parents.add(first, std::mem::take(&mut desk.siblings));
+                self.tally
+                    .parents
+                    .add(first, std::mem::take(&mut expanded_block.siblings));
             }
         }
         self.add_up(self.next.len(), self.occupied());

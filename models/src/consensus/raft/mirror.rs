@@ -248,12 +248,12 @@ mod tests {
         let (mut all, mut offers, mut scratch) = (Vec::new(), Vec::new(), Scratch::default());
         world.enabled(&mut offers);
         for offer in &offers {
-            let mut odometer = ChoiceEnumerator::default();
+            let mut enumerator = ChoiceEnumerator::default();
             loop {
                 let mut after = world.clone();
-                after.apply(offer, &mut odometer, &mut scratch);
+                after.apply(offer, &mut enumerator, &mut scratch);
                 all.push(after.into_values());
-                if !odometer.advance() {
+                if !enumerator.advance() {
                     break;
                 }
             }

@@ -162,14 +162,14 @@ pub fn on_assign(
     else {
         return;
     };
-    let aim = PartitionTarget {
+    let targets = PartitionTarget {
         election: Some(Election::Online),
         // Kafka up to 4.2 does not enable the ELR feature in this `PartitionChangeBuilder`.
         forgets_elr: !cx.config().controller_rules().elr_kept_by_report().is_on(),
         ..PartitionTarget::default()
     };
     let mut batch = Batch::new();
-    let change = at.change(cx, &mut batch, partition, aim);
+    let change = at.change(cx, &mut batch, partition, targets);
     if change.is_empty() {
         batch.log.push(LogRecord::Directories(partition, id));
         at.put(&mut batch, Record::Partition(partition, change.merged(&state)));
@@ -382,7 +382,7 @@ impl ControllerSide<'_> {
         cx: &mut Context<'_>,
         batch: &mut Batch,
         partition: Partition,
-        aim: PartitionTarget,
+        targets: PartitionTarget,
     ) -> PartitionChange {
         let Some(state) = self.controller.cluster.partition(partition).cloned() else {
             return PartitionChange::default();
@@ -390,10 +390,10 @@ impl ControllerSide<'_> {
         let cluster = &self.controller.cluster;
         let features = cx.config().controller_rules();
         let placed = |id: BrokerId| cluster.is_placed(partition, id) || !features.directories().is_on();
-        let acceptable = |id: BrokerId| Some(id) != aim.gone && cluster.is_active(id) && placed(id);
-        let proposed = aim.isr.iter().flatten().copied();
+        let acceptable = |id: BrokerId| Some(id) != targets.gone && cluster.is_active(id) && placed(id);
+        let proposed = targets.isr.iter().flatten().copied();
         let admitted: Brokers = proposed.filter(|id| !state.isr.contains(id)).collect();
-        let without_last_known = aim.forgets_elr.then(|| PartitionState {
+        let without_last_known = targets.forgets_elr.then(|| PartitionState {
             last_known_elr: Brokers::new(),
             ..state.clone()
         });
@@ -401,25 +401,25 @@ impl ControllerSide<'_> {
             state: without_last_known.as_ref().unwrap_or(&state),
             features,
             acceptable: &acceptable,
-            target_isr: aim.isr.unwrap_or_else(|| state.isr.clone()),
-            assignment: aim.assignment.unwrap_or_else(|| Assignment::of(&state)),
-            unclean_shutdown: &aim.unclean_shutdown,
-            election: aim
+            target_isr: targets.isr.unwrap_or_else(|| state.isr.clone()),
+            assignment: targets.assignment.unwrap_or_else(|| Assignment::of(&state)),
+            unclean_shutdown: &targets.unclean_shutdown,
+            election: targets
                 .election
                 .unwrap_or_else(|| default_election(cluster.unclean(cx.config(), partition))),
             min_isr: cluster.min_isr_of_topic(cx.config(), features, partition),
-            recovery: aim.recovery,
+            recovery: targets.recovery,
         };
         let begun = (change.assignment.clone(), change.target_isr.clone());
         let (mut change, choice) = change.build();
-        if aim.forgets_elr {
+        if targets.forgets_elr {
             (change.elr, change.last_known_elr) = ((!state.elr.is_empty()).then(Brokers::new), None);
         }
         if !change.is_empty() {
             let next = change.merged(&state);
             let decision = Decision {
                 admitted,
-                choice: choice.max(aim.choice),
+                choice: choice.max(targets.choice),
                 moved: moved(&begun, &next),
             };
             announce_decision(cx, partition, &next, decision);
@@ -511,13 +511,13 @@ impl ControllerSide<'_> {
                 return Err(Code::IneligibleReplica);
             }
         }
-        let aim = PartitionTarget {
+        let targets = PartitionTarget {
             isr: Some(isr),
             recovery: Some(alter.recovery),
             ..PartitionTarget::default()
         };
         let mut batch = Batch::new();
-        let change = self.change(cx, &mut batch, alter.partition, aim);
+        let change = self.change(cx, &mut batch, alter.partition, targets);
         self.commit(cx, batch, None);
         let state = self
             .controller

@@ -18,7 +18,7 @@ pub fn on_heartbeat(
     cx: &mut Context<'_>,
     id: BrokerId,
     epoch: BrokerEpoch,
-    wish: RequestedState,
+    requested_state: RequestedState,
     read: Read,
 ) {
     let Some(known) = at
@@ -32,7 +32,7 @@ pub fn on_heartbeat(
     };
     at.heard(cx, id);
     at.controller.departures.heard(id, read);
-    let standing = at.next_standing(cx, id, (known.state, wish), read);
+    let standing = at.next_standing(cx, id, (known.state, requested_state), read);
     let mut batch = Batch::new();
     match (known.state, standing) {
         (BrokerState::Fenced, Standing::Unfenced) => at.unfence(cx, &mut batch, id),

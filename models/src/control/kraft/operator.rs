@@ -195,13 +195,13 @@ impl ControllerSide<'_> {
         if self.looks_for_a_missing_directory(cx, partition, &assignment.replicas) {
             return Err(Code::UnknownServerError);
         }
-        let aim = PartitionTarget {
+        let targets = PartitionTarget {
             assignment: Some(assignment),
             election: Some(Election::Online),
             ..PartitionTarget::default()
         };
         let mut batch = Batch::new();
-        self.change(cx, &mut batch, partition, aim);
+        self.change(cx, &mut batch, partition, targets);
         self.commit(cx, batch, None);
         Ok(())
     }
@@ -232,7 +232,7 @@ impl ControllerSide<'_> {
         if revert.choice == Choice::Unclean && unclean == UncleanElection::Refused {
             return Err(Code::InvalidReplicaAssignment);
         }
-        let aim = PartitionTarget {
+        let targets = PartitionTarget {
             isr: Some(revert.isr),
             assignment: Some(Assignment {
                 replicas: revert.replicas,
@@ -244,7 +244,7 @@ impl ControllerSide<'_> {
             ..PartitionTarget::default()
         };
         let mut batch = Batch::new();
-        self.change(cx, &mut batch, partition, aim);
+        self.change(cx, &mut batch, partition, targets);
         self.commit(cx, batch, None);
         Ok(())
     }

@@ -73,7 +73,7 @@ fn asked(side: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &M
             previous,
             directory,
         } => kraft::on_register(side, cx, from, *epoch, *previous, *directory),
-        Msg::Heartbeat(epoch, wish) => kraft::on_heartbeat(side, cx, from, *epoch, *wish, read),
+        Msg::Heartbeat(epoch, requested_state) => kraft::on_heartbeat(side, cx, from, *epoch, *requested_state, read),
         Msg::AlterPartition(alter) => kraft::on_alter_partition(side, cx, from, alter),
         Msg::AssignDirectory {
             epoch,

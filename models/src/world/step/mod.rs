@@ -111,8 +111,8 @@ fn asked_at_controller(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
         } => stage.run::<ControllerSide>((), |at, cx| {
             kraft::on_register(at, cx, id, *epoch, *previous, *directory);
         }),
-        Msg::Heartbeat(epoch, wish) => stage.run::<ControllerSide>((), |at, cx| {
-            kraft::on_heartbeat(at, cx, id, *epoch, *wish, Read::default());
+        Msg::Heartbeat(epoch, requested_state) => stage.run::<ControllerSide>((), |at, cx| {
+            kraft::on_heartbeat(at, cx, id, *epoch, *requested_state, Read::default());
         }),
         Msg::AlterPartition(alter) => {
             stage.run::<ControllerSide>((), |at, cx| kraft::on_alter_partition(at, cx, id, alter));

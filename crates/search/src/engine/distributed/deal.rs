@@ -66,20 +66,20 @@ impl StateSupply {
     }
 
     /// Packs the states before this end.
-    fn parcels(&mut self, cut: &Cut, end: u64) -> Result<Vec<(u64, u64, Block)>, SearchError> {
-        let mut parcels: Vec<(u64, u64, Block)> = Vec::new();
+    fn state_batches(&mut self, cut: &Cut, end: u64) -> Result<Vec<(u64, u64, Block)>, SearchError> {
+        let mut state_batches: Vec<(u64, u64, Block)> = Vec::new();
         while let Some(place) = self.next().filter(|place| *place < end) {
             let strip = cut.strip(place);
-            let fits = parcels.last().is_some_and(|(last, start, block)| {
+            let fits = state_batches.last().is_some_and(|(last, start, block)| {
                 *last == strip && start + block.len() as u64 == place && block.len() < BLOCK
             });
             if !fits {
-                parcels.push((strip, place, Block::default()));
+                state_batches.push((strip, place, Block::default()));
             }
-            let (.., block) = parcels.last_mut().expect("there is a parcel");
+            let (.., block) = state_batches.last_mut().expect("there is a parcel");
             self.move_to(block)?;
         }
-        Ok(parcels)
+        Ok(state_batches)
     }
 }
 
@@ -101,9 +101,9 @@ impl Walk<'_, '_, '_> {
         let mut stock = self.stock(VecDeque::from([(0, self.now.len())]));
         let mut own = VecDeque::new();
         for strip in 0..cut.strips {
-            let parcels = stock.parcels(&cut, cut.start(strip + 1))?;
+            let state_batches = stock.state_batches(&cut, cut.start(strip + 1))?;
             if strip as usize % count == mesh.own {
-                own.push_back(self.put(parcels.into_iter().map(|(.., block)| block)));
+                own.push_back(self.put(state_batches.into_iter().map(|(.., block)| block)));
             }
         }
         self.strips.cut(&cut, own);
@@ -136,7 +136,7 @@ impl Walk<'_, '_, '_> {
             let end = (first + hand).min(cut.strips);
             let mut kept: BTreeMap<(u64, u64), Block> = BTreeMap::new();
             let mut sent: Vec<Vec<StateBatch>> = (0..count).map(|_| Vec::new()).collect();
-            for (strip, start, block) in stock.parcels(&cut, cut.start(end))? {
+            for (strip, start, block) in stock.state_batches(&cut, cut.start(end))? {
                 let to = strip as usize % count;
                 if to == own {
                     kept.insert((strip, start), block);
@@ -152,14 +152,14 @@ impl Walk<'_, '_, '_> {
             }
             let frames = sent
                 .iter()
-                .map(|parcels| postcard::to_allocvec(parcels).expect("parcels fit into memory"));
+                .map(|state_batches| postcard::to_allocvec(state_batches).expect("parcels fit into memory"));
             let received = mesh.exchange(frames.collect())?;
             for (frame, ids) in received.iter().zip(&ids) {
-                let parcels: Vec<StateBatch> =
+                let state_batches: Vec<StateBatch> =
                     postcard::from_bytes(frame).map_err(|error| SearchError::Process(error.to_string()))?;
-                for parcel in parcels {
-                    let block = self.thread.renew(&Block::restore(&parcel.block), ids);
-                    kept.insert((parcel.strip, parcel.start), block);
+                for state_batch in state_batches {
+                    let block = self.thread.renew(&Block::restore(&state_batch.block), ids);
+                    kept.insert((state_batch.strip, state_batch.start), block);
                 }
             }
             for strip in (first..end).filter(|strip| *strip as usize % count == own) {

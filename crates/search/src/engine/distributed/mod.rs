@@ -77,11 +77,11 @@ impl Walk<'_, '_, '_> {
     ) -> Result<Option<Stopped>, SearchError> {
         let (sizes, blocks) = self.strips.round(mesh.count());
         let mut first = self.tally.expanded + sizes.iter().take(mesh.own).sum::<u64>();
-        for desk in &self.shared.desks[..blocks] {
-            let mut desk = lock(desk);
-            desk.block = self.now.pop()?.expect("a strip has all its blocks");
-            desk.first = first;
-            first += desk.block.len() as u64;
+        for expanded_block in &self.shared.expanded_blocks[..blocks] {
+            let mut expanded_block = lock(expanded_block);
+            expanded_block.block = self.now.pop()?.expect("a strip has all its blocks");
+            expanded_block.first = first;
+            first += expanded_block.block.len() as u64;
         }
         self.tally.expanded += sizes.iter().sum::<u64>();
         self.shared.phases.begin(blocks);
@@ -150,16 +150,16 @@ impl Walk<'_, '_, '_> {
         let (mut states, mut siblings) = (0, Vec::new());
         self.next.close();
         let known = self.next.blocks();
-        for desk in &self.shared.desks[..blocks] {
-            let mut desk = lock(desk);
-            counts.take(&mut desk.counts);
+        for expanded_block in &self.shared.expanded_blocks[..blocks] {
+            let mut expanded_block = lock(expanded_block);
+            counts.take(&mut expanded_block.counts);
             let first = states;
-            for block in desk.found.drain(..) {
+            for block in expanded_block.found.drain(..) {
                 states += block.len() as u64;
                 self.next.push(block);
             }
             if states > first {
-                siblings.push((first, std::mem::take::<Siblings>(&mut desk.siblings)));
+                siblings.push((first, std::mem::take::<Siblings>(&mut expanded_block.siblings)));
             }
         }
         let stops = match self.over_memory()? {

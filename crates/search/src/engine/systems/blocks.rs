@@ -78,7 +78,7 @@ pub(super) struct Blocks<'s, S: System> {
     pub(super) system: &'s S,
     pub(super) search: &'s Search,
     pub(super) phases: Phases,
-    pub(super) desks: Vec<Mutex<ExpandedBlock>>,
+    pub(super) expanded_blocks: Vec<Mutex<ExpandedBlock>>,
     /// By block and partition.
     sorted: Vec<Mutex<Sorted<S::State>>>,
     /// By partition. One thread has one partition, so that it reads and writes the states in the order of the search.
@@ -96,7 +96,7 @@ impl<'s, S: System> Blocks<'s, S> {
             system,
             search,
             phases: Phases::new(threads, ROUND),
-            desks: (0..ROUND).map(|_| Mutex::default()).collect(),
+            expanded_blocks: (0..ROUND).map(|_| Mutex::default()).collect(),
             sorted: (0..ROUND * partitions).map(sorted).collect(),
             known: (0..partitions).map(|_| RwLock::new(Known::new())).collect(),
         }
@@ -142,7 +142,7 @@ impl<'s, S: System> Blocks<'s, S> {
     fn expand(&self, at: usize) {
         let ExpandedBlock {
             block, kinds, notes, ..
-        } = &mut *lock(&self.desks[at]);
+        } = &mut *lock(&self.expanded_blocks[at]);
         let mut sorted: Vec<_> = self.sorted(at).iter().map(lock).collect();
         let (system, states, mut steps) = (self.system, self.states(), Steps::default());
         kinds.clear();
@@ -208,7 +208,7 @@ impl<'s, S: System> Blocks<'s, S> {
 
     /// Judges the new successors of a block, in their order.
     fn judge(&self, at: usize) {
-        let ExpandedBlock { new, notes, .. } = &mut *lock(&self.desks[at]);
+        let ExpandedBlock { new, notes, .. } = &mut *lock(&self.expanded_blocks[at]);
         new.clear();
         for sorted in self.sorted(at) {
             new.append(&mut lock(sorted).new);

@@ -120,20 +120,27 @@ impl<S: System> Rounds<'_, '_, S> {
     }
 
     /// Returns the first step of a block at which the search ends.
-    fn cut(&self, desk: &ExpandedBlock) -> Option<Cut> {
+    fn cut(&self, expanded_block: &ExpandedBlock) -> Option<Cut> {
         let ends = |note: &&Note| self.tally.on_violation == OnViolation::Stop && !note.found.violations().is_empty();
-        let full = desk.new.get(self.room()).map(|new| Cut {
+        let full = expanded_block.new.get(self.room()).map(|new| Cut {
             turn: new.turn,
             cause: Cause::Full,
         });
-        desk.notes.iter().find(ends).map(Cut::at).into_iter().chain(full).min()
+        expanded_block
+            .notes
+            .iter()
+            .find(ends)
+            .map(Cut::at)
+            .into_iter()
+            .chain(full)
+            .min()
     }
 
     /// Adds the results of a block up to its cut.
-    fn collect(&mut self, desk: &mut ExpandedBlock, cut: Option<Cut>) {
+    fn collect(&mut self, expanded_block: &mut ExpandedBlock, cut: Option<Cut>) {
         let is_reached = |place: Cut| cut.is_none_or(|cut| place <= cut);
         let (first, first_new) = (self.tally.expanded, self.tally.states);
-        for note in desk.notes.iter().take_while(|note| is_reached(Cut::at(note))) {
+        for note in expanded_block.notes.iter().take_while(|note| is_reached(Cut::at(note))) {
             let place = Place {
                 source: first + u64::from(note.turn.source),
                 step: note.about.map(|_| note.turn.step),
@@ -142,7 +149,7 @@ impl<S: System> Rounds<'_, '_, S> {
             self.notes.add(&mut self.tally, about, place, &note.found);
         }
         let (mut siblings, cause) = (Siblings::after(first), Cause::State);
-        for new in desk
+        for new in expanded_block
             .new
             .iter()
             .take_while(|new| is_reached(Cut { turn: new.turn, cause }))
@@ -154,24 +161,24 @@ impl<S: System> Rounds<'_, '_, S> {
             self.tally.parents.add(first_new, siblings);
         }
         if let Some(cut) = cut {
-            self.count_again(desk, cut.turn);
+            self.count_again(expanded_block, cut.turn);
         }
-        for (kind, steps) in desk.kinds.listed().filter(|(_, steps)| *steps > 0) {
+        for (kind, steps) in expanded_block.kinds.listed().filter(|(_, steps)| *steps > 0) {
             self.notes.kinds.add(kind, steps);
             self.tally.counts.transitions += steps;
         }
-        self.tally.expanded += cut.map_or(desk.block.len() as u64, |cut| cut.turn.source.into());
+        self.tally.expanded += cut.map_or(expanded_block.block.len() as u64, |cut| cut.turn.source.into());
         self.tally.note_level(self.next.len() as u64);
     }
 
     /// Counts only the steps of a block up to `last`.
-    fn count_again(&self, desk: &mut ExpandedBlock, last: Turn) {
+    fn count_again(&self, expanded_block: &mut ExpandedBlock, last: Turn) {
         let (system, states, mut steps) = (self.blocks.system, self.blocks.states(), Steps::default());
-        desk.kinds.clear();
-        for (source, stored) in (0..=last.source).zip(&desk.block) {
+        expanded_block.kinds.clear();
+        for (source, stored) in (0..=last.source).zip(&expanded_block.block) {
             for (step, taken) in (0..).zip(steps.of(system, states.get(*stored))) {
                 if (Turn { source, step }) <= last {
-                    desk.kinds.add(system.kind(&taken.action), 1);
+                    expanded_block.kinds.add(system.kind(&taken.action), 1);
                 }
             }
         }
@@ -196,20 +203,20 @@ impl<S: System> Frontier for Rounds<'_, '_, S> {
         }
         let blocks = self.blocks;
         let size = BLOCK.min(BLOCK_BY_THREAD * blocks.phases.threads);
-        let desks = &blocks.desks[..self.now.len().div_ceil(size).min(ROUND)];
-        for desk in desks {
-            let block = &mut lock(desk).block;
+        let expanded_blocks = &blocks.expanded_blocks[..self.now.len().div_ceil(size).min(ROUND)];
+        for expanded_block in expanded_blocks {
+            let block = &mut lock(expanded_block).block;
             block.clear();
             block.extend(self.now.drain(..size.min(self.now.len())));
         }
-        blocks.phases.begin(desks.len());
+        blocks.phases.begin(expanded_blocks.len());
         for phase in [Phase::Expand, Phase::Filter, Phase::Create] {
             blocks.phases.run(phase, || blocks.work(phase, 0));
         }
-        for desk in desks {
-            let desk = &mut *lock(desk);
-            let cut = self.cut(desk);
-            self.collect(desk, cut);
+        for expanded_block in expanded_blocks {
+            let expanded_block = &mut *lock(expanded_block);
+            let cut = self.cut(expanded_block);
+            self.collect(expanded_block, cut);
             if let Some(cut) = cut {
                 return Ok((cut.cause == Cause::Full).then_some(Stopped::MaxStates));
             }

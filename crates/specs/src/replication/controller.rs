@@ -2,7 +2,7 @@
 //! any ISR member, without a liveness check.
 
 use super::state::{Decision, State};
-use crate::spec::replicas::{Replica, ReplicaSet};
+use crate::replicas::{Replica, ReplicaSet};
 
 impl super::Replication {
     /// Assigns the next leader epoch to a decision and sends it to all replicas. Each replica applies the request at

@@ -3,7 +3,7 @@
 
 use super::Variant;
 use super::state::{Decision, LeaderEpoch, Offset, Record, State, View};
-use crate::spec::replicas::{Replica, ReplicaSet};
+use crate::replicas::{Replica, ReplicaSet};
 
 impl super::Replication {
     #[inline(always)]

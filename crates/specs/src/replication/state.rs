@@ -5,7 +5,7 @@ use std::hash::Hasher;
 
 use rustc_hash::FxHasher;
 
-use crate::spec::replicas::{MAX_REPLICAS, Replica, ReplicaSet};
+use crate::replicas::{MAX_REPLICAS, Replica, ReplicaSet};
 
 /// Maximum log size.
 pub const MAX_LOG_SIZE: usize = 6;

@@ -46,7 +46,8 @@ impl Display for BoundsError {
 
 impl Error for BoundsError {}
 
-pub(super) fn in_range(bound: &'static str, value: usize, min: usize, max: usize) -> Result<(), BoundsError> {
+/// Checks that a bound is between `min` and `max`, both included.
+pub(crate) fn in_range(bound: &'static str, value: usize, min: usize, max: usize) -> Result<(), BoundsError> {
     if (min..=max).contains(&value) {
         Ok(())
     } else {

@@ -3,7 +3,7 @@
 use super::Variant;
 use super::leader::caught_up_by_record_epoch;
 use super::state::{Decision, LeaderEpoch, Log, Offset, Record, State, View};
-use crate::spec::replicas::Replica;
+use crate::replicas::Replica;
 
 impl super::Replication {
     #[inline(always)]

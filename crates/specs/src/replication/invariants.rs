@@ -3,7 +3,7 @@
 
 use super::Bounds;
 use super::state::{Decision, LeaderEpoch, Log, Offset, Record, State, View};
-use crate::spec::replicas::{Replica, ReplicaSet};
+use crate::replicas::{Replica, ReplicaSet};
 
 impl Bounds {
     /// Every member of the leader's own ISR holds all records below the leader's high watermark.

@@ -12,7 +12,8 @@ use std::fmt::{self, Display, Formatter};
 use sim_search::system::{Findings, Steps, System};
 
 use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
-use super::{BoundsError, Symmetry, in_range};
+use super::{BoundsError, Symmetry};
+use crate::bounds::in_range;
 pub use state::{LeaderEpoch, MAX_LEADER_EPOCH, MAX_LOG_SIZE, MAX_RECORDS, State};
 
 /// Truncation and fencing rules.

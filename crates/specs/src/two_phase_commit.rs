@@ -6,7 +6,8 @@ use std::fmt::{self, Display, Formatter};
 
 use sim_search::system::{Findings, Steps, System};
 
-use super::{BoundsError, Symmetry, in_range};
+use super::{BoundsError, Symmetry};
+use crate::bounds::in_range;
 
 /// Maximum number of resource managers.
 const MAX_MANAGERS: usize = 12;

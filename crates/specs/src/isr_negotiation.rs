@@ -6,7 +6,8 @@ use std::fmt::{self, Display, Formatter};
 use sim_search::system::{Findings, Steps, System};
 
 use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
-use super::{BoundsError, Symmetry, in_range};
+use super::{BoundsError, Symmetry};
+use crate::bounds::in_range;
 
 const LEADER: Replica = Replica(0);
 
