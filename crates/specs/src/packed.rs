@@ -11,7 +11,7 @@ use sim_search::system::System;
 ///
 /// ```
 /// # use std::ops::ControlFlow;
-/// # use checker::engine::{BfsOptions, SearchVerdict};
+/// # use sim_search::engine::{BfsOptions, SearchVerdict};
 /// # use sim_specs::{Symmetry, packed::PackedSpace, two_phase_commit::TwoPhaseCommit};
 /// let commit = TwoPhaseCommit::new(5, Symmetry::Off).expect("five is within the bounds");
 /// let report = BfsOptions::default().run(&PackedSpace::new(&commit), &mut |_| ControlFlow::Continue(()));
