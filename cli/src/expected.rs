@@ -1,6 +1,6 @@
 //! Compares an outcome with the claim of the scenario or of `--expect`.
 
-use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 
 use crate::args::Expect;
@@ -47,9 +47,9 @@ impl ExpectedVerdict {
             (ExpectedVerdict::SomeViolation, verdict) => meets(&Expectation::Violates(String::new()), verdict),
         };
         match meeting {
-            Meeting::AsExpected => Exit::Expected,
-            Meeting::Unexpected => Exit::Unexpected,
-            Meeting::Open => Exit::Inconclusive,
+            ExpectationResult::AsExpected => Exit::Expected,
+            ExpectationResult::Unexpected => Exit::Unexpected,
+            ExpectationResult::Open => Exit::Inconclusive,
         }
     }
 }

@@ -50,7 +50,7 @@ struct Part {
 
 /// Converts the steps of a trace one after the other.
 struct Script<'t, 'c> {
-    tale: &'t ReplayedTrace<'c>,
+    replayed: &'t ReplayedTrace<'c>,
     parts: &'t mut Vec<Part>,
     /// Brokers that are suspended because their session ends.
     suspended: &'t mut BTreeSet<BrokerId>,
@@ -60,14 +60,14 @@ struct Script<'t, 'c> {
 
 /// Returns the script for the trace with this name. Returns `None` if the trace has groups or transactions, because no Kafka
 /// tool repeats their requests.
-pub fn of_trace(name: &str, scenario: &Scenario, tale: &ReplayedTrace<'_>) -> Option<String> {
-    if tale.config().coordination.is_some() {
+pub fn of_trace(name: &str, scenario: &Scenario, replayed: &ReplayedTrace<'_>) -> Option<String> {
+    if replayed.config().coordination.is_some() {
         return None;
     }
     let (mut parts, mut suspended, mut sent) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
-    tale.walk(1..=tale.last(), |tale, step, _| {
+    replayed.walk(1..=replayed.last(), |replayed, step, _| {
         let mut script = Script {
-            tale,
+            replayed,
             parts: &mut parts,
             suspended: &mut suspended,
             sent: &mut sent,
@@ -80,7 +80,7 @@ pub fn of_trace(name: &str, scenario: &Scenario, tale: &ReplayedTrace<'_>) -> Op
         "#!/bin/sh\n# The trace {name} on containers kafka1, kafka2, ...: {exact} steps exact, {likely} likely, {manual} manual.\n\
          # Short timeouts make it quick: broker.session.timeout.ms, replica.lag.time.max.ms.\n{HEAD}",
     );
-    text += &topics(tale.config(), scenario);
+    text += &topics(replayed.config(), scenario);
     for part in &parts {
         let fidelity = match part.fidelity {
             Fidelity::Exact => "exact",
@@ -91,7 +91,7 @@ pub fn of_trace(name: &str, scenario: &Scenario, tale: &ReplayedTrace<'_>) -> Op
         // Writing to a text never fails.
         let _ = write!(text, "\n# step {step}  {title}   [{fidelity}]\n{commands}\n");
     }
-    text += &records(tale);
+    text += &records(replayed);
     Some(text)
 }
 
@@ -104,10 +104,10 @@ fn topics(config: &Config, scenario: &Scenario) -> String {
 }
 
 /// Returns the commands that compare the acknowledged records with those that consumers read.
-fn records(tale: &ReplayedTrace<'_>) -> String {
-    let facts = tale.steps().iter().flat_map(Step::facts);
+fn records(replayed: &ReplayedTrace<'_>) -> String {
+    let facts = replayed.steps().iter().flat_map(Step::facts);
     let acked = facts.filter_map(|(_, fact)| match fact {
-        Fact::Acked { partition, records, .. } => Some((tale.config().topic_of(*partition).name.clone(), records)),
+        Fact::Acked { partition, records, .. } => Some((replayed.config().topic_of(*partition).name.clone(), records)),
         _ => None,
     });
     let (mut names, mut topics) = (Vec::new(), BTreeSet::new());
@@ -134,7 +134,7 @@ impl Script<'_, '_> {
     fn add(&mut self, step: &Step, fidelity: Fidelity, commands: String) {
         self.parts.push(Part {
             step: step.number,
-            title: short(self.tale, step),
+            title: short(self.replayed, step),
             fidelity,
             commands,
         });
@@ -159,7 +159,7 @@ impl Script<'_, '_> {
 
     /// Adds the command that causes an order or a fault. Without one, the script asks its user to cause it.
     fn cause(&mut self, step: &Step, what: &dyn Display) {
-        let Some(command) = Command::of_action(self.tale.config(), &step.action) else {
+        let Some(command) = Command::of_action(self.replayed.config(), &step.action) else {
             return self.add(
                 step,
                 Fidelity::Manual,
@@ -177,13 +177,13 @@ impl Script<'_, '_> {
 
     /// Returns the line that changes a process.
     fn line(&self, event: Event) -> String {
-        let command = Command::of_action(self.tale.config(), &Action::Environment(event));
+        let command = Command::of_action(self.replayed.config(), &Action::Environment(event));
         command.expect("each change of a process has a command").script(SERVERS)
     }
 
     /// Ends the session of a broker. A broker that runs is suspended until the cluster accepts it again.
     fn expire(&mut self, step: &Step, id: BrokerId) {
-        let life = self.tale.value(Slot::Life(id), step.number - 1);
+        let life = self.replayed.value(Slot::Life(id), step.number - 1);
         let runs = matches!(life, Some(Value::Life(life)) if life.is_up() && !life.timers.is_frozen());
         if runs && self.suspended.insert(id) {
             self.add(step, Fidelity::Likely, self.line(Event::Pause(id)));
@@ -192,7 +192,7 @@ impl Script<'_, '_> {
 
     /// Resumes suspended brokers that are accepted again.
     fn resume(&mut self, step: &Step) {
-        let Some((before, after)) = metadata_change(self.tale, step) else {
+        let Some((before, after)) = metadata_change(self.replayed, step) else {
             return;
         };
         let returns = |id: &BrokerId| !before.is_live(*id) && after.is_live(*id);
@@ -215,7 +215,7 @@ impl Script<'_, '_> {
         let Some(first) = records.first().filter(|first| is_appended && self.sent.insert(**first)) else {
             return;
         };
-        let topic = &self.tale.config().topic_of(*partition).name;
+        let topic = &self.replayed.config().topic_of(*partition).name;
         let words = Words::new("kafka-console-producer", ["--topic", topic]);
         let words = Words {
             inputs: records.iter().map(|record| Input::Line(record.to_string())).collect(),
@@ -239,7 +239,7 @@ impl Script<'_, '_> {
 
     /// Waits for each leader that the step elects.
     fn await_leaders(&mut self, step: &Step) {
-        let Some((before, after)) = metadata_change(self.tale, step) else {
+        let Some((before, after)) = metadata_change(self.replayed, step) else {
             return;
         };
         let changed = after.partitions().filter_map(|(partition, state)| {
@@ -263,7 +263,7 @@ impl Script<'_, '_> {
 
     /// Returns the topic and the number of a partition.
     fn place(&self, partition: Partition) -> (String, u32) {
-        let config = self.tale.config();
+        let config = self.replayed.config();
         (config.topic_of(partition).name.clone(), config.placed(partition).number)
     }
 }

@@ -6,7 +6,7 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use checker::explore::{Found, SamplerKind};
-use checker::rest::is_at_rest;
+use checker::quiescence::is_at_rest;
 use checker::shrink::{Minimal, Shrinker};
 use checker::watch::Violation;
 use models::Kafka;

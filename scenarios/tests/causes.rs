@@ -17,22 +17,22 @@ fn explained(mut look: impl FnMut(&Bug, &TraceFile, &ReplayedTrace<'_>, &Explana
         let trace = bug.regression.as_ref().expect("every bug has one");
         let built = trace.built().expect("it was recorded");
         let initial = built.initial().into_values();
-        let tale = ReplayedTrace::of(&built.config, &initial, &trace.decisions()).expect("it was recorded");
+        let replayed = ReplayedTrace::of(&built.config, &initial, &trace.decisions()).expect("it was recorded");
         let violated = trace.header.violated.as_ref().expect("it shows a bug");
         let finding = Finding {
             property: violated.property.clone(),
             about: violated.about.clone(),
         };
-        let explanation = explain(&tale, &Causality::of(&tale), &finding, violated.step);
-        look(&bug, trace, &tale, &explanation);
+        let explanation = explain(&replayed, &Causality::of(&replayed), &finding, violated.step);
+        look(&bug, trace, &replayed, &explanation);
     }
 }
 
 #[test]
 fn the_cause_of_every_regression_is_the_safeguard_of_its_card() {
     let mut wrong = Vec::new();
-    explained(|bug, trace, tale, explanation| {
-        let found = causes(trace, tale, explanation).map_or_else(Vec::new, |causes| causes.found);
+    explained(|bug, trace, replayed, explanation| {
+        let found = causes(trace, replayed, explanation).map_or_else(Vec::new, |causes| causes.found);
         let named = found.iter().any(|cause| bug.card.safeguard.contains_key(cause.rule));
         // An accepted risk may have no safeguard.
         if !bug.card.safeguard.is_empty() && !named {
@@ -45,17 +45,17 @@ fn the_cause_of_every_regression_is_the_safeguard_of_its_card() {
 
 #[test]
 fn every_regression_can_be_asked_what_would_have_been_otherwise() {
-    explained(|bug, trace, tale, explanation| {
+    explained(|bug, trace, replayed, explanation| {
         let others: Vec<_> = PRESETS
             .iter()
             .filter_map(|preset| build(&under_preset(&trace.scenario, preset.name), Some(TimeModel::Free)).ok())
             .collect();
-        let rivals: Vec<AlternativeRules<'_>> = others
+        let alternatives: Vec<AlternativeRules<'_>> = others
             .iter()
             .map(|built| AlternativeRules::settled(built.preset.clone(), &built.config))
             .collect();
         let judge = Judge::named(&explanation.finding.property).expect("it is violated");
-        let rows = counterfactuals(tale, explanation, &rivals, &judge);
-        assert!(rows.len() > rivals.len(), "{}", bug.name);
+        let rows = counterfactuals(replayed, explanation, &alternatives, &judge);
+        assert!(rows.len() > alternatives.len(), "{}", bug.name);
     });
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use scenarios::builtin::{ALL, Builtin};
 use sim_cluster::play::{Options, Played, Show, Table, Until, play};
-use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::expect::{ExpectationResult, Verdict, meets};
 
 fn played(builtin: &Builtin) -> Played {
     let options = Options {
@@ -52,7 +52,7 @@ fn every_scenario_comes_to_what_it_claims() {
             None => Verdict::NoneFound,
         };
         let met = meets(&played.scenario.expect, verdict);
-        assert_eq!(met, Meeting::AsExpected, "{}: {verdict:?}", builtin.folder);
+        assert_eq!(met, ExpectationResult::AsExpected, "{}: {verdict:?}", builtin.folder);
         assert!(
             played.scenario.witnesses.iter().all(|name| played.reached.has(name)),
             "{}",

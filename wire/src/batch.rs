@@ -8,7 +8,7 @@ use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEnc
 use models::coordinator::TxnResult;
 use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
-use sim_cluster::outside::BATCH_RECORDS_MAX;
+use sim_cluster::external::BATCH_RECORDS_MAX;
 use sim_core::Span;
 
 use crate::clock::milliseconds;

@@ -10,7 +10,7 @@ use models::replication::segments::{
 };
 use models::state::log::Log;
 use models::terms::ids::{LeaderEpoch, Offset, Partition, RecordId};
-use sim_cluster::outside::is_internal;
+use sim_cluster::external::is_internal;
 use sim_core::Span;
 
 use crate::batch::Batch;

@@ -6,7 +6,7 @@ use models::message::Relayed;
 use models::state::log::Log;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_cluster::admin::Admin;
-use sim_cluster::outside::is_internal;
+use sim_cluster::external::is_internal;
 
 use crate::log_queue::LogQueue;
 use crate::simulation::{PartitionReplica, Simulation};

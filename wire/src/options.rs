@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use sim_cluster::outside::with_relay;
+use sim_cluster::external::with_relay;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, Scenario};
 

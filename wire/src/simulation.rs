@@ -13,7 +13,7 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicIndex};
 use sim_cluster::admin::{Admin, AdminError};
-use sim_cluster::outside::{OFFSETS_TOPIC, RELAY};
+use sim_cluster::external::{OFFSETS_TOPIC, RELAY};
 use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry};
 use sim_core::{Instant, Span};

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use models::coordinator::group::Entry;
 use models::coordinator::txn::{Marker, Metadata, Producer};
 use models::terms::ids::RecordId;
-use sim_cluster::outside::{BATCH_RECORDS_MAX, RECORDS_END};
+use sim_cluster::external::{BATCH_RECORDS_MAX, RECORDS_END};
 
 use crate::batch::Batch;
 use crate::offsets_topic;

@@ -33,7 +33,7 @@ impl History {
             let sightings = topic.partitions.values().flat_map(|partition| &partition.sightings);
             let latest = sightings
                 .filter(|((id, _), _)| id.is_some())
-                .max_by_key(|(_, sighting)| sighting.at.time);
+                .max_by_key(|(_, logged_state)| logged_state.at.time);
             topic.id = topic.id.or(latest.and_then(|((id, _), _)| *id));
             let min_isr = topic
                 .settings
@@ -135,14 +135,14 @@ impl History {
             let last = place.partition.steps.last().filter(|last| last.time <= time)?;
             // A controller logs each unclean election.
             let (mut state, _) = place
-                .court(&last.state, |court| court.decide(input))
+                .decision_context(&last.state, |decision_context| decision_context.decide(input))
                 .filter(|(_, choice)| *choice == Choice::Clean)?;
             // No log of a controller has the return to the ISR. It usually follows within seconds.
             if *input == Input::Check && !has_broker_logs {
                 let running = state.replicas.iter().copied().filter(|id| place.is_acceptable(*id));
                 let proposal = Input::Propose(running.collect());
                 state = place
-                    .court(&state, |court| court.decide(&proposal))
+                    .decision_context(&state, |decision_context| decision_context.decide(&proposal))
                     .map_or(state.clone(), |(state, _)| state);
             }
             let epochs = last.epochs.next(state.leader != last.state.leader);
@@ -195,24 +195,24 @@ impl Partition {
         let mut sightings: Vec<(u32, LoggedState)> = Vec::new();
         let mut all: Vec<_> = std::mem::take(&mut self.sightings).into_iter().collect();
         all.sort_by_key(|((_, epoch), _)| *epoch);
-        for ((_, epoch), sighting) in all {
+        for ((_, epoch), logged_state) in all {
             match sightings.last_mut().filter(|(last, _)| *last == epoch) {
                 Some((_, last)) => {
-                    last.at = if sighting.at.time < last.at.time {
-                        sighting.at
+                    last.at = if logged_state.at.time < last.at.time {
+                        logged_state.at
                     } else {
                         last.at
                     };
-                    last.complete(sighting.fields);
+                    last.complete(logged_state.fields);
                 }
-                None => sightings.push((epoch, sighting)),
+                None => sightings.push((epoch, logged_state)),
             }
         }
         if self.source == Source::Fragment && !sightings.is_empty() {
             self.steps.clear();
         }
-        for (partition, sighting) in sightings {
-            let mut step = self.sighted(&sighting, release, min_isr);
+        for (partition, logged_state) in sightings {
+            let mut step = self.sighted(&logged_state, release, min_isr);
             step.epochs.partition = partition;
             let is_known = self.steps.last().is_some_and(|last| {
                 judge::is_same(&last.state, &step.state)
@@ -231,15 +231,15 @@ impl Partition {
         }
     }
 
-    fn sighted(&self, sighting: &LoggedState, release: &Release, min_isr: usize) -> Step {
-        let (last, fields) = (self.steps.last(), &sighting.fields);
+    fn sighted(&self, logged_state: &LoggedState, release: &Release, min_isr: usize) -> Step {
+        let (last, fields) = (self.steps.last(), &logged_state.fields);
         let before = last.map_or_else(blank, |last| last.state.clone());
         let leader = fields.leader.unwrap_or(before.leader);
         let acceptable = |id: BrokerId| {
             leader.is_some() && (leader == Some(id) || fields.isr.iter().flatten().any(|other| *other == id))
         };
         let features = release.features();
-        let court = DecisionContext {
+        let decision_context = DecisionContext {
             state: &before,
             features: &features,
             min_isr,
@@ -260,7 +260,7 @@ impl Partition {
             (None, Some(isr)) if before.leader.is_some() => Input::Propose(isr.clone()),
             (None, _) => Input::Check,
         };
-        let decided = court
+        let decided = decision_context
             .decide(&input)
             .filter(|_| last.is_some())
             .map_or_else(|| before.clone(), |(state, _)| state);
@@ -283,11 +283,11 @@ impl Partition {
             Some(_) => Reason::Input(input),
         };
         let epochs = crate::record::Epochs {
-            leader: sighting.leader_epoch,
+            leader: logged_state.leader_epoch,
             partition: 0,
         };
-        let mut step = Step::new(sighting.at.time, state, epochs, reason);
-        let is_election = last.is_none_or(|last| last.epochs.leader != sighting.leader_epoch);
+        let mut step = Step::new(logged_state.at.time, state, epochs, reason);
+        let is_election = last.is_none_or(|last| last.epochs.leader != logged_state.leader_epoch);
         if is_election && step.state.recovery == Recovery::Recovering && leader.is_some() {
             let is_last_known = before.leader.is_none() && before.last_known_elr.first().copied() == leader;
             step.doubt = Some(if is_last_known {

@@ -272,7 +272,7 @@ impl Place<'_> {
     }
 
     /// Calls `ask` with the court for a state of this partition, and the brokers as they are now.
-    pub fn court<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
+    pub fn decision_context<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
         ask(DecisionContext {
             state,
             features: &self.history.release.features(),
@@ -285,7 +285,9 @@ impl Place<'_> {
 
     /// Returns the state to which an input would lead now.
     pub fn after(&self, input: &Input) -> Option<PartitionState> {
-        let decided = self.court(self.partition.state()?, |court| court.decide(input));
+        let decided = self.decision_context(self.partition.state()?, |decision_context| {
+            decision_context.decide(input)
+        });
         decided.map(|(state, _)| state)
     }
 }

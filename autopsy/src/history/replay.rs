@@ -359,7 +359,7 @@ impl Place<'_> {
                 .filter(|_| context.is_split)
                 .map(|id| Input::Leave(*id)),
         );
-        let ruling = self.court(before, |court| self.ruling(court, &inputs, after));
+        let ruling = self.decision_context(before, |decision_context| self.ruling(decision_context, &inputs, after));
         let finding = |defect, expected| Finding {
             time: step.time,
             record: step.record,
@@ -374,7 +374,12 @@ impl Place<'_> {
                 true => after.leader.is_some_and(is_outsider),
                 false => (before.recovery, after.recovery) == (Recovery::Recovered, Recovery::Recovering),
             };
-            let found = finding(self.court(before, |court| court.fitting_defect(&inputs, after)), None);
+            let found = finding(
+                self.decision_context(before, |decision_context| {
+                    decision_context.fitting_defect(&inputs, after)
+                }),
+                None,
+            );
             step.doubt = is_unclean.then_some(Doubt::Unclean);
             return Some(found);
         };
@@ -403,16 +408,21 @@ impl Place<'_> {
     }
 
     /// Judges under the rules of the release. Falls back on the settings and releases that the files do not rule out.
-    fn ruling(&self, court: DecisionContext<'_>, inputs: &[Input], after: &PartitionState) -> Option<DecisionCheck> {
+    fn ruling(
+        &self,
+        decision_context: DecisionContext<'_>,
+        inputs: &[Input],
+        after: &PartitionState,
+    ) -> Option<DecisionCheck> {
         // The configuration file of the controller can allow unclean elections.
         let is_set = self.topic.settings.unclean.or(self.history.defaults.unclean).is_some();
         let allowed = DecisionContext {
             unclean: if is_set {
-                court.unclean
+                decision_context.unclean
             } else {
                 UncleanElection::Allowed
             },
-            ..court
+            ..decision_context
         };
         let release = &self.history.release;
         let of_other_release = || {
@@ -425,7 +435,7 @@ impl Place<'_> {
             };
             release.others().find_map(under)
         };
-        court
+        decision_context
             .judge(inputs, after)
             .or_else(|| allowed.judge(inputs, after))
             .or_else(of_other_release)

@@ -213,8 +213,10 @@ impl Reader<'_> {
                 .iter()
                 .filter(|step| step.doubt.is_some())
                 .map(|step| step.epochs.leader);
-            let of_lines = sightings.values().filter(|sighting| is_unclean(sighting));
-            of_steps.chain(of_lines.map(|sighting| sighting.leader_epoch)).collect()
+            let of_lines = sightings.values().filter(|logged_state| is_unclean(logged_state));
+            of_steps
+                .chain(of_lines.map(|logged_state| logged_state.leader_epoch))
+                .collect()
         };
         partition.replicas.entry(id).or_default().see(at, seen, doubted);
     }
@@ -270,7 +272,7 @@ impl Reader<'_> {
             .iter()
             .filter(|((_, epoch), _)| *epoch == epochs.partition);
         neighbours.for_each(|(_, other)| self.zones.vote(at, Reference::Line(other.at)));
-        let sighting = partition
+        let logged_state = partition
             .sightings
             .entry((id, epochs.partition))
             .or_insert(LoggedState {
@@ -278,15 +280,15 @@ impl Reader<'_> {
                 leader_epoch: epochs.leader,
                 fields: PartitionChange::default(),
             });
-        sighting.complete(fields);
-        if is_sooner(at, sighting.at) {
-            sighting.at = at;
+        logged_state.complete(fields);
+        if is_sooner(at, logged_state.at) {
+            logged_state.at = at;
         }
         if partition.sightings.len() > SIGHTINGS_MAX {
             let oldest = partition
                 .sightings
                 .iter()
-                .min_by_key(|(_, sighting)| (is_unclean(sighting), sighting.at.time));
+                .min_by_key(|(_, logged_state)| (is_unclean(logged_state), logged_state.at.time));
             let key = oldest.map(|(key, _)| *key);
             partition.sightings.retain(|other, _| Some(*other) != key);
         }
@@ -342,7 +344,7 @@ impl Reader<'_> {
             partition
                 .sightings
                 .values_mut()
-                .for_each(|sighting| sighting.at.time = utc(&sighting.at));
+                .for_each(|logged_state| logged_state.at.time = utc(&logged_state.at));
             for replica in partition.replicas.values_mut() {
                 replica.seen.iter_mut().for_each(|(at, _)| at.time = utc(at));
                 replica.seen.sort_by_key(|(at, _)| at.time);
@@ -367,8 +369,8 @@ impl Reader<'_> {
     }
 }
 
-fn is_unclean(sighting: &LoggedState) -> bool {
-    sighting.fields.recovery == Some(Recovery::Recovering)
+fn is_unclean(logged_state: &LoggedState) -> bool {
+    logged_state.fields.recovery == Some(Recovery::Recovering)
 }
 
 /// Whether a line is earlier than another one of the same event. Zones are not known yet, so whole quarters of an hour do not count.

@@ -34,8 +34,8 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
         return Err(refusal.help("branch at a label of its script with --at label:NAME, or change the script"));
     }
     let at = trace_position::of(&opened.trace, "--at", &args.at)?;
-    let tale = opened.replayed()?;
-    let world = tale.world_after(at);
+    let replayed_trace = opened.replayed()?;
+    let world = replayed_trace.world_after(at);
     let mut offers = Vec::new();
     world.enabled(&mut offers);
     let actions: Vec<Action<Kafka>> = offers.iter().map(|offer| offer.action.clone()).collect();
@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
     let wanted = args.action.join(" ");
     if wanted.is_empty() {
         writeln!(call.out, "possible after step {at}, next in the trace marked with *\n");
-        let next = tale.decisions().get(at).map(|decision| &decision.action);
+        let next = replayed_trace.decisions().get(at).map(|decision| &decision.action);
         for (number, (action, text)) in actions.iter().zip(&texts).enumerate() {
             let mark = if next == Some(action) { "*" } else { " " };
             writeln!(call.out, "{mark}{:>3}  {text}", number + 1);
@@ -56,7 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Branch) -> CommandResult {
         return Ok(Exit::Expected);
     }
     let chosen = chosen_action(&wanted, &actions, &texts)?;
-    let branched = run_branch(&opened, &tale, at, chosen.as_ref());
+    let branched = run_branch(&opened, &replayed_trace, at, chosen.as_ref());
     save(call, &opened, at, branched)
 }
 
@@ -108,17 +108,22 @@ struct BranchRun {
 }
 
 /// Performs an action instead of the next step. Repeats the later steps that are still possible, then lets the cluster settle.
-fn run_branch(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, at: usize, chosen: Option<&Action<Kafka>>) -> BranchRun {
-    let mut world = tale.world_after(at);
+fn run_branch(
+    opened: &LoadedTrace,
+    replayed_trace: &ReplayedTrace<'_>,
+    at: usize,
+    chosen: Option<&Action<Kafka>>,
+) -> BranchRun {
+    let mut world = replayed_trace.world_after(at);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
-    let mut decisions = tale.decisions()[..at].to_vec();
+    let mut decisions = replayed_trace.decisions()[..at].to_vec();
     let first = chosen.map(|action| Decision {
         action: action.clone(),
         choices: Vec::new(),
     });
     let skipped = usize::from(chosen.is_none());
-    let later = tale.decisions()[at..].iter().skip(skipped).cloned();
+    let later = replayed_trace.decisions()[at..].iter().skip(skipped).cloned();
     let (mut violation, mut kept) = (None, 0);
     for (number, decision) in first.into_iter().chain(later).enumerate() {
         let Some(offer) = world.find(&decision.action) else {

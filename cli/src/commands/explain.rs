@@ -24,15 +24,18 @@ use crate::report::{Report, each};
 /// Explains a trace.
 pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     let opened = replay::open_window(call, &args.trace, &args.window, Purpose::Explanation)?;
-    let tale = opened.replayed()?;
-    let causality = Causality::of(&tale);
-    let mut sections = requested_sections(args, &opened, &tale, &causality)?;
+    let replayed_trace = opened.replayed()?;
+    let causality = Causality::of(&replayed_trace);
+    let mut sections = requested_sections(args, &opened, &replayed_trace, &causality)?;
     let mut found = None;
     let asked = args.why.is_some() || args.message.is_some() || args.step.is_some();
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
-        sections.push(("story", as_recorded(&opened, &tale)?));
-    } else if let Some(story) = explains.then(|| of_clients(&opened, &tale, &causality)).flatten() {
+        sections.push(("story", as_recorded(&opened, &replayed_trace)?));
+    } else if let Some(story) = explains
+        .then(|| of_clients(&opened, &replayed_trace, &causality))
+        .flatten()
+    {
         sections.push(("story", story));
         if args.counterfactuals {
             let help = "`sim shrink` finds the events that it needs";
@@ -42,25 +45,31 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
             );
         }
     } else if let (true, Some(followed)) = (explains, opened.followed()) {
-        sections.extend(of_record(&opened, &tale, &causality, followed));
+        sections.extend(of_record(&opened, &replayed_trace, &causality, followed));
         let wants_table = args.counterfactuals && !opened.follows_no_promise();
-        if let Some(explanation) = opened.explanation(&tale, &causality).filter(|_| wants_table) {
-            sections.push(("counterfactuals", counterfactual_table(&opened, &tale, &explanation)?));
+        if let Some(explanation) = opened.explanation(&replayed_trace, &causality).filter(|_| wants_table) {
+            sections.push((
+                "counterfactuals",
+                counterfactual_table(&opened, &replayed_trace, &explanation)?,
+            ));
         }
     } else if explains {
-        let explanation = opened.explanation(&tale, &causality);
+        let explanation = opened.explanation(&replayed_trace, &causality);
         let explanation = explanation.ok_or_else(|| match opened.extent {
             Some(_) => CallError::usage("there is no violation and no lost record to explain")
                 .help("add --record m17, --why PATH or --step N"),
             None => nothing_to_explain(),
         })?;
-        sections.push(("story", explanation.text(&tale)));
-        found = causes(&opened.trace, &tale, &explanation);
+        sections.push(("story", explanation.text(&replayed_trace)));
+        found = causes(&opened.trace, &replayed_trace, &explanation);
         if let Some(causes) = &found {
             sections.push(("cause", causes.text()));
         }
         if args.counterfactuals {
-            sections.push(("counterfactuals", counterfactual_table(&opened, &tale, &explanation)?));
+            sections.push((
+                "counterfactuals",
+                counterfactual_table(&opened, &replayed_trace, &explanation)?,
+            ));
         }
     }
     let (opened, causes) = (&opened, found);
@@ -80,35 +89,35 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
 fn requested_sections(
     args: &Explain,
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     causality: &Causality,
 ) -> Result<Vec<(&'static str, String)>, CallError> {
     let mut sections = Vec::new();
     if args.dot {
-        let all: BTreeSet<usize> = (1..=tale.last()).collect();
-        sections.push(("dot", causality.to_dot(tale, &all)));
+        let all: BTreeSet<usize> = (1..=replayed_trace.last()).collect();
+        sections.push(("dot", causality.to_dot(replayed_trace, &all)));
     }
     if let Some(path) = &args.why {
-        let answer = why(tale, causality, path).map_err(|error| CallError::usage(error.to_string()))?;
-        let mut text = answer.text(tale);
-        if tale.last() < opened.trace.steps.len() {
+        let answer = why(replayed_trace, causality, path).map_err(|error| CallError::usage(error.to_string()))?;
+        let mut text = answer.text(replayed_trace);
+        if replayed_trace.last() < opened.trace.steps.len() {
             text.push_str(&format!(
                 "\n(after step {}, the last step that this build reproduces)\n",
-                tale.last()
+                replayed_trace.last()
             ));
         }
         sections.push(("why", text));
     }
     if let Some(record) = &args.message {
         let only = replay::only(&[format!("message:{record}")])?;
-        let text = steps_about(opened, tale, &only);
+        let text = steps_about(opened, replayed_trace, &only);
         if text.is_empty() {
             return Err(CallError::usage(format!("no step of this trace is about `{record}`")));
         }
         sections.push(("message", format!("what happened to {record}\n\n{text}")));
     }
     if let Some(step) = args.step {
-        sections.push(("step", of_step(opened, tale, causality, step)?));
+        sections.push(("step", of_step(opened, replayed_trace, causality, step)?));
     }
     Ok(sections)
 }
@@ -164,8 +173,8 @@ impl Report for ExplainReport<'_> {
     }
 }
 
-fn of_clients(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, causality: &Causality) -> Option<String> {
-    let (headline, paragraphs) = opened.story_of_clients(tale, causality)?;
+fn of_clients(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, causality: &Causality) -> Option<String> {
+    let (headline, paragraphs) = opened.story_of_clients(replayed_trace, causality)?;
     let paragraphs: String = paragraphs.iter().map(ToString::to_string).collect();
     Some(format!("{headline}\n\n{paragraphs}"))
 }
@@ -173,14 +182,14 @@ fn of_clients(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, causality: &Causal
 /// Describes the history of the record that the window of a session follows, and the reason of its loss.
 fn of_record(
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     causality: &Causality,
     followed: (RecordId, RecordId),
 ) -> Vec<(&'static str, String)> {
-    let story = match opened.explanation(tale, causality) {
-        Some(explanation) => explanation.text(tale),
+    let story = match opened.explanation(replayed_trace, causality) {
+        Some(explanation) => explanation.text(replayed_trace),
         None => {
-            let steps = steps_about(opened, tale, &replay::StepFilter::following(followed));
+            let steps = steps_about(opened, replayed_trace, &replay::StepFilter::following(followed));
             format!("{} was neither acknowledged nor committed.\n\n{steps}", followed.0)
         }
     };
@@ -195,7 +204,7 @@ fn nothing_to_explain() -> CallError {
 }
 
 /// Describes a recorded violation that this build does not reproduce, with the steps about its subject.
-fn as_recorded(opened: &LoadedTrace, tale: &ReplayedTrace<'_>) -> Result<String, CallError> {
+fn as_recorded(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>) -> Result<String, CallError> {
     let Some(violated) = &opened.trace.header.violated else {
         return Err(nothing_to_explain());
     };
@@ -205,7 +214,7 @@ fn as_recorded(opened: &LoadedTrace, tale: &ReplayedTrace<'_>) -> Result<String,
         .map(|known| opened.built.config.partition_name(known))
         .collect();
     let kind = if names.contains(about) { "partition" } else { "message" };
-    let steps = steps_about(opened, tale, &replay::only(&[format!("{kind}:{about}")])?);
+    let steps = steps_about(opened, replayed_trace, &replay::only(&[format!("{kind}:{about}")])?);
     let mut text = format!(
         "step {} violates {}: {}\n\nThis is the recorded verdict. Its causes are unknown, because this build does not reproduce it.\n",
         violated.step, violated.property, violated.reason
@@ -217,10 +226,13 @@ fn as_recorded(opened: &LoadedTrace, tale: &ReplayedTrace<'_>) -> Result<String,
 }
 
 /// Prints the steps about a subject: in full as far as this build repeats the trace, then as recorded.
-fn steps_about(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, only: &replay::StepFilter) -> String {
+fn steps_about(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, only: &replay::StepFilter) -> String {
     let width = opened.trace.steps.len().to_string().len().max(2);
-    let steps = tale.steps().iter().filter(|step| only.shows(tale, step));
-    let repeated = steps.map(|step| entry(tale, step).render(tale, Layout::default()));
+    let steps = replayed_trace
+        .steps()
+        .iter()
+        .filter(|step| only.shows(replayed_trace, step));
+    let repeated = steps.map(|step| entry(replayed_trace, step).render(replayed_trace, Layout::default()));
     let config = &opened.built.config;
     let recorded = opened.recorded().filter(|(_, step)| only.shows_recorded(config, step));
     let recorded = recorded.map(|(number, step)| format!("{number:>width$}  {}\n", step.what));
@@ -230,54 +242,56 @@ fn steps_about(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, only: &replay::St
 /// Lists the causes of a step, the nearest one last.
 fn of_step(
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     causality: &Causality,
     number: usize,
 ) -> Result<String, CallError> {
     if let Some((_, step)) = opened.recorded().find(|(other, _)| *other == number) {
-        let (what, last) = (&step.what, tale.last());
+        let (what, last) = (&step.what, replayed_trace.last());
         return Ok(format!(
             "step {number}, as recorded\n\n{number:>2}  {what}\n\nIts causes are unknown, because this build reproduces the trace only up to step {last}.\n"
         ));
     }
-    let Some(step) = tale.step(number) else {
+    let Some(step) = replayed_trace.step(number) else {
         return Err(CallError::usage(format!(
             "there is no step {number}: the trace has steps 1 to {}",
             opened.trace.steps.len()
         )));
     };
-    let width = tale.last().to_string().len().max(2);
+    let width = replayed_trace.last().to_string().len().max(2);
     let mut text = format!("causes of step {number}\n\n");
     for other in causality.slice(&[number]).into_iter().filter(|other| *other != number) {
-        let words = tale.step(other).map_or_else(String::new, |step| short(tale, step));
+        let words = replayed_trace
+            .step(other)
+            .map_or_else(String::new, |step| short(replayed_trace, step));
         text.push_str(&format!("{other:>width$}  {words}\n"));
     }
-    Ok(text + &format!("{number:>width$}  {}\n", short(tale, step)))
+    Ok(text + &format!("{number:>width$}  {}\n", short(replayed_trace, step)))
 }
 
 /// Lists counterfactuals under the trace's own rules and under other rules.
 fn counterfactual_table(
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     explanation: &Explanation,
 ) -> Result<String, CallError> {
     let property = &explanation.finding.property;
     let judge = Judge::named(property).ok_or_else(|| CallError::usage(format!("there is no property `{property}`")))?;
     let configs = alternative_rules(opened);
-    let rivals = with_initial_states(&configs);
+    let alternatives = with_initial_states(&configs);
     Ok(table(
-        tale,
+        replayed_trace,
         explanation,
-        &counterfactuals(tale, explanation, &rivals, &judge),
+        &counterfactuals(replayed_trace, explanation, &alternatives, &judge),
     ))
 }
 
 /// Returns other rules with their initial states.
 fn with_initial_states(configs: &[(String, Config)]) -> Vec<AlternativeRules<'_>> {
-    let rivals = configs
+    let alternatives = configs
         .iter()
         .map(|(name, config)| AlternativeRules::settled(name, config));
-    rivals.collect()
+    alternatives.collect()
 }
 
 /// Returns the cluster under every other preset, and with the opposite `unclean.leader.election.enable`. With a clock,

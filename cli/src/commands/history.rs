@@ -15,8 +15,8 @@ pub struct History {
 
 impl History {
     /// Returns the history up to step `to`.
-    pub fn of(tale: &ReplayedTrace<'_>, to: usize) -> History {
-        let mut events = history_of(tale);
+    pub fn of(replayed_trace: &ReplayedTrace<'_>, to: usize) -> History {
+        let mut events = history_of(replayed_trace);
         events.retain(|event| event.step <= to);
         let anomalies = judge(&events);
         History { events, anomalies }

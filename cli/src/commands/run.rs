@@ -6,7 +6,7 @@ use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use serde_json::{Value, json};
 use sim_cluster::play::{
-    AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as Shown, Until, play_and,
+    AfterViolation, Ended as PlayEnded, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and,
 };
 use sim_core::Span;
 use sim_formats::expect::Verdict;
@@ -138,12 +138,12 @@ fn until(word: Option<&str>) -> Result<Until, CallError> {
     }
 }
 
-fn shown(table: Table) -> Shown {
+fn shown(table: Table) -> ShellOutput {
     match table {
-        Table::Describe => Shown::Describe,
-        Table::Logs => Shown::Logs,
-        Table::Quorum => Shown::Quorum,
-        Table::Groups => Shown::Groups,
+        Table::Describe => ShellOutput::Describe,
+        Table::Logs => ShellOutput::Logs,
+        Table::Quorum => ShellOutput::Quorum,
+        Table::Groups => ShellOutput::Groups,
     }
 }
 
@@ -180,9 +180,9 @@ pub fn cut_short(played: &Played) -> Option<String> {
 
 fn history(played: &Played) -> Result<History, CallError> {
     let initial = played.built.initial().into_values();
-    let tale = ReplayedTrace::outline(&played.built.config, &initial, &played.decisions);
-    let tale = tale.map_err(|stuck| Diagnostic::error(Kind::Internal, stuck.to_string()))?;
-    Ok(History::of(&tale, tale.last()))
+    let replayed_trace = ReplayedTrace::outline(&played.built.config, &initial, &played.decisions);
+    let replayed_trace = replayed_trace.map_err(|stuck| Diagnostic::error(Kind::Internal, stuck.to_string()))?;
+    Ok(History::of(&replayed_trace, replayed_trace.last()))
 }
 
 /// Refuses to write tables over a file that holds something else.

@@ -136,14 +136,14 @@ pub fn follow(
         };
         violation = violation.or_else(|| Some((decisions.len(), missing?)));
     }
-    let tale = ReplayedTrace::of(&built.config, &initial, &fitted).map_err(|stuck| {
+    let replayed = ReplayedTrace::of(&built.config, &initial, &fitted).map_err(|stuck| {
         let problem = Diagnostic::error(Kind::Internal, stuck.to_string());
         Box::new(problem.note("each of these decisions was performed just now"))
     })?;
-    let mut told = tale.steps().iter();
+    let mut told = replayed.steps().iter();
     let rows = (1..=decisions.len()).map(|step| {
         let known = if impossible.contains(&step) { None } else { told.next() };
-        let text = known.map_or_else(|| IMPOSSIBLE.to_owned(), |known| page(&tale, known));
+        let text = known.map_or_else(|| IMPOSSIBLE.to_owned(), |known| page(&replayed, known));
         Row {
             step,
             time: None,
@@ -166,14 +166,14 @@ pub fn follow(
 }
 
 /// Returns a step with its changes, without its number.
-fn page(tale: &ReplayedTrace<'_>, step: &Step) -> String {
+fn page(replayed: &ReplayedTrace<'_>, step: &Step) -> String {
     let layout = Layout {
         diff: Diff::Shown,
         ..Layout::default()
     };
-    let mut told = entry(tale, step);
+    let mut told = entry(replayed, step);
     told.number = 0;
-    let text = told.render(tale, layout);
+    let text = told.render(replayed, layout);
     text.trim_start().trim_start_matches('0').trim().to_owned()
 }
 

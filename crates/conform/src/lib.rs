@@ -25,7 +25,11 @@ pub use cells::{Kind, Kinds, Thing};
 pub use hints::{Copying, Hints, ToolOutcome};
 pub use report::{Difference, FileReport, NotUnderstood, Report};
 pub use run::{cells, conform, not_modelled};
-pub use sim_formats::preset::{Preset, TurnedBack};
+pub use sim_formats::preset::{DisabledRule, Preset};
 pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster, StateChange};
 
 pub use sim_cluster::NotModelled;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::DisabledRule as TurnedBack;

@@ -152,10 +152,10 @@ impl Terminal {
     /// Returns the causes of a value, such as `controller.t-0.leader`.
     fn why(&self, path: &str) -> Result<String, String> {
         let initial = self.cluster.built().initial().into_values();
-        let tale = ReplayedTrace::of(&self.cluster.built().config, &initial, self.cluster.decisions())
+        let replayed = ReplayedTrace::of(&self.cluster.built().config, &initial, self.cluster.decisions())
             .map_err(|why| why.to_string())?;
-        let answer = why(&tale, &Causality::of(&tale), path).map_err(|why| why.to_string())?;
-        Ok(answer.text(&tale))
+        let answer = why(&replayed, &Causality::of(&replayed), path).map_err(|why| why.to_string())?;
+        Ok(answer.text(&replayed))
     }
 }
 

@@ -101,7 +101,7 @@ impl Planner {
     /// A real leader removes all followers whose last complete fetch is too old. So that time passes first, and then
     /// the followers that stay in the ISR fetch once more.
     fn stagger(&mut self, moment: Moment<'_, '_>, leader: BrokerId, partition: Partition) {
-        let before = moment.tale.value(Slot::Log(leader, partition), moment.number - 1);
+        let before = moment.replayed.value(Slot::Log(leader, partition), moment.number - 1);
         let (Some(Value::Log(log)), Some(state)) = (before, moment.cluster().partition(partition)) else {
             return;
         };
@@ -110,7 +110,7 @@ impl Planner {
             *follower != leader && place.map_or(0, |place| place.offset) == i64::from(log.end().0)
         };
         let lags = |follower: &BrokerId| {
-            let later = moment.tale.steps()[moment.number..].iter();
+            let later = moment.replayed.steps()[moment.number..].iter();
             let mut silent = later.take_while(|later| !is_fetch_of(later, (*follower, leader, partition)));
             silent.any(|later| later.action == Action::Fire(Node::Broker(leader), Timer::Lag(partition, *follower)))
         };
@@ -183,7 +183,7 @@ fn delivery<'t>(moment: Moment<'t, '_>, queue: Slot, message: &Msg) -> Option<&'
     let Slot::Queue(from, to, _) = queue else { return None };
     let delivers = |later: &Step| later.received() == Some((to, from, message));
     let repeats = |later: &Step| later.sent().any(|sent| sent == (queue, message));
-    let mut later = moment.tale.steps()[moment.number..].iter();
+    let mut later = moment.replayed.steps()[moment.number..].iter();
     later
         .find(|later| delivers(later) || repeats(later))
         .filter(|later| delivers(later))

@@ -60,33 +60,33 @@ pub(super) struct Planner {
 /// The model after a step.
 #[derive(Clone, Copy)]
 pub(super) struct Moment<'t, 'c> {
-    pub tale: &'t ReplayedTrace<'c>,
+    pub replayed: &'t ReplayedTrace<'c>,
     pub number: usize,
 }
 
 impl Plan {
-    /// Returns the plan for a trace whose steps this tale has.
+    /// Returns the plan for a trace whose steps this replayed trace has.
     ///
     /// # Errors
     /// If a step cannot be forced, or the violation cannot be observed.
-    pub fn of(trace: &TraceFile, tale: &ReplayedTrace<'_>) -> Result<Self, Obstacle> {
+    pub fn of(trace: &TraceFile, replayed: &ReplayedTrace<'_>) -> Result<Self, Obstacle> {
         let violated = trace.header.violated.as_ref();
         let violated = violated.ok_or_else(|| Obstacle::before("the trace has no violation"))?;
-        let (symptom, needs_all) = supported(tale.config(), &violated.property).map_err(Obstacle::before)?;
+        let (symptom, needs_all) = supported(replayed.config(), &violated.property).map_err(Obstacle::before)?;
         let mut planner = Planner {
             acts: Vec::new(),
             exchanges: Exchanges::default(),
             generations: BTreeMap::new(),
-            starts: tale.config().broker_ids().map(|id| (id, 1)).collect(),
+            starts: replayed.config().broker_ids().map(|id| (id, 1)).collect(),
             starting: BTreeSet::new(),
             has_lag: false,
         };
-        planner.prepare(Moment { tale, number: 0 });
+        planner.prepare(Moment { replayed, number: 0 });
         let mut steps = vec![planner.finish(0, "prepare the topics".to_owned())];
-        let (mut obstacle, last) = (None, violated.step.min(tale.last()));
-        tale.walk(1..=last, |tale, step, _| {
-            let (number, title) = (step.number, || short(tale, step));
-            let moment = Moment { tale, number };
+        let (mut obstacle, last) = (None, violated.step.min(replayed.last()));
+        replayed.walk(1..=last, |replayed, step, _| {
+            let (number, title) = (step.number, || short(replayed, step));
+            let moment = Moment { replayed, number };
             if let Err(why) = planner.step(moment, step) {
                 obstacle.get_or_insert(Obstacle {
                     step: number,
@@ -115,7 +115,7 @@ impl Plan {
         let plan = Self {
             name: trace.scenario.name.clone(),
             claim: violated.reason.clone(),
-            brokers: tale.config().broker_ids().collect(),
+            brokers: replayed.config().broker_ids().collect(),
             directories: 1,
             settings: given.filter(|(key, _)| !key.ends_with(".ms")).chain(lag).collect(),
             steps,
@@ -143,7 +143,7 @@ fn supported(config: &Config, property: &str) -> Result<(Symptom, bool), String>
 
 impl<'t> Moment<'t, '_> {
     pub fn config(self) -> &'t Config {
-        self.tale.config()
+        self.replayed.config()
     }
 
     pub fn name(self, partition: Partition) -> TopicPartition {
@@ -152,12 +152,12 @@ impl<'t> Moment<'t, '_> {
     }
 
     pub fn cluster(self) -> &'t Cluster {
-        let value = self.tale.value(authority_slot(self.config()), self.number);
+        let value = self.replayed.value(authority_slot(self.config()), self.number);
         value.and_then(authority_of).expect("each world has metadata")
     }
 
     fn life(self, id: BrokerId) -> &'t Life {
-        match self.tale.value(Slot::Life(id), self.number) {
+        match self.replayed.value(Slot::Life(id), self.number) {
             Some(Value::Life(life)) => life,
             _ => unreachable!("each broker has a life"),
         }
@@ -171,7 +171,7 @@ impl<'t> Moment<'t, '_> {
     }
 
     fn log(self, id: BrokerId, partition: Partition) -> Option<Act> {
-        let Some(Value::Log(log)) = self.tale.value(Slot::Log(id, partition), self.number) else {
+        let Some(Value::Log(log)) = self.replayed.value(Slot::Log(id, partition), self.number) else {
             return None;
         };
         let records = log.records(log.start(), log.end());
@@ -287,7 +287,7 @@ impl Planner {
 
     fn order(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, order: &Given) -> Result<(), String> {
         // An order that the model refuses changes nothing.
-        if metadata_change(moment.tale, step).is_none() {
+        if metadata_change(moment.replayed, step).is_none() {
             return Ok(());
         }
         let name = |topic: &TopicIndex| moment.config().topics[usize::from(topic.0)].name.as_str();
@@ -378,7 +378,7 @@ impl Planner {
 
     /// Admits the requests that change the metadata as the step does, and waits for these changes.
     fn compare_metadata(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) {
-        let Some((before, after)) = metadata_change(moment.tale, step) else {
+        let Some((before, after)) = metadata_change(moment.replayed, step) else {
             return;
         };
         let mut started = Vec::new();

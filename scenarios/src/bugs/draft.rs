@@ -256,22 +256,22 @@ fn shrink_and_explain(
     };
     let mut regression = TraceFile::record(&run)?;
     regression.header.why = Some(format!("the bug {name}"));
-    let tale = ReplayedTrace::of(&built.config, &initial, &small.decisions);
-    let tale = tale.map_err(|stuck| refuse(&stuck.to_string(), "this is a defect: please report it"))?;
+    let replayed = ReplayedTrace::of(&built.config, &initial, &small.decisions);
+    let replayed = replayed.map_err(|stuck| refuse(&stuck.to_string(), "this is a defect: please report it"))?;
     let finding = Finding::from(&small.violation);
-    let explanation = explain(&tale, &Causality::of(&tale), &finding, tale.last());
-    let causes = causes(&regression, &tale, &explanation);
+    let explanation = explain(&replayed, &Causality::of(&replayed), &finding, replayed.last());
+    let causes = causes(&regression, &replayed, &explanation);
     Ok(ExplainedTrace {
-        story: story(name, &tale, &explanation, causes.as_ref()),
+        story: story(name, &replayed, &explanation, causes.as_ref()),
         causes,
         regression,
     })
 }
 
 /// Returns the draft of a story, with the explanation of the trace.
-fn story(name: &str, tale: &ReplayedTrace<'_>, explanation: &Explanation, causes: Option<&Causes>) -> String {
+fn story(name: &str, replayed: &ReplayedTrace<'_>, explanation: &Explanation, causes: Option<&Causes>) -> String {
     let causes = causes.map_or_else(String::new, |causes| format!("\n{}", causes.text()));
-    let told = explanation.text(tale) + &causes;
+    let told = explanation.text(replayed) + &causes;
     let told: Vec<&str> = told.lines().map(str::trim_end).collect();
     format!(
         "# {name}\n\nWhat the rule was, why it seemed right, and what it overlooked.\n\n## What happens\n\n```text\n{}\n```\n\n\

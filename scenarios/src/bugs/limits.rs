@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 
 use checker::explore::SamplerKind;
 use sim_formats::build::Refusal;
-use sim_search::engine::Trouble;
+use sim_search::engine::SearchError;
 
 /// Limits of a trial.
 #[derive(Clone, Copy, Debug)]
@@ -48,7 +48,7 @@ pub enum TrialError {
     /// The scenario cannot be simulated.
     Refused(Refusal),
     /// The search could not write to disk.
-    Trouble(Trouble),
+    Trouble(SearchError),
 }
 
 /// Progress callback. It gets the current phase with its number of events or states, and can interrupt the trial.

@@ -3,7 +3,7 @@
 
 use checker::quorum::rule_tests::{self, Answer, RuleTest};
 use sim_formats::scenario::names::switch_value;
-use sim_search::engine::Trouble;
+use sim_search::engine::SearchError;
 
 use super::{Bug, Catalogue};
 
@@ -39,7 +39,7 @@ impl QuorumTrial {
     ///
     /// # Errors
     /// Fails if a frontier that does not fit into memory cannot be written to a temporary file.
-    pub fn run(test: &'static RuleTest, threads: usize, control_states_max: u64) -> Result<QuorumTrial, Trouble> {
+    pub fn run(test: &'static RuleTest, threads: usize, control_states_max: u64) -> Result<QuorumTrial, SearchError> {
         let states_max = match test.property {
             "leader-returns" => LIVENESS_STATES_MAX,
             _ => u64::MAX,

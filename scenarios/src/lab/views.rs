@@ -11,7 +11,7 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Listed};
 use sim_cluster::play::{AfterViolation, Entry, Options, Played, Table, Until, play_and, table};
 use sim_cluster::view::{Seen, View, controlled, dialect, edition, log, name, quorum_status};
-use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_tools::groups::lag::{Commit, evaluate};
@@ -73,7 +73,7 @@ impl Plays {
                 Some(violation) => Verdict::Violated(violation.property),
                 None => Verdict::NoneFound,
             };
-            if meets(&scenario.expect, verdict) != Meeting::AsExpected {
+            if meets(&scenario.expect, verdict) != ExpectationResult::AsExpected {
                 return Err(LabError(format!("{}: {}", playing.id, played.verdict().trim_end())));
             }
             plays.insert(playing.id.clone(), played);

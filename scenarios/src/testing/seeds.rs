@@ -15,7 +15,7 @@ use models::config::TimeModel;
 use sim_cluster::play::{AfterViolation, Options, Until, play_and};
 use sim_core::{Registered, StepProperty};
 use sim_formats::build::{ClusterSetup, Refusal, build};
-use sim_formats::expect::{Meeting, Verdict, meets};
+use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::{Expectation, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::quote::quoted;
@@ -131,7 +131,7 @@ fn compare_with_expectation(scenario: &Scenario, seeds: &Range<u64>, out: &Path)
     let verdict = property.map_or(Verdict::NoneFound, |violated| Verdict::Violated(&violated.property));
     let seed = outcome.first.as_ref().map(|(seed, ..)| *seed);
     match (meets(&scenario.expect, verdict), outcome.first, &scenario.expect) {
-        (Meeting::AsExpected, ..) => {}
+        (ExpectationResult::AsExpected, ..) => {}
         (_, Some((seed, trace, found)), _) => {
             let finding = keep(scenario, &built, seed, trace, found, out).map_err(refused)?;
             return Err(FailureReason::Violated(Box::new(finding)));
@@ -280,15 +280,15 @@ fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {
 fn trace_summary(built: &ClusterSetup, trace: &TraceFile) -> String {
     let initial = built.initial().into_values();
     let (decisions, layout) = (trace.decisions(), Layout::default());
-    let tale =
+    let replayed =
         ReplayedTrace::of(&built.config, &initial, &decisions).expect("a trace fits right after it was recorded");
-    let (last, shown) = (tale.last(), STEPS_SHOWN.min(tale.last()));
-    let mut told = page(&tale, 1, shown, layout);
+    let (last, shown) = (replayed.last(), STEPS_SHOWN.min(replayed.last()));
+    let mut told = page(&replayed, 1, shown, layout);
     if last > shown + 1 {
         told += &format!("  .. {} steps ..\n", last - shown - 1);
     }
     if last > shown {
-        told += &page(&tale, last, last, layout);
+        told += &page(&replayed, last, last, layout);
     }
     if let Some(wrong) = &trace.header.violated {
         told += &violated(&wrong.property, &wrong.reason);

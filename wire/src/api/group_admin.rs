@@ -10,7 +10,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 use models::coordinator::group::{CONSUMER_TYPE, ClassicGroup, Membership, Phase, Request};
-use sim_cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::external::OFFSETS_TOPIC;
 
 use super::context::{Reply, RequestContext};
 use super::convert::text;

@@ -16,7 +16,7 @@ use models::coordinator::group::{
     Assignment, CONSUMER_TYPE, Client, Join, Joined, Metadata, Protocol, Request, Response, Sender, Subscription,
     SyncGroup,
 };
-use sim_cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
+use sim_cluster::external::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 
 use super::context::{Reply, RequestContext};
 use super::convert::{by_topic, node, span, text, topic_partitions};

@@ -16,7 +16,7 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 use models::metadata::{Cluster as Metadata, PartitionState};
 use models::terms::ids::BrokerId;
-use sim_cluster::outside::is_internal;
+use sim_cluster::external::is_internal;
 use uuid::Uuid;
 
 use super::context::{Reply, RequestContext};

@@ -12,7 +12,7 @@ use models::coordinator::{Partitions, TopicPartition};
 use models::message::{Acks, Msg};
 use models::replication::segments::LogSettings;
 use models::terms::ids::BrokerId;
-use sim_cluster::outside::{TransactionRules, is_internal};
+use sim_cluster::external::{TransactionRules, is_internal};
 use uuid::Uuid;
 
 use super::context::{Reply, RequestContext};

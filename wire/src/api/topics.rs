@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 use models::message::Code;
 use models::terms::ids::BrokerId;
 use sim_cluster::admin::{Admin, AdminError};
-use sim_cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};
+use sim_cluster::external::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Topic;
 use sim_tools::tools::configs::Entity;

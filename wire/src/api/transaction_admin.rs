@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Metadata, Producer};
 use models::message::{Code, Msg};
-use sim_cluster::outside::{TRANSACTIONS_TOPIC, is_internal};
+use sim_cluster::external::{TRANSACTIONS_TOPIC, is_internal};
 
 use super::context::{Reply, RequestContext};
 use super::convert::{by_topic, error_code, text};

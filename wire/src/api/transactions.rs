@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 use models::coordinator::group::{self, Commit};
 use models::coordinator::txn::{Producer, Request, Version};
 use models::coordinator::{CoordinatorError, Partitions, TopicPartition, TxnResult};
-use sim_cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::external::OFFSETS_TOPIC;
 
 use super::context::{Reply, RequestContext};
 use super::convert::{span, topic_partitions};

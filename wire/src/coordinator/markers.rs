@@ -10,7 +10,7 @@ use models::coordinator::{CoordinatorError, TopicPartition};
 use models::hosting::runtime::{Host, Runtime};
 use models::message::Msg;
 use models::terms::ids::Partition;
-use sim_cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::external::OFFSETS_TOPIC;
 
 use super::shared::APPEND_TIMEOUT;
 use crate::pending::Pending;

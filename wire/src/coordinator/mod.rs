@@ -16,7 +16,7 @@ use models::coordinator::group::{self, Group};
 use models::coordinator::{RequestId, txn};
 use models::hosting::runtime::Runtime;
 use models::terms::ids::BrokerId;
-use sim_cluster::outside::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TransactionRules};
+use sim_cluster::external::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TransactionRules};
 use sim_cluster::view::edition;
 use sim_tools::tools::release::Release;
 use uuid::Uuid;

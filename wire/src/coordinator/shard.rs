@@ -7,10 +7,10 @@ use models::coordinator::{RequestId, TopicPartition, group, txn};
 use models::hosting::runtime::{self, Host, Record, Runtime};
 use models::message::{Acks, Msg};
 use models::replication::Leadership;
-use models::state::coordinator::{Alarm, Coordinator, HostedGroup, HostedTransaction};
+use models::state::coordinator::{ClockedTimer, Coordinator, HostedGroup, HostedTransaction};
 use models::state::log::{Batch, Log};
 use models::terms::ids::{BrokerId, Offset, Partition};
-use sim_cluster::outside::OFFSETS_TOPIC;
+use sim_cluster::external::OFFSETS_TOPIC;
 
 use super::markers::MarkerWrite;
 use super::shared::SharedState;
@@ -111,9 +111,10 @@ impl Shard {
     ) {
         let mut runtime = self.runtime(replicas, shared, now);
         runtime.follow();
-        while let Some(alarm) = runtime.fire(|alarm| timers == Timers::All || !matches!(alarm, Alarm::Transaction(..)))
+        while let Some(alarm) =
+            runtime.fire(|alarm| timers == Timers::All || !matches!(alarm, ClockedTimer::Transaction(..)))
         {
-            if let Alarm::Transaction(id, txn::Timer::Timeout) = alarm {
+            if let ClockedTimer::Transaction(id, txn::Timer::Timeout) = alarm {
                 log.info(format!("transactional.id={id}: its transaction has timed out"));
             }
         }

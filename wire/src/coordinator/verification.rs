@@ -8,7 +8,7 @@ use kafka_protocol::ResponseError;
 use models::coordinator::CoordinatorError;
 use models::coordinator::txn::{Request, Response};
 use models::terms::ids::BrokerId;
-use sim_cluster::outside::TRANSACTIONS_TOPIC;
+use sim_cluster::external::TRANSACTIONS_TOPIC;
 
 use super::Coordinators;
 use super::shared::APPEND_TIMEOUT;

@@ -10,7 +10,7 @@ use models::Kafka;
 use models::state::slots::Slot;
 use sim_core::trace::Decision;
 use sim_formats::build::ClusterSetup;
-use sim_search::engine::{BfsOptions, Checkpointing, SearchReport, SearchVerdict, Stopped, Trouble};
+use sim_search::engine::{BfsOptions, Checkpointing, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::search::{OnViolation, Progress as SearchProgress, Search, Traces};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
@@ -305,12 +305,12 @@ fn resume(call: &mut Call<'_>, kept: &mut Checkpointing) -> io::Result<()> {
     Ok(())
 }
 
-fn refusal(trouble: Trouble) -> CallError {
+fn refusal(trouble: SearchError) -> CallError {
     let help = match &trouble {
-        Trouble::Io(..) => None,
-        Trouble::Damaged(..) => Some("remove it and start again without --resume"),
-        Trouble::Process(_) => Some("start all processes again; --resume continues from the last checkpoint"),
-        Trouble::OtherSubject(_) => Some("scenario, preset, faults and flags must match the saved search"),
+        SearchError::Io(..) => None,
+        SearchError::Damaged(..) => Some("remove it and start again without --resume"),
+        SearchError::Process(_) => Some("start all processes again; --resume continues from the last checkpoint"),
+        SearchError::OtherSubject(_) => Some("scenario, preset, faults and flags must match the saved search"),
     };
     let refusal = CallError::io(trouble.to_string());
     match help {

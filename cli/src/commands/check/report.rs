@@ -258,13 +258,13 @@ fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
 fn counterexample(out: &mut Output, searched: &CheckReport<'_>, found: &Counterexample) {
     let config = &searched.built.config;
     let initial = settled(config).into_values();
-    let tale = ReplayedTrace::of(config, &initial, &found.decisions).expect("a search replays its own trace");
+    let replayed_trace = ReplayedTrace::of(config, &initial, &found.decisions).expect("a search replays its own trace");
     out.line("");
-    let from = (tale.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
+    let from = (replayed_trace.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
     if from > 1 {
         writeln!(out, "    ({} before)", counted(from as u64 - 1, "step"));
     }
-    out.text(page(&tale, from, tale.last(), Layout::default()));
+    out.text(page(&replayed_trace, from, replayed_trace.last(), Layout::default()));
     writeln!(out, "      {}", found.violation.failure.reason);
     let Ok(path) = &found.path else { return };
     let trace = quoted(path);

@@ -92,7 +92,7 @@ pub fn run(
     }
     let trace = traces::record(scenario, seed.unwrap_or(0), &small)?;
     let folder = call.settings.out().to_owned();
-    let tale = ReplayedTrace::of(&built.config, &initial, &small.decisions)
+    let replayed_trace = ReplayedTrace::of(&built.config, &initial, &small.decisions)
         .map_err(|stuck| internal_error(&stuck.to_string()))?;
     Ok(FoundViolation {
         seed,
@@ -100,7 +100,7 @@ pub fn run(
         steps_before: found.decisions.len(),
         steps: small.decisions.len(),
         shrunk: !args.no_shrink,
-        what: violation_text(&tale, &small),
+        what: violation_text(&replayed_trace, &small),
         trace: traces::keep(&trace, &folder, file, call.out),
         play: None,
     })
@@ -207,9 +207,9 @@ fn internal_error(why: &str) -> CallError {
 }
 
 /// Describes a lost record as `m1 at offset 0, acknowledged at step 6`. Returns the reason of any other violation.
-fn violation_text(tale: &ReplayedTrace<'_>, found: &Found) -> String {
+fn violation_text(replayed_trace: &ReplayedTrace<'_>, found: &Found) -> String {
     let failure = &found.violation.failure;
-    let story = loss_of(tale, &Causality::of(tale), &failure.about);
+    let story = loss_of(replayed_trace, &Causality::of(replayed_trace), &failure.about);
     match story.filter(|_| is_loss(found.violation.property)) {
         Some(story) => match story.acked {
             Some((step, ..)) => format!(

@@ -26,16 +26,16 @@ pub const QUIET_STEPS_MAX: usize = 10_000;
 pub fn until_quiescent(
     call: &mut Call<'_>,
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     shown: &StepSelection<'_>,
 ) -> CommandResult {
     needs_no_clock(opened)?;
-    let (mut decisions, broken) = settle(opened, tale, shown.to);
+    let (mut decisions, broken) = settle(opened, replayed_trace, shown.to);
     let added = decisions.len();
-    let mut all: Vec<Decision<Kafka>> = tale.decisions()[..shown.to].to_vec();
+    let mut all: Vec<Decision<Kafka>> = replayed_trace.decisions()[..shown.to].to_vec();
     all.append(&mut decisions);
-    let longer =
-        ReplayedTrace::of(tale.config(), tale.initial(), &all).expect("each of these decisions was performed just now");
+    let longer = ReplayedTrace::of(replayed_trace.config(), replayed_trace.initial(), &all)
+        .expect("each of these decisions was performed just now");
     let shown = StepSelection {
         to: all.len(),
         ..*shown
@@ -55,8 +55,12 @@ pub fn until_quiescent(
     Ok(Exit::Expected)
 }
 
-fn settle(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, from: usize) -> (Vec<Decision<Kafka>>, Option<Violation>) {
-    let mut world = tale.world_after(from);
+fn settle(
+    opened: &LoadedTrace,
+    replayed_trace: &ReplayedTrace<'_>,
+    from: usize,
+) -> (Vec<Decision<Kafka>>, Option<Violation>) {
+    let mut world = replayed_trace.world_after(from);
     let watch = opened.built.watch(&world);
     let mut scratch = Scratch::watching(opened.built.step_properties.clone());
     let (mut decisions, mut broken, mut offers) = (Vec::new(), None, Vec::new());
@@ -90,11 +94,11 @@ pub fn harmless_step(
 pub fn explore(
     call: &mut Call<'_>,
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     shown: &StepSelection<'_>,
 ) -> CommandResult {
     needs_no_clock(opened)?;
-    let world = tale.world_after(shown.to);
+    let world = replayed_trace.world_after(shown.to);
     let initial: Vec<Value> = world.values().to_vec();
     let plan = Plan {
         sampler: SamplerKind::Uniform,
@@ -103,7 +107,7 @@ pub fn explore(
     };
     let tried = explore_from(&plan, &initial, &mut |_, _| interrupt::flow());
     report::head(call.out, opened);
-    report::steps(call.out, opened, tale, shown, shown.from..=shown.to);
+    report::steps(call.out, opened, replayed_trace, shown, shown.from..=shown.to);
     let runs = counted(tried.runs, "run");
     let Some((seed, found)) = tried.first else {
         writeln!(
@@ -117,7 +121,7 @@ pub fn explore(
             Exit::Inconclusive
         });
     };
-    let mut decisions = tale.decisions()[..shown.to].to_vec();
+    let mut decisions = replayed_trace.decisions()[..shown.to].to_vec();
     decisions.extend(found.decisions);
     let found = Found { decisions, ..found };
     let mut trace = traces::record(&opened.trace.scenario, seed, &found)?;

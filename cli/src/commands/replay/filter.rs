@@ -52,8 +52,8 @@ impl StepFilter {
     }
 
     /// Returns true if the filter shows a step.
-    pub fn shows(&self, tale: &ReplayedTrace<'_>, step: &Step) -> bool {
-        self.0.is_empty() || self.0.iter().any(|about| about.is_in(tale, step))
+    pub fn shows(&self, replayed_trace: &ReplayedTrace<'_>, step: &Step) -> bool {
+        self.0.is_empty() || self.0.iter().any(|about| about.is_in(replayed_trace, step))
     }
 
     /// Returns true if the filter shows a line of a group or a transaction.
@@ -103,15 +103,17 @@ impl FilterSubject {
         }
     }
 
-    fn is_in(&self, tale: &ReplayedTrace<'_>, step: &Step) -> bool {
+    fn is_in(&self, replayed_trace: &ReplayedTrace<'_>, step: &Step) -> bool {
         match self {
-            FilterSubject::Broker(id) => brokers(tale.config(), step).contains(&BrokerId(*id)),
+            FilterSubject::Broker(id) => brokers(replayed_trace.config(), step).contains(&BrokerId(*id)),
             FilterSubject::Partition(name) => {
                 let mut partitions = partitions(step).into_iter();
-                partitions.any(|partition| tale.config().partition_name(partition) == *name)
+                partitions.any(|partition| replayed_trace.config().partition_name(partition) == *name)
             }
-            FilterSubject::Record(name) => mentions(tale, step, name),
-            FilterSubject::Client(name) => step.is_fault() || clients(step).any(|id| has_name(tale.config(), id, name)),
+            FilterSubject::Record(name) => mentions(replayed_trace, step, name),
+            FilterSubject::Client(name) => {
+                step.is_fault() || clients(step).any(|id| has_name(replayed_trace.config(), id, name))
+            }
             FilterSubject::Fault => step.is_fault(),
         }
     }
@@ -202,8 +204,8 @@ fn partition_of(slot: Slot) -> Option<Partition> {
 }
 
 /// Returns true if the full description of a step mentions a record.
-fn mentions(tale: &ReplayedTrace<'_>, step: &Step, record: &str) -> bool {
-    let told = entry(tale, step);
+fn mentions(replayed_trace: &ReplayedTrace<'_>, step: &Step, record: &str) -> bool {
+    let told = entry(replayed_trace, step);
     let changes = told.changes.iter().map(|line| format!("{} {}", line.what, line.detail));
     let notes = told.notes.iter().map(|note| note.text.clone());
     let texts = std::iter::once(told.sentence.clone())

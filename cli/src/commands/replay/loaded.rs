@@ -177,13 +177,14 @@ impl LoadedTrace {
 
     /// Explains the followed record, or else the violation. Returns `None` if the record was never promised, if there is no
     /// violation, or if this build does not reproduce it.
-    pub fn explanation(&self, tale: &ReplayedTrace<'_>, causality: &Causality) -> Option<Explanation> {
+    pub fn explanation(&self, replayed_trace: &ReplayedTrace<'_>, causality: &Causality) -> Option<Explanation> {
         if let Some((record, _)) = self.followed() {
             let finding = Finding {
                 property: "no-committed-loss".to_owned(),
                 about: record.to_string(),
             };
-            let explanation = (tale.last() > 0).then(|| explain(tale, causality, &finding, tale.last()));
+            let explanation = (replayed_trace.last() > 0)
+                .then(|| explain(replayed_trace, causality, &finding, replayed_trace.last()));
             return explanation.filter(|explanation| explanation.loss.is_some());
         }
         let violated = self.trace.header.violated.as_ref()?;
@@ -192,7 +193,7 @@ impl LoadedTrace {
             about: violated.about.clone(),
         };
         let is_repeated = self.reach.parting.is_none() && !self.is_about_clients;
-        is_repeated.then(|| explain(tale, causality, &finding, violated.step))
+        is_repeated.then(|| explain(replayed_trace, causality, &finding, violated.step))
     }
 
     /// Returns the violation, if only the requests of groups and transactions show it.
@@ -204,7 +205,7 @@ impl LoadedTrace {
     /// Explains that violation with a headline and paragraphs.
     pub fn story_of_clients(
         &self,
-        tale: &ReplayedTrace<'_>,
+        replayed_trace: &ReplayedTrace<'_>,
         causality: &Causality,
     ) -> Option<(String, Vec<Paragraph>)> {
         let (violated, log) = self.violation_of_clients()?;
@@ -212,7 +213,7 @@ impl LoadedTrace {
             property, about, step, ..
         } = violated;
         let headline = format!("{property} does not hold of {about} after step {step}.");
-        Some((headline, log.explain(violated, tale, causality)))
+        Some((headline, log.explain(violated, replayed_trace, causality)))
     }
 
     /// Returns the lines of groups and transactions behind each step. See [`ClientLog::by_step`].

@@ -61,12 +61,12 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
     if args.onward.is_some() {
         opened = opened.whole()?;
     }
-    let tale = opened.outline()?;
+    let replayed_trace = opened.outline()?;
     let shown = step_selection(args, (from, to), &only);
     match args.onward {
-        None => print(call, &opened, &tale, &shown),
-        Some(Continuation::Quiet) => return continuation::until_quiescent(call, &opened, &tale, &shown),
-        Some(Continuation::Explore) => return continuation::explore(call, &opened, &tale, &shown),
+        None => print(call, &opened, &replayed_trace, &shown),
+        Some(Continuation::Quiet) => return continuation::until_quiescent(call, &opened, &replayed_trace, &shown),
+        Some(Continuation::Explore) => return continuation::explore(call, &opened, &replayed_trace, &shown),
     }
     Ok(opened.end(call))
 }
@@ -89,13 +89,31 @@ fn run_window(call: &mut Call<'_>, args: &Replay) -> CommandResult {
         Some(followed) => StepFilter::following(followed),
         None => StepFilter::parse(&args.only)?,
     };
-    let tale = opened.outline()?;
-    print(call, &opened, &tale, &step_selection(args, (1, tale.last()), &only));
+    let replayed_trace = opened.outline()?;
+    print(
+        call,
+        &opened,
+        &replayed_trace,
+        &step_selection(args, (1, replayed_trace.last()), &only),
+    );
     Ok(opened.end(call))
 }
 
-fn print(call: &mut Call<'_>, opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &report::StepSelection<'_>) {
-    crate::report::print(call.out, &report::Steps { opened, tale, shown }, Some(opened.exit()));
+fn print(
+    call: &mut Call<'_>,
+    opened: &LoadedTrace,
+    replayed_trace: &ReplayedTrace<'_>,
+    shown: &report::StepSelection<'_>,
+) {
+    crate::report::print(
+        call.out,
+        &report::Steps {
+            opened,
+            replayed_trace,
+            shown,
+        },
+        Some(opened.exit()),
+    );
 }
 
 fn step_selection<'s>(args: &Replay, (from, to): (usize, usize), only: &'s StepFilter) -> report::StepSelection<'s> {

@@ -43,15 +43,15 @@ pub fn run(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
         return Ok(Exit::Expected);
     }
     let search = Search::of(&opened.trace.scenario, property)?;
-    let tale = opened.replayed()?;
-    let repeated = tale.decisions().len();
+    let replayed_trace = opened.replayed()?;
+    let repeated = replayed_trace.decisions().len();
     let mut runs = 0;
     for from in places(repeated) {
-        let world = tale.world_after(from);
+        let world = replayed_trace.world_after(from);
         let (tried, found) = search.run(call, opened.trace.header.seed, world.values());
         runs += tried;
         if let Some((seed, found)) = found {
-            let mut decisions = tale.decisions()[..from].to_vec();
+            let mut decisions = replayed_trace.decisions()[..from].to_vec();
             decisions.extend(found.decisions);
             let found = Found { decisions, ..found };
             return search.store(call, opened, (seed, &found), from, runs);

@@ -29,15 +29,15 @@ pub struct StepSelection<'s> {
 }
 
 impl StepSelection<'_> {
-    pub fn history(&self, tale: &ReplayedTrace<'_>) -> Option<History> {
-        self.history.then(|| History::of(tale, self.to))
+    pub fn history(&self, replayed_trace: &ReplayedTrace<'_>) -> Option<History> {
+        self.history.then(|| History::of(replayed_trace, self.to))
     }
 }
 
 /// The shown part of a trace.
 pub struct Steps<'a> {
     pub opened: &'a LoadedTrace,
-    pub tale: &'a ReplayedTrace<'a>,
+    pub replayed_trace: &'a ReplayedTrace<'a>,
     pub shown: &'a StepSelection<'a>,
 }
 
@@ -45,13 +45,17 @@ impl Report for Steps<'_> {
     const SCHEMA: &'static str = "sim.replay/1";
 
     fn text(&self, out: &mut Output) {
-        let Steps { opened, tale, shown } = *self;
+        let Steps {
+            opened,
+            replayed_trace,
+            shown,
+        } = *self;
         head(out, opened);
         let violated = opened.trace.header.violated.as_ref();
         let violated = violated.filter(|violated| violated.step <= shown.to);
         // A script continues after a violation.
         let broken = violated.map_or(shown.to, |violated| violated.step);
-        steps(out, opened, tale, shown, shown.from..=broken);
+        steps(out, opened, replayed_trace, shown, shown.from..=broken);
         recorded(out, opened, shown, shown.from..=broken);
         if let Some(violated) = violated {
             violation(out, &violated.reason, &violated.property);
@@ -60,9 +64,12 @@ impl Report for Steps<'_> {
             }
         }
         let rest = shown.from.max(broken + 1)..=shown.to;
-        steps(out, opened, tale, shown, rest.clone());
+        steps(out, opened, replayed_trace, shown, rest.clone());
         recorded(out, opened, shown, rest);
-        shown.history(tale).iter().for_each(|history| history.text(out));
+        shown
+            .history(replayed_trace)
+            .iter()
+            .for_each(|history| history.text(out));
         let known = opened.reach.steps;
         if shown.history && known < shown.to {
             writeln!(
@@ -73,28 +80,32 @@ impl Report for Steps<'_> {
     }
 
     fn json(&self) -> Value {
-        let Steps { opened, tale, shown } = *self;
+        let Steps {
+            opened,
+            replayed_trace,
+            shown,
+        } = *self;
         let header = &opened.trace.header;
         let differs = opened.reach.parting.as_ref().map(Parting::difference);
         let json = json!({
             "trace": opened.name,
             "scenario": opened.trace.scenario.name,
             "preset": header.preset,
-            "steps": all(opened, tale, shown),
+            "steps": all(opened, replayed_trace, shown),
             "violated": header.violated.as_ref().filter(|violated| violated.step <= shown.to),
-            "history": shown.history(tale).map(|history| history.json()),
+            "history": shown.history(replayed_trace).map(|history| history.json()),
             "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),
         });
         sparse(&["history", "differs"], json)
     }
 
     fn lines(&self) -> Option<Vec<Value>> {
-        let steps = all(self.opened, self.tale, self.shown)
+        let steps = all(self.opened, self.replayed_trace, self.shown)
             .into_iter()
             .map(|step| json!(step));
         let history = self
             .shown
-            .history(self.tale)
+            .history(self.replayed_trace)
             .map(|history| json!({ "history": history.json() }));
         Some(steps.chain(history).collect())
     }
@@ -119,15 +130,15 @@ pub fn head(out: &mut Output, opened: &LoadedTrace) {
 pub fn steps(
     out: &mut Output,
     opened: &LoadedTrace,
-    tale: &ReplayedTrace<'_>,
+    replayed_trace: &ReplayedTrace<'_>,
     shown: &StepSelection<'_>,
     range: RangeInclusive<usize>,
 ) {
     let mut requests = requests(opened, shown);
-    tale.walk(range, |tale, step, _| {
-        let is_shown = shown.only.shows(tale, step);
+    replayed_trace.walk(range, |replayed_trace, step, _| {
+        let is_shown = shown.only.shows(replayed_trace, step);
         if is_shown {
-            out.text(entry(tale, step).render(tale, shown.layout));
+            out.text(entry(replayed_trace, step).render(replayed_trace, shown.layout));
         }
         for line in requests.remove(&step.number).unwrap_or_default() {
             let number = if is_shown {
@@ -200,7 +211,7 @@ struct JsonStep {
 }
 
 /// Returns the shown steps: first those that this build repeats, then the recorded ones.
-fn all(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &StepSelection<'_>) -> Vec<JsonStep> {
+fn all(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, shown: &StepSelection<'_>) -> Vec<JsonStep> {
     let as_recorded = |(number, step): (usize, &TraceStep)| JsonStep {
         step: number,
         action: step.decision.action.to_string(),
@@ -212,14 +223,18 @@ fn all(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &StepSelection<'_>
         digest: step.digest.map_or_else(String::new, |digest| digest.to_string()),
         requests: Vec::new(),
     };
-    let mut steps = selected_steps(opened, tale, shown);
+    let mut steps = selected_steps(opened, replayed_trace, shown);
     steps.extend(recorded_steps(opened, shown).map(as_recorded));
     steps
 }
 
-fn selected_steps(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &StepSelection<'_>) -> Vec<JsonStep> {
-    let object = |tale: &ReplayedTrace<'_>, step: &checker::narrate::Step, requests| {
-        let told = entry(tale, step);
+fn selected_steps(
+    opened: &LoadedTrace,
+    replayed_trace: &ReplayedTrace<'_>,
+    shown: &StepSelection<'_>,
+) -> Vec<JsonStep> {
+    let object = |replayed_trace: &ReplayedTrace<'_>, step: &checker::narrate::Step, requests| {
+        let told = entry(replayed_trace, step);
         JsonStep {
             step: step.number,
             action: step.action.to_string(),
@@ -237,10 +252,10 @@ fn selected_steps(opened: &LoadedTrace, tale: &ReplayedTrace<'_>, shown: &StepSe
         }
     };
     let (mut steps, mut requests) = (Vec::new(), requests(opened, shown));
-    tale.walk(shown.from..=shown.to, |tale, step, _| {
+    replayed_trace.walk(shown.from..=shown.to, |replayed_trace, step, _| {
         let own = requests.remove(&step.number).unwrap_or_default();
-        if shown.only.shows(tale, step) || !own.is_empty() {
-            steps.push(object(tale, step, own));
+        if shown.only.shows(replayed_trace, step) || !own.is_empty() {
+            steps.push(object(replayed_trace, step, own));
         }
     });
     steps

@@ -1,6 +1,6 @@
 //! `sim spec raft` and `sim spec zab`: search a quorum within bounds, with all rules or without some.
 
-use checker::quorum::{Grain, Reduced, Subject, Voters};
+use checker::quorum::{Granularity, QuorumModel, Reduced, Voters};
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
 use models::consensus::{raft, zab};
@@ -113,7 +113,7 @@ fn exit<A>(report: &SearchReport<A>) -> Exit {
     }
 }
 
-fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
+fn subject(args: &Spec) -> Result<(QuorumModel, Bounds), CallError> {
     let (voters, observers) = (args.voters.unwrap_or(3), args.observers.unwrap_or(0));
     if !(1..=5).contains(&voters) || voters + observers > MEMBERS_MAX {
         let text = format!(
@@ -147,7 +147,7 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
         let (config, off) = ensemble(args, voters as u8, faults.clone())?;
         let client = config.client;
         let bounds = Bounds { client, ..bounds(off) };
-        return Ok((Subject::Zab(config), bounds));
+        return Ok((QuorumModel::Zab(config), bounds));
     }
     refuse_foreign("raft", &[("--client", args.client.then_some(()))])?;
     let mut rules = raft::Rules::NEWEST;
@@ -170,7 +170,7 @@ fn subject(args: &Spec) -> Result<(Subject, Bounds), CallError> {
             "`--reduce flush` needs more than one voter: alone it commits by its flush",
         ));
     }
-    let subject = Subject::Raft(config);
+    let subject = QuorumModel::Raft(config);
     if reduced.voters == Voters::Alike && !subject.has_alike() {
         let refusal = CallError::usage("`--reduce alike`: something tells the voters of this quorum apart");
         return Err(refusal
@@ -200,8 +200,8 @@ fn ensemble(args: &Spec, servers: u8, faults: Faults) -> Result<(zab::Config, Ch
 fn reductions(args: &Spec) -> (Reduced, Flushing) {
     let has = |how| args.reduce.contains(&how);
     let grain = match has(ReduceQuorum::Coarse) {
-        true => Grain::RoundTrips,
-        false => Grain::Fine,
+        true => Granularity::RoundTrips,
+        false => Granularity::Fine,
     };
     let voters = match has(ReduceQuorum::Alike) {
         true => Voters::Alike,

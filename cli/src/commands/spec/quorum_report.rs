@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use checker::quorum::{Grain, Reduced, Searched, Step, Voters};
+use checker::quorum::{Granularity, Reduced, Searched, Step, Voters};
 use models::consensus::net::{Faults, Layer};
 use models::consensus::raft::Flushing;
 use serde_json::{Value, json};
@@ -71,7 +71,7 @@ impl Bounds {
 
     pub(super) fn reductions(&self) -> Vec<&'static str> {
         let all = [
-            ("coarse", self.reduced.grain == Grain::RoundTrips),
+            ("coarse", self.reduced.grain == Granularity::RoundTrips),
             ("flush", self.flushing == Flushing::AtOnce),
             ("alike", self.reduced.voters == Voters::Alike),
         ];

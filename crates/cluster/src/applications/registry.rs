@@ -8,7 +8,7 @@ use models::coordinator::group::{Response, Timer};
 use models::library::consumer::{Consumer, Found, Purpose};
 use models::library::transactional::Transactional;
 use models::message::Code;
-use models::state::coordinator::Alarm;
+use models::state::coordinator::ClockedTimer;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Instant;
 use sim_formats::build::NEVER;
@@ -179,14 +179,14 @@ impl Applications {
     /// Returns true if no group changes, all consumers have committed what they have read, and no client waits for a response.
     /// Coordinators that cannot write do not count.
     pub(crate) fn are_groups_settled(&self, world: &World<'_>, coordinators: &Coordinators) -> bool {
-        let ends = |place: Place, alarm: &Alarm<String, String>, at: Instant| match alarm {
-            Alarm::Group(_, Timer::Session(member)) => {
+        let ends = |place: Place, alarm: &ClockedTimer<String, String>, at: Instant| match alarm {
+            ClockedTimer::Group(_, Timer::Session(member)) => {
                 let mut members = self.running().filter(|one| one.consumer.member.id == *member);
                 !members.any(|one| known_coordinator(coordinators, &one.process) == Some(place))
             }
             // A rebalance whose delay never ends is no change that comes.
-            Alarm::Group(..) => at < Instant::ZERO + NEVER,
-            Alarm::Append(..) | Alarm::Transaction(..) | Alarm::Markers(_) => false,
+            ClockedTimer::Group(..) => at < Instant::ZERO + NEVER,
+            ClockedTimer::Append(..) | ClockedTimer::Transaction(..) | ClockedTimer::Markers(_) => false,
         };
         let changes = |name: &String| {
             let home = partition_of_group(world, name).filter(|home| is_writable(world, *home));

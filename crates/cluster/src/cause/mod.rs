@@ -73,7 +73,7 @@ pub struct Causes {
 /// newest release, then earlier values, and stops at the first group with a cause. Returns `None` if there is no cause
 /// and all rules are the newest ones. Traces with a clock give `None` too: under other rules the same decisions begin
 /// in another state.
-pub fn causes(trace: &TraceFile, tale: &ReplayedTrace<'_>, explanation: &Explanation) -> Option<Causes> {
+pub fn causes(trace: &TraceFile, replayed: &ReplayedTrace<'_>, explanation: &Explanation) -> Option<Causes> {
     if trace.pace() == TimeModel::Clock {
         return None;
     }
@@ -84,14 +84,14 @@ pub fn causes(trace: &TraceFile, tale: &ReplayedTrace<'_>, explanation: &Explana
             ..trace.scenario.clone()
         },
         judge: Judge::named(property)?,
-        tale,
+        replayed,
         explanation,
     };
     // Without any change, the steps must reproduce the violation. Otherwise the experiments prove nothing.
     if experiment.removes(&BTreeMap::new()) {
         return None;
     }
-    let rules = rules::of(&trace.scenario, tale.config());
+    let rules = rules::of(&trace.scenario, replayed.config());
     let mut found: Vec<Cause> = rules.iter().filter_map(|rule| experiment.newer(rule)).collect();
     for values in [|rule: &Rule| rule.beyond.clone(), |rule: &Rule| rule.before.clone()] {
         if found.is_empty() {
@@ -104,7 +104,7 @@ pub fn causes(trace: &TraceFile, tale: &ReplayedTrace<'_>, explanation: &Explana
     let older = rules.iter().filter_map(|rule| Some((rule.name, rule.newest?)));
     let mut causes = Causes {
         found,
-        newest: rules::newest(tale.config().control),
+        newest: rules::newest(replayed.config().control),
         older: older.collect(),
         together: false,
     };
@@ -129,7 +129,7 @@ impl Causes {
 struct Experiment<'e> {
     scenario: Scenario,
     judge: Judge,
-    tale: &'e ReplayedTrace<'e>,
+    replayed: &'e ReplayedTrace<'e>,
     explanation: &'e Explanation,
 }
 
@@ -140,7 +140,7 @@ impl Experiment<'_> {
             return false;
         };
         let rival = AlternativeRules::settled("otherwise", &built.config);
-        let row = under(self.tale, self.explanation, &rival, &self.judge);
+        let row = under(self.replayed, self.explanation, &rival, &self.judge);
         !row.outcome.is_failure()
     }
 
@@ -180,6 +180,6 @@ impl Experiment<'_> {
 
     fn side(&self, changes: &BTreeMap<String, ConfigValue>) -> Option<Side> {
         let scenario = changed(&self.scenario, changes);
-        follow("", &scenario, TimeModel::Free, self.tale.decisions()).ok()
+        follow("", &scenario, TimeModel::Free, self.replayed.decisions()).ok()
     }
 }

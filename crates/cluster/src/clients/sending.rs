@@ -6,7 +6,7 @@ use models::World;
 use models::client::Work;
 use models::config::sender::Settings;
 use models::message::producing::{Record, Target, Then, Write};
-use models::message::{Acks, Command, Knowledge};
+use models::message::{Acks, Command, InitialMetadata};
 use models::replication::segments::{BATCH_BYTES, record_bytes};
 use models::state::sender::Sender;
 use models::terms::ids::{ClientId, Node, Partition, RecordId, TopicIndex};
@@ -91,7 +91,7 @@ fn send_one_batch(
     } else {
         let ids = add_batch(context, ticket, records);
         let records = ids.into_iter().collect();
-        let knowledge = Knowledge::Fresh;
+        let knowledge = InitialMetadata::Fresh;
         send_in_turn(
             context,
             client,
@@ -160,7 +160,7 @@ pub(crate) fn send_without_waiting(
         records: ids.into_iter().collect(),
         acks,
         retries: BACKGROUND_RETRIES,
-        knowledge: Knowledge::Kept,
+        knowledge: InitialMetadata::Kept,
     };
     context.perform(&Action::Command(Node::Client(client), command))
 }

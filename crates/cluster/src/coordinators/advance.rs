@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::World;
 use models::coordinator::txn;
 use models::hosting::runtime::Runtime;
-use models::state::coordinator::Alarm;
+use models::state::coordinator::ClockedTimer;
 use models::state::slots::Slot;
 use sim_core::Span;
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
@@ -172,7 +172,7 @@ impl Coordinators {
         let is_due = |shard: &Shard| shard.deadlines.values().any(|at| *at <= now);
         while self.at(place).is_some_and(is_due) {
             self.is_dirty = true;
-            if let Some(Alarm::Transaction(id, timer)) =
+            if let Some(ClockedTimer::Transaction(id, timer)) =
                 self.coordinate(context, place, |runtime| runtime.fire(|_| true))
             {
                 let text = match timer {

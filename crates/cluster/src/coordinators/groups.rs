@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::World;
 use models::coordinator::group::{Entry, Group, Input, Membership, Phase};
-use models::state::coordinator::Alarm;
+use models::state::coordinator::ClockedTimer;
 use sim_core::{Instant, Span};
 use sim_formats::names::responded;
 use sim_tools::tools::TopicPartition;
@@ -98,7 +98,7 @@ impl Coordinators {
             let is_joined = move |name: &String, group: &Group| {
                 let mut alarms = shard.deadlines.keys();
                 group.membership.members().is_empty()
-                    && alarms.any(|one| matches!(one, Alarm::Group(of_group, _) if of_group == name))
+                    && alarms.any(|one| matches!(one, ClockedTimer::Group(of_group, _) if of_group == name))
             };
             let groups = shard.groups.iter();
             let due = groups.filter(move |(name, hosted)| is_due(&hosted.group) && !is_joined(name, &hosted.group));

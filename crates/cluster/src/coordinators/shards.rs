@@ -6,7 +6,7 @@ use models::World;
 use models::coordinator::group::Entry;
 use models::coordinator::txn;
 use models::hosting::runtime::Record;
-use models::state::coordinator::{Alarm, Coordinator, Owner};
+use models::state::coordinator::{ClockedTimer, Coordinator, Owner};
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use sim_core::Instant;
 use sim_formats::internal_topics::TRANSACTIONS;
@@ -178,7 +178,7 @@ impl Coordinators {
     pub(crate) fn next_transaction_deadline(&self, world: &World<'_>) -> Option<Instant> {
         let shards = self.shards.iter().filter(|((id, _), _)| serves(world, *id));
         let deadlines = shards.flat_map(|(_, shard)| &shard.deadlines);
-        let of_transactions = deadlines.filter(|(alarm, _)| matches!(alarm, Alarm::Transaction(..)));
+        let of_transactions = deadlines.filter(|(alarm, _)| matches!(alarm, ClockedTimer::Transaction(..)));
         of_transactions.map(|(_, at)| *at).min()
     }
 

@@ -129,12 +129,12 @@ impl ClientLog {
     }
 
     /// Explains a violation: the promises to its clients, the faults, and the responses after them. Adds the history of a lost record.
-    pub fn explain(&self, violated: &Violated, tale: &ReplayedTrace<'_>, causality: &Causality) -> Vec<Paragraph> {
+    pub fn explain(&self, violated: &Violated, replayed: &ReplayedTrace<'_>, causality: &Causality) -> Vec<Paragraph> {
         let subject = self.subject(violated).unwrap_or(&violated.about);
-        let config = tale.config();
+        let config = replayed.config();
         let mut names = config.all_partitions().map(|one| config.partition_name(one));
         let partition = names.find(|name| has_word(&violated.reason, name)).unwrap_or_default();
-        let faults = tale.steps().iter().filter(|step| step.is_fault());
+        let faults = replayed.steps().iter().filter(|step| step.is_fault());
         let faults: Vec<usize> = faults
             .map(|step| step.number)
             .filter(|step| *step <= violated.step)
@@ -142,9 +142,9 @@ impl ClientLog {
         let mut events = self.events(violated, (subject, &partition), &faults);
         events.sort_by_key(|(moment, ..)| *moment);
         let shown = events.split_off(events.len().saturating_sub(PARAGRAPHS_MAX));
-        let of_faults = faults.iter().filter_map(|step| tale.step(*step));
+        let of_faults = faults.iter().filter_map(|step| replayed.step(*step));
         let mut all: Vec<Paragraph> = of_faults
-            .map(|step| paragraph("fault", step.number, short(tale, step)))
+            .map(|step| paragraph("fault", step.number, short(replayed, step)))
             .collect();
         all.extend(
             shown
@@ -158,7 +158,7 @@ impl ClientLog {
                 property: "no-committed-loss".to_owned(),
                 about: record.to_string(),
             };
-            let explanation = explain(tale, causality, &finding, violated.step);
+            let explanation = explain(replayed, causality, &finding, violated.step);
             let promised = explanation.loss.as_ref().map(|loss| loss.promised_in());
             if promised.is_some_and(|step| step <= violated.step) {
                 let words = format!("{place} has lost {record}, which is `{value}`:");
@@ -167,7 +167,7 @@ impl ClientLog {
                     step: None,
                     words,
                 });
-                all.extend(explanation.paragraphs(tale));
+                all.extend(explanation.paragraphs(replayed));
             }
         }
         all

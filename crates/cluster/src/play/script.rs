@@ -2,7 +2,7 @@
 
 use models::broker::Stage;
 use models::control::kraft::quorum::Roster;
-use models::message::{Command, Knowledge};
+use models::message::{Command, InitialMetadata};
 use models::rules::coordination::{Rules, UnknownProducer};
 use models::terms::actions::Event as Happening;
 use models::terms::ids::{ClientId, Node, Partition, RecordId};
@@ -234,8 +234,8 @@ impl<'c, 'w> Player<'c, 'w> {
             .insert(writer, partition)
             .unwrap_or(self.built.config.target(writer));
         let knowledge = match client {
-            Some(_) if known == partition => Knowledge::Kept,
-            Some(_) | None => Knowledge::Fresh,
+            Some(_) if known == partition => InitialMetadata::Kept,
+            Some(_) | None => InitialMetadata::Fresh,
         };
         let records = [record].into_iter().collect();
         let action = Action::Command(

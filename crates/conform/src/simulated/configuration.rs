@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::rules::{Features, Switch, Truncation};
 use sim_cluster::NotModelled;
 use sim_formats::build::{ClusterSetup, build_session};
-use sim_formats::preset::{INTER_BROKER_PROTOCOL, Preset, TurnedBack};
+use sim_formats::preset::{DisabledRule, INTER_BROKER_PROTOCOL, Preset};
 use sim_formats::recording::{Content, Head, Mode, NodeId, Recording};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, Scenario};
@@ -113,10 +113,10 @@ fn first_voters(recording: &Recording) -> Vec<NodeId> {
 }
 
 /// Turns off the fields that requests between brokers have since 2.0: leader epochs and broker epochs.
-fn turn_back(rules: &mut Features, later: TurnedBack) {
+fn turn_back(rules: &mut Features, later: DisabledRule) {
     rules.truncation = match later {
-        TurnedBack::SpeaksWithoutEpochs => Truncation::HighWatermark,
-        TurnedBack::AnswersWithoutEpoch => Truncation::EndOfEpoch,
+        DisabledRule::SpeaksWithoutEpochs => Truncation::HighWatermark,
+        DisabledRule::AnswersWithoutEpoch => Truncation::EndOfEpoch,
     };
     rules.truncation_epoch = Switch::Off;
     rules.fetch_epoch = Switch::Off;
