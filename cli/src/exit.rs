@@ -126,7 +126,6 @@ impl From<Vec<Diagnostic>> for CallError {
     }
 }
 
-/// The result of a command.
 pub type CommandResult = Result<Exit, CallError>;
 
 /// Refuses a word that is not among the valid names. `list` is the `sim list` subcommand that prints them.

@@ -37,7 +37,6 @@ enum Fault {
     CutFollowers,
 }
 
-/// The result of a search.
 #[derive(Clone, Debug, Serialize)]
 pub struct SearchResult {
     /// The session with the faults, if some lose a record.

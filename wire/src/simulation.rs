@@ -265,7 +265,6 @@ impl Simulation {
         }
     }
 
-    /// Returns the metadata of the controller.
     pub(crate) fn controller_metadata(&self) -> &Metadata {
         models::authority(self.cluster.world())
     }

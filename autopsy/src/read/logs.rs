@@ -284,14 +284,7 @@ impl Reader<'_> {
         if is_sooner(at, logged_state.at) {
             logged_state.at = at;
         }
-        if partition.sightings.len() > SIGHTINGS_MAX {
-            let oldest = partition
-                .sightings
-                .iter()
-                .min_by_key(|(_, logged_state)| (is_unclean(logged_state), logged_state.at.time));
-            let key = oldest.map(|(key, _)| *key);
-            partition.sightings.retain(|other, _| Some(*other) != key);
-        }
+        drop_oldest_beyond_limit(&mut partition.sightings);
     }
 
     /// Ties the zone of a line to the registration of a broker in another file.
@@ -380,5 +373,18 @@ fn is_sooner(line: Logged, other: Logged) -> bool {
     match line.file == other.file {
         true => later < 0,
         false => later.rem_euclid(QUARTER) > QUARTER / 2,
+    }
+}
+
+/// Drops the oldest state if there are too many. States of unclean elections go last, because they explain losses.
+fn drop_oldest_beyond_limit<K: Ord + Copy>(states: &mut BTreeMap<K, LoggedState>) {
+    if states.len() <= SIGHTINGS_MAX {
+        return;
+    }
+    let oldest = states
+        .iter()
+        .min_by_key(|(_, state)| (is_unclean(state), state.at.time));
+    if let Some(key) = oldest.map(|(key, _)| *key) {
+        states.remove(&key);
     }
 }

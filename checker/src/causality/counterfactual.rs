@@ -136,7 +136,6 @@ struct Rerun<'c> {
     decisions: Vec<Decision<Kafka>>,
 }
 
-/// Result of a replay.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ReplayResult {
     /// A property failed.

@@ -35,7 +35,6 @@ impl From<&Violation> for Finding {
     }
 }
 
-/// Causes of a violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ViolationCauses {
     /// Step in which the property failed.

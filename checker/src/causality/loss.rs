@@ -65,7 +65,6 @@ pub struct Gone {
     pub step: usize,
     /// Brokers that lost their copy.
     pub brokers: Vec<BrokerId>,
-    /// Cause of the loss.
     pub how: CopyLossCause,
     /// Brokers that still had a copy.
     pub left: Vec<BrokerId>,

@@ -87,19 +87,20 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
         Fact::Dropped(partition) => beside(*partition, "the replica is deleted here".into()),
         // The sentence of a timer step already says it.
         Fact::IsrProposed { .. } if !matches!(step.action, Action::Fire(..)) => Some(alone(about_to_ask(step)?)),
-        Fact::Progress(Progress::OffsetCommitted(_, _, offset)) => {
-            Some(alone(format!("offset {offset} is promised here")))
-        }
-        Fact::Progress(Progress::Commit(number, Ending::Confirmed)) => {
-            Some(alone(format!("transaction {} is promised here", number + 1)))
-        }
-        Fact::Progress(Progress::Processing(number, _)) => {
-            Some(alone(format!("transaction {} begins here", number + 1)))
-        }
-        Fact::Progress(Progress::ReadCommitted(_)) => None,
-        Fact::Forgotten(..) | Fact::Progress(Progress::Commit(_, Ending::Requested)) => None,
+        Fact::Progress(progress) => of_progress(progress).map(alone),
+        Fact::Forgotten(..) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
         Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } => None,
+    }
+}
+
+/// Returns the note about an offset or a transaction of a client.
+fn of_progress(progress: &Progress) -> Option<String> {
+    match progress {
+        Progress::OffsetCommitted(_, _, offset) => Some(format!("offset {offset} is promised here")),
+        Progress::Commit(number, Ending::Confirmed) => Some(format!("transaction {} is promised here", number + 1)),
+        Progress::Processing(number, _) => Some(format!("transaction {} begins here", number + 1)),
+        Progress::ReadCommitted(_) | Progress::Commit(_, Ending::Requested) => None,
     }
 }
 

@@ -25,7 +25,6 @@ pub const BYTES_MAX: u64 = 16 << 20;
 /// Number of lines to show before and after the first difference of a recording.
 const LINES_AROUND: usize = 6;
 
-/// A parsed recording.
 pub(super) struct ParsedRecording<'f> {
     file: &'f str,
     pub text: String,

@@ -86,7 +86,6 @@ pub(super) struct Script<'s> {
     commands: usize,
 }
 
-/// Parses a script.
 pub(super) fn parse_script(text: &str) -> Result<Program, ParseError> {
     Parser::new(text.as_bytes(), &ParserOptions::default()).parse_program()
 }

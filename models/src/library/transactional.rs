@@ -248,7 +248,6 @@ impl Transactional {
     }
 }
 
-/// The source of an error.
 #[derive(Clone, Copy)]
 enum ErrorSource {
     Leader,

@@ -6,7 +6,6 @@ use checker::explore::SamplerKind;
 use sim_formats::build::Refusal;
 use sim_search::engine::SearchError;
 
-/// Limits of a trial.
 #[derive(Clone, Copy, Debug)]
 pub struct TrialLimits {
     /// Number of series, each with its own seeds.

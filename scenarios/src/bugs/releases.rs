@@ -44,7 +44,6 @@ pub enum Verdict {
 /// Results of an entry's scenario under the rules of a release.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReleaseResult {
-    /// Result of sampling.
     pub explore: SamplingResult,
     /// Result of the exhaustive search, which runs only if sampling finds no violation.
     pub check: Option<SearchResult>,

@@ -40,7 +40,6 @@ pub use self::TrialResult as Tried;
 /// Number of series in the control runs, so that several threads can share the work.
 const CONTROL_SERIES: u64 = 16;
 
-/// Result of sampling.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SamplingResult {
     /// Number of series that found the bug.
@@ -108,10 +107,8 @@ impl ControlResult {
     }
 }
 
-/// Results of a trial.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TrialResult {
-    /// Result of sampling.
     pub explore: SamplingResult,
     /// Result of the exhaustive search.
     pub check: SearchResult,
@@ -210,7 +207,6 @@ pub(super) fn sampler(bug: &Bug, limits: &TrialLimits) -> SamplerKind {
     own.map_or(limits.sampler, |(_, kind, _)| *kind)
 }
 
-/// Returns the name of a sampler.
 fn sampler_name(sampler: SamplerKind) -> &'static str {
     let known = SAMPLERS.iter().find(|(_, kind, _)| *kind == sampler);
     known.expect("all kinds are listed").0

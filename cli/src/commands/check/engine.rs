@@ -118,7 +118,7 @@ fn breadth_first(
     if let Some(path) = &args.save_graph {
         state_graph::save(call, &space, path)?;
     }
-    let is_eager = reductions.eager.is_some();
+    let is_reduced = reductions.coarse || reductions.eager.is_some();
     let space = match reductions.eager {
         Some(steps) => space.with_steps_at_once(Box::new(steps)),
         None => space,
@@ -141,11 +141,8 @@ fn breadth_first(
         Some(1..) => LivenessCheck::NotJudged,
         Some(0) | None => state_graph::check_liveness(call, built, &space, &mut report),
     };
-    let traces = match ends {
-        LivenessCheck::Cycle(_) => Traces::AsFound,
-        _ if reductions.coarse || is_eager => Traces::AsFound,
-        _ => Traces::Shortest,
-    };
+    let is_shortest = !is_reduced && !matches!(ends, LivenessCheck::Cycle(_));
+    let traces = if is_shortest { Traces::Shortest } else { Traces::AsFound };
     Ok(SearchOutcome {
         report,
         traces,

@@ -184,7 +184,6 @@ fn show(call: &mut Call<'_>, given: &str) -> CommandResult {
     call.answer(&LabWithAnswers { page, lesson }, Exit::Expected)
 }
 
-/// A lab with its answers.
 struct LabWithAnswers {
     page: String,
     lesson: lesson::Lesson,

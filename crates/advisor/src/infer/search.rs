@@ -16,7 +16,6 @@ const MORE_PLAYS: usize = 60;
 /// Number of brokers that all take part in each event. With more, later events affect only brokers whose rows differ.
 const FEW: usize = 4;
 
-/// The result of a search.
 #[derive(Default)]
 pub(super) struct SearchResult {
     pub(super) sequences: Vec<Vec<Cause>>,

@@ -163,10 +163,7 @@ fn sentence(
 ) -> Option<String> {
     let partition = |partition: &Partition| built.config.partition_name(*partition);
     let records = |list: &[RecordId]| names(values, list);
-    let who = match node {
-        Node::Client(id) => built.config.clients[usize::from(id.0)].name.clone(),
-        Node::Controller | Node::Broker(_) | Node::ZooKeeper | Node::Voter(_) | Node::Server(_) => node.to_string(),
-    };
+    let who = node_name(built, node);
     match fact {
         Fact::Wrote(record) => metadata(built, record),
         Fact::Acked {
@@ -219,15 +216,21 @@ fn sentence(
         Fact::Ended if !matches!(action, Action::Environment(_)) => Some(format!("{who} has stopped")),
         Fact::Delivered { .. } | Fact::Truncated { .. } | Fact::Ended | Fact::Decided { .. } => None,
         Fact::Registered(..) | Fact::Led { .. } | Fact::Committed { .. } | Fact::Promised { .. } => None,
-        Fact::TookLate { .. } | Fact::Assigned { .. } => None,
+        Fact::TookLate { .. } | Fact::Assigned { .. } | Fact::WrittenBy { .. } => None,
         Fact::Dropped(p) => Some(format!("{}  {who} deletes its replica", partition(p))),
         Fact::Purged {
             partition: p, below, ..
         } => Some(format!("{}  {who} deletes what is below offset {below}", partition(p))),
         Fact::Forgotten(..) | Fact::Progress(_) => None,
-        Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => {
-            None
-        }
+        Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) => None,
+    }
+}
+
+/// Returns the name of a node. A client has the one from its scenario.
+fn node_name(setup: &ClusterSetup, node: Node) -> String {
+    match node {
+        Node::Client(id) => setup.config.clients[usize::from(id.0)].name.clone(),
+        Node::Controller | Node::Broker(_) | Node::ZooKeeper | Node::Voter(_) | Node::Server(_) => node.to_string(),
     }
 }
 

@@ -80,7 +80,6 @@ pub enum Until {
 
 /// A scenario that was played.
 pub struct Played {
-    /// The cluster.
     pub built: ClusterSetup,
     pub scenario: Scenario,
     pub seed: u64,
