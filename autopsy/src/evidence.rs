@@ -4,7 +4,7 @@ use models::metadata::PartitionChange;
 use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
-use crate::thin;
+use crate::bounded;
 use crate::time::Time;
 
 /// A log file, by its index among the logs.
@@ -12,7 +12,7 @@ pub(crate) type FileIndex = u32;
 
 /// The time of a log line. It is that of its host until the zones of all files are known.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Logged {
+pub(crate) struct LogTime {
     pub time: Time,
     pub file: FileIndex,
 }
@@ -36,7 +36,7 @@ pub(crate) struct Role {
 
 /// An observation of a replica.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Seen {
+pub(crate) enum ReplicaEvent {
     Role(Role),
     /// The log belongs to the topic whose id ends with these bits.
     Topic(u64),
@@ -59,7 +59,7 @@ pub(crate) enum Seen {
     Gap,
 }
 
-impl Seen {
+impl ReplicaEvent {
     pub fn topic(id: TopicId) -> Self {
         Self::Topic(id.0 as u64)
     }
@@ -80,7 +80,7 @@ impl Seen {
 /// All evidence of one replica.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Replica {
-    pub seen: Vec<(Logged, Seen)>,
+    pub seen: Vec<(LogTime, ReplicaEvent)>,
     /// The high watermark in `replication-offset-checkpoint`.
     pub checkpoint: Option<u64>,
     /// The leader epochs with their start offsets in `leader-epoch-checkpoint`.
@@ -91,17 +91,17 @@ pub(crate) struct Replica {
 
 impl Replica {
     /// Adds an observation. `doubted` returns the leader epochs whose elections may have lost records.
-    pub fn see(&mut self, at: Logged, seen: Seen, doubted: impl FnOnce() -> Vec<u32>) {
+    pub fn observe(&mut self, at: LogTime, seen: ReplicaEvent, doubted: impl FnOnce() -> Vec<u32>) {
         self.seen.push((at, seen));
-        if !thin::is_due(self.seen.len()) {
+        if !bounded::is_due(self.seen.len()) {
             return;
         }
         self.seen.sort_by_key(|(at, _)| at.time);
         let doubted = doubted();
-        let kept = thin::thin(std::mem::take(&mut self.seen), |(_, seen)| seen.is_notable(&doubted));
+        let kept = bounded::prune(std::mem::take(&mut self.seen), |(_, seen)| seen.is_notable(&doubted));
         for ((at, seen), follows_gap) in kept {
-            if follows_gap && !matches!(seen, Seen::Gap) {
-                self.seen.push((at, Seen::Gap));
+            if follows_gap && !matches!(seen, ReplicaEvent::Gap) {
+                self.seen.push((at, ReplicaEvent::Gap));
             }
             self.seen.push((at, seen));
         }
@@ -110,7 +110,7 @@ impl Replica {
 
 /// An event in the life of a broker process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Life {
+pub(crate) enum ProcessEvent {
     Starting,
     /// It starts without the marker of a clean shutdown.
     Recovering,
@@ -125,7 +125,7 @@ pub(crate) enum Life {
 /// All evidence of one process.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Process {
-    pub life: Vec<(Logged, Life)>,
+    pub life: Vec<(LogTime, ProcessEvent)>,
     pub has_server_log: bool,
     pub has_state_changes: bool,
 }
@@ -134,7 +134,7 @@ pub(crate) struct Process {
 #[derive(Clone, Debug)]
 pub(crate) struct LoggedState {
     /// The first line.
-    pub at: Logged,
+    pub at: LogTime,
     pub leader_epoch: u32,
     pub fields: PartitionChange,
 }
@@ -142,16 +142,16 @@ pub(crate) struct LoggedState {
 impl LoggedState {
     /// Adds the fields of another line.
     pub fn complete(&mut self, other: PartitionChange) {
-        let own = &mut self.fields;
-        own.leader = own.leader.or(other.leader);
-        own.recovery = own.recovery.max(other.recovery);
+        let fields = &mut self.fields;
+        fields.leader = fields.leader.or(other.leader);
+        fields.recovery = fields.recovery.max(other.recovery);
         for (list, more) in [
-            (&mut own.isr, other.isr),
-            (&mut own.elr, other.elr),
-            (&mut own.last_known_elr, other.last_known_elr),
-            (&mut own.replicas, other.replicas),
-            (&mut own.adding, other.adding),
-            (&mut own.removing, other.removing),
+            (&mut fields.isr, other.isr),
+            (&mut fields.elr, other.elr),
+            (&mut fields.last_known_elr, other.last_known_elr),
+            (&mut fields.replicas, other.replicas),
+            (&mut fields.adding, other.adding),
+            (&mut fields.removing, other.removing),
         ] {
             *list = list.take().or(more);
         }

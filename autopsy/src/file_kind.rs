@@ -1,7 +1,7 @@
 //! The kinds of files that a history is read from.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Kind {
+pub(crate) enum FileKind {
     /// A segment of the metadata log.
     Segment,
     Snapshot,
@@ -23,4 +23,9 @@ pub(crate) enum Kind {
 }
 
 /// The kinds of files of the metadata log.
-pub(crate) const METADATA: [Kind; 4] = [Kind::Segment, Kind::Snapshot, Kind::SegmentDump, Kind::SnapshotDump];
+pub(crate) const METADATA: [FileKind; 4] = [
+    FileKind::Segment,
+    FileKind::Snapshot,
+    FileKind::SegmentDump,
+    FileKind::SnapshotDump,
+];

@@ -15,7 +15,7 @@
 //!
 //! | layer | content |
 //! |---|---|
-//! | `time`, [`record`], `thin`, `release` | clock times, metadata records, bounded lists, the rules of a release |
+//! | `time`, [`record`], `bounded`, `release` | clock times, metadata records, bounded lists, the rules of a release |
 //! | `file_kind` | the kinds of files |
 //! | `evidence` | observations of replicas and processes in logs and checkpoints |
 //! | `judge` | compares one change of a partition with the decisions of the model's controller |
@@ -26,6 +26,7 @@
 //! | [`watch`], [`metrics`], [`world`] | a growing log, Prometheus metrics, the incident as a scenario |
 
 mod answer;
+mod bounded;
 mod evidence;
 mod file_kind;
 mod history;
@@ -35,12 +36,15 @@ mod offsets;
 mod read;
 pub mod record;
 mod release;
-mod thin;
 mod time;
 pub mod watch;
 pub mod world;
 
-pub use answer::{Answer, Cause, Certainty, Decision, Election, Lost, Restart, StoryLine, Trouble, Verdict};
+pub use answer::{Answer, Cause, Certainty, Decision, Election, LostRecords, Restart, StoryLine, Trouble, Verdict};
 pub use history::History;
 pub use read::{DecodedBatch, Error, Options, decode_batches, decode_record, is_history};
 pub use time::Time;
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::LostRecords as Lost;

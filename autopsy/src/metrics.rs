@@ -8,30 +8,31 @@ use std::time::Duration;
 
 use sim_http::{Options, PendingRequest, Request, Response};
 
-use crate::answer::{Case, Condition};
+use crate::answer::{Condition, PartitionHealth};
 use crate::history::History;
 use crate::time::SECOND;
 
 /// The content type of Prometheus' text format.
 const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 
-type Gauge = fn(&Case<'_>, &[Condition]) -> usize;
+type Gauge = fn(&PartitionHealth<'_>, &[Condition]) -> usize;
 
 /// The metrics of each partition: name, help, value.
 const OF_PARTITION: [(&str, &str, Gauge); 5] = [
     (
         "faults_to_loss",
         "Fewest brokers that have to stop or lose their disks before committed records can be lost",
-        |case, _| case.faults_to_loss(),
+        |health, _| health.faults_to_loss(),
     ),
     (
         "faults_to_offline",
         "Fewest brokers that have to stop before the partition has no leader",
-        |case, _| {
-            case.state.leader.map_or(0, |_| {
-                case.complete()
+        |health, _| {
+            health.state.leader.map_or(0, |_| {
+                health
+                    .complete()
                     .iter()
-                    .filter(|id| case.place.is_acceptable(**id))
+                    .filter(|id| health.entry.is_acceptable(**id))
                     .count()
             })
         },
@@ -39,7 +40,7 @@ const OF_PARTITION: [(&str, &str, Gauge); 5] = [
     (
         "accepts_writes",
         "1 if the partition accepts writes with acks=all",
-        |case, _| usize::from(case.state.leader.is_some() && case.state.isr.len() >= case.place.min_isr()),
+        |health, _| usize::from(health.state.leader.is_some() && health.state.isr.len() >= health.entry.min_isr()),
     ),
     (
         "at_risk",
@@ -48,7 +49,7 @@ const OF_PARTITION: [(&str, &str, Gauge); 5] = [
             usize::from(
                 conditions
                     .iter()
-                    .any(|condition| matches!(condition, Condition::Trap(..))),
+                    .any(|condition| matches!(condition, Condition::EligibleButIncomplete(..))),
             )
         },
     ),
@@ -69,22 +70,22 @@ const OF_PARTITION: [(&str, &str, Gauge); 5] = [
 pub fn text(history: &History) -> String {
     let mut text = String::new();
     let cases: Vec<_> = history
-        .places()
-        .filter_map(Case::of)
-        .map(|case| (case.conditions(), case))
+        .partition_entries()
+        .filter_map(PartitionHealth::of)
+        .map(|health| (health.conditions(), health))
         .collect();
     for (name, help, value) in OF_PARTITION {
         let _ = writeln!(
             text,
             "# HELP sim_partition_{name} {help}.\n# TYPE sim_partition_{name} gauge"
         );
-        for (conditions, case) in &cases {
-            let topic = case.place.topic_label().replace(['\\', '"', '\n'], "_");
+        for (conditions, health) in &cases {
+            let topic = health.entry.topic_label().replace(['\\', '"', '\n'], "_");
             let _ = writeln!(
                 text,
                 "sim_partition_{name}{{topic=\"{topic}\",partition=\"{}\"}} {}",
-                case.place.index,
-                value(case, conditions)
+                health.entry.index,
+                value(health, conditions)
             );
         }
     }

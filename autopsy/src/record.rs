@@ -49,7 +49,7 @@ pub struct Epochs {
 
 /// A `RegisterBrokerRecord`.
 #[derive(Clone, Debug)]
-pub struct Register {
+pub struct RegisterBrokerRecord {
     pub id: BrokerId,
     pub is_fenced: bool,
     pub is_shutting_down: bool,
@@ -74,7 +74,7 @@ pub struct PartitionRecord {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum Record {
-    Register(Register),
+    Register(RegisterBrokerRecord),
     Unregister(BrokerId),
     Fence(BrokerId),
     Unfence(BrokerId),
@@ -103,7 +103,7 @@ impl Record {
     pub fn of_json(kind: &str, data: &Value) -> Option<Self> {
         let text = |key: &str| data[key].as_str().map(str::to_owned);
         Some(match kind {
-            "REGISTER_BROKER_RECORD" => Self::Register(Register {
+            "REGISTER_BROKER_RECORD" => Self::Register(RegisterBrokerRecord {
                 id: broker(&data["brokerId"])?,
                 is_fenced: data["fenced"].as_bool().unwrap_or(true),
                 is_shutting_down: data["inControlledShutdown"].as_bool().unwrap_or(false),
@@ -142,7 +142,7 @@ impl Record {
     /// Returns the broker that this record takes out of service, in whole or with one directory.
     pub(crate) fn leaving(&self) -> Option<BrokerId> {
         match self {
-            Self::Register(Register { id, .. })
+            Self::Register(RegisterBrokerRecord { id, .. })
             | Self::Unregister(id)
             | Self::Fence(id)
             | Self::ShutDown(id)

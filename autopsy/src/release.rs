@@ -75,7 +75,7 @@ impl Release {
     }
 
     /// Takes note of a version such as `3.9.1`.
-    pub fn see_version(&mut self, version: &str) {
+    pub fn observe_version(&mut self, version: &str) {
         let line = |text: &str| -> Option<(u32, u32)> {
             let mut numbers = text.split('.').map(str::parse);
             Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
@@ -92,7 +92,7 @@ impl Release {
     }
 
     /// Takes note of a `FeatureLevelRecord`.
-    pub fn see_feature(&mut self, name: &str, level: i64) {
+    pub fn observe_feature(&mut self, name: &str, level: i64) {
         match name {
             "metadata.version" => {
                 self.level = Some(level);

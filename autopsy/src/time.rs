@@ -68,7 +68,7 @@ impl Serialize for Time {
 
 /// The time stamp of a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Stamp {
+pub(crate) struct Timestamp {
     /// In UTC if the stamp has a zone, else as the clock of the host shows it.
     pub time: Time,
     pub has_zone: bool,
@@ -76,7 +76,7 @@ pub(crate) struct Stamp {
     pub at: usize,
 }
 
-impl Stamp {
+impl Timestamp {
     /// Finds the first time stamp of a line, in a form that Log4j, Logback or a container runtime writes.
     pub fn find(line: &str) -> Option<Self> {
         let bytes = line.as_bytes();
@@ -209,7 +209,7 @@ mod tests {
             ("{\"level\":\"INFO\",\"@timestamp\":\"2026-12-22T11:08:30.774Z\"}", true),
             ("{\"timeMillis\":1797937710774}", true),
         ] {
-            let stamp = Stamp::find(line).expect(line);
+            let stamp = Timestamp::find(line).expect(line);
             assert_eq!(
                 (stamp.time, stamp.has_zone),
                 (Time(1_797_937_710_774), has_zone),
@@ -218,6 +218,6 @@ mod tests {
         }
         assert_eq!(Time(1_797_937_710_774).to_string(), "2026-12-22T11:08:30.774Z");
         assert_eq!(Time(midnight([2028, 2, 29]).unwrap() + DAY - 1).date(), "2028-02-29");
-        assert_eq!(Stamp::find("\tat kafka.Kafka.main(Kafka.scala:112)"), None);
+        assert_eq!(Timestamp::find("\tat kafka.Kafka.main(Kafka.scala:112)"), None);
     }
 }

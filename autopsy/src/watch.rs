@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use crate::answer::{Case, Condition, Decision, Verdict};
-use crate::file_kind::Kind;
+use crate::answer::{Condition, Decision, PartitionHealth, Verdict};
+use crate::file_kind::FileKind;
 use crate::history::History;
-use crate::read::{self, Batches, Error, Options, Stop};
+use crate::read::{self, Batches, EndOfBatches, Error, Options};
 use crate::time::Time;
 
 /// A new danger, or the end of all dangers of a partition.
@@ -34,7 +34,7 @@ pub struct Danger {
 
 /// The dangers of a partition that were reported.
 #[derive(Default)]
-struct Reported {
+struct ReportedDangers {
     conditions: Vec<Condition>,
     /// The offsets of wrong decisions, and the leader epochs of doubtful elections.
     records: BTreeSet<Option<i64>>,
@@ -47,7 +47,7 @@ pub struct Watch {
     history: History,
     /// The bytes that were read of each segment. `None` for a file of another kind.
     positions: BTreeMap<PathBuf, Option<u64>>,
-    reported: BTreeMap<String, Reported>,
+    reported: BTreeMap<String, ReportedDangers>,
 }
 
 impl Watch {
@@ -59,7 +59,8 @@ impl Watch {
         let history = History::read(paths, options)?;
         // The first segment of a new cluster is empty until the quorum has a leader.
         let is_first = |path: &PathBuf| path.ends_with("__cluster_metadata-0/00000000000000000000.log");
-        if history.count(&[Kind::Segment]) == 0 && !read::below(paths).unwrap_or_default().iter().any(is_first) {
+        if history.count(&[FileKind::Segment]) == 0 && !read::list_files(paths).unwrap_or_default().iter().any(is_first)
+        {
             return Err(Error::NoSegment);
         }
         let mut watch = Self {
@@ -80,7 +81,7 @@ impl Watch {
     /// Reads the batches that were appended since the last call, and returns the new dangers.
     pub fn poll(&mut self) -> Vec<Danger> {
         // A controller deletes old segments at any time.
-        let files = read::below(&self.paths).unwrap_or_default();
+        let files = read::list_files(&self.paths).unwrap_or_default();
         self.positions.retain(|path, _| files.contains(path));
         let mut segments: Vec<&PathBuf> = files
             .iter()
@@ -101,7 +102,7 @@ impl Watch {
             // A new segment has no kind until its first batch is whole.
             let kind = read::kind(path).ok()??;
             self.positions
-                .insert(path.to_owned(), (kind == Kind::Segment).then_some(0));
+                .insert(path.to_owned(), (kind == FileKind::Segment).then_some(0));
         }
         let position = self
             .positions
@@ -122,7 +123,7 @@ impl Watch {
             }
         };
         // A follower of the quorum truncates its log after an election, and appends other batches.
-        *position = if stop == Stop::Damaged && start > 0 {
+        *position = if stop == EndOfBatches::Damaged && start > 0 {
             0
         } else {
             start + batches.position
@@ -132,10 +133,10 @@ impl Watch {
 
     fn dangers(&mut self) -> Vec<Danger> {
         let (mut dangers, mut reported) = (Vec::new(), BTreeMap::new());
-        for case in self.history.places().filter_map(Case::of) {
-            let label = case.place.label();
+        for health in self.history.partition_entries().filter_map(PartitionHealth::of) {
+            let label = health.entry.label();
             let before = self.reported.remove(&label).unwrap_or_default();
-            let now = new_dangers(&case, &before, &mut dangers);
+            let now = new_dangers(&health, &before, &mut dangers);
             if now.conditions.len() + now.records.len() + now.elections.len() > 0 {
                 reported.insert(label, now);
             }
@@ -147,15 +148,15 @@ impl Watch {
 }
 
 /// Appends the dangers of a partition that are not in `before`. Returns all that it has now.
-fn new_dangers(case: &Case<'_>, before: &Reported, dangers: &mut Vec<Danger>) -> Reported {
-    let (partition, label) = (case.place.partition, case.place.label());
+fn new_dangers(health: &PartitionHealth<'_>, before: &ReportedDangers, dangers: &mut Vec<Danger>) -> ReportedDangers {
+    let (partition, label) = (health.entry.partition, health.entry.label());
     // A replica that is behind is no danger while writes go on.
-    let conditions: Vec<Condition> = case
+    let conditions: Vec<Condition> = health
         .conditions()
         .into_iter()
         .filter(|condition| !matches!(condition, Condition::Behind(_)))
         .collect();
-    let losses = case.logs.losses();
+    let losses = health.logs.losses();
     let last = partition.steps.last().expect("a case has a state");
     let danger = |verdict: Verdict, sentence: String| Danger {
         time: last.time,
@@ -163,7 +164,7 @@ fn new_dangers(case: &Case<'_>, before: &Reported, dangers: &mut Vec<Danger>) ->
         partition: label.clone(),
         verdict,
         defect: None,
-        faults_to_loss: case.faults_to_loss(),
+        faults_to_loss: health.faults_to_loss(),
         sentence,
     };
     for finding in partition
@@ -171,7 +172,7 @@ fn new_dangers(case: &Case<'_>, before: &Reported, dangers: &mut Vec<Danger>) ->
         .iter()
         .filter(|finding| !before.records.contains(&finding.record))
     {
-        let decision = Decision::of(case.place, finding, case.faults_to_loss());
+        let decision = Decision::of(health.entry, finding, health.faults_to_loss());
         let verdict = conditions.first().map_or(Verdict::Healthy, Condition::verdict);
         let (time, record, defect) = (finding.time, finding.record, finding.defect);
         dangers.push(Danger {
@@ -200,7 +201,7 @@ fn new_dangers(case: &Case<'_>, before: &Reported, dangers: &mut Vec<Danger>) ->
     for condition in conditions.iter().filter(|condition| !is_known(condition)) {
         dangers.push(danger(
             condition.verdict(),
-            format!("{label} {}.", case.sentence(condition)),
+            format!("{label} {}.", health.sentence(condition)),
         ));
     }
     if conditions.is_empty() && !before.conditions.is_empty() {
@@ -209,7 +210,7 @@ fn new_dangers(case: &Case<'_>, before: &Reported, dangers: &mut Vec<Danger>) ->
             format!("{label} has a leader and accepts writes."),
         ));
     }
-    Reported {
+    ReportedDangers {
         conditions,
         records: partition.findings.iter().map(|finding| finding.record).collect(),
         elections: losses.iter().map(|loss| loss.epoch).collect(),

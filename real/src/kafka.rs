@@ -111,7 +111,7 @@ impl Kafka {
         if classes.is_dir() {
             return Ok(classes);
         }
-        let work = beside(&classes)?;
+        let work = temp_dir_next_to(&classes)?;
         let mut javac = Command::new(jdk("javac")?);
         javac.args(QUICK.map(|flag| format!("-J{flag}")));
         javac.args(["-nowarn", "-proc:none", "-encoding", "UTF-8", "-d", "classes", "-cp"]);
@@ -225,7 +225,7 @@ fn broker_version(file: &str) -> Option<String> {
 }
 
 /// Returns a temporary folder on the file system of `target`.
-fn beside(target: &Path) -> Result<tempfile::TempDir, Error> {
+fn temp_dir_next_to(target: &Path) -> Result<tempfile::TempDir, Error> {
     let parent = target.parent().expect("it is inside the cache");
     let made = fs::create_dir_all(parent).and_then(|()| tempfile::tempdir_in(parent));
     made.map_err(Error::at(parent))
@@ -240,7 +240,7 @@ fn publish(made: &Path, target: &Path) -> Result<(), Error> {
 }
 
 fn fetch(maven: &Path, version: &str, libs: &Path) -> Result<(), Error> {
-    let work = beside(libs)?;
+    let work = temp_dir_next_to(libs)?;
     let file = work.path().join("pom.xml");
     fs::write(&file, pom(version)).map_err(Error::at(&file))?;
     let mut command = Command::new(maven);

@@ -8,10 +8,10 @@ use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 use sim_core::words::{plural, prose_list};
 
-use super::condition::{Case, Condition};
+use super::condition::{Condition, PartitionHealth};
 use super::words::{brokers, offsets, some};
-use crate::history::Lack;
-use crate::offsets::End;
+use crate::history::EmptyLogCause;
+use crate::offsets::LogEnd;
 
 /// The word in a sentence that stands for its partitions.
 const THEM: &str = "{partitions}";
@@ -47,7 +47,7 @@ pub struct Restart {
 
 /// The kinds of advice, the most urgent first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum Urgency {
     Prevent,
     Start,
     Elect,
@@ -58,14 +58,14 @@ enum Rank {
 
 #[derive(Default)]
 pub(super) struct Advice {
-    sentences: BTreeMap<(Rank, String), Vec<String>>,
+    sentences: BTreeMap<(Urgency, String), Vec<String>>,
     /// The brokers to start, each with its number of partitions.
-    starts: BTreeMap<Rank, BTreeMap<BrokerId, usize>>,
+    starts: BTreeMap<Urgency, BTreeMap<BrokerId, usize>>,
     restarts: BTreeMap<BrokerId, Restart>,
     costs: usize,
 }
 
-impl Case<'_> {
+impl PartitionHealth<'_> {
     /// Returns the replicas that an election could choose although they may lack records, with the cost.
     pub(super) fn elections(&self) -> Vec<Election> {
         let complete = self.complete();
@@ -76,24 +76,24 @@ impl Case<'_> {
     }
 
     fn election(&self, broker: BrokerId) -> Election {
-        let (partition, longest) = (self.place.partition, self.logs.longest());
-        let empty = partition.lack(broker).map(|_| End::default());
-        let own = self.logs.end(broker).or(empty);
+        let (partition, longest) = (self.entry.partition, self.logs.longest());
+        let empty = partition.lack(broker).map(|_| LogEnd::default());
+        let replica_end = self.logs.end(broker).or(empty);
         let left = partition
             .left_isr(broker, partition.steps.len())
-            .map(|time| time.seen_from(self.place.history.end()));
-        let loses = match (own, left) {
-            (Some(own), _) if longest.is_exact && own.offset >= longest.offset => "nothing".to_owned(),
-            (Some(own), _) if own.is_exact => offsets(own.offset, longest),
-            (Some(own), Some(left)) if empty.is_none() => format!(
+            .map(|time| time.seen_from(self.entry.history.end()));
+        let loses = match (replica_end, left) {
+            (Some(replica_end), _) if longest.is_exact && replica_end.offset >= longest.offset => "nothing".to_owned(),
+            (Some(replica_end), _) if replica_end.is_exact => offsets(replica_end.offset, longest),
+            (Some(replica_end), Some(left)) if empty.is_none() => format!(
                 "the records written since it left the ISR at {left}, at worst from offset {} on",
-                own.offset
+                replica_end.offset
             ),
-            (Some(own), _) if own.offset < longest.offset => format!(
+            (Some(replica_end), _) if replica_end.offset < longest.offset => format!(
                 "about {}",
                 offsets(
-                    own.offset,
-                    End {
+                    replica_end.offset,
+                    LogEnd {
                         is_exact: true,
                         ..longest
                     }
@@ -103,7 +103,9 @@ impl Case<'_> {
             (_, Some(left)) => format!("the records written since it left the ISR at {left}"),
             (_, None) => "the records that it has not copied".to_owned(),
         };
-        let first = own.map(|own| own.offset).filter(|_| loses != "nothing");
+        let first = replica_end
+            .map(|replica_end| replica_end.offset)
+            .filter(|_| loses != "nothing");
         Election {
             broker,
             first,
@@ -111,7 +113,7 @@ impl Case<'_> {
                 .offset
                 .checked_sub(1)
                 .filter(|last| first.is_some_and(|first| first <= *last)),
-            exact: longest.is_exact && own.is_some_and(|own| own.is_exact),
+            exact: longest.is_exact && replica_end.is_some_and(|replica_end| replica_end.is_exact),
             loses,
         }
     }
@@ -119,29 +121,29 @@ impl Case<'_> {
 
 impl Advice {
     /// Adds the advice for one problem of a partition.
-    pub fn add(&mut self, case: &Case<'_>, condition: &Condition) {
+    pub fn add(&mut self, health: &PartitionHealth<'_>, condition: &Condition) {
         match condition {
-            Condition::Trap(id, lack) => self.trap(case, *id, *lack),
-            Condition::NoneEligible => self.force(case),
-            Condition::Offline(start) => self.offline(case, start),
+            Condition::EligibleButIncomplete(id, lack) => self.add_incomplete_replica(health, *id, *lack),
+            Condition::NoneEligible => self.add_unclean_election(health),
+            Condition::Offline(start) => self.offline(health, start),
             Condition::Endless => {
                 let cancel = "`kafka-reassign-partitions --cancel`. No record is lost by that";
-                self.say(
-                    case,
-                    Rank::Repair,
+                self.add_sentence(
+                    health,
+                    Urgency::Repair,
                     format!("Cancel the reassignment of {THEM} with {cancel}."),
                 );
             }
             Condition::Waiting(down) => {
                 let sentence = format!(
                     "{}, or cancel the reassignment of {THEM}.",
-                    self.start(case, Rank::Repair, down)
+                    self.start(health, Urgency::Repair, down)
                 );
-                self.say(case, Rank::Repair, sentence);
+                self.add_sentence(health, Urgency::Repair, sentence);
             }
             Condition::UnderMinIsr | Condition::Behind(_) => {
-                let (behind, is_refusing) = (case.behind(), *condition == Condition::UnderMinIsr);
-                let down = case.down(&behind);
+                let (behind, is_refusing) = (health.behind(), *condition == Condition::UnderMinIsr);
+                let down = health.down(&behind);
                 let gain = if is_refusing {
                     "to let {partitions} accept writes again"
                 } else {
@@ -153,33 +155,33 @@ impl Advice {
                         "Bring {} back in sync, {gain}. A broker that runs catches up by itself unless it is slow or throttled.",
                         brokers(&behind)
                     ),
-                    false => format!("{}, {gain}.", self.start(case, Rank::Catch, &down)),
+                    false => format!("{}, {gain}.", self.start(health, Urgency::Catch, &down)),
                 };
-                self.say(case, Rank::Catch, sentence);
+                self.add_sentence(health, Urgency::Catch, sentence);
             }
         }
     }
 
     /// Adds the replicas for which a reassignment waits while their brokers run.
-    pub fn moving(&mut self, case: &Case<'_>) {
-        let copying: Brokers = case
+    pub fn add_reassignment(&mut self, health: &PartitionHealth<'_>) {
+        let copying: Brokers = health
             .state
             .adding
             .iter()
             .copied()
-            .filter(|id| !case.state.isr.contains(id))
+            .filter(|id| !health.state.isr.contains(id))
             .collect();
         if !copying.is_empty() {
             let sentence = format!(
                 "Wait for the reassignment of {THEM}: it ends when {} in sync. Check the throttle if that takes long.",
                 brokers(&copying) + plural(copying.len(), " is", " are")
             );
-            self.say(case, Rank::Catch, sentence);
+            self.add_sentence(health, Urgency::Catch, sentence);
         }
     }
 
     /// Adds a sentence about records that a broker still has, and would drop when it follows the leader.
-    pub fn rescue(&mut self, label: String, holders: &[BrokerId]) {
+    pub fn add_recovery(&mut self, label: String, holders: &[BrokerId]) {
         let (it, starts) = (
             plural(holders.len(), "it", "they"),
             plural(holders.len(), "starts", "start"),
@@ -188,36 +190,45 @@ impl Advice {
             "Copy the folder of {THEM} on {} before {it} {starts}: the lost records may still be there, and a start deletes them.",
             brokers(holders)
         );
-        self.sentences.entry((Rank::Rescue, sentence)).or_default().push(label);
+        self.sentences
+            .entry((Urgency::Rescue, sentence))
+            .or_default()
+            .push(label);
     }
 
     /// Adds a sentence that prevents the next loss.
-    pub fn lesson(&mut self, label: String, sentence: &str) {
-        let partitions = self.sentences.entry((Rank::Rescue, sentence.to_owned())).or_default();
+    pub fn prevention(&mut self, label: String, sentence: &str) {
+        let partitions = self
+            .sentences
+            .entry((Urgency::Rescue, sentence.to_owned()))
+            .or_default();
         if !partitions.contains(&label) {
             partitions.push(label);
         }
     }
 
     /// Adds the broker to start for a partition whose state is not known.
-    pub fn guess(&mut self, label: String, longest: &[BrokerId]) {
+    pub fn add_longest_log(&mut self, label: String, longest: &[BrokerId]) {
         let sentence = format!("If {THEM} has no leader, start {} first.", brokers(longest));
-        self.sentences.entry((Rank::Start, sentence)).or_default().push(label);
+        self.sentences
+            .entry((Urgency::Start, sentence))
+            .or_default()
+            .push(label);
     }
 
-    fn say(&mut self, case: &Case<'_>, rank: Rank, sentence: String) {
+    fn add_sentence(&mut self, health: &PartitionHealth<'_>, rank: Urgency, sentence: String) {
         self.sentences
             .entry((rank, sentence))
             .or_default()
-            .push(case.place.label());
+            .push(health.entry.label());
     }
 
     /// Returns the order to start brokers or to repair their disks.
-    fn start(&mut self, case: &Case<'_>, rank: Rank, ids: &[BrokerId]) -> String {
+    fn start(&mut self, health: &PartitionHealth<'_>, rank: Urgency, ids: &[BrokerId]) -> String {
         for id in ids {
             *self.starts.entry(rank).or_default().entry(*id).or_default() += 1;
         }
-        match ids.iter().all(|id| case.place.has_failed_directory(*id)) {
+        match ids.iter().all(|id| health.entry.has_failed_directory(*id)) {
             true => format!(
                 "Repair the log directory of {} with its data, and restart the broker",
                 brokers(ids)
@@ -226,12 +237,12 @@ impl Advice {
         }
     }
 
-    fn trap(&mut self, case: &Case<'_>, id: BrokerId, lack: Option<Lack>) {
-        let (state, cost) = (case.state, case.election(id).loses);
+    fn add_incomplete_replica(&mut self, health: &PartitionHealth<'_>, id: BrokerId, lack: Option<EmptyLogCause>) {
+        let (state, cost) = (health.state, health.election(id).loses);
         if !state.replicas.contains(&id) {
             let sentence =
                 format!("Do not add broker {id} to {THEM} again until the ISR has min.insync.replicas members.");
-            return self.say(case, Rank::Prevent, sentence);
+            return self.add_sentence(health, Urgency::Prevent, sentence);
         }
         let sentence = match state.leader {
             Some(_) => format!(
@@ -239,42 +250,42 @@ impl Advice {
                 brokers(&state.isr)
             ),
             None => {
-                let others: Brokers = case.best().into_iter().filter(|other| *other != id).collect();
+                let others: Brokers = health.best().into_iter().filter(|other| *other != id).collect();
                 let better = if others.is_empty() {
                     "the replica with the longest log".to_owned()
                 } else {
                     brokers(&others)
                 };
-                let way = match case.complete().is_empty() || lack != Some(Lack::Removed) {
+                let way = match health.complete().is_empty() || lack != Some(EmptyLogCause::Removed) {
                     true => format!("Restore its data, or elect {better} uncleanly first."),
-                    false => format!("Start {} first.", brokers(&case.complete())),
+                    false => format!("Start {} first.", brokers(&health.complete())),
                 };
                 format!(
                     "Keep broker {id} stopped: it would be elected for {THEM}, and the others would cut their logs to its length. {way}"
                 )
             }
         };
-        self.say(case, Rank::Prevent, sentence);
+        self.add_sentence(health, Urgency::Prevent, sentence);
     }
 
-    fn offline(&mut self, case: &Case<'_>, start: &[BrokerId]) {
+    fn offline(&mut self, health: &PartitionHealth<'_>, start: &[BrokerId]) {
         if start.is_empty() {
             return;
         }
-        let is_disk = start.iter().all(|id| case.place.has_failed_directory(*id));
-        let order = self.start(case, Rank::Start, start);
+        let is_disk = start.iter().all(|id| health.entry.has_failed_directory(*id));
+        let order = self.start(health, Urgency::Start, start);
         let first = if is_disk { "" } else { " first" };
-        self.say(
-            case,
-            Rank::Start,
+        self.add_sentence(
+            health,
+            Urgency::Start,
             format!("{order}{first}: that gives {THEM} a leader without a loss."),
         );
-        let elections = case.elections();
+        let elections = health.elections();
         if elections.is_empty() {
             return;
         }
         self.costs += 1;
-        let sentence = match (case.place.unclean(), self.costs <= COSTS_MAX) {
+        let sentence = match (health.entry.unclean(), self.costs <= COSTS_MAX) {
             (UncleanElection::Allowed, _) => format!(
                 "Start no other replica of {THEM} before: unclean.leader.election.enable lets it lead. {}.",
                 super::words::capital(&costs(&elections))
@@ -282,28 +293,31 @@ impl Advice {
             (UncleanElection::Refused, true) => format!("Do not force an election of {THEM}: {}.", costs(&elections)),
             (UncleanElection::Refused, false) => format!("Do not force an election of {THEM} either."),
         };
-        self.say(case, Rank::Elect, sentence);
+        self.add_sentence(health, Urgency::Elect, sentence);
     }
 
     /// Advises on the unclean election that a partition without eligible replicas needs.
-    fn force(&mut self, case: &Case<'_>) {
-        let (best, replicas) = (case.best(), &case.state.replicas);
+    fn add_unclean_election(&mut self, health: &PartitionHealth<'_>) {
+        let (best, replicas) = (health.best(), &health.state.replicas);
         let command = "`kafka-leader-election --election-type unclean`";
         let Some(chosen) = replicas.iter().position(|id| best.contains(id)) else {
             let sentence = format!(
                 "Find the replica of {THEM} with the longest log, stop the others, and run {command}. It takes the first replica that runs."
             );
-            return self.say(case, Rank::Elect, sentence);
+            return self.add_sentence(health, Urgency::Elect, sentence);
         };
         let has = format!("{} {} all records", brokers(&best), plural(best.len(), "has", "have"));
-        let stopped = case.down(&replicas[..chosen]);
+        let stopped = health.down(&replicas[..chosen]);
         let earlier = difference(&replicas[..chosen], &stopped);
         let mut steps: Vec<String> = (!stopped.is_empty())
             .then(|| format!("keep {} stopped", brokers(&stopped)))
             .into_iter()
             .collect();
-        if !case.down(&replicas[chosen..=chosen]).is_empty() {
-            steps.push(self.start(case, Rank::Start, &replicas[chosen..=chosen]).to_lowercase());
+        if !health.down(&replicas[chosen..=chosen]).is_empty() {
+            steps.push(
+                self.start(health, Urgency::Start, &replicas[chosen..=chosen])
+                    .to_lowercase(),
+            );
         }
         steps.extend((!earlier.is_empty()).then(|| format!("stop {}", brokers(&earlier))));
         steps.push(format!("run {command} for {THEM}"));
@@ -311,29 +325,29 @@ impl Advice {
         if let Some(wrong) = replicas.first().copied().filter(|id| !best.contains(id)) {
             sentence += &format!(
                 " The election takes the first replica that runs, and broker {wrong} would lose {}.",
-                case.election(wrong).loses
+                health.election(wrong).loses
             );
         }
-        self.say(case, Rank::Elect, sentence);
+        self.add_sentence(health, Urgency::Elect, sentence);
     }
 
     /// Tries a clean stop of each broker of the ISR.
-    pub fn try_restarts(&mut self, case: &Case<'_>) {
-        let (state, min_isr) = (case.state, case.place.min_isr());
+    pub fn try_restarts(&mut self, health: &PartitionHealth<'_>) {
+        let (state, min_isr) = (health.state, health.entry.min_isr());
         for id in state
             .isr
             .iter()
             .filter(|_| state.leader.is_some() && state.isr.len() <= min_isr.max(1))
         {
-            let Some(after) = case.without(*id) else { continue };
+            let Some(after) = health.without(*id) else { continue };
             let restart = self.restarts.entry(*id).or_insert_with(|| Restart {
                 broker: *id,
                 ..Restart::default()
             });
             match after.leader {
-                None => restart.offline.push(case.place.label()),
-                Some(leader) if !case.complete().contains(&leader) => restart.loses.push(case.place.label()),
-                Some(_) if state.isr.len() == min_isr => restart.refuses_writes.push(case.place.label()),
+                None => restart.offline.push(health.entry.label()),
+                Some(leader) if !health.complete().contains(&leader) => restart.loses.push(health.entry.label()),
+                Some(_) if state.isr.len() == min_isr => restart.refuses_writes.push(health.entry.label()),
                 Some(_) => {}
             }
         }

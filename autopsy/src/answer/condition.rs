@@ -7,7 +7,7 @@ use sim_core::words::plural;
 
 use super::verdict::Verdict;
 use super::words::brokers;
-use crate::history::{Change, Lack, Place, Reason, Source, Stop};
+use crate::history::{Change, EmptyLogCause, PartitionEntry, Reason, Source, Stop};
 use crate::judge::{self, Input};
 use crate::offsets::Logs;
 
@@ -15,7 +15,7 @@ use crate::offsets::Logs;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Condition {
     /// A replica without the records would be elected as if it had them.
-    Trap(BrokerId, Option<Lack>),
+    EligibleButIncomplete(BrokerId, Option<EmptyLogCause>),
     /// No replica is eligible, so only an unclean election gives a leader.
     NoneEligible,
     /// There is no leader until these brokers are back.
@@ -32,7 +32,7 @@ pub(crate) enum Condition {
 impl Condition {
     pub fn verdict(&self) -> Verdict {
         match self {
-            Self::Trap(..) => Verdict::AtRisk,
+            Self::EligibleButIncomplete(..) => Verdict::AtRisk,
             Self::NoneEligible | Self::Endless | Self::Waiting(_) => Verdict::Stuck,
             Self::Offline(_) => Verdict::Offline,
             Self::UnderMinIsr | Self::Behind(_) => Verdict::Degraded,
@@ -41,32 +41,32 @@ impl Condition {
 }
 
 /// A partition whose state the files show.
-pub(crate) struct Case<'h> {
-    pub place: Place<'h>,
+pub(crate) struct PartitionHealth<'h> {
+    pub entry: PartitionEntry<'h>,
     pub state: &'h PartitionState,
     pub logs: Logs<'h>,
 }
 
-impl<'h> Case<'h> {
-    pub fn of(place: Place<'h>) -> Option<Self> {
-        let state = place.partition.state()?;
+impl<'h> PartitionHealth<'h> {
+    pub fn of(entry: PartitionEntry<'h>) -> Option<Self> {
+        let state = entry.partition.state()?;
         Some(Self {
-            place,
+            entry,
             state,
-            logs: Logs::of(place),
+            logs: Logs::of(entry),
         })
     }
 
     /// Returns the problems, the worst first.
     pub fn conditions(&self) -> Vec<Condition> {
         let state = self.state;
-        let traps = self.eligible().into_iter().filter(|id| self.is_incomplete(*id));
-        let mut all: Vec<Condition> = traps
-            .map(|id| Condition::Trap(id, self.place.partition.lack(id)))
+        let incomplete = self.eligible().into_iter().filter(|id| self.is_incomplete(*id));
+        let mut all: Vec<Condition> = incomplete
+            .map(|id| Condition::EligibleButIncomplete(id, self.entry.partition.lack(id)))
             .collect();
         if state.leader.is_none() {
             // Logs do not show an ELR that was cleared. Its members run then, and none of them is elected.
-            let is_passed_over = |id: &BrokerId| self.place.partition.source == Source::Logs && self.is_back(*id);
+            let is_passed_over = |id: &BrokerId| self.entry.partition.source == Source::Logs && self.is_back(*id);
             all.push(if self.eligible().iter().all(is_passed_over) {
                 Condition::NoneEligible
             } else {
@@ -75,13 +75,13 @@ impl<'h> Case<'h> {
             return all;
         }
         let waited_for = self.down(&state.adding);
-        if judge::never_completes(state, &self.place.history.release.features()) {
+        if judge::never_completes(state, &self.entry.history.release.features()) {
             all.push(Condition::Endless);
         } else if !waited_for.is_empty() {
             all.push(Condition::Waiting(waited_for));
         }
         let behind = self.behind();
-        if state.isr.len() < self.place.min_isr() {
+        if state.isr.len() < self.entry.min_isr() {
             all.push(Condition::UnderMinIsr);
         } else if !behind.is_empty() {
             all.push(Condition::Behind(behind));
@@ -103,19 +103,19 @@ impl<'h> Case<'h> {
     /// Whether a broker has started since the last change of the partition.
     fn is_back(&self, id: BrokerId) -> bool {
         let last = self
-            .place
+            .entry
             .history
             .brokers
             .get(&id)
             .and_then(|broker| broker.changes.last());
-        last.zip(self.place.partition.steps.last())
+        last.zip(self.entry.partition.steps.last())
             .is_some_and(|((time, change), step)| *change == Change::Up && *time > step.time)
     }
 
     /// Whether an eligible replica lacks committed records. A leader has its log by definition.
     fn is_incomplete(&self, id: BrokerId) -> bool {
         let is_lacking =
-            self.place.partition.lack(id).is_some() || self.state.leader.is_none() && self.logs.has_shrunk(id);
+            self.entry.partition.lack(id).is_some() || self.state.leader.is_none() && self.logs.has_shrunk(id);
         is_lacking && self.state.leader != Some(id)
     }
 
@@ -136,7 +136,7 @@ impl<'h> Case<'h> {
     /// Returns the brokers among these that are down, or have lost the directory of the replica.
     pub fn down(&self, among: &[BrokerId]) -> Brokers {
         let is_down =
-            |id: &BrokerId| self.place.history.is_up(*id) == Some(false) || self.place.has_failed_directory(*id);
+            |id: &BrokerId| self.entry.history.is_up(*id) == Some(false) || self.entry.has_failed_directory(*id);
         among.iter().copied().filter(is_down).collect()
     }
 
@@ -144,7 +144,7 @@ impl<'h> Case<'h> {
     /// last known leader, when the ELR is empty.
     fn to_start(&self) -> Brokers {
         let (state, complete) = (self.state, self.complete());
-        let stop = |id: &BrokerId| self.place.history.brokers.get(id).and_then(|broker| broker.last_stop());
+        let stop = |id: &BrokerId| self.entry.history.brokers.get(id).and_then(|broker| broker.last_stop());
         let sound: Brokers = complete
             .iter()
             .copied()
@@ -162,7 +162,7 @@ impl<'h> Case<'h> {
 
     /// Returns the replicas that had all committed records when the ELR was cleared, or else those with the longest log.
     pub fn best(&self) -> Brokers {
-        let steps = &self.place.partition.steps;
+        let steps = &self.entry.partition.steps;
         let cleared = steps
             .iter()
             .rposition(|step| step.reason == Reason::ElrCleared)
@@ -172,7 +172,7 @@ impl<'h> Case<'h> {
         let was_eligible = |id: &BrokerId| {
             cleared.is_some_and(|step| step.state.elr.contains(id) || step.state.last_known_elr.contains(id))
         };
-        let is_whole = |id: &BrokerId| self.place.partition.lack(*id).is_none() && !self.logs.has_shrunk(*id);
+        let is_whole = |id: &BrokerId| self.entry.partition.lack(*id).is_none() && !self.logs.has_shrunk(*id);
         let replicas = self.state.replicas.iter().copied();
         replicas
             .filter(|id| is_longest(id) || was_eligible(id) && is_whole(id))
@@ -182,12 +182,12 @@ impl<'h> Case<'h> {
     /// Returns the fewest brokers that have to stop, or to lose their disks, before committed records can be lost.
     pub fn faults_to_loss(&self) -> usize {
         let (state, complete) = (self.state, self.complete());
-        let is_trap = |id: &BrokerId| match self.eligible().contains(id) {
+        let is_unsafe_candidate = |id: &BrokerId| match self.eligible().contains(id) {
             true => !complete.contains(id),
-            false => self.place.unclean() == UncleanElection::Allowed,
+            false => self.entry.unclean() == UncleanElection::Allowed,
         };
-        let running = complete.iter().filter(|id| self.place.is_acceptable(**id)).count();
-        match state.replicas.iter().any(is_trap) {
+        let running = complete.iter().filter(|id| self.entry.is_acceptable(**id)).count();
+        match state.replicas.iter().any(is_unsafe_candidate) {
             true => running,
             // The only way out is an unclean election.
             false => complete.len().max(1),
@@ -196,16 +196,16 @@ impl<'h> Case<'h> {
 
     /// Returns the state after a clean stop of a broker.
     pub fn without(&self, id: BrokerId) -> Option<PartitionState> {
-        self.place.after(&Input::Leave(id))
+        self.entry.after(&Input::Leave(id))
     }
 
     /// Returns the part of a sentence that follows the name of the partition.
     pub fn sentence(&self, condition: &Condition) -> String {
-        let (state, history) = (self.state, self.place.history);
+        let (state, history) = (self.state, self.entry.history);
         let since = || {
-            let steps = &self.place.partition.steps;
+            let steps = &self.entry.partition.steps;
             let step = self
-                .place
+                .entry
                 .partition
                 .last_led(steps.len())
                 .and_then(|at| steps.get(at + 1));
@@ -215,16 +215,16 @@ impl<'h> Case<'h> {
             })
         };
         match condition {
-            Condition::Trap(id, _) if !state.replicas.contains(id) => format!(
+            Condition::EligibleButIncomplete(id, _) if !state.replicas.contains(id) => format!(
                 "can lose records: broker {id} is no replica any more but still eligible as leader, and would be elected with an empty log if it is added again"
             ),
-            Condition::Trap(id, lack) => {
+            Condition::EligibleButIncomplete(id, lack) => {
                 let why = match lack {
-                    Some(Lack::Removed) if self.place.partition.findings.is_empty() => {
+                    Some(EmptyLogCause::Removed) if self.entry.partition.findings.is_empty() => {
                         "a reassignment is adding it, probably with an empty log"
                     }
-                    Some(Lack::Removed) => "a reassignment has deleted its log",
-                    Some(Lack::NewDisk) => "it has a new, empty disk",
+                    Some(EmptyLogCause::Removed) => "a reassignment has deleted its log",
+                    Some(EmptyLogCause::NewDisk) => "it has a new, empty disk",
                     None => "its log has shrunk",
                 };
                 format!("can lose records: broker {id} is eligible as leader although {why}")
@@ -250,7 +250,7 @@ impl<'h> Case<'h> {
             Condition::UnderMinIsr => format!(
                 "refuses writes with acks=all: the ISR has only {}, and min.insync.replicas is {}",
                 brokers(&state.isr),
-                self.place.min_isr()
+                self.entry.min_isr()
             ),
             Condition::Behind(behind) => format!("works, but without {}", self.absent(behind)),
         }
@@ -264,9 +264,9 @@ impl<'h> Case<'h> {
         } else {
             "the right to lead"
         };
-        let is = match eligible.iter().all(|id| self.place.has_failed_directory(*id)) {
+        let is = match eligible.iter().all(|id| self.entry.has_failed_directory(*id)) {
             true => format!("{} failed", verb("its log directory has", "their log directories have")),
-            false if eligible.iter().all(|id| self.place.history.is_up(*id) == Some(true)) => {
+            false if eligible.iter().all(|id| self.entry.history.is_up(*id) == Some(true)) => {
                 "the controller has not elected it yet".to_owned()
             }
             false => format!("{} down", verb("it is", "they are")),
@@ -278,7 +278,7 @@ impl<'h> Case<'h> {
     fn absent(&self, absent: &[BrokerId]) -> String {
         let is = plural(absent.len(), "is", "are");
         match self.down(absent) {
-            _ if absent.iter().all(|id| self.place.has_failed_directory(*id)) => {
+            _ if absent.iter().all(|id| self.entry.has_failed_directory(*id)) => {
                 format!("{}, whose log directory has failed", brokers(absent))
             }
             down if down.len() == absent.len() => format!("{}, which {is} down", brokers(absent)),

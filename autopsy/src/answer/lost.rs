@@ -5,8 +5,8 @@ use serde::Serialize;
 use sim_core::words::prose_list;
 
 use super::words::{self, brokers, capital, ids, offsets};
-use crate::history::{Doubt, Finding, Place, Step};
-use crate::offsets::{Cause, Certainty, End, Loss};
+use crate::history::{ElectionRisk, Finding, PartitionEntry, Step};
+use crate::offsets::{Cause, Certainty, LogEnd, Loss};
 use crate::time::Time;
 
 /// The defects that have a page in `docs/findings/`. The others have a card in the catalogue.
@@ -20,7 +20,7 @@ const FINDINGS: [&str; 5] = [
 
 /// Records of a partition that one election has replaced.
 #[derive(Clone, Debug, Serialize)]
-pub struct Lost {
+pub struct LostRecords {
     /// The partition, such as `orders-0`.
     pub partition: String,
     /// Whether the records existed, and whether they were committed.
@@ -71,17 +71,17 @@ pub(crate) fn defect_name(defect: &str) -> String {
 }
 
 /// Describes the unclean elections of a partition that have no loss.
-pub(super) fn harmless(place: Place<'_>, losses: &[Loss]) -> Vec<String> {
-    let unclean = place
+pub(super) fn harmless(entry: PartitionEntry<'_>, losses: &[Loss]) -> Vec<String> {
+    let unclean = entry
         .partition
         .steps
         .iter()
-        .filter(|step| step.doubt.is_some_and(|doubt| doubt != Doubt::Restarted));
+        .filter(|step| step.doubt.is_some_and(|doubt| doubt != ElectionRisk::Restarted));
     let sentence = |step: &Step| {
-        let (time, leader) = (step.time.seen_from(place.history.end()), step.state.leader?);
+        let (time, leader) = (step.time.seen_from(entry.history.end()), step.state.leader?);
         Some(format!(
             "The unclean election of {} at {time} lost nothing: broker {leader} had all records.",
-            place.label()
+            entry.label()
         ))
     };
     unclean
@@ -146,7 +146,7 @@ impl Loss {
     }
 
     /// Returns the advice that prevents the next loss of this kind. `{partitions}` stands for the partitions.
-    pub(super) fn lesson(&self) -> Option<&'static str> {
+    pub(super) fn prevention(&self) -> Option<&'static str> {
         match (self.certainty, self.cause) {
             (Certainty::Uncommitted, _) => Some(
                 "If a producer writes to {partitions} with acks=1 or acks=0, send the dropped records again, and use acks=all.",
@@ -165,9 +165,9 @@ impl Loss {
     }
 }
 
-impl Lost {
-    pub(super) fn of(place: Place<'_>, loss: &Loss) -> Self {
-        let (partition, today) = (place.partition, place.history.end());
+impl LostRecords {
+    pub(super) fn of(entry: PartitionEntry<'_>, loss: &Loss) -> Self {
+        let (partition, today) = (entry.partition, entry.history.end());
         let election = loss.step.map(|at| &partition.steps[at]);
         let deposed = loss
             .step
@@ -197,9 +197,9 @@ impl Lost {
             (None, Some(before)) => format!(", written before {before}"),
             (_, None) => String::new(),
         };
-        let mut sentences = vec![format!("{}: {}{written}.", place.label(), loss.records())];
-        let had = |(id, end): (&BrokerId, &End)| {
-            let verb = if loss.cuts.contains_key(id) || place.history.is_up(*id) != Some(false) {
+        let mut sentences = vec![format!("{}: {}{written}.", entry.label(), loss.records())];
+        let had = |(id, end): (&BrokerId, &LogEnd)| {
+            let verb = if loss.cuts.contains_key(id) || entry.history.is_up(*id) != Some(false) {
                 "had"
             } else {
                 "still has"
@@ -216,7 +216,7 @@ impl Lost {
             (None, ..) => "Kafka followed its rules.".to_owned(),
         });
         Self {
-            partition: place.label(),
+            partition: entry.label(),
             certainty: loss.certainty,
             first: loss.from,
             last: loss.to.offset.checked_sub(1),
@@ -233,8 +233,8 @@ impl Lost {
 }
 
 impl Decision {
-    pub(crate) fn of(place: Place<'_>, finding: &Finding, faults_to_loss: usize) -> Self {
-        let (label, before, after) = (place.label(), &finding.before, &finding.after);
+    pub(crate) fn of(entry: PartitionEntry<'_>, finding: &Finding, faults_to_loss: usize) -> Self {
+        let (label, before, after) = (entry.label(), &finding.before, &finding.after);
         let strays: Brokers = after
             .elr
             .iter()
@@ -270,7 +270,7 @@ impl Decision {
             Some(defect) => format!("This is {}.", defect_name(defect)),
             None => format!(
                 "No rule of {} allows this, and it fits no known defect.",
-                place.history.release.preset().name
+                entry.history.release.preset().name
             ),
         };
         let near = match faults_to_loss {
@@ -289,7 +289,7 @@ impl Decision {
             faults_to_loss,
             sentence: format!(
                 "{record} at {} {does}. {fits} {near}",
-                finding.time.seen_from(place.history.end())
+                finding.time.seen_from(entry.history.end())
             ),
         }
     }

@@ -3,9 +3,9 @@
 mod advice;
 mod condition;
 mod lost;
+mod open_questions;
 mod story;
 mod text;
-mod unknown;
 mod verdict;
 mod words;
 
@@ -13,17 +13,17 @@ use models::terms::ids::{BrokerId, Brokers};
 use serde::Serialize;
 use sim_core::words::prose_list;
 
-use crate::history::{History, Place};
+use crate::history::{History, PartitionEntry};
 use crate::offsets::{Logs, Loss};
 use crate::time::Time;
 use advice::Advice;
+use open_questions::OpenQuestions;
 use story::Story;
-use unknown::Unknown;
 
 pub use crate::offsets::{Cause, Certainty};
 pub use advice::{Election, Restart};
-pub(crate) use condition::{Case, Condition};
-pub use lost::{Decision, Lost};
+pub(crate) use condition::{Condition, PartitionHealth};
+pub use lost::{Decision, LostRecords};
 pub use story::StoryLine;
 pub(crate) use story::period;
 pub use verdict::Verdict;
@@ -71,7 +71,7 @@ pub struct Answer {
     /// The brokers whose restart would do harm now.
     pub restarts: Vec<Restart>,
     /// The records that are gone.
-    pub lost: Vec<Lost>,
+    pub lost: Vec<LostRecords>,
     /// A sentence for each unclean election that the logs show to have lost nothing.
     pub harmless: Vec<String>,
     /// The decisions of the controller that no rule allows, or that have a known defect.
@@ -85,19 +85,20 @@ pub struct Answer {
 #[derive(Default)]
 struct Parts {
     troubles: Vec<Trouble>,
-    lost: Vec<Lost>,
+    lost: Vec<LostRecords>,
     harmless: Vec<String>,
     decisions: Vec<Decision>,
     advice: Advice,
-    unknown: Unknown,
+    unknown: OpenQuestions,
 }
 
 impl Answer {
     /// Answers from a history.
     pub fn of(history: &History) -> Self {
         let mut parts = Parts::default();
-        let cases: Vec<(Verdict, Place<'_>, Vec<Loss>)> = history.places().map(|place| parts.add(place)).collect();
-        let has_state = cases.iter().any(|(_, place, _)| place.partition.state().is_some()) || history.log.is_whole;
+        let cases: Vec<(Verdict, PartitionEntry<'_>, Vec<Loss>)> =
+            history.partition_entries().map(|entry| parts.add(entry)).collect();
+        let has_state = cases.iter().any(|(_, entry, _)| entry.partition.state().is_some()) || history.log.is_whole;
         let calm = if has_state { Verdict::Healthy } else { Verdict::Unknown };
         let verdict = parts
             .troubles
@@ -111,11 +112,11 @@ impl Answer {
             verdict.min(Verdict::Truncated)
         };
         let mut story = Story::default();
-        for (_, place, losses) in cases
+        for (_, entry, losses) in cases
             .iter()
-            .filter(|(own, _, losses)| *own >= floor || !losses.is_empty() || !has_state)
+            .filter(|(verdict, _, losses)| *verdict >= floor || !losses.is_empty() || !has_state)
         {
-            story.add(*place, losses);
+            story.add(*entry, losses);
         }
         parts.troubles.sort_by_key(|trouble| std::cmp::Reverse(trouble.verdict));
         parts.lost.sort_by_key(|lost| std::cmp::Reverse(lost.certainty));
@@ -142,18 +143,18 @@ impl Answer {
 
 impl Parts {
     /// Adds all parts of the answer for one partition.
-    fn add<'h>(&mut self, place: Place<'h>) -> (Verdict, Place<'h>, Vec<Loss>) {
-        let (label, case) = (place.label(), Case::of(place));
-        let losses = case
+    fn add<'h>(&mut self, entry: PartitionEntry<'h>) -> (Verdict, PartitionEntry<'h>, Vec<Loss>) {
+        let (label, health) = (entry.label(), PartitionHealth::of(entry));
+        let losses = health
             .as_ref()
-            .map_or_else(|| Logs::of(place).losses(), |case| case.logs.losses());
+            .map_or_else(|| Logs::of(entry).losses(), |health| health.logs.losses());
         for loss in &losses {
-            self.lost.push(Lost::of(place, loss));
-            let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && place.history.is_up(*id) == Some(false);
+            self.lost.push(LostRecords::of(entry, loss));
+            let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && entry.history.is_up(*id) == Some(false);
             let keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
             let old = loss
                 .step
-                .and_then(|at| place.partition.steps[place.partition.last_led(at)?].state.leader);
+                .and_then(|at| entry.partition.steps[entry.partition.last_led(at)?].state.leader);
             let keepers = if keepers.is_empty() {
                 old.into_iter()
                     .filter(|id| keeps(id) && loss.leader != Some(*id))
@@ -162,31 +163,35 @@ impl Parts {
                 keepers
             };
             if !keepers.is_empty() {
-                self.advice.rescue(label.clone(), &keepers);
+                self.advice.add_recovery(label.clone(), &keepers);
             }
-            loss.lesson()
+            loss.prevention()
                 .into_iter()
-                .for_each(|lesson| self.advice.lesson(label.clone(), lesson));
+                .for_each(|lesson| self.advice.prevention(label.clone(), lesson));
         }
-        self.unknown.past(place, &losses);
-        self.harmless.extend(lost::harmless(place, &losses));
+        self.unknown.past(entry, &losses);
+        self.harmless.extend(lost::harmless(entry, &losses));
         let past = losses
             .iter()
             .max_by_key(|loss| loss.certainty)
             .map(|loss| (loss.certainty.verdict(), loss.headline()));
-        let (present, elections) = match &case {
-            Some(case) => self.present(case),
-            None => (self.without_state(place).filter(|_| past.is_none()), Vec::new()),
+        let (present, elections) = match &health {
+            Some(health) => self.present(health),
+            None => (self.without_state(entry).filter(|_| past.is_none()), Vec::new()),
         };
         let (verdict, sentence) = match (past, present) {
-            (None, None) => return (Verdict::Healthy, place, losses),
+            (None, None) => return (Verdict::Healthy, entry, losses),
             (Some((verdict, said)), None) | (None, Some((verdict, said))) => (verdict, format!("{label} {said}.")),
             (Some((past, was)), Some((present, is))) if past > present => {
                 (past, format!("{label} {was}; now it {is}."))
             }
             (Some(_), Some((present, is))) => (present, format!("{label} {is}.")),
         };
-        let state = place.partition.state().cloned().unwrap_or_else(crate::history::blank);
+        let state = entry
+            .partition
+            .state()
+            .cloned()
+            .unwrap_or_else(crate::history::empty_state);
         self.troubles.push(Trouble {
             partition: label,
             verdict,
@@ -195,50 +200,52 @@ impl Parts {
             replicas: state.replicas,
             isr: state.isr,
             elr: state.elr,
-            faults_to_loss: case.as_ref().map(Case::faults_to_loss),
+            faults_to_loss: health.as_ref().map(PartitionHealth::faults_to_loss),
             elections,
         });
-        (verdict, place, losses)
+        (verdict, entry, losses)
     }
 
     /// Adds the parts that concern the current state. Returns its worst problem, and the cost of elections.
-    fn present(&mut self, case: &Case<'_>) -> (Option<(Verdict, String)>, Vec<Election>) {
-        let conditions = case.conditions();
-        conditions.iter().for_each(|condition| self.advice.add(case, condition));
-        if case.state.leader.is_some() && !conditions.iter().any(|condition| condition.verdict() == Verdict::Stuck) {
-            self.advice.moving(case);
+    fn present(&mut self, health: &PartitionHealth<'_>) -> (Option<(Verdict, String)>, Vec<Election>) {
+        let conditions = health.conditions();
+        conditions
+            .iter()
+            .for_each(|condition| self.advice.add(health, condition));
+        if health.state.leader.is_some() && !conditions.iter().any(|condition| condition.verdict() == Verdict::Stuck) {
+            self.advice.add_reassignment(health);
         }
-        self.advice.try_restarts(case);
-        let findings = case.place.partition.findings.iter();
+        self.advice.try_restarts(health);
+        let findings = health.entry.partition.findings.iter();
         self.decisions
-            .extend(findings.map(|finding| Decision::of(case.place, finding, case.faults_to_loss())));
+            .extend(findings.map(|finding| Decision::of(health.entry, finding, health.faults_to_loss())));
         let Some(worst) = conditions.first() else {
             return (None, Vec::new());
         };
-        if case.state.leader.is_none() {
-            self.unknown.ends(case);
+        if health.state.leader.is_none() {
+            self.unknown.ends(health);
         }
-        let may_elect = case.state.leader.is_none() || worst.verdict() == Verdict::AtRisk;
-        let mut sentence = case.sentence(worst);
+        let may_elect = health.state.leader.is_none() || worst.verdict() == Verdict::AtRisk;
+        let mut sentence = health.sentence(worst);
         // Without the metadata log, the state alone shows these defects.
         let defect = match worst {
             Condition::Endless => Some("replaced-target"),
             Condition::NoneEligible => Some("min-isr"),
-            Condition::Trap(_, Some(crate::history::Lack::Removed)) => Some("moved-elr"),
+            Condition::EligibleButIncomplete(_, Some(crate::history::EmptyLogCause::Removed)) => Some("moved-elr"),
             _ => None,
         };
-        if let Some(defect) = defect.filter(|_| case.place.partition.findings.is_empty()) {
+        if let Some(defect) = defect.filter(|_| health.entry.partition.findings.is_empty()) {
             sentence += &format!(", which fits {}", lost::defect_name(defect));
         }
         (
             Some((worst.verdict(), sentence)),
-            if may_elect { case.elections() } else { Vec::new() },
+            if may_elect { health.elections() } else { Vec::new() },
         )
     }
 
     /// Compares the replicas of a partition whose leader the files do not show.
-    fn without_state(&mut self, place: Place<'_>) -> Option<(Verdict, String)> {
-        let logs = Logs::of(place);
+    fn without_state(&mut self, entry: PartitionEntry<'_>) -> Option<(Verdict, String)> {
+        let logs = Logs::of(entry);
         let mut ends: Vec<_> = logs.ends().collect();
         ends.sort_by_key(|(_, end)| std::cmp::Reverse(end.offset));
         let highest = ends.first()?.1.offset;
@@ -250,8 +257,8 @@ impl Parts {
         if longest.len() == ends.len() {
             return None;
         }
-        self.advice.guess(place.label(), &longest);
-        let at = |(id, end): &(BrokerId, crate::offsets::End)| {
+        self.advice.add_longest_log(entry.label(), &longest);
+        let at = |(id, end): &(BrokerId, crate::offsets::LogEnd)| {
             format!(
                 "{}{} on broker {id}",
                 if end.is_exact { "" } else { "at least " },

@@ -8,7 +8,7 @@ use serde::Serialize;
 use sim_core::words::plural;
 
 use super::words::{self, brokers, ids};
-use crate::history::{Change, Doubt, History, Place, Reason, Step, Stop};
+use crate::history::{Change, ElectionRisk, History, PartitionEntry, Reason, Step, Stop};
 use crate::judge::Input;
 use crate::offsets::Loss;
 use crate::time::{SECOND, Time};
@@ -29,7 +29,7 @@ pub struct StoryLine {
 
 /// The importance of a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-enum Weight {
+enum Importance {
     #[default]
     Detail,
     Event,
@@ -38,7 +38,7 @@ enum Weight {
 
 #[derive(Default)]
 struct Line {
-    weight: Weight,
+    weight: Importance,
     /// The new state of each partition.
     effects: BTreeMap<String, String>,
 }
@@ -52,13 +52,13 @@ pub(super) struct Story {
 }
 
 /// Returns the steps that lead to the trouble of a partition: from the last sound state before it to the first one after it.
-pub(crate) fn period<'h>(place: Place<'h>, losses: &[Loss]) -> &'h [Step] {
-    let steps = &place.partition.steps;
+pub(crate) fn period<'h>(entry: PartitionEntry<'h>, losses: &[Loss]) -> &'h [Step] {
+    let steps = &entry.partition.steps;
     let loss = losses
         .iter()
         .filter(|loss| loss.step.is_some())
         .max_by_key(|loss| loss.certainty);
-    let is_sound = steps.last().is_none_or(Step::is_sound);
+    let is_sound = steps.last().is_none_or(Step::is_healthy);
     let Some(at) = loss.and_then(|loss| loss.step).or((!is_sound).then(|| steps.len() - 1)) else {
         return steps;
     };
@@ -69,42 +69,42 @@ pub(crate) fn period<'h>(place: Place<'h>, losses: &[Loss]) -> &'h [Step] {
     });
     let start = steps[..missed.unwrap_or(at)]
         .iter()
-        .rposition(Step::is_sound)
+        .rposition(Step::is_healthy)
         .unwrap_or(0);
-    let end = steps[at..].iter().position(Step::is_sound).filter(|_| is_sound);
+    let end = steps[at..].iter().position(Step::is_healthy).filter(|_| is_sound);
     &steps[start..end.map_or(steps.len(), |after| at + after + 1)]
 }
 
 impl Story {
     /// Adds the events of a partition.
-    pub fn add(&mut self, place: Place<'_>, losses: &[Loss]) {
-        losses.iter().for_each(|loss| self.add_loss(loss, &place.label()));
+    pub fn add(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
+        losses.iter().for_each(|loss| self.add_loss(loss, &entry.label()));
         // The steps around an old loss can be gone. The latest ones have no part in it.
-        let is_over = place.partition.steps.last().is_some_and(Step::is_sound);
+        let is_over = entry.partition.steps.last().is_some_and(Step::is_healthy);
         if is_over && !losses.is_empty() && losses.iter().all(|loss| loss.step.is_none()) {
             return;
         }
-        let (steps, label) = (period(place, losses), place.label());
+        let (steps, label) = (period(entry, losses), entry.label());
         let is_to_end = steps
             .last()
-            .zip(place.partition.steps.last())
-            .is_none_or(|(own, last)| std::ptr::eq(own, last));
+            .zip(entry.partition.steps.last())
+            .is_none_or(|(current, last)| std::ptr::eq(current, last));
         let start = steps
             .first()
-            .filter(|step| step.reason != Reason::First || step.is_sound())
+            .filter(|step| step.reason != Reason::First || step.is_healthy())
             .map_or(Time(0), |step| step.time);
         let end = steps
             .last()
             .filter(|_| !is_to_end)
             .map_or(Time(i64::MAX), |step| step.time);
-        let logged = place.partition.replicas.keys().filter(|_| steps.is_empty());
+        let logged = entry.partition.replicas.keys().filter(|_| steps.is_empty());
         for id in steps.iter().flat_map(|step| &step.state.replicas).chain(logged) {
             let period = self.periods.entry(*id).or_insert((start, end));
             *period = (period.0.min(start), period.1.max(end));
         }
         for pair in steps.windows(2) {
             let (before, step) = (&pair[0].state, &pair[1]);
-            let Some((time, event)) = event(place.history, before, step) else {
+            let Some((time, event)) = event(entry.history, before, step) else {
                 continue;
             };
             // One command changes its partitions within moments.
@@ -132,18 +132,18 @@ impl Story {
             } else {
                 "truncates"
             };
-            self.harm(*time, format!("broker {id} {verb} {range} of {label}"));
+            self.add_harmful_event(*time, format!("broker {id} {verb} {range} of {label}"));
         }
         if let Some((id, time)) = loss.missed {
-            self.harm(
+            self.add_harmful_event(
                 time,
                 format!("broker {id} goes on as the leader of {label}, unaware of the leader in between"),
             );
         }
     }
 
-    fn harm(&mut self, time: Time, event: String) {
-        self.lines.entry((time, event)).or_default().weight = Weight::Harm;
+    fn add_harmful_event(&mut self, time: Time, event: String) {
+        self.lines.entry((time, event)).or_default().weight = Importance::Harm;
     }
 
     /// Adds the events of brokers and controllers, and returns the most important lines in the order of time.
@@ -164,9 +164,9 @@ impl Story {
                 if *time > *start && time <= end && has_stopped && *change != Change::Registered {
                     let line = self.lines.entry((*time, broker_event(*id, *change))).or_default();
                     line.weight = line.weight.max(if *change == Change::Up {
-                        Weight::Detail
+                        Importance::Detail
                     } else {
-                        Weight::Event
+                        Importance::Event
                     });
                 }
             }
@@ -186,7 +186,7 @@ impl Story {
                 .lines
                 .entry((*time, format!("the topic {topic} is deleted with all its records")))
                 .or_default();
-            line.weight = Weight::Event;
+            line.weight = Importance::Event;
         }
         let mut lines: Vec<_> = self.lines.into_iter().collect();
         lines.sort_by_key(|((time, _), line)| std::cmp::Reverse((line.weight, *time)));
@@ -222,13 +222,13 @@ impl Line {
     }
 }
 
-fn weight(before: &PartitionState, step: &Step) -> Weight {
+fn weight(before: &PartitionState, step: &Step) -> Importance {
     match step.reason {
-        _ if step.doubt.is_some() || step.is_wrong => Weight::Harm,
-        Reason::ElrCleared => Weight::Harm,
-        _ if before.leader != step.state.leader || before.replicas != step.state.replicas => Weight::Event,
-        _ if step.state.isr.len() < before.isr.len() => Weight::Event,
-        _ => Weight::Detail,
+        _ if step.doubt.is_some() || step.is_wrong => Importance::Harm,
+        Reason::ElrCleared => Importance::Harm,
+        _ if before.leader != step.state.leader || before.replicas != step.state.replicas => Importance::Event,
+        _ if step.state.isr.len() < before.isr.len() => Importance::Event,
+        _ => Importance::Detail,
     }
 }
 
@@ -238,9 +238,11 @@ fn effect(before: &PartitionState, step: &Step) -> String {
         return "it in the ISR".to_owned();
     }
     let how = match step.doubt {
-        Some(Doubt::UncleanBySetting | Doubt::UncleanByCommand | Doubt::Unclean) => " by an unclean election",
-        Some(Doubt::Lacking(_)) => " by the election of an empty log",
-        Some(Doubt::Restarted) => " by the election of its last leader",
+        Some(ElectionRisk::UncleanBySetting | ElectionRisk::UncleanByCommand | ElectionRisk::Unclean) => {
+            " by an unclean election"
+        }
+        Some(ElectionRisk::Lacking(_)) => " by the election of an empty log",
+        Some(ElectionRisk::Restarted) => " by the election of its last leader",
         None => "",
     };
     format!("{}{how}", words::state(&step.state))
@@ -268,7 +270,7 @@ fn event(history: &History, before: &PartitionState, step: &Step) -> Option<(Tim
         let (time, change) = near.min_by_key(|(time, _)| step.time.since(*time).abs())?;
         Some((*time, broker_event(id, *change)))
     };
-    let own = |text: String| Some((step.time, text));
+    let at_step = |text: String| Some((step.time, text));
     let is_down = |change: &Change| matches!(change, Change::Down(_) | Change::DirectoryFailed);
     let is_up = |change: &Change| *change == Change::Up;
     let joined: Vec<BrokerId> = after
@@ -286,31 +288,33 @@ fn event(history: &History, before: &PartitionState, step: &Step) -> Option<(Tim
     let was_moving = Assignment::of(before).is_moving();
     match &step.reason {
         Reason::First | Reason::Created => None,
-        Reason::ElrCleared => own("min.insync.replicas is set, which clears the ELR".to_owned()),
-        Reason::Input(Input::Leave(id)) => of_broker(*id, is_down).or_else(|| own(format!("broker {id} goes down"))),
+        Reason::ElrCleared => at_step("min.insync.replicas is set, which clears the ELR".to_owned()),
+        Reason::Input(Input::Leave(id)) => {
+            of_broker(*id, is_down).or_else(|| at_step(format!("broker {id} goes down")))
+        }
         Reason::Input(Input::Recover(id)) => {
             let is_new = |change: &Change| matches!(change, Change::NewDisk | Change::Registered);
-            of_broker(*id, is_new).or_else(|| own(format!("broker {id} registers after a crash")))
+            of_broker(*id, is_new).or_else(|| at_step(format!("broker {id} registers after a crash")))
         }
-        Reason::Input(Input::Preferred) => own("a preferred election".to_owned()),
-        Reason::Input(Input::Force) if step.doubt == Some(Doubt::UncleanByCommand) => {
-            own("an operator forces an election".to_owned())
+        Reason::Input(Input::Preferred) => at_step("a preferred election".to_owned()),
+        Reason::Input(Input::Force) if step.doubt == Some(ElectionRisk::UncleanByCommand) => {
+            at_step("an operator forces an election".to_owned())
         }
-        Reason::Input(Input::Cancel) => own("the reassignment is cancelled".to_owned()),
-        Reason::Input(Input::Reassign(target)) => own(format!("a reassignment to {} is ordered", ids(target))),
-        _ if was_moving && !Assignment::of(after).is_moving() => own("the reassignment ends".to_owned()),
-        _ if Assignment::of(before) != Assignment::of(after) => own(format!(
+        Reason::Input(Input::Cancel) => at_step("the reassignment is cancelled".to_owned()),
+        Reason::Input(Input::Reassign(target)) => at_step(format!("a reassignment to {} is ordered", ids(target))),
+        _ if was_moving && !Assignment::of(after).is_moving() => at_step("the reassignment ends".to_owned()),
+        _ if Assignment::of(before) != Assignment::of(after) => at_step(format!(
             "a reassignment to {} is ordered",
             ids(&Assignment::of(after).target())
         )),
         _ if after.leader != before.leader => {
             let back = after.leader.and_then(|id| of_broker(id, is_up));
-            back.or_else(|| own("the leader changes".to_owned()))
+            back.or_else(|| at_step("the leader changes".to_owned()))
         }
         _ if !left.is_empty() => {
             let down = of_broker(left[0], is_down).filter(|_| step.record.is_none());
             down.or_else(|| {
-                own(format!(
+                at_step(format!(
                     "{} {} the ISR",
                     brokers(&left),
                     plural(left.len(), "leaves", "leave")
@@ -319,7 +323,7 @@ fn event(history: &History, before: &PartitionState, step: &Step) -> Option<(Tim
         }
         _ if !joined.is_empty() => {
             let back = of_broker(joined[0], is_up).filter(|_| !was_moving);
-            back.or_else(|| own(format!("broker {} catches up", joined[0])))
+            back.or_else(|| at_step(format!("broker {} catches up", joined[0])))
         }
         _ => None,
     }

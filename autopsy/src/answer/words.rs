@@ -4,7 +4,7 @@ use models::metadata::PartitionState;
 use models::terms::ids::BrokerId;
 use sim_core::words::{labelled_list, prose_list};
 
-use crate::offsets::End;
+use crate::offsets::LogEnd;
 
 /// Returns `broker 1` or `brokers 1 and 3`.
 pub(crate) fn brokers(ids: &[BrokerId]) -> String {
@@ -33,7 +33,7 @@ pub(crate) fn ids(list: &[BrokerId]) -> String {
 }
 
 /// Returns the offsets from one up to the end of a log.
-pub(crate) fn offsets(from: u64, to: End) -> String {
+pub(crate) fn offsets(from: u64, to: LogEnd) -> String {
     let range = match to.offset.saturating_sub(from) {
         0 => return format!("all offsets from {from} on"),
         1 => format!("offset {from}"),

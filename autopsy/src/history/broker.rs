@@ -3,8 +3,8 @@
 use models::metadata::{BrokerState, Registration};
 use models::terms::{BrokerEpoch, Directory};
 
-use crate::record::{DirectoryId, Record, Register};
-use crate::thin::push_latest;
+use crate::bounded::push_latest;
+use crate::record::{DirectoryId, Record, RegisterBrokerRecord};
 use crate::time::Time;
 
 /// Changes that are kept of each broker.
@@ -129,7 +129,7 @@ impl Broker {
         }
     }
 
-    fn register(&mut self, time: Time, register: &Register) {
+    fn register(&mut self, time: Time, register: &RegisterBrokerRecord) {
         let is_in = |list: &[DirectoryId], other: &[DirectoryId]| list.iter().all(|id| other.contains(id));
         let (old, new) = (&self.directories, &register.directories);
         let has_new_disk = !is_in(old, new) && !is_in(new, old);

@@ -7,8 +7,8 @@ use models::terms::Choice;
 use models::terms::ids::{BrokerId, Brokers};
 
 use super::replay::Context;
-use super::{Broker, Change, Doubt, History, Lack, Partition, Reason, Source, Step, Stop, blank};
-use crate::evidence::{Life, LoggedState, Process, Seen};
+use super::{Broker, Change, ElectionRisk, EmptyLogCause, History, Partition, Reason, Source, Step, Stop, empty_state};
+use crate::evidence::{LoggedState, Process, ProcessEvent, ReplicaEvent};
 use crate::judge::{self, DecisionContext, Input};
 use crate::record::Record;
 use crate::release::Release;
@@ -30,8 +30,8 @@ impl History {
         }
         for topic in self.topics.values_mut() {
             // The latest line decides between topics of the same name.
-            let sightings = topic.partitions.values().flat_map(|partition| &partition.sightings);
-            let latest = sightings
+            let logged_states = topic.partitions.values().flat_map(|partition| &partition.logged_states);
+            let latest = logged_states
                 .filter(|((id, _), _)| id.is_some())
                 .max_by_key(|(_, logged_state)| logged_state.at.time);
             topic.id = topic.id.or(latest.and_then(|((id, _), _)| *id));
@@ -42,8 +42,10 @@ impl History {
                 .min_isr
                 .unwrap_or(1);
             for partition in topic.partitions.values_mut() {
-                partition.sightings.retain(|(id, _), _| id.is_none() || *id == topic.id);
-                partition.add_sightings(&self.release, min_isr);
+                partition
+                    .logged_states
+                    .retain(|(id, _), _| id.is_none() || *id == topic.id);
+                partition.add_logged_states(&self.release, min_isr);
             }
             topic
                 .partitions
@@ -57,9 +59,9 @@ impl History {
 
     /// Adds the lives of brokers in their own logs.
     fn add_processes(&mut self) {
-        let deposed = self.places().filter_map(|place| {
-            let steps = &place.partition.steps;
-            let at = place.partition.last_led(steps.len())?;
+        let deposed = self.partition_entries().filter_map(|entry| {
+            let steps = &entry.partition.steps;
+            let at = entry.partition.last_led(steps.len())?;
             Some((steps[at].state.leader?, steps.get(at + 1)?.time))
         });
         let deposed: BTreeMap<BrokerId, Time> = deposed.collect();
@@ -90,7 +92,7 @@ impl History {
             Record::RemoveTopic(id) => {
                 let topics = self.topics.values_mut().filter(|topic| topic.id == Some(*id));
                 for partition in topics.flat_map(|topic| topic.partitions.values_mut()) {
-                    partition.sightings.retain(|(other, _), _| *other != Some(*id));
+                    partition.logged_states.retain(|(other, _), _| *other != Some(*id));
                 }
             }
             _ => self.apply(record, &mut Context::at(time)),
@@ -131,18 +133,18 @@ impl History {
     }
 
     fn decide_all(&mut self, time: Time, input: &Input, lacking: Option<BrokerId>, has_broker_logs: bool) {
-        let decided = self.places().map(|place| {
-            let last = place.partition.steps.last().filter(|last| last.time <= time)?;
+        let decided = self.partition_entries().map(|entry| {
+            let last = entry.partition.steps.last().filter(|last| last.time <= time)?;
             // A controller logs each unclean election.
-            let (mut state, _) = place
-                .decision_context(&last.state, |decision_context| decision_context.decide(input))
+            let (mut state, _) = entry
+                .with_decision_context(&last.state, |context| context.decide(input))
                 .filter(|(_, choice)| *choice == Choice::Clean)?;
             // No log of a controller has the return to the ISR. It usually follows within seconds.
             if *input == Input::Check && !has_broker_logs {
-                let running = state.replicas.iter().copied().filter(|id| place.is_acceptable(*id));
+                let running = state.replicas.iter().copied().filter(|id| entry.is_acceptable(*id));
                 let proposal = Input::Propose(running.collect());
-                state = place
-                    .decision_context(&state, |decision_context| decision_context.decide(&proposal))
+                state = entry
+                    .with_decision_context(&state, |context| context.decide(&proposal))
                     .map_or(state.clone(), |(state, _)| state);
             }
             let epochs = last.epochs.next(state.leader != last.state.leader);
@@ -153,7 +155,7 @@ impl History {
         let partitions = self.topics.values_mut().flat_map(|topic| topic.partitions.values_mut());
         for (partition, step) in partitions.zip(decided) {
             if let Some(id) = lacking {
-                partition.doubt_new_disk(id, time);
+                partition.flag_new_disk_election(id, time);
             }
             if let Some(step) = step {
                 partition.push(step);
@@ -168,10 +170,15 @@ impl Partition {
     fn is_deleted(&self) -> bool {
         let last = |replica: &crate::evidence::Replica| {
             let mut seen = replica.seen.iter().rev().map(|(_, seen)| seen);
-            seen.find(|seen| matches!(seen, Seen::Deleted | Seen::Role(_) | Seen::Created | Seen::Loaded(_)))
-                .copied()
+            seen.find(|seen| {
+                matches!(
+                    seen,
+                    ReplicaEvent::Deleted | ReplicaEvent::Role(_) | ReplicaEvent::Created | ReplicaEvent::Loaded(_)
+                )
+            })
+            .copied()
         };
-        let is_gone = |id: &BrokerId| matches!(self.replicas.get(id).and_then(last), Some(Seen::Deleted));
+        let is_gone = |id: &BrokerId| matches!(self.replicas.get(id).and_then(last), Some(ReplicaEvent::Deleted));
         match self.state() {
             Some(state) => state.leader.as_ref().is_some_and(is_gone) && state.isr.iter().all(is_gone),
             None => self.replicas.keys().all(is_gone),
@@ -179,24 +186,24 @@ impl Partition {
     }
 
     /// Takes note of a new disk at a time that later steps may follow already.
-    fn doubt_new_disk(&mut self, id: BrokerId, time: Time) {
+    fn flag_new_disk_election(&mut self, id: BrokerId, time: Time) {
         let mut later = self.steps.iter_mut().filter(|step| step.time > time);
         match later.find(|step| step.state.isr.contains(&id)) {
             Some(step) if step.doubt.is_some() && step.state.leader == Some(id) => {
-                step.doubt = Some(Doubt::Lacking(Lack::NewDisk))
+                step.doubt = Some(ElectionRisk::Lacking(EmptyLogCause::NewDisk))
             }
             Some(_) => {}
-            None => self.mark(id, Lack::NewDisk),
+            None => self.mark(id, EmptyLogCause::NewDisk),
         }
     }
 
     /// Turns the states in log lines into steps.
-    fn add_sightings(&mut self, release: &Release, min_isr: usize) {
-        let mut sightings: Vec<(u32, LoggedState)> = Vec::new();
-        let mut all: Vec<_> = std::mem::take(&mut self.sightings).into_iter().collect();
+    fn add_logged_states(&mut self, release: &Release, min_isr: usize) {
+        let mut logged_states: Vec<(u32, LoggedState)> = Vec::new();
+        let mut all: Vec<_> = std::mem::take(&mut self.logged_states).into_iter().collect();
         all.sort_by_key(|((_, epoch), _)| *epoch);
         for ((_, epoch), logged_state) in all {
-            match sightings.last_mut().filter(|(last, _)| *last == epoch) {
+            match logged_states.last_mut().filter(|(last, _)| *last == epoch) {
                 Some((_, last)) => {
                     last.at = if logged_state.at.time < last.at.time {
                         logged_state.at
@@ -205,14 +212,14 @@ impl Partition {
                     };
                     last.complete(logged_state.fields);
                 }
-                None => sightings.push((epoch, logged_state)),
+                None => logged_states.push((epoch, logged_state)),
             }
         }
-        if self.source == Source::Fragment && !sightings.is_empty() {
+        if self.source == Source::Fragment && !logged_states.is_empty() {
             self.steps.clear();
         }
-        for (partition, logged_state) in sightings {
-            let mut step = self.sighted(&logged_state, release, min_isr);
+        for (partition, logged_state) in logged_states {
+            let mut step = self.step_from_logged_state(&logged_state, release, min_isr);
             step.epochs.partition = partition;
             let is_known = self.steps.last().is_some_and(|last| {
                 judge::is_same(&last.state, &step.state)
@@ -225,15 +232,15 @@ impl Partition {
                 };
                 let stale: Brokers = step.state.elr.iter().copied().filter(is_added).collect();
                 self.push(step);
-                stale.iter().for_each(|id| self.mark(*id, Lack::Removed));
+                stale.iter().for_each(|id| self.mark(*id, EmptyLogCause::Removed));
                 self.source = Source::Logs;
             }
         }
     }
 
-    fn sighted(&self, logged_state: &LoggedState, release: &Release, min_isr: usize) -> Step {
+    fn step_from_logged_state(&self, logged_state: &LoggedState, release: &Release, min_isr: usize) -> Step {
         let (last, fields) = (self.steps.last(), &logged_state.fields);
-        let before = last.map_or_else(blank, |last| last.state.clone());
+        let before = last.map_or_else(empty_state, |last| last.state.clone());
         let leader = fields.leader.unwrap_or(before.leader);
         let acceptable = |id: BrokerId| {
             leader.is_some() && (leader == Some(id) || fields.isr.iter().flatten().any(|other| *other == id))
@@ -291,9 +298,9 @@ impl Partition {
         if is_election && step.state.recovery == Recovery::Recovering && leader.is_some() {
             let is_last_known = before.leader.is_none() && before.last_known_elr.first().copied() == leader;
             step.doubt = Some(if is_last_known {
-                Doubt::Restarted
+                ElectionRisk::Restarted
             } else {
-                Doubt::Unclean
+                ElectionRisk::Unclean
             });
         }
         step
@@ -329,14 +336,14 @@ fn refine_stops(broker: &mut Broker, process: &Process) {
         .life
         .iter()
         .rev()
-        .find(|(_, life)| matches!(life, Life::DirectoryFailed | Life::Serving));
+        .find(|(_, life)| matches!(life, ProcessEvent::DirectoryFailed | ProcessEvent::Serving));
     let is_new = |time: Time| {
         !broker
             .changes
             .iter()
             .any(|(other, change)| *change == Change::DirectoryFailed && other.since(time) > -SKEW)
     };
-    if let Some((at, Life::DirectoryFailed)) = last.filter(|(at, _)| !broker.is_active() && is_new(at.time)) {
+    if let Some((at, ProcessEvent::DirectoryFailed)) = last.filter(|(at, _)| !broker.is_active() && is_new(at.time)) {
         broker.has_halted = true;
         broker.changes.insert(
             broker.changes.partition_point(|(time, _)| *time < at.time),
@@ -351,11 +358,11 @@ fn refine_stops(broker: &mut Broker, process: &Process) {
             .life
             .iter()
             .filter(|(at, _)| (-MINUTE..=SKEW).contains(&at.time.since(*time)));
-        let near: Vec<Life> = near.map(|(_, life)| *life).collect();
-        let stopping = near.iter().rposition(|life| *life == Life::Stopping);
-        if stopping.is_some_and(|at| !near[at..].contains(&Life::Serving)) {
+        let near: Vec<ProcessEvent> = near.map(|(_, life)| *life).collect();
+        let stopping = near.iter().rposition(|life| *life == ProcessEvent::Stopping);
+        if stopping.is_some_and(|at| !near[at..].contains(&ProcessEvent::Serving)) {
             *change = Change::Down(Stop::Clean);
-        } else if near.contains(&Life::Expired) || near.contains(&Life::Recovering) {
+        } else if near.contains(&ProcessEvent::Expired) || near.contains(&ProcessEvent::Recovering) {
             *change = Change::Down(Stop::Crash);
         }
     }
@@ -366,11 +373,15 @@ fn broker_of(process: &Process) -> Option<Broker> {
     let mut broker = Broker::new(BrokerState::Unfenced);
     for (at, life) in process.life.iter().filter(|_| process.has_server_log) {
         let change = match life {
-            Life::Stopping if broker.is_active() => Change::Down(Stop::Clean),
-            Life::Starting if broker.is_active() && !broker.changes.is_empty() => Change::Down(Stop::Crash),
-            Life::Serving => Change::Up,
-            Life::DirectoryFailed => Change::DirectoryFailed,
-            Life::Starting | Life::Stopping | Life::Stopped | Life::Recovering | Life::Expired => continue,
+            ProcessEvent::Stopping if broker.is_active() => Change::Down(Stop::Clean),
+            ProcessEvent::Starting if broker.is_active() && !broker.changes.is_empty() => Change::Down(Stop::Crash),
+            ProcessEvent::Serving => Change::Up,
+            ProcessEvent::DirectoryFailed => Change::DirectoryFailed,
+            ProcessEvent::Starting
+            | ProcessEvent::Stopping
+            | ProcessEvent::Stopped
+            | ProcessEvent::Recovering
+            | ProcessEvent::Expired => continue,
         };
         broker.state = if matches!(change, Change::Down(_)) {
             BrokerState::Fenced

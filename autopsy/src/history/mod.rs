@@ -14,12 +14,12 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use crate::evidence::Process;
-use crate::file_kind::{Kind, METADATA};
+use crate::file_kind::{FileKind, METADATA};
 use crate::judge::{DecisionContext, Input};
 use crate::release::Release;
 use crate::time::Time;
 pub(crate) use broker::{Broker, Change, Stop};
-pub(crate) use partition::{Doubt, Finding, Lack, Partition, Reason, Source, Step, blank};
+pub(crate) use partition::{ElectionRisk, EmptyLogCause, Finding, Partition, Reason, Source, Step, empty_state};
 
 /// The topic settings that affect elections.
 pub(crate) const MIN_ISR: &str = "min.insync.replicas";
@@ -44,7 +44,7 @@ pub struct History {
     /// The latest deletions of topics, with the names for an answer.
     pub(crate) deletions: Vec<(Time, String)>,
     /// The number of files of each kind.
-    pub(crate) files: BTreeMap<Kind, usize>,
+    pub(crate) files: BTreeMap<FileKind, usize>,
     /// Problems of single files, each with the rest of a sentence that starts with the file.
     pub(crate) file_notes: Vec<(PathBuf, String)>,
     /// Sentences about the files as a whole.
@@ -115,7 +115,7 @@ pub(crate) struct Topic {
 
 /// A partition with its topic.
 #[derive(Clone, Copy)]
-pub(crate) struct Place<'h> {
+pub(crate) struct PartitionEntry<'h> {
     pub history: &'h History,
     pub topic_name: &'h str,
     pub topic: &'h Topic,
@@ -136,13 +136,13 @@ impl History {
 
     /// Whether the files include a part of the metadata log, or a log of a process.
     pub fn has_logs(&self) -> bool {
-        self.count(&METADATA) + self.count(&[Kind::Log]) > 0
+        self.count(&METADATA) + self.count(&[FileKind::Log]) > 0
     }
 
     /// Returns all partitions in the order of their names.
-    pub(crate) fn places(&self) -> impl Iterator<Item = Place<'_>> {
+    pub(crate) fn partition_entries(&self) -> impl Iterator<Item = PartitionEntry<'_>> {
         self.topics.iter().flat_map(move |(topic_name, topic)| {
-            topic.partitions.iter().map(move |(index, partition)| Place {
+            topic.partitions.iter().map(move |(index, partition)| PartitionEntry {
                 history: self,
                 topic_name,
                 topic,
@@ -166,7 +166,7 @@ impl History {
     }
 
     /// Returns a partition that another file than the metadata log names. A whole metadata log has all that exist.
-    pub(crate) fn mentioned(&mut self, topic: &str, index: u32) -> Option<&mut Partition> {
+    pub(crate) fn partition_named_in_file(&mut self, topic: &str, index: u32) -> Option<&mut Partition> {
         match self.log.is_whole {
             true => self.topics.get_mut(topic)?.partitions.get_mut(&index),
             false => Some(self.topic(topic).partitions.entry(index).or_default()),
@@ -211,7 +211,7 @@ impl History {
         self.note_file(path, &format!("cannot be read to its end ({})", why.kind()));
     }
 
-    pub(crate) fn count(&self, kinds: &[Kind]) -> usize {
+    pub(crate) fn count(&self, kinds: &[FileKind]) -> usize {
         kinds.iter().filter_map(|kind| self.files.get(kind)).sum()
     }
 
@@ -221,7 +221,7 @@ impl History {
     }
 }
 
-impl Place<'_> {
+impl PartitionEntry<'_> {
     /// Returns the name of the topic for an answer.
     pub fn topic_label(&self) -> String {
         self.history.label(self.topic_name, self.topic)
@@ -271,8 +271,8 @@ impl Place<'_> {
             .is_some_and(|broker| broker.has_halted || directory.is_some_and(|directory| !broker.has_online(directory)))
     }
 
-    /// Calls `ask` with the court for a state of this partition, and the brokers as they are now.
-    pub fn decision_context<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
+    /// Calls `ask` with the context of a decision for a state of this partition, and the brokers as they are now.
+    pub fn with_decision_context<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
         ask(DecisionContext {
             state,
             features: &self.history.release.features(),
@@ -285,9 +285,7 @@ impl Place<'_> {
 
     /// Returns the state to which an input would lead now.
     pub fn after(&self, input: &Input) -> Option<PartitionState> {
-        let decided = self.decision_context(self.partition.state()?, |decision_context| {
-            decision_context.decide(input)
-        });
+        let decided = self.with_decision_context(self.partition.state()?, |context| context.decide(input));
         decided.map(|(state, _)| state)
     }
 }

@@ -7,10 +7,10 @@ use models::terms::ids::{BrokerId, Brokers};
 use models::terms::{LeaderEpoch, PartitionEpoch};
 use sim_tools::tools::TopicId;
 
+use crate::bounded;
 use crate::evidence::{LoggedState, Replica};
 use crate::judge::Input;
 use crate::record::{DirectoryId, Epochs};
-use crate::thin;
 use crate::time::Time;
 
 /// The files from which the current state of a partition comes.
@@ -39,19 +39,19 @@ pub(crate) enum Reason {
 
 /// The reason why a new leader may lack committed records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Doubt {
+pub(crate) enum ElectionRisk {
     UncleanBySetting,
     UncleanByCommand,
     /// The election was unclean, and the files do not show who ordered it.
     Unclean,
-    Lacking(Lack),
+    Lacking(EmptyLogCause),
     /// The last leader is back after a crash. It lacks records only if its host lost power.
     Restarted,
 }
 
 /// The reason why a replica has none of the earlier records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Lack {
+pub(crate) enum EmptyLogCause {
     NewDisk,
     /// A reassignment has removed it, and its broker has deleted the log.
     Removed,
@@ -66,7 +66,7 @@ pub(crate) struct Step {
     pub state: PartitionState,
     pub epochs: Epochs,
     pub reason: Reason,
-    pub doubt: Option<Doubt>,
+    pub doubt: Option<ElectionRisk>,
     /// Whether the change has a finding.
     pub is_wrong: bool,
     /// `min.insync.replicas` at that time, if the metadata log has the step.
@@ -88,7 +88,7 @@ impl Step {
     }
 
     /// Whether the partition has a leader, all replicas in sync, and no reassignment.
-    pub fn is_sound(&self) -> bool {
+    pub fn is_healthy(&self) -> bool {
         let state = &self.state;
         state.leader.is_some() && state.isr.len() >= state.replicas.len() && !Assignment::of(state).is_moving()
     }
@@ -118,17 +118,17 @@ pub(crate) struct Partition {
     /// The directories in the order of the replicas.
     pub directories: Vec<DirectoryId>,
     /// The replicas that lack earlier records and have not caught up since.
-    pub lacking: Vec<(BrokerId, Lack)>,
+    pub lacking: Vec<(BrokerId, EmptyLogCause)>,
     /// The last move of a replica to another directory of its broker, while it was alone in the ISR.
     pub moved: Option<(BrokerId, Time)>,
     pub findings: Vec<Finding>,
     pub replicas: BTreeMap<BrokerId, Replica>,
     /// States in log lines that the metadata log does not have, by topic id and partition epoch.
-    pub sightings: BTreeMap<(Option<TopicId>, u32), LoggedState>,
+    pub logged_states: BTreeMap<(Option<TopicId>, u32), LoggedState>,
 }
 
 /// Returns a state without replicas.
-pub(crate) fn blank() -> PartitionState {
+pub(crate) fn empty_state() -> PartitionState {
     PartitionState {
         replicas: Brokers::new(),
         adding: Brokers::new(),
@@ -156,21 +156,21 @@ impl Partition {
         self.directories.get(at).copied()
     }
 
-    pub fn lack(&self, id: BrokerId) -> Option<Lack> {
+    pub fn lack(&self, id: BrokerId) -> Option<EmptyLogCause> {
         self.lacking
             .iter()
             .find(|(other, _)| *other == id)
             .map(|(_, lack)| *lack)
     }
 
-    pub fn mark(&mut self, id: BrokerId, lack: Lack) {
+    pub fn mark(&mut self, id: BrokerId, lack: EmptyLogCause) {
         if self.lack(id).is_none() {
             self.lacking.push((id, lack));
         }
     }
 
     pub fn find(&mut self, finding: Finding) {
-        thin::push_latest(&mut self.findings, finding, Self::FINDINGS_MAX);
+        bounded::push_latest(&mut self.findings, finding, Self::FINDINGS_MAX);
     }
 
     /// Returns the step in which a leader epoch began, if the step before it is there, too.
@@ -196,21 +196,21 @@ impl Partition {
     /// Appends a state. Tracks the replicas that lack records, and doubts their election.
     pub fn push(&mut self, mut step: Step) {
         let after = &step.state;
-        let before = self.state().cloned().unwrap_or_else(blank);
+        let before = self.state().cloned().unwrap_or_else(empty_state);
         let elected = after.leader.filter(|_| after.leader != before.leader);
         if let Some(lack) = elected.and_then(|leader| self.lack(leader)) {
-            step.doubt = Some(Doubt::Lacking(lack));
+            step.doubt = Some(ElectionRisk::Lacking(lack));
         }
         let has_caught_up = |id: &BrokerId| after.isr.contains(id) && !before.isr.contains(id) || Some(*id) == elected;
         let is_member = |id: &BrokerId| after.replicas.contains(id) || after.elr.contains(id);
         self.lacking.retain(|(id, _)| is_member(id) && !has_caught_up(id));
         for id in after.elr.iter().filter(|id| !after.replicas.contains(id)) {
-            self.mark(*id, Lack::Removed);
+            self.mark(*id, EmptyLogCause::Removed);
         }
         self.epochs = step.epochs;
         self.steps.push(step);
-        if thin::is_due(self.steps.len()) {
-            let kept = thin::thin(std::mem::take(&mut self.steps), |step| {
+        if bounded::is_due(self.steps.len()) {
+            let kept = bounded::prune(std::mem::take(&mut self.steps), |step| {
                 step.doubt.is_some() || step.is_wrong
             });
             for (mut step, follows_gap) in kept {

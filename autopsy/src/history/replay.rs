@@ -7,10 +7,13 @@ use models::terms::ids::BrokerId;
 use models::terms::{Choice, UncleanElection};
 use sim_tools::tools::TopicId;
 
-use super::{Broker, Change, Doubt, Finding, History, Lack, Partition, Place, Reason, Source, Step, Stop, blank};
+use super::{
+    Broker, Change, ElectionRisk, EmptyLogCause, Finding, History, Partition, PartitionEntry, Reason, Source, Step,
+    Stop, empty_state,
+};
+use crate::bounded::push_latest;
 use crate::judge::{self, DecisionCheck, DecisionContext, Input};
 use crate::record::{Batch, DirectoryId, Epochs, PartitionRecord, Record};
-use crate::thin::push_latest;
 use crate::time::Time;
 
 /// Gaps that are kept.
@@ -127,7 +130,7 @@ impl History {
                 broker.apply(context.time, record, context.deposed.contains(id));
             }
             Record::Controller(level) => self.release.of_controller = Some(*level),
-            Record::Feature(name, level) => self.release.see_feature(name, *level),
+            Record::Feature(name, level) => self.release.observe_feature(name, *level),
             Record::Topic(name, id) => self.add_topic(name, *id, context),
             Record::RemoveTopic(id) => {
                 let name = self.names.remove(id).unwrap_or_default();
@@ -143,7 +146,7 @@ impl History {
             },
             Record::ClearElr(topic) => self.clear_elr(topic.as_deref(), context),
             Record::Partition(record) => match record.epochs {
-                Some(epochs) => self.put(record, epochs, context),
+                Some(epochs) => self.apply_partition_record(record, epochs, context),
                 None => self.change(record, context),
             },
         }
@@ -168,7 +171,7 @@ impl History {
                 None => online.len() > 1,
             };
             if is_replica && !is_kept {
-                partition.mark(id, Lack::NewDisk);
+                partition.mark(id, EmptyLogCause::NewDisk);
             }
         }
     }
@@ -232,9 +235,9 @@ impl History {
     }
 
     /// Applies a `PartitionRecord`.
-    fn put(&mut self, record: &PartitionRecord, epochs: Epochs, context: &Context) {
+    fn apply_partition_record(&mut self, record: &PartitionRecord, epochs: Epochs, context: &Context) {
         self.partition_by_id(record);
-        let min_isr = self.place(record).settings().min_isr;
+        let min_isr = self.entry(record).settings().min_isr;
         let partition = self.partition_by_id(record);
         if partition.source == Source::Fragment {
             (partition.steps, partition.source) = (Vec::new(), Source::Metadata);
@@ -243,7 +246,7 @@ impl History {
         if partition.steps.is_empty() || partition.epochs.leader != epochs.leader {
             partition.covered_after = Some(epochs.leader);
         }
-        let state = judge::merged(&record.change, &blank());
+        let state = judge::merged(&record.change, &empty_state());
         if partition.state().is_some_and(|known| judge::is_same(known, &state))
             && partition.epochs.leader == epochs.leader
         {
@@ -257,7 +260,7 @@ impl History {
         };
         let mut step = Step::new(context.time, state, epochs, reason);
         (step.record, step.min_isr) = (context.record, min_isr);
-        step.doubt = (step.state.recovery == Recovery::Recovering).then_some(Doubt::Unclean);
+        step.doubt = (step.state.recovery == Recovery::Recovering).then_some(ElectionRisk::Unclean);
         partition.push(step);
     }
 
@@ -267,33 +270,33 @@ impl History {
         if partition.steps.is_empty() {
             partition.source = Source::Fragment;
         }
-        let place = self.place(record);
-        let before = place.partition.state().cloned().unwrap_or_else(blank);
+        let entry = self.entry(record);
+        let before = entry.partition.state().cloned().unwrap_or_else(empty_state);
         let mut after = judge::merged(&record.change, &before);
-        if place.partition.source == Source::Fragment {
+        if entry.partition.source == Source::Fragment {
             complete_fragment(
                 &mut after,
-                place.partition.steps.is_empty() && record.change.leader.is_none(),
+                entry.partition.steps.is_empty() && record.change.leader.is_none(),
             );
         }
-        let epochs = place.partition.epochs.next(record.change.leader.is_some());
+        let epochs = entry.partition.epochs.next(record.change.leader.is_some());
         let mut step = Step::new(context.time, after, epochs, Reason::Unknown);
-        (step.record, step.min_isr) = (context.record, place.settings().min_isr);
+        (step.record, step.min_isr) = (context.record, entry.settings().min_isr);
         let is_judged = self.log.is_whole && context.record.is_some();
-        let finding = place.judge(&before, &mut step, context).filter(|_| is_judged);
+        let finding = entry.judge(&before, &mut step, context).filter(|_| is_judged);
         step.is_wrong = finding.is_some();
         if let Reason::Input(Input::Leave(id)) = step.reason
             && before.leader == Some(id)
         {
             context.deposed.insert(id);
         }
-        let moves = place.directory_changes(record, &step.state);
+        let moves = entry.directory_changes(record, &step.state);
         self.log.judged += u64::from(is_judged);
         self.log.wrong += u64::from(step.is_wrong);
         let partition = self.partition_by_id(record);
         for (id, is_new_disk) in moves {
             match is_new_disk {
-                true => partition.mark(id, Lack::NewDisk),
+                true => partition.mark(id, EmptyLogCause::NewDisk),
                 false if before.isr[..] == [id] => partition.moved = Some((id, context.time)),
                 false => {}
             }
@@ -309,10 +312,10 @@ impl History {
         }
     }
 
-    fn place(&self, record: &PartitionRecord) -> Place<'_> {
+    fn entry(&self, record: &PartitionRecord) -> PartitionEntry<'_> {
         let topic_name = &self.names[&record.topic];
         let topic = &self.topics[topic_name];
-        Place {
+        PartitionEntry {
             history: self,
             topic_name,
             topic,
@@ -344,7 +347,7 @@ impl Epochs {
     }
 }
 
-impl Place<'_> {
+impl PartitionEntry<'_> {
     /// Gives a step its reason and its doubt. Returns a finding if no rule allows it, or if it has a known defect.
     fn judge(&self, before: &PartitionState, step: &mut Step, context: &Context) -> Option<Finding> {
         let after = &step.state;
@@ -359,7 +362,7 @@ impl Place<'_> {
                 .filter(|_| context.is_split)
                 .map(|id| Input::Leave(*id)),
         );
-        let ruling = self.decision_context(before, |decision_context| self.ruling(decision_context, &inputs, after));
+        let check = self.with_decision_context(before, |context| self.check_decision(context, &inputs, after));
         let finding = |defect, expected| Finding {
             time: step.time,
             record: step.record,
@@ -368,19 +371,17 @@ impl Place<'_> {
             after: after.clone(),
             expected,
         };
-        let Some(DecisionCheck { input, choice, defect }) = ruling else {
+        let Some(DecisionCheck { input, choice, defect }) = check else {
             let is_outsider = |id: BrokerId| !before.isr.contains(&id) && !before.elr.contains(&id);
             let is_unclean = match self.history.log.is_whole {
                 true => after.leader.is_some_and(is_outsider),
                 false => (before.recovery, after.recovery) == (Recovery::Recovered, Recovery::Recovering),
             };
             let found = finding(
-                self.decision_context(before, |decision_context| {
-                    decision_context.fitting_defect(&inputs, after)
-                }),
+                self.with_decision_context(before, |context| context.fitting_defect(&inputs, after)),
                 None,
             );
-            step.doubt = is_unclean.then_some(Doubt::Unclean);
+            step.doubt = is_unclean.then_some(ElectionRisk::Unclean);
             return Some(found);
         };
         let features = self.history.release.features();
@@ -395,12 +396,12 @@ impl Place<'_> {
         let elected = after.leader.filter(|_| after.leader != before.leader);
         let is_by_setting = elected.is_some_and(|id| context.unfenced.contains(&id)) || input != Input::Force;
         step.doubt = match choice {
-            Choice::Unclean if is_by_setting => Some(Doubt::UncleanBySetting),
-            Choice::Unclean => Some(Doubt::UncleanByCommand),
-            Choice::LastKnown => Some(Doubt::Restarted),
+            Choice::Unclean if is_by_setting => Some(ElectionRisk::UncleanBySetting),
+            Choice::Unclean => Some(ElectionRisk::UncleanByCommand),
+            Choice::LastKnown => Some(ElectionRisk::Restarted),
             Choice::Clean if before.leader.is_none() && !features.elr.is_on() => elected
                 .filter(|id| self.is_back_from_crash(*id))
-                .map(|_| Doubt::Restarted),
+                .map(|_| ElectionRisk::Restarted),
             Choice::Clean => None,
         };
         step.reason = Reason::Input(input);
@@ -408,7 +409,7 @@ impl Place<'_> {
     }
 
     /// Judges under the rules of the release. Falls back on the settings and releases that the files do not rule out.
-    fn ruling(
+    fn check_decision(
         &self,
         decision_context: DecisionContext<'_>,
         inputs: &[Input],

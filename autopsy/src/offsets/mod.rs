@@ -3,16 +3,16 @@
 //! A leader epoch that starts at an offset replaces all older records from that offset on. The evidence for such records is a
 //! truncation, a disk that has shrunk, or a replica that still has them.
 
-mod walk;
+mod replica;
 
 use std::collections::BTreeMap;
 
 use models::terms::ids::BrokerId;
 use serde::Serialize;
 
-use crate::history::{Doubt, Lack, Place};
+use crate::history::{ElectionRisk, EmptyLogCause, PartitionEntry};
 use crate::time::{MINUTE, Time};
-use walk::{Term, Walk, Way};
+use replica::{DropCause, ReplicaHistory, Term};
 
 /// The time after the change of a directory in which its copy may still be behind.
 const MOVE_TIME: i64 = 2 * MINUTE;
@@ -70,7 +70,7 @@ pub enum Certainty {
 
 /// The end of a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct End {
+pub(crate) struct LogEnd {
     pub offset: u64,
     /// False for a lower bound.
     pub is_exact: bool,
@@ -84,70 +84,70 @@ pub(crate) struct Loss {
     pub step: Option<usize>,
     pub leader: Option<BrokerId>,
     pub from: Option<u64>,
-    pub to: End,
+    pub to: LogEnd,
     pub cause: Cause,
     pub certainty: Certainty,
     /// The brokers that had some of the records, each with the end of its log.
-    pub holders: BTreeMap<BrokerId, End>,
+    pub holders: BTreeMap<BrokerId, LogEnd>,
     /// The brokers that have dropped the records, with the times.
     pub cuts: BTreeMap<BrokerId, Time>,
     /// The leader that missed an election, and the time at which it went on.
     pub missed: Option<(BrokerId, Time)>,
     committed: u64,
-    disk: Option<Way>,
+    disk: Option<DropCause>,
 }
 
 /// The logs of a partition.
 pub(crate) struct Logs<'h> {
-    place: Place<'h>,
-    walks: BTreeMap<BrokerId, Walk>,
+    entry: PartitionEntry<'h>,
+    walks: BTreeMap<BrokerId, ReplicaHistory>,
     /// The start offset of each leader epoch.
     starts: BTreeMap<u32, u64>,
 }
 
 impl<'h> Logs<'h> {
-    pub fn of(place: Place<'h>) -> Self {
-        let replicas = place.partition.replicas.iter();
+    pub fn of(entry: PartitionEntry<'h>) -> Self {
+        let replicas = entry.partition.replicas.iter();
         let walks: BTreeMap<_, _> = replicas
-            .filter_map(|(id, replica)| Some((*id, Walk::of(place, *id, replica)?)))
+            .filter_map(|(id, replica)| Some((*id, ReplicaHistory::of(entry, *id, replica)?)))
             .collect();
         let mut starts = BTreeMap::new();
         // The first entry of a checkpoint moves when old records are deleted, so the log of the leader has priority.
         let cached = walks
             .keys()
-            .flat_map(|id| place.partition.replicas[id].epochs.iter().flatten());
+            .flat_map(|id| entry.partition.replicas[id].epochs.iter().flatten());
         for (epoch, start) in walks.values().flat_map(|walk| &walk.starts).chain(cached) {
             starts
                 .entry(*epoch)
                 .and_modify(|known: &mut u64| *known = (*known).min(*start))
                 .or_insert(*start);
         }
-        Self { place, walks, starts }
+        Self { entry, walks, starts }
     }
 
     /// Returns the current end of the log of a replica, if a file bears on it.
-    pub fn end(&self, id: BrokerId) -> Option<End> {
+    pub fn end(&self, id: BrokerId) -> Option<LogEnd> {
         let open = &self.walks.get(&id)?.open;
         // Records that a later leader has replaced do not count.
         let replaced = self
             .starts
             .iter()
-            .filter(|(epoch, _)| open.epoch.is_some_and(|own| **epoch > own));
+            .filter(|(epoch, _)| open.epoch.is_some_and(|open_epoch| **epoch > open_epoch));
         let offset = replaced.map(|(_, start)| *start).fold(open.end, u64::min);
-        (open.is_final || open.end > 0).then_some(End {
+        (open.is_final || open.end > 0).then_some(LogEnd {
             offset,
             is_exact: open.is_final,
         })
     }
 
     /// Returns the ends of all replicas.
-    pub fn ends(&self) -> impl Iterator<Item = (BrokerId, End)> + '_ {
+    pub fn ends(&self) -> impl Iterator<Item = (BrokerId, LogEnd)> + '_ {
         self.walks.keys().filter_map(|id| Some((*id, self.end(*id)?)))
     }
 
     /// Returns the end of the most complete log, which is that of the last leader.
-    pub fn longest(&self) -> End {
-        let partition = self.place.partition;
+    pub fn longest(&self) -> LogEnd {
+        let partition = self.entry.partition;
         let leader = partition
             .last_led(partition.steps.len())
             .and_then(|at| partition.steps[at].state.leader);
@@ -161,7 +161,7 @@ impl<'h> Logs<'h> {
         let is_exact = leader
             .and_then(|id| self.end(id))
             .is_some_and(|end| end.is_exact && end.offset == offset);
-        End { offset, is_exact }
+        LogEnd { offset, is_exact }
     }
 
     /// Returns the first exact end of a replica at or after a time.
@@ -171,7 +171,7 @@ impl<'h> Logs<'h> {
         let cut = walk
             .cuts
             .iter()
-            .find(|cut| cut.way != Way::Truncation && cut.time >= time);
+            .find(|cut| cut.way != DropCause::Truncation && cut.time >= time);
         later
             .max(cut.map(|cut| cut.before.end))
             .or(Some(walk.open.end).filter(|end| *end > 0))
@@ -179,7 +179,7 @@ impl<'h> Logs<'h> {
 
     /// Whether the disk of a replica has lost records that it has not fetched again.
     pub fn has_shrunk(&self, id: BrokerId) -> bool {
-        self.walks.get(&id).is_some_and(Walk::has_deficit)
+        self.walks.get(&id).is_some_and(ReplicaHistory::has_deficit)
     }
 
     /// Returns the losses in the order of their elections.
@@ -192,10 +192,11 @@ impl<'h> Logs<'h> {
                     .entry((epoch, cut.from))
                     .or_insert_with(|| self.loss(epoch, Some(cut.from)));
                 // A log can grow unseen between its last observation and a crash.
-                let is_fresh = matches!(cut.way, Way::Truncation | Way::Swap) && cut.before.exact_at.is_some();
+                let is_fresh =
+                    matches!(cut.way, DropCause::Truncation | DropCause::Swap) && cut.before.exact_at.is_some();
                 loss.add(*id, &cut.before, is_fresh || cut.before.is_final);
                 loss.cuts.entry(*id).or_insert(cut.time);
-                if cut.way != Way::Truncation {
+                if cut.way != DropCause::Truncation {
                     (loss.disk, loss.leader) = (Some(cut.way), Some(*id));
                 }
             }
@@ -213,7 +214,7 @@ impl<'h> Logs<'h> {
             }
         }
         let mut losses: Vec<Loss> = found.into_values().map(|loss| self.classified(loss)).collect();
-        let steps = self.place.partition.steps.iter().filter(|step| step.doubt.is_some());
+        let steps = self.entry.partition.steps.iter().filter(|step| step.doubt.is_some());
         let unproven = steps.filter(|step| !losses.iter().any(|loss| loss.epoch == Some(step.epochs.leader)));
         let possible: Vec<Loss> = unproven.filter_map(|step| self.possible(step.epochs.leader)).collect();
         losses.extend(possible);
@@ -221,8 +222,8 @@ impl<'h> Logs<'h> {
         fold_repeats(losses)
     }
 
-    fn doubt(&self, epoch: u32) -> Option<Doubt> {
-        let partition = self.place.partition;
+    fn doubt(&self, epoch: u32) -> Option<ElectionRisk> {
+        let partition = self.entry.partition;
         partition.steps[partition.election(epoch)?].doubt
     }
 
@@ -235,7 +236,7 @@ impl<'h> Logs<'h> {
             .filter(|(_, start)| **start == from)
             .map(|(epoch, _)| *epoch);
         let doubted = self
-            .place
+            .entry
             .partition
             .steps
             .iter()
@@ -248,9 +249,10 @@ impl<'h> Logs<'h> {
 
     /// Returns the term in which a replica had records that a leader epoch replaces.
     fn replaced_term(&self, id: BrokerId, epoch: u32, start: u64) -> Option<Term> {
-        let (walk, partition) = (&self.walks[&id], self.place.partition);
-        let spans =
-            |term: &&Term| term.epoch.is_some_and(|own| own < epoch) && term.until.is_none_or(|until| until >= epoch);
+        let (walk, partition) = (&self.walks[&id], self.entry.partition);
+        let spans = |term: &&Term| {
+            term.epoch.is_some_and(|term_epoch| term_epoch < epoch) && term.until.is_none_or(|until| until >= epoch)
+        };
         let term = *walk.terms.iter().chain([&walk.open]).find(spans)?;
         let is_replaced_earlier = self
             .starts
@@ -263,30 +265,30 @@ impl<'h> Logs<'h> {
             is_later && (step.state.leader == Some(id) || step.epochs.leader >= epoch && step.state.isr.contains(&id))
         };
         let has_server_log = self
-            .place
+            .entry
             .history
             .processes
             .get(&id)
             .is_some_and(|process| process.has_server_log);
         let is_proven = match term.until {
             Some(_) => self.doubt(epoch).is_some() || term.is_logged && !has_server_log,
-            None => partition.replicas[&id].epochs.is_some() || self.place.history.is_up(id) == Some(false),
+            None => partition.replicas[&id].epochs.is_some() || self.entry.history.is_up(id) == Some(false),
         };
         let is_kept = term.end <= start || term.leads_next || is_replaced_earlier;
         (!is_kept && is_proven && !partition.steps.iter().any(is_hidden)).then_some(term)
     }
 
     fn loss(&self, epoch: Option<u32>, from: Option<u64>) -> Loss {
-        let partition = self.place.partition;
+        let partition = self.entry.partition;
         let step = epoch.and_then(|epoch| partition.election(epoch));
-        let has_led = |walk: &Walk| walk.starts.iter().any(|(led, _)| Some(*led) == epoch);
+        let has_led = |walk: &ReplicaHistory| walk.starts.iter().any(|(led, _)| Some(*led) == epoch);
         let logged = || self.walks.iter().find(|(_, walk)| has_led(walk)).map(|(id, _)| *id);
         Loss {
             epoch,
             step,
             leader: step.and_then(|at| partition.steps[at].state.leader).or_else(logged),
             from,
-            to: End::default(),
+            to: LogEnd::default(),
             cause: Cause::Unknown,
             certainty: Certainty::Lost,
             holders: BTreeMap::new(),
@@ -299,7 +301,7 @@ impl<'h> Logs<'h> {
 
     /// Returns the leader before an election, with its last term before it.
     fn previous(&self, loss: &Loss) -> Option<(BrokerId, Option<&Term>)> {
-        let partition = self.place.partition;
+        let partition = self.entry.partition;
         let step = &partition.steps[partition.last_led(loss.step?)?];
         let id = step.state.leader?;
         let mut terms = self
@@ -338,9 +340,9 @@ impl<'h> Logs<'h> {
             .find(|(id, missed)| had_them(*id, missed.epoch))
             .map(|(id, missed)| (id, missed.time));
         loss.cause = match (loss.disk, loss.epoch.and_then(|epoch| self.doubt(epoch))) {
-            (Some(Way::Swap), _) => Cause::MovedDirectory,
-            (Some(Way::EmptyDisk), _) => Cause::EmptyDisk,
-            (Some(Way::ShorterLog), None) => Cause::ShorterLog,
+            (Some(DropCause::Swap), _) => Cause::MovedDirectory,
+            (Some(DropCause::EmptyDisk), _) => Cause::EmptyDisk,
+            (Some(DropCause::ShorterLog), None) => Cause::ShorterLog,
             (_, Some(doubt)) => self.cause(doubt, &loss),
             (_, None) if loss.missed.is_some() => Cause::MissedDeposition,
             (_, None) if loss.step.is_some() || self.is_covered(loss.epoch) => Cause::CleanElection,
@@ -356,13 +358,13 @@ impl<'h> Logs<'h> {
 
     /// Whether the metadata log has had the election of an epoch. Its step is dropped in time only if it was clean.
     fn is_covered(&self, epoch: Option<u32>) -> bool {
-        let partition = self.place.partition;
+        let partition = self.entry.partition;
         let is_in_log = |(after, epoch): (u32, u32)| after < epoch && epoch <= partition.epochs.leader;
-        self.place.history.log.is_whole && partition.covered_after.zip(epoch).is_some_and(is_in_log)
+        self.entry.history.log.is_whole && partition.covered_after.zip(epoch).is_some_and(is_in_log)
     }
 
-    fn cause(&self, doubt: Doubt, loss: &Loss) -> Cause {
-        let partition = self.place.partition;
+    fn cause(&self, doubt: ElectionRisk, loss: &Loss) -> Cause {
+        let partition = self.entry.partition;
         let crash = loss
             .step
             .and_then(|at| partition.steps.get(partition.last_led(at)? + 1));
@@ -371,18 +373,18 @@ impl<'h> Logs<'h> {
             .zip(crash)
             .filter(|((id, _), _)| Some(*id) == loss.leader);
         match doubt {
-            Doubt::UncleanBySetting => Cause::UncleanBySetting,
-            Doubt::UncleanByCommand => Cause::UncleanByCommand,
-            Doubt::Unclean if self.place.settings().unclean == Some(true) => Cause::UncleanBySetting,
-            Doubt::Unclean => Cause::Unclean,
-            Doubt::Lacking(Lack::NewDisk) => Cause::EmptyDisk,
-            Doubt::Lacking(Lack::Removed) => Cause::MovedElr,
-            Doubt::Restarted
+            ElectionRisk::UncleanBySetting => Cause::UncleanBySetting,
+            ElectionRisk::UncleanByCommand => Cause::UncleanByCommand,
+            ElectionRisk::Unclean if self.entry.settings().unclean == Some(true) => Cause::UncleanBySetting,
+            ElectionRisk::Unclean => Cause::Unclean,
+            ElectionRisk::Lacking(EmptyLogCause::NewDisk) => Cause::EmptyDisk,
+            ElectionRisk::Lacking(EmptyLogCause::Removed) => Cause::MovedElr,
+            ElectionRisk::Restarted
                 if moved.is_some_and(|((_, time), crash)| (0..MOVE_TIME).contains(&crash.time.since(time))) =>
             {
                 Cause::MovedDirectory
             }
-            Doubt::Restarted => Cause::ShorterLog,
+            ElectionRisk::Restarted => Cause::ShorterLog,
         }
     }
 
@@ -400,7 +402,7 @@ impl<'h> Logs<'h> {
         // A swap of directories is in `server.log`.
         let is_logged = loss
             .leader
-            .and_then(|id| self.place.history.processes.get(&id))
+            .and_then(|id| self.entry.history.processes.get(&id))
             .is_some_and(|process| process.has_server_log);
         if is_harmless || loss.cause == Cause::ShorterLog || loss.cause == Cause::MovedDirectory && is_logged {
             return None;
@@ -422,7 +424,7 @@ impl Loss {
     fn add(&mut self, id: BrokerId, term: &Term, is_exact: bool) {
         // A truncation shows at least one record.
         let offset = term.end.max(self.from.unwrap_or(0).saturating_add(1));
-        let end = End {
+        let end = LogEnd {
             offset,
             is_exact: is_exact && offset == term.end,
         };

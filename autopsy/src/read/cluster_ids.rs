@@ -7,10 +7,10 @@ use super::error::Error;
 
 /// The cluster ids in the files, each with its first file.
 #[derive(Default)]
-pub(super) struct Clusters(BTreeMap<String, PathBuf>);
+pub(super) struct ClusterIds(BTreeMap<String, PathBuf>);
 
-impl Clusters {
-    pub fn see(&mut self, id: &str, path: &Path) {
+impl ClusterIds {
+    pub fn observe(&mut self, id: &str, path: &Path) {
         // One log can be from a host that was formatted again. Its last id counts.
         self.0.retain(|_, other| other != path);
         if id.len() == 22 {

@@ -7,8 +7,8 @@ use sim_tools::tools::pasted;
 
 use super::files::{decoded, head, is_utf16, name, partition};
 use super::{dump, segment};
-use crate::file_kind::Kind;
-use crate::time::Stamp;
+use crate::file_kind::FileKind;
+use crate::time::Timestamp;
 
 /// Files with the format of `replication-offset-checkpoint` and another meaning.
 const OTHER_CHECKPOINTS: [&str; 3] = ["recovery-point", "log-start", "cleaner"];
@@ -17,7 +17,7 @@ const OTHER_CHECKPOINTS: [&str; 3] = ["recovery-point", "log-start", "cleaner"];
 const INDEXES: [&str; 5] = ["index", "timeindex", "txnindex", "snapshot", "metadata"];
 
 /// Returns the kind of a file, or `None` for a file that is of no use here.
-pub(crate) fn kind(path: &Path) -> io::Result<Option<Kind>> {
+pub(crate) fn kind(path: &Path) -> io::Result<Option<FileKind>> {
     let extension = path.extension().and_then(|extension| extension.to_str());
     let is_numbered = name(path).starts_with("00000") || name(path).starts_with("partition.");
     if is_numbered && extension.is_some_and(|extension| INDEXES.contains(&extension)) {
@@ -29,12 +29,12 @@ pub(crate) fn kind(path: &Path) -> io::Result<Option<Kind>> {
         let folder = path.parent().map_or("", name);
         let is_of_topic = partition(folder).is_some() && path.with_file_name("partition.metadata").exists();
         let kind = segment::kind(&bytes).filter(|_| !is_of_topic || folder.contains("metadata"));
-        return Ok(Some(kind.unwrap_or(Kind::Data)));
+        return Ok(Some(kind.unwrap_or(FileKind::Data)));
     }
     Ok(text_kind(path, &decoded(&bytes)))
 }
 
-fn text_kind(path: &Path, text: &str) -> Option<Kind> {
+fn text_kind(path: &Path, text: &str) -> Option<FileKind> {
     let lines = || text.lines().map(str::trim);
     if let Some(kind) = dump::kind(text) {
         return Some(kind);
@@ -43,37 +43,37 @@ fn text_kind(path: &Path, text: &str) -> Option<Kind> {
         return kind;
     }
     if name(path).starts_with("meta.properties") {
-        return Some(Kind::Identity);
+        return Some(FileKind::Identity);
     }
     let is_quorum =
         |line: &str| line.starts_with("HighWatermark:") || line.starts_with("NodeId") && line.contains("LogEndOffset");
     if lines().any(is_quorum) {
-        return Some(Kind::Quorum);
+        return Some(FileKind::Quorum);
     }
     let has_level = |line: &&str| {
         ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"]
             .iter()
             .any(|level| line.contains(level))
     };
-    let has_stamp = lines().filter(has_level).any(|line| Stamp::find(line).is_some());
+    let has_stamp = lines().filter(has_level).any(|line| Timestamp::find(line).is_some());
     let is_log = has_stamp || text.contains("[Broker id=") || text.contains("[QuorumController id=");
     // A tool can log warnings before its table, and a line of a controller can resemble a row.
     match pasted::has_topics(text, 200) && (!is_log || text.contains("Isr:")) {
-        true => Some(Kind::Topics),
-        false => is_log.then_some(Kind::Log),
+        true => Some(FileKind::Topics),
+        false => is_log.then_some(FileKind::Log),
     }
 }
 
 /// Recognises Kafka's `CheckpointFile`: the version, the number of entries, and the entries.
-fn checkpoint_kind(path: &Path, text: &str) -> Option<Option<Kind>> {
+fn checkpoint_kind(path: &Path, text: &str) -> Option<Option<FileKind>> {
     let mut lines = text.lines().map(str::trim);
     lines.next().filter(|version| *version == "0")?;
     lines.next()?.parse::<u64>().ok()?;
     let is_other = OTHER_CHECKPOINTS.iter().any(|other| name(path).contains(other));
     Some(match lines.next().map(|entry| entry.split(' ').count()) {
-        Some(2) => Some(Kind::LeaderEpochs),
-        None if name(path).contains("epoch") => Some(Kind::LeaderEpochs),
-        Some(3) | None if !is_other => Some(Kind::HighWatermarks),
+        Some(2) => Some(FileKind::LeaderEpochs),
+        None if name(path).contains("epoch") => Some(FileKind::LeaderEpochs),
+        Some(3) | None if !is_other => Some(FileKind::HighWatermarks),
         Some(_) | None => None,
     })
 }

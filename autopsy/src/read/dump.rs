@@ -6,9 +6,9 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::files::Lines;
-use super::segment::Stop;
+use super::segment::EndOfBatches;
 use super::words::{after, value};
-use crate::file_kind::Kind;
+use crate::file_kind::FileKind;
 use crate::record::{Batch, Record};
 use crate::time::Time;
 
@@ -18,7 +18,7 @@ const RECORDS_MAX: usize = 25_000;
 const OFFSET_END: i64 = 1 << 56;
 
 /// Returns the kind of a dump from its first lines.
-pub(super) fn kind(head: &str) -> Option<Kind> {
+pub(super) fn kind(head: &str) -> Option<FileKind> {
     let has_line = |start: &str| head.lines().any(|line| line.trim_start().starts_with(start));
     let is_metadata = head.contains("payload: {\"type\":\"") && head.contains("_RECORD\",\"version\":");
     // A dump of several files is read as a log.
@@ -27,9 +27,9 @@ pub(super) fn kind(head: &str) -> Option<Kind> {
         .next()
         .is_some_and(|first| first.contains("SnapshotHeader"));
     match (is_metadata && (has_line("| ") || has_line("offset:")), is_snapshot) {
-        (true, true) => Some(Kind::SnapshotDump),
-        (true, false) => Some(Kind::SegmentDump),
-        (false, _) => (has_line("Dumping ") && has_line("baseOffset:")).then_some(Kind::DataDump),
+        (true, true) => Some(FileKind::SnapshotDump),
+        (true, false) => Some(FileKind::SegmentDump),
+        (false, _) => (has_line("Dumping ") && has_line("baseOffset:")).then_some(FileKind::DataDump),
     }
 }
 
@@ -68,16 +68,16 @@ impl Batches {
         })
     }
 
-    pub fn next(&mut self) -> Result<Batch, Stop> {
+    pub fn next(&mut self) -> Result<Batch, EndOfBatches> {
         loop {
             let line = match self.lines.next() {
                 Ok(Some(line)) => String::from_utf8_lossy(line).into_owned(),
-                Ok(None) => return self.last(Stop::End),
-                Err(_) => return self.last(Stop::Cut),
+                Ok(None) => return self.last(EndOfBatches::End),
+                Err(_) => return self.last(EndOfBatches::Cut),
             };
             if line.starts_with("Snapshot end offset") {
                 if self.wanted == Part::Snapshot && self.open.is_some() {
-                    return self.last(Stop::End);
+                    return self.last(EndOfBatches::End);
                 }
                 self.part = Part::Snapshot;
             } else if line.starts_with("Log starting offset") || line.starts_with("Starting offset") {
@@ -91,10 +91,10 @@ impl Batches {
     }
 
     /// Returns the last batch, if it has all its records.
-    fn last(&mut self, stop: Stop) -> Result<Batch, Stop> {
+    fn last(&mut self, stop: EndOfBatches) -> Result<Batch, EndOfBatches> {
         match self.open.take() {
             Some(batch) if batch.end <= self.next => Ok(batch),
-            Some(_) => Err(Stop::Cut),
+            Some(_) => Err(EndOfBatches::Cut),
             None => Err(stop),
         }
     }

@@ -9,7 +9,7 @@ use flate2::bufread::MultiGzDecoder;
 use sim_text::encoding;
 use sim_text::input::diagnostic::Kind as Problem;
 
-use crate::file_kind::Kind;
+use crate::file_kind::FileKind;
 
 /// Bytes at the start of a file that decide its kind.
 const HEAD_BYTES: u64 = 64 << 10;
@@ -22,11 +22,11 @@ const LINE_BYTES_MAX: u64 = 8 << 20;
 #[derive(Clone, Debug)]
 pub(crate) struct Input {
     pub path: PathBuf,
-    pub kind: Kind,
+    pub kind: FileKind,
 }
 
 /// Returns the files at or below these paths, each once, in the order of their names.
-pub(crate) fn below(paths: &[PathBuf]) -> Result<Vec<PathBuf>, (PathBuf, io::Error)> {
+pub(crate) fn list_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, (PathBuf, io::Error)> {
     let (mut files, mut seen) = (Vec::new(), BTreeSet::new());
     for path in paths {
         std::fs::metadata(path).map_err(|why| (path.clone(), why))?;

@@ -8,9 +8,9 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use super::words::{after, broker, first_word, list, value, word};
-use crate::evidence::{Life, Role, Seen};
+use crate::evidence::{ProcessEvent, ReplicaEvent, Role};
 use crate::history::{MIN_ISR, UNCLEAN};
-use crate::record::{DirectoryId, Epochs, PartitionRecord, Record, Register};
+use crate::record::{DirectoryId, Epochs, PartitionRecord, Record, RegisterBrokerRecord};
 
 /// The content of a log line.
 #[derive(Debug)]
@@ -18,14 +18,14 @@ pub(super) enum LogEvent<'l> {
     /// The line has only the id of its process.
     Identity,
     /// An observation of the replica of a partition.
-    Replica(&'l str, Seen),
+    Replica(&'l str, ReplicaEvent),
     /// The topic id of a partition that the broker starts to host.
     Topic(&'l str, TopicId),
     /// The state of a partition, in whole or in part.
-    State(Subject<'l>, Epochs, Box<PartitionChange>),
+    State(PartitionName<'l>, Epochs, Box<PartitionChange>),
     /// The next leader epoch of the partition starts with an unclean election.
     Recovering(&'l str),
-    Life(Life),
+    Life(ProcessEvent),
     /// The broker epoch with which this process has registered.
     Registered(i64),
     /// A record that a controller replays, with the broker epoch that it names.
@@ -45,7 +45,7 @@ pub(super) enum LogEvent<'l> {
 
 /// The name of a partition in a line.
 #[derive(Debug)]
-pub(super) enum Subject<'l> {
+pub(super) enum PartitionName<'l> {
     Named(&'l str, Option<TopicId>),
     Id(TopicId, u32),
 }
@@ -68,27 +68,27 @@ const KINDS: &[(&str, Parser)] = &[
     ("Skipped the become-", skipped),
     ("Creating new partition ", |line| one(LogEvent::Topic(first_word(line.rest), value(line.rest, "topic id ")?))),
     (" was marked as RECOVERING", |line| one(LogEvent::Recovering(word(line.before, "topic partition ")?))),
-    ("Stopped fetchers as part of controlled shutdown", |_| one(LogEvent::Life(Life::Stopping))),
+    ("Stopped fetchers as part of controlled shutdown", |_| one(LogEvent::Life(ProcessEvent::Stopping))),
     // server.log: `LogManager`, `UnifiedLog`, `Partition`, `ReplicaFetcherManager`.
     ("Completed load of Log(dir=", loaded),
     ("Created log for partition ", created),
-    ("Log for partition ", |line| replica(first_word(line.rest), Seen::Deleted).filter(|_| line.rest.contains("renamed to"))),
-    ("Found stray log dir Log(dir=", |line| replica(folder(line.rest)?, Seen::Deleted)),
+    ("Log for partition ", |line| replica(first_word(line.rest), ReplicaEvent::Deleted).filter(|_| line.rest.contains("renamed to"))),
+    ("Found stray log dir Log(dir=", |line| replica(folder(line.rest)?, ReplicaEvent::Deleted)),
     ("Attempting to recover abandoned future log for ", swapped),
-    ("] Truncating to offset ", |line| of_log(line, Seen::Truncated(first_word(line.rest).parse().ok()?))),
-    (" below high watermark ", |line| of_log(line, Seen::Committed(first_word(line.rest).parse().ok()?))),
-    ("] Wrote producer snapshot at offset ", |line| of_log(line, Seen::AtLeast(first_word(line.rest).parse().ok()?))),
-    ("Log loaded for partition ", |line| replica(first_word(line.rest), Seen::Committed(value(line.rest, "high watermark ")?))),
+    ("] Truncating to offset ", |line| of_log(line, ReplicaEvent::Truncated(first_word(line.rest).parse().ok()?))),
+    (" below high watermark ", |line| of_log(line, ReplicaEvent::Committed(first_word(line.rest).parse().ok()?))),
+    ("] Wrote producer snapshot at offset ", |line| of_log(line, ReplicaEvent::AtLeast(first_word(line.rest).parse().ok()?))),
+    ("Log loaded for partition ", |line| replica(first_word(line.rest), ReplicaEvent::Committed(value(line.rest, "high watermark ")?))),
     ("] Shrinking ISR from ", shrinking),
     ("] Added fetcher to broker ", fetchers),
     // server.log: the life of a broker.
-    ("] Transition from SHUTDOWN to STARTING", |line| life(line, Life::Starting)),
-    ("] Transition from STARTING to STARTED", |line| life(line, Life::Serving)),
-    ("] Transition from STARTED to SHUTTING_DOWN", |line| life(line, Life::Stopping)),
-    ("] Transition from SHUTTING_DOWN to SHUTDOWN", |line| life(line, Life::Stopped)),
-    (" since no clean shutdown file was found", |_| one(LogEvent::Life(Life::Recovering))),
-    ("Stopping serving replicas in dir ", |_| one(LogEvent::Life(Life::DirectoryFailed))),
-    ("Shutdown broker because the metadata log dir ", |_| one(LogEvent::Life(Life::DirectoryFailed))),
+    ("] Transition from SHUTDOWN to STARTING", |line| life(line, ProcessEvent::Starting)),
+    ("] Transition from STARTING to STARTED", |line| life(line, ProcessEvent::Serving)),
+    ("] Transition from STARTED to SHUTTING_DOWN", |line| life(line, ProcessEvent::Stopping)),
+    ("] Transition from SHUTTING_DOWN to SHUTDOWN", |line| life(line, ProcessEvent::Stopped)),
+    (" since no clean shutdown file was found", |_| one(LogEvent::Life(ProcessEvent::Recovering))),
+    ("Stopping serving replicas in dir ", |_| one(LogEvent::Life(ProcessEvent::DirectoryFailed))),
+    ("Shutdown broker because the metadata log dir ", |_| one(LogEvent::Life(ProcessEvent::DirectoryFailed))),
     ("] Successfully registered broker ", |line| one(LogEvent::Registered(value(line.rest, "broker epoch ")?))),
     ("] Incarnation ", |line| one(LogEvent::Cluster(word(line.rest, " in cluster ")?))),
     ("Kafka version: ", |line| one(LogEvent::Release(first_word(line.rest)))),
@@ -108,8 +108,8 @@ const KINDS: &[(&str, Parser)] = &[
     ("Replayed ConfigRecord for ConfigResource(type=", config),
     ("Replayed a FeatureLevelRecord setting ", feature),
     ("] Removed ELRs from ", |line| replayed(Record::ClearElr(word(line.rest, "of topic ").map(str::to_owned))).filter(|_| !line.rest.starts_with("0 "))),
-    ("Replayed PartitionRecord for ", |line| registration(Subject::Named(word(line.rest, "partition ")?, value(line.rest, "topic ID ")), line.rest).and_then(one)),
-    ("Setting new leader for topicId ", |line| registration(Subject::Id(value(line.rest, "")?, value(line.rest, "partition ")?), line.rest).and_then(one)),
+    ("Replayed PartitionRecord for ", |line| registration(PartitionName::Named(word(line.rest, "partition ")?, value(line.rest, "topic ID ")), line.rest).and_then(one)),
+    ("Setting new leader for topicId ", |line| registration(PartitionName::Id(value(line.rest, "")?, value(line.rest, "partition ")?), line.rest).and_then(one)),
     ("UNCLEAN partition change for ", unclean),
     ("Replayed partition assignment change PartitionChangeRecord(", assignment),
 ];
@@ -157,7 +157,7 @@ fn one(said: LogEvent<'_>) -> Option<Vec<LogEvent<'_>>> {
     Some(vec![said])
 }
 
-fn replica(partition: &str, seen: Seen) -> Option<Vec<LogEvent<'_>>> {
+fn replica(partition: &str, seen: ReplicaEvent) -> Option<Vec<LogEvent<'_>>> {
     one(LogEvent::Replica(partition, seen))
 }
 
@@ -165,11 +165,11 @@ fn replayed<'l>(record: Record) -> Option<Vec<LogEvent<'l>>> {
     one(LogEvent::Replayed(record, 0))
 }
 
-fn of_log(line: Line<'_>, seen: Seen) -> Option<Vec<LogEvent<'_>>> {
+fn of_log(line: Line<'_>, seen: ReplicaEvent) -> Option<Vec<LogEvent<'_>>> {
     replica(word(line.whole, " partition=")?, seen)
 }
 
-fn life(line: Line<'_>, life: Life) -> Option<Vec<LogEvent<'_>>> {
+fn life(line: Line<'_>, life: ProcessEvent) -> Option<Vec<LogEvent<'_>>> {
     one(LogEvent::Life(life)).filter(|_| line.before.contains("[BrokerServer id="))
 }
 
@@ -200,7 +200,7 @@ fn role(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
         led_before: previous_epoch.is_some() && broker(rest, "Previous leader Some(") == writer(before),
         is_state_change: true,
     };
-    let mut said = vec![LogEvent::Replica(partition, Seen::Role(role))];
+    let mut said = vec![LogEvent::Replica(partition, ReplicaEvent::Role(role))];
     let change = PartitionChange {
         leader: Some(leader),
         isr: list(rest, "ISR "),
@@ -208,7 +208,7 @@ fn role(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
         removing: list(rest, "removing replicas "),
         ..PartitionChange::default()
     };
-    let subject = Subject::Named(partition, value(before, "topic id Some("));
+    let subject = PartitionName::Named(partition, value(before, "topic id Some("));
     let epochs = value(rest, "partition epoch ").map(|partition| Epochs {
         leader: epoch,
         partition,
@@ -219,14 +219,17 @@ fn role(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
 
 fn skipped(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let partition = word(line.rest, "state change for ")?;
-    let state = registration(Subject::Named(partition, value(line.rest, "topic id Some(")), line.rest);
-    let committed =
-        value(line.rest, "Current high watermark ").map(|end| LogEvent::Replica(partition, Seen::Committed(end)));
+    let state = registration(
+        PartitionName::Named(partition, value(line.rest, "topic id Some(")),
+        line.rest,
+    );
+    let committed = value(line.rest, "Current high watermark ")
+        .map(|end| LogEvent::Replica(partition, ReplicaEvent::Committed(end)));
     Some(state.into_iter().chain(committed).collect())
 }
 
 /// Parses a `PartitionRegistration`, or the `LeaderAndIsrPartitionState` that brokers of 3.9 print.
-fn registration<'l>(subject: Subject<'l>, text: &'l str) -> Option<LogEvent<'l>> {
+fn registration<'l>(subject: PartitionName<'l>, text: &'l str) -> Option<LogEvent<'l>> {
     let state = after(text, "PartitionRegistration").or_else(|| after(text, "PartitionState"))?;
     let state = state.split("change record").next()?;
     let is_recovering = matches!(word(state, "leaderRecoveryState="), Some("RECOVERING" | "1"));
@@ -260,27 +263,27 @@ fn lists(text: &str) -> PartitionChange {
 
 fn loaded(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let partition = folder(line.rest)?;
-    let topic = value(line.rest, "topicId=").map(Seen::topic);
+    let topic = value(line.rest, "topicId=").map(ReplicaEvent::topic);
     let seen = topic
         .into_iter()
-        .chain([Seen::Loaded(value(line.rest, "logEndOffset=")?)]);
+        .chain([ReplicaEvent::Loaded(value(line.rest, "logEndOffset=")?)]);
     Some(seen.map(|seen| LogEvent::Replica(partition, seen)).collect())
 }
 
 fn created(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
-    replica(first_word(line.rest), Seen::Created).filter(|_| !line.rest.contains("-future with properties"))
+    replica(first_word(line.rest), ReplicaEvent::Created).filter(|_| !line.rest.contains("-future with properties"))
 }
 
 fn swapped(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let (copy, log) = line.rest.split_once(" and removing ")?;
     let (kept, removed) = (value(copy, "logEndOffset=")?, value(log, "logEndOffset=")?);
-    replica(first_word(line.rest), Seen::Swapped { kept, removed })
+    replica(first_word(line.rest), ReplicaEvent::Swapped { kept, removed })
 }
 
 fn shrinking(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let partition = word(line.before, "[Partition ")?;
-    let committed = Seen::Committed(value(line.rest, "highWatermark: ")?);
-    let end = Seen::AtLeast(value(line.rest, "endOffset: ")?);
+    let committed = ReplicaEvent::Committed(value(line.rest, "highWatermark: ")?);
+    let end = ReplicaEvent::AtLeast(value(line.rest, "endOffset: ")?);
     Some(vec![
         LogEvent::Replica(partition, committed),
         LogEvent::Replica(partition, end),
@@ -304,7 +307,7 @@ fn fetchers(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
             led_before: false,
             is_state_change: false,
         };
-        Some(LogEvent::Replica(partition, Seen::Role(role)))
+        Some(LogEvent::Replica(partition, ReplicaEvent::Role(role)))
     });
     Some(said.collect())
 }
@@ -316,7 +319,7 @@ fn registers(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
         .split(", ")
         .filter_map(|id| id.parse::<TopicId>().ok());
     let epoch = value(line.rest, "brokerEpoch=")?;
-    let register = Register {
+    let register = RegisterBrokerRecord {
         id: broker(line.rest, "brokerId=")?,
         is_fenced: value(line.rest, "fenced=").unwrap_or(true),
         is_shutting_down: false,
@@ -370,7 +373,7 @@ fn unclean(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
         leader: value(new("leaderEpoch: ")?, "")?,
         partition: value(new("partitionEpoch: ")?, "")?,
     };
-    let subject = Subject::Named(first_word(line.rest), value(line.rest, "topic ID "));
+    let subject = PartitionName::Named(first_word(line.rest), value(line.rest, "topic ID "));
     one(LogEvent::State(subject, epochs, Box::new(change)))
 }
 
@@ -387,7 +390,11 @@ fn assignment(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     match value(result, "leaderEpoch: ").zip(value(result, "partitionEpoch: ")) {
         Some((leader, partition)) => {
             let epochs = Epochs { leader, partition };
-            one(LogEvent::State(Subject::Id(topic, index), epochs, Box::new(change)))
+            one(LogEvent::State(
+                PartitionName::Id(topic, index),
+                epochs,
+                Box::new(change),
+            ))
         }
         None => replayed(Record::Partition(Box::new(PartitionRecord {
             topic,

@@ -7,20 +7,20 @@ use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
-use super::cluster_ids::Clusters;
+use super::cluster_ids::ClusterIds;
 use super::files::{self, Lines};
-use super::line::{self, LogEvent, Subject};
-use super::owners::Owners;
-use super::zones::{Reference, Shifts, Zones};
-use crate::evidence::{FileIndex, Life, Logged, LoggedState, Seen};
+use super::line::{self, LogEvent, PartitionName};
+use super::owners::FileOwners;
+use super::zones::{Reference, ZoneOffsets, Zones};
+use crate::bounded;
+use crate::evidence::{FileIndex, LogTime, LoggedState, ProcessEvent, ReplicaEvent};
 use crate::history::{History, Reason, Source};
 use crate::record::{Epochs, Record};
-use crate::thin;
-use crate::time::{Stamp, Time};
+use crate::time::{Time, Timestamp};
 
 /// Events that are kept of each process, and states of each partition that only logs have.
 const LIFE_MAX: usize = 1024;
-const SIGHTINGS_MAX: usize = 24;
+const LOGGED_STATES_MAX: usize = 24;
 /// Records that are kept from the logs of controllers.
 const REPLAYED_MAX: usize = 500_000;
 /// Prefixes of lines that are kept. A container runtime has one for each process.
@@ -30,19 +30,19 @@ const PREFIXES_MAX: usize = 1000;
 struct Log<'p> {
     path: &'p Path,
     is_state_changes: bool,
-    start: Option<Stamp>,
+    start: Option<Timestamp>,
 }
 
 struct Reader<'r> {
     history: &'r mut History,
-    clusters: &'r mut Clusters,
+    clusters: &'r mut ClusterIds,
     zones: Zones,
     /// The first line for each broker epoch.
-    registrations: BTreeMap<(BrokerId, i64), Logged>,
+    registrations: BTreeMap<(BrokerId, i64), LogTime>,
     /// The records in logs of controllers, by their text and by how often one process has replayed it before. Each controller
     /// logs them, and again after each start.
-    replayed: BTreeMap<(String, u32), Vec<(Logged, Record)>>,
-    last_lines: Vec<Logged>,
+    replayed: BTreeMap<(String, u32), Vec<(LogTime, Record)>>,
+    last_lines: Vec<LogTime>,
     /// The files whose times reach the history.
     used: BTreeSet<FileIndex>,
 }
@@ -63,8 +63,8 @@ struct Position {
 /// Reads all logs. Returns the records in the logs of controllers, in the order of time.
 pub(super) fn read(
     paths: &[&Path],
-    owners: &mut Owners,
-    clusters: &mut Clusters,
+    owners: &mut FileOwners,
+    clusters: &mut ClusterIds,
     history: &mut History,
 ) -> Vec<(Time, Record)> {
     let mut logs: Vec<Log<'_>> = paths.iter().map(|path| Log::of(path, owners)).collect();
@@ -96,16 +96,16 @@ pub(super) fn read(
 }
 
 impl<'p> Log<'p> {
-    fn of(path: &'p Path, owners: &mut Owners) -> Self {
+    fn of(path: &'p Path, owners: &mut FileOwners) -> Self {
         let head = files::text_head(path).unwrap_or_default();
         head.lines()
             .filter_map(line::writer)
-            .for_each(|id| owners.see(path, id));
+            .for_each(|id| owners.observe(path, id));
         let of_broker = head.lines().filter(|line| line.contains("[Broker id=")).count();
         Self {
             path,
             is_state_changes: 2 * of_broker > head.lines().count(),
-            start: head.lines().find_map(Stamp::find),
+            start: head.lines().find_map(Timestamp::find),
         }
     }
 }
@@ -129,8 +129,8 @@ impl Reader<'_> {
                 Err(why) => break Err(why),
             }
         };
-        let time = Stamp::find(&String::from_utf8_lossy(&last)).map_or(position.time, |stamp| stamp.time);
-        self.last_lines.push(Logged { time, file });
+        let time = Timestamp::find(&String::from_utf8_lossy(&last)).map_or(position.time, |stamp| stamp.time);
+        self.last_lines.push(LogTime { time, file });
         if position.has_unattributed {
             self.history.note_file(log.path, super::owners::NO_OWNER);
         }
@@ -138,7 +138,7 @@ impl Reader<'_> {
     }
 
     fn line(&mut self, text: &str, log: &Log<'_>, file: FileIndex, position: &mut Position) {
-        let stamp = Stamp::find(text);
+        let stamp = Timestamp::find(text);
         position.time = stamp.map_or(position.time, |stamp| stamp.time);
         let prefix = stamp.map_or("", |stamp| &text[..stamp.at]);
         // Only the name of a container identifies a process. Other prefixes have a level or a thread.
@@ -155,7 +155,7 @@ impl Reader<'_> {
         let writer = named
             .or_else(|| position.writers.get(prefix).copied())
             .or(self.zones.owners[file as usize]);
-        let at = Logged {
+        let at = LogTime {
             time: position.time,
             file,
         };
@@ -165,7 +165,7 @@ impl Reader<'_> {
                     position.topic_ids.insert(partition.to_owned(), topic);
                     writer
                         .into_iter()
-                        .for_each(|id| self.replica(id, partition, at, Seen::topic(topic)));
+                        .for_each(|id| self.replica(id, partition, at, ReplicaEvent::topic(topic)));
                 }
                 (LogEvent::Replica(..) | LogEvent::Life(_), None) => position.has_unattributed = true,
                 (LogEvent::Replica(partition, seen), Some(id)) => self.replica(id, partition, at, seen),
@@ -177,11 +177,11 @@ impl Reader<'_> {
                 (LogEvent::Recovering(partition), _) => drop(position.recovering.insert(partition.to_owned())),
                 (LogEvent::Registered(epoch), Some(id)) => self.registration(id, epoch, at),
                 (LogEvent::Replayed(record, epoch), _) => self.replayed(record, epoch, at, position),
-                (LogEvent::Expired(id), _) => self.life(id, at, Life::Expired),
-                (LogEvent::Released(id), _) => self.life(id, at, Life::Stopping),
+                (LogEvent::Expired(id), _) => self.life(id, at, ProcessEvent::Expired),
+                (LogEvent::Released(id), _) => self.life(id, at, ProcessEvent::Stopping),
                 (LogEvent::ControllerStarts, _) => position.replays.clear(),
-                (LogEvent::Release(version), _) => self.history.release.see_version(version),
-                (LogEvent::Cluster(id), _) => self.clusters.see(id, log.path),
+                (LogEvent::Release(version), _) => self.history.release.observe_version(version),
+                (LogEvent::Cluster(id), _) => self.clusters.observe(id, log.path),
                 (LogEvent::Now(millis), _) => self.zones.vote(at, Reference::Utc(Time::of(millis))),
                 (LogEvent::Setting(name, value), _) => self.history.configured.set(name, Some(value)),
                 (LogEvent::Identity | LogEvent::Registered(_), _) => {}
@@ -189,55 +189,56 @@ impl Reader<'_> {
         }
     }
 
-    fn life(&mut self, id: BrokerId, at: Logged, life: Life) {
+    fn life(&mut self, id: BrokerId, at: LogTime, life: ProcessEvent) {
         self.used.insert(at.file);
         let process = self.history.processes.entry(id).or_default();
-        thin::push_latest(&mut process.life, (at, life), LIFE_MAX);
+        bounded::push_latest(&mut process.life, (at, life), LIFE_MAX);
     }
 
-    fn replica(&mut self, id: BrokerId, name: &str, at: Logged, seen: Seen) {
+    fn replica(&mut self, id: BrokerId, name: &str, at: LogTime, seen: ReplicaEvent) {
         self.used.insert(at.file);
         let process = self.history.processes.entry(id).or_default();
         match seen {
-            Seen::Role(role) if role.is_state_change => process.has_state_changes = true,
-            Seen::Topic(_) | Seen::Committed(_) => {}
+            ReplicaEvent::Role(role) if role.is_state_change => process.has_state_changes = true,
+            ReplicaEvent::Topic(_) | ReplicaEvent::Committed(_) => {}
             _ => process.has_server_log = true,
         }
-        let Some(partition) = files::partition(name).and_then(|(topic, index)| self.history.mentioned(topic, index))
+        let Some(partition) =
+            files::partition(name).and_then(|(topic, index)| self.history.partition_named_in_file(topic, index))
         else {
             return;
         };
-        let (steps, sightings) = (&partition.steps, &partition.sightings);
+        let (steps, logged_states) = (&partition.steps, &partition.logged_states);
         let doubted = || {
             let of_steps = steps
                 .iter()
                 .filter(|step| step.doubt.is_some())
                 .map(|step| step.epochs.leader);
-            let of_lines = sightings.values().filter(|logged_state| is_unclean(logged_state));
+            let of_lines = logged_states.values().filter(|logged_state| is_unclean(logged_state));
             of_steps
                 .chain(of_lines.map(|logged_state| logged_state.leader_epoch))
                 .collect()
         };
-        partition.replicas.entry(id).or_default().see(at, seen, doubted);
+        partition.replicas.entry(id).or_default().observe(at, seen, doubted);
     }
 
     fn state(
         &mut self,
-        subject: &Subject<'_>,
-        at: Logged,
+        subject: &PartitionName<'_>,
+        at: LogTime,
         epochs: Epochs,
         mut fields: PartitionChange,
         position: &mut Position,
     ) {
         let named = match subject {
-            Subject::Named(name, id) => {
+            PartitionName::Named(name, id) => {
                 if position.recovering.remove(*name) {
                     fields.recovery = Some(Recovery::Recovering);
                 }
                 let id = id.or_else(|| position.topic_ids.get(*name).copied());
                 files::partition(name).map(|(topic, index)| (topic.to_owned(), index, id))
             }
-            Subject::Id(id, index) => self
+            PartitionName::Id(id, index) => self
                 .history
                 .names
                 .get(id)
@@ -249,7 +250,7 @@ impl Reader<'_> {
         let log_end = self.history.log.last;
         let Some(partition) = self
             .history
-            .mentioned(&topic, index)
+            .partition_named_in_file(&topic, index)
             .filter(|_| id.zip(known).is_none_or(|(id, known)| id == known))
         else {
             return;
@@ -268,12 +269,12 @@ impl Reader<'_> {
             }
         }
         let neighbours = partition
-            .sightings
+            .logged_states
             .iter()
             .filter(|((_, epoch), _)| *epoch == epochs.partition);
         neighbours.for_each(|(_, other)| self.zones.vote(at, Reference::Line(other.at)));
         let logged_state = partition
-            .sightings
+            .logged_states
             .entry((id, epochs.partition))
             .or_insert(LoggedState {
                 at,
@@ -284,11 +285,18 @@ impl Reader<'_> {
         if is_sooner(at, logged_state.at) {
             logged_state.at = at;
         }
-        drop_oldest_beyond_limit(&mut partition.sightings);
+        if partition.logged_states.len() > LOGGED_STATES_MAX {
+            let oldest = partition
+                .logged_states
+                .iter()
+                .min_by_key(|(_, logged_state)| (is_unclean(logged_state), logged_state.at.time));
+            let key = oldest.map(|(key, _)| *key);
+            partition.logged_states.retain(|other, _| Some(*other) != key);
+        }
     }
 
     /// Ties the zone of a line to the registration of a broker in another file.
-    fn registration(&mut self, id: BrokerId, epoch: i64, at: Logged) {
+    fn registration(&mut self, id: BrokerId, epoch: i64, at: LogTime) {
         let broker = self.history.brokers.get(&id);
         if let Some(time) = broker.and_then(|broker| broker.registered(epoch)) {
             self.zones.vote(at, Reference::Utc(time));
@@ -297,7 +305,7 @@ impl Reader<'_> {
         self.zones.vote(at, Reference::Line(first));
     }
 
-    fn replayed(&mut self, record: Record, epoch: i64, at: Logged, position: &mut Position) {
+    fn replayed(&mut self, record: Record, epoch: i64, at: LogTime, position: &mut Position) {
         match &record {
             Record::Register(register) => self.registration(register.id, epoch, at),
             Record::Topic(name, id) => self.history.identify(name, *id),
@@ -318,12 +326,12 @@ impl Reader<'_> {
 
     /// Turns all times into UTC.
     fn finish(self) -> Vec<(Time, Record)> {
-        let Shifts(shifts, is_proven) = self.zones.shifts();
-        let utc = |at: &Logged| Time(at.time.0 - shifts[at.file as usize]);
+        let ZoneOffsets(shifts, is_proven) = self.zones.shifts();
+        let utc = |at: &LogTime| Time(at.time.0 - shifts[at.file as usize]);
         let history = self.history;
         history.has_local_times = self.used.iter().any(|file| !is_proven[*file as usize]);
         let counts =
-            |at: &&Logged| is_proven[at.file as usize] || history.log.start.is_none() && self.used.contains(&at.file);
+            |at: &&LogTime| is_proven[at.file as usize] || history.log.start.is_none() && self.used.contains(&at.file);
         history.last_line = self.last_lines.iter().filter(counts).map(utc).max().unwrap_or_default();
         for process in history.processes.values_mut() {
             process.life.iter_mut().for_each(|(at, _)| at.time = utc(at));
@@ -335,7 +343,7 @@ impl Reader<'_> {
             .flat_map(|topic| topic.partitions.values_mut())
         {
             partition
-                .sightings
+                .logged_states
                 .values_mut()
                 .for_each(|logged_state| logged_state.at.time = utc(&logged_state.at));
             for replica in partition.replicas.values_mut() {
@@ -343,7 +351,7 @@ impl Reader<'_> {
                 replica.seen.sort_by_key(|(at, _)| at.time);
             }
         }
-        let first = |copies: Vec<(Logged, Record)>| {
+        let first = |copies: Vec<(LogTime, Record)>| {
             copies
                 .into_iter()
                 .map(|(at, record)| (utc(&at), record))
@@ -367,7 +375,7 @@ fn is_unclean(logged_state: &LoggedState) -> bool {
 }
 
 /// Whether a line is earlier than another one of the same event. Zones are not known yet, so whole quarters of an hour do not count.
-fn is_sooner(line: Logged, other: Logged) -> bool {
+fn is_sooner(line: LogTime, other: LogTime) -> bool {
     const QUARTER: i64 = 15 * crate::time::MINUTE;
     let later = line.time.since(other.time);
     match line.file == other.file {

@@ -5,9 +5,9 @@ use std::io::{self, BufRead};
 use super::dump::{self, Part};
 use super::error::Error;
 use super::files::{self, Input};
-use super::segment::{self, Stop};
+use super::segment::{self, EndOfBatches};
 use super::words::value;
-use crate::file_kind::Kind;
+use crate::file_kind::FileKind;
 use crate::history::History;
 use crate::record::Batch;
 use crate::time::Time;
@@ -21,8 +21,8 @@ impl Reader {
     fn open(input: &Input, wanted: Part) -> io::Result<Self> {
         let dump = |first: Part| Ok(Self::Dump(Box::new(dump::Batches::open(&input.path, wanted, first)?)));
         match input.kind {
-            Kind::SegmentDump => dump(Part::Log),
-            Kind::SnapshotDump => dump(Part::Snapshot),
+            FileKind::SegmentDump => dump(Part::Log),
+            FileKind::SnapshotDump => dump(Part::Snapshot),
             _ => Ok(Self::Binary(segment::Batches::new(files::open(&input.path)?))),
         }
     }
@@ -35,9 +35,9 @@ impl Reader {
         };
         match next {
             Ok(batch) => return Some(batch),
-            Err(Stop::End) => {}
-            Err(Stop::Cut) => history.note_file(&input.path, "ends inside a batch, which is left out"),
-            Err(Stop::Damaged) => history.note_file(&input.path, "is damaged, and its rest is left out"),
+            Err(EndOfBatches::End) => {}
+            Err(EndOfBatches::Cut) => history.note_file(&input.path, "ends inside a batch, which is left out"),
+            Err(EndOfBatches::Damaged) => history.note_file(&input.path, "is damaged, and its rest is left out"),
         }
         if skipped > 0 {
             history.note_file(&input.path, "has damaged records, which are left out");
@@ -80,7 +80,7 @@ impl<'i> Snapshot<'i> {
         let name = files::name(&input.path);
         let head = files::text_head(&input.path)
             .ok()
-            .filter(|_| input.kind == Kind::SnapshotDump);
+            .filter(|_| input.kind == FileKind::SnapshotDump);
         let printed = head.and_then(|head| value(&head, "Snapshot end offset: "));
         let named = name
             .split_once('-')
@@ -116,13 +116,13 @@ impl<'i> Snapshot<'i> {
 
 /// Replays all files of the metadata log among the inputs.
 pub(super) fn replay(inputs: &[Input], history: &mut History) -> Result<(), Error> {
-    let of = |kinds: &'static [Kind]| inputs.iter().filter(move |input| kinds.contains(&input.kind));
-    let snapshots = of(&[Kind::Snapshot, Kind::SnapshotDump]).filter_map(|input| Snapshot::of(input, history));
+    let of = |kinds: &'static [FileKind]| inputs.iter().filter(move |input| kinds.contains(&input.kind));
+    let snapshots = of(&[FileKind::Snapshot, FileKind::SnapshotDump]).filter_map(|input| Snapshot::of(input, history));
     let mut snapshots: Vec<Snapshot<'_>> = snapshots.collect();
     snapshots.sort_by_key(|snapshot| (snapshot.time, snapshot.input.kind));
     let first = |input| Some((Source::open(input, Part::Log, history)?.batch.first, input));
-    let files = of(&[Kind::Segment, Kind::SegmentDump, Kind::SnapshotDump]).filter_map(first);
-    let mut merged = Merged {
+    let files = of(&[FileKind::Segment, FileKind::SegmentDump, FileKind::SnapshotDump]).filter_map(first);
+    let mut merged = MergedBatches {
         waiting: files.collect(),
         open: Vec::new(),
     };
@@ -159,13 +159,13 @@ pub(super) fn replay(inputs: &[Input], history: &mut History) -> Result<(), Erro
 }
 
 /// The batches of all files in the order of their offsets. A file is open only while the log is at its offsets.
-struct Merged<'i> {
+struct MergedBatches<'i> {
     /// Files with their first offset, the lowest last.
     waiting: Vec<(i64, &'i Input)>,
     open: Vec<Source<'i>>,
 }
 
-impl Merged<'_> {
+impl MergedBatches<'_> {
     fn next(&mut self, history: &mut History) -> Result<Option<Batch>, Error> {
         loop {
             let lowest = self.open.iter().map(|source| source.batch.first).min();
@@ -205,8 +205,8 @@ impl Merged<'_> {
 
     /// Refuses two files that have different batches at the same offset and epoch. Raft rules that out.
     fn check_one_cluster(&self, one: &Source<'_>) -> Result<(), Error> {
-        let place = |source: &Source<'_>| (source.batch.first, source.batch.epoch);
-        let differs = |other: &&Source<'_>| place(other) == place(one) && other.batch.time != one.batch.time;
+        let entry = |source: &Source<'_>| (source.batch.first, source.batch.epoch);
+        let differs = |other: &&Source<'_>| entry(other) == entry(one) && other.batch.time != one.batch.time;
         match self.open.iter().find(differs).filter(|_| one.batch.epoch > 0) {
             Some(other) => Err(Error::TwoClusters(one.input.path.clone(), other.input.path.clone())),
             None => Ok(()),

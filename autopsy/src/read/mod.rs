@@ -19,15 +19,15 @@ use std::path::{Path, PathBuf};
 
 use models::rules::Preset;
 
-use crate::file_kind::{Kind, METADATA};
+use crate::file_kind::{FileKind, METADATA};
 use crate::history::History;
-use cluster_ids::Clusters;
+use cluster_ids::ClusterIds;
 pub(crate) use detect::kind;
 pub use error::Error;
 use files::Input;
-pub(crate) use files::below;
+pub(crate) use files::list_files;
 pub use schema::decode_record;
-pub(crate) use segment::{Batches, Stop};
+pub(crate) use segment::{Batches, EndOfBatches};
 pub use segment::{DecodedBatch, decode_batches};
 
 /// Extensions of archives, and of compression other than gzip.
@@ -44,7 +44,7 @@ pub struct Options {
 
 /// Whether a path is a folder, a part of the metadata log, or a log of a process.
 pub fn is_history(path: &Path) -> bool {
-    let is_known = |kind: Kind| METADATA.contains(&kind) || kind == Kind::Log;
+    let is_known = |kind: FileKind| METADATA.contains(&kind) || kind == FileKind::Log;
     path.is_dir() || path.is_file() && kind(path).is_ok_and(|kind| kind.is_some_and(is_known))
 }
 
@@ -57,52 +57,55 @@ impl History {
         let mut history = Self::default();
         (history.release.given, history.is_anonymous) = (options.preset, options.is_anonymous);
         let inputs = history.recognise(paths)?;
-        let of = |kind: Kind| {
+        let of = |kind: FileKind| {
             inputs
                 .iter()
                 .filter(move |input| input.kind == kind)
                 .map(|input| input.path.as_path())
         };
-        let (mut owners, mut clusters) = (owners::Owners::default(), Clusters::default());
-        for path in of(Kind::Identity) {
-            history.noting(path, |_| tables::identity(path, &mut owners, &mut clusters));
+        let (mut owners, mut clusters) = (owners::FileOwners::default(), ClusterIds::default());
+        for path in of(FileKind::Identity) {
+            history.read_or_note(path, |_| tables::identity(path, &mut owners, &mut clusters));
         }
         metadata::replay(&inputs, &mut history)?;
         let replayed = logs::read(
-            &of(Kind::Log).collect::<Vec<_>>(),
+            &of(FileKind::Log).collect::<Vec<_>>(),
             &mut owners,
             &mut clusters,
             &mut history,
         );
         history.infer(&replayed);
-        for path in of(Kind::Topics) {
-            history.noting(path, |history| tables::topics(path, history));
+        for path in of(FileKind::Topics) {
+            history.read_or_note(path, |history| tables::topics(path, history));
         }
-        for path in of(Kind::Quorum) {
-            history.noting(path, |history| tables::quorum(path, &mut clusters, history));
+        for path in of(FileKind::Quorum) {
+            history.read_or_note(path, |history| tables::quorum(path, &mut clusters, history));
         }
         for (at, input) in inputs.iter().enumerate() {
             // Only the last segment of a partition has its end.
             let is_followed = inputs
                 .get(at + 1)
-                .is_some_and(|next| next.kind == Kind::Data && next.path.parent() == input.path.parent());
-            let is_of_replica = matches!(input.kind, Kind::HighWatermarks | Kind::LeaderEpochs | Kind::DataDump);
-            if is_of_replica || input.kind == Kind::Data && !is_followed {
-                history.noting(&input.path, |history| tables::of_replica(input, &owners, history));
+                .is_some_and(|next| next.kind == FileKind::Data && next.path.parent() == input.path.parent());
+            let is_of_replica = matches!(
+                input.kind,
+                FileKind::HighWatermarks | FileKind::LeaderEpochs | FileKind::DataDump
+            );
+            if is_of_replica || input.kind == FileKind::Data && !is_followed {
+                history.read_or_note(&input.path, |history| tables::of_replica(input, &owners, history));
             }
         }
         clusters.check()?;
         Ok(history)
     }
 
-    fn noting(&mut self, path: &Path, read: impl FnOnce(&mut Self) -> std::io::Result<()>) {
+    fn read_or_note(&mut self, path: &Path, read: impl FnOnce(&mut Self) -> std::io::Result<()>) {
         if let Err(why) = read(self) {
             self.note_unread(path, &why);
         }
     }
 
     fn recognise(&mut self, paths: &[PathBuf]) -> Result<Vec<Input>, Error> {
-        let all = below(paths).map_err(|(path, why)| Error::Unreadable(path, why))?;
+        let all = list_files(paths).map_err(|(path, why)| Error::Unreadable(path, why))?;
         let is_packed = |path: &&PathBuf| PACKED.iter().any(|end| files::name(path).ends_with(end));
         let mut inputs = Vec::new();
         for path in &all {

@@ -14,11 +14,11 @@ const WORDS: [&str; 6] = ["broker", "node", "kafka", "server", "controller", "ho
 
 /// The processes that have written the files at or below each path.
 #[derive(Default)]
-pub(super) struct Owners(BTreeMap<PathBuf, BTreeSet<BrokerId>>);
+pub(super) struct FileOwners(BTreeMap<PathBuf, BTreeSet<BrokerId>>);
 
-impl Owners {
+impl FileOwners {
     /// Takes note of a file that has the id of its process.
-    pub fn see(&mut self, path: &Path, id: BrokerId) {
+    pub fn observe(&mut self, path: &Path, id: BrokerId) {
         if !self.0.get(path).is_some_and(|ids| ids.contains(&id)) {
             for ancestor in path.ancestors() {
                 self.0.entry(ancestor.to_owned()).or_default().insert(id);
@@ -64,9 +64,9 @@ mod tests {
 
     #[test]
     fn the_id_in_a_log_beats_the_name_of_its_folder() {
-        let mut owners = Owners::default();
-        owners.see(Path::new("x/kafka-0/logs/server.log"), BrokerId(7));
-        owners.see(Path::new("x/alpha/server.log"), BrokerId(8));
+        let mut owners = FileOwners::default();
+        owners.observe(Path::new("x/kafka-0/logs/server.log"), BrokerId(7));
+        owners.observe(Path::new("x/alpha/server.log"), BrokerId(8));
         for (path, id) in [
             ("x/kafka-0/data/replication-offset-checkpoint", Some(7)),
             ("x/alpha/node-1/leader-epoch-checkpoint", Some(8)),

@@ -9,7 +9,7 @@ use kafka_protocol::records::{Record as KafkaRecord, RecordBatchDecoder};
 
 use super::files;
 use super::schema;
-use crate::file_kind::Kind;
+use crate::file_kind::FileKind;
 use crate::record::{Batch, Record};
 use crate::time::Time;
 
@@ -51,18 +51,18 @@ impl Header {
 }
 
 /// Returns the kind of a file of the metadata log from its first bytes, or `None` for the segment of a topic.
-pub(super) fn kind(head: &[u8]) -> Option<Kind> {
+pub(super) fn kind(head: &[u8]) -> Option<FileKind> {
     let mut rest = head;
     while let Some(header) = Header::of(rest) {
         let Some((batch, after)) = rest.split_at_checked(header.bytes) else {
             // The batch is too large to check it. Records of the metadata log have no producer.
-            return (rest[43..51] == [0xff; 8] && rest[21..23] == [0, 0]).then_some(Kind::Segment);
+            return (rest[43..51] == [0xff; 8] && rest[21..23] == [0, 0]).then_some(FileKind::Segment);
         };
         if let Some(first) = records(batch.to_vec()).as_ref().and_then(|records| records.first()) {
             return match (first.control, first.key.as_deref(), first.value.as_deref()) {
-                (true, Some([_, _, 0, SNAPSHOT_HEADER]), _) => Some(Kind::Snapshot),
-                (true, Some([_, _, 0, LEADER_CHANGE..=u8::MAX]), _) => Some(Kind::Segment),
-                (false, None, Some(value)) if schema::decode(value).is_ok() => Some(Kind::Segment),
+                (true, Some([_, _, 0, SNAPSHOT_HEADER]), _) => Some(FileKind::Snapshot),
+                (true, Some([_, _, 0, LEADER_CHANGE..=u8::MAX]), _) => Some(FileKind::Segment),
+                (false, None, Some(value)) if schema::decode(value).is_ok() => Some(FileKind::Segment),
                 _ => None,
             };
         }
@@ -77,7 +77,7 @@ fn records(batch: Vec<u8>) -> Option<Vec<KafkaRecord>> {
 
 /// The reason why the rest of a file is not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stop {
+pub(crate) enum EndOfBatches {
     End,
     /// The file ends inside a batch.
     Cut,
@@ -104,7 +104,7 @@ impl<R: Read> Batches<R> {
     }
 
     /// Returns the next batch. A batch that ends at or before offset `from` is returned without its records.
-    pub fn next(&mut self, from: i64) -> Result<Batch, Stop> {
+    pub fn next(&mut self, from: i64) -> Result<Batch, EndOfBatches> {
         loop {
             let (header, bytes) = self.next_encoded()?;
             let mut batch = Batch {
@@ -124,14 +124,14 @@ impl<R: Read> Batches<R> {
     }
 
     /// Returns the header and all bytes of the next batch.
-    fn next_encoded(&mut self) -> Result<(Header, Vec<u8>), Stop> {
+    fn next_encoded(&mut self) -> Result<(Header, Vec<u8>), EndOfBatches> {
         let mut bytes = Vec::with_capacity(2 * HEADER_BYTES);
         self.fill(&mut bytes, HEADER_BYTES)?;
         // A preallocated segment ends with zeros.
         let stop = if bytes == [0; HEADER_BYTES] {
-            Stop::End
+            EndOfBatches::End
         } else {
-            Stop::Damaged
+            EndOfBatches::Damaged
         };
         let header = Header::of(&bytes).ok_or(stop)?;
         self.fill(&mut bytes, header.bytes)?;
@@ -139,12 +139,12 @@ impl<R: Read> Batches<R> {
         Ok((header, bytes))
     }
 
-    fn fill(&mut self, bytes: &mut Vec<u8>, length: usize) -> Result<(), Stop> {
+    fn fill(&mut self, bytes: &mut Vec<u8>, length: usize) -> Result<(), EndOfBatches> {
         let missing = (length - bytes.len()) as u64;
         match (&mut self.reader).take(missing).read_to_end(bytes) {
             Ok(_) if bytes.len() == length => Ok(()),
-            Ok(_) if bytes.is_empty() => Err(Stop::End),
-            Ok(_) | Err(_) => Err(Stop::Cut),
+            Ok(_) if bytes.is_empty() => Err(EndOfBatches::End),
+            Ok(_) | Err(_) => Err(EndOfBatches::Cut),
         }
     }
 }

@@ -8,14 +8,14 @@ use models::terms::ids::{BrokerId, Brokers};
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::PartitionView;
 
-use super::cluster_ids::Clusters;
+use super::cluster_ids::ClusterIds;
 use super::files::{self, Input};
-use super::owners::{NO_OWNER, Owners};
+use super::owners::{FileOwners, NO_OWNER};
 use super::words::{value, word};
 use super::{dump, segment};
 use crate::evidence::Replica;
-use crate::file_kind::Kind;
-use crate::history::{History, Lack, Reason, Source, Step, blank};
+use crate::file_kind::FileKind;
+use crate::history::{EmptyLogCause, History, Reason, Source, Step, empty_state};
 use crate::judge;
 
 /// The records by which the copy of the metadata log may be behind the quorum without a note. The controller writes two a
@@ -23,23 +23,23 @@ use crate::judge;
 const BEHIND_MAX: i64 = 120;
 
 /// Reads `meta.properties`.
-pub(super) fn identity(path: &Path, owners: &mut Owners, clusters: &mut Clusters) -> io::Result<()> {
+pub(super) fn identity(path: &Path, owners: &mut FileOwners, clusters: &mut ClusterIds) -> io::Result<()> {
     let text = files::text(path)?;
     if let Some(id) = value(&text, "node.id=").or_else(|| value(&text, "broker.id=")) {
-        owners.see(path, BrokerId(id));
+        owners.observe(path, BrokerId(id));
     }
     word(&text, "cluster.id=")
         .into_iter()
-        .for_each(|id| clusters.see(id, path));
+        .for_each(|id| clusters.observe(id, path));
     Ok(())
 }
 
 /// Reads the output of `kafka-metadata-quorum describe`, with `--status` or `--replication`.
-pub(super) fn quorum(path: &Path, clusters: &mut Clusters, history: &mut History) -> io::Result<()> {
+pub(super) fn quorum(path: &Path, clusters: &mut ClusterIds, history: &mut History) -> io::Result<()> {
     let text = files::text(path)?;
     word(&text, "ClusterId:")
         .into_iter()
-        .for_each(|id| clusters.see(id, path));
+        .for_each(|id| clusters.observe(id, path));
     let mut rows = text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
     let columns = rows.find(|row| row.first() == Some(&"NodeId")).unwrap_or_default();
     let column = |name: &str| columns.iter().position(|other| *other == name);
@@ -123,7 +123,9 @@ pub(super) fn topics(path: &Path, history: &mut History) -> io::Result<()> {
                 .filter(|id| !has_past && state.adding.contains(id))
                 .collect();
             partition.push(Step::new(now, state, partition.epochs, Reason::First));
-            suspects.iter().for_each(|id| partition.mark(*id, Lack::Removed));
+            suspects
+                .iter()
+                .for_each(|id| partition.mark(*id, EmptyLogCause::Removed));
             partition.source = Source::Table;
         }
     }
@@ -150,15 +152,16 @@ fn state(row: &PartitionView) -> PartitionState {
         last_known_elr: ids(&row.last_known_elr),
         adding: ids(moving.map_or(&[], |moving| &moving.adding)),
         removing: ids(moving.map_or(&[], |moving| &moving.removing)),
-        ..blank()
+        ..empty_state()
     }
 }
 
 /// Reads a checkpoint or a segment of a topic.
-pub(super) fn of_replica(input: &Input, owners: &Owners, history: &mut History) -> io::Result<()> {
+pub(super) fn of_replica(input: &Input, owners: &FileOwners, history: &mut History) -> io::Result<()> {
     let path = &input.path;
     let folder = path.parent().map_or("", files::name);
-    if input.kind != Kind::HighWatermarks && input.kind != Kind::DataDump && files::partition(folder).is_none() {
+    if input.kind != FileKind::HighWatermarks && input.kind != FileKind::DataDump && files::partition(folder).is_none()
+    {
         let is_aside = ["-delete", "-stray", "-future", "metadata-0"]
             .iter()
             .any(|end| folder.ends_with(end));
@@ -170,7 +173,7 @@ pub(super) fn of_replica(input: &Input, owners: &Owners, history: &mut History) 
         }
         return Ok(());
     }
-    let from = if input.kind == Kind::Data {
+    let from = if input.kind == FileKind::Data {
         path.parent().and_then(Path::parent)
     } else {
         None
@@ -180,7 +183,9 @@ pub(super) fn of_replica(input: &Input, owners: &Owners, history: &mut History) 
         return Ok(());
     };
     let mut change = |name: &str, change: &dyn Fn(&mut Replica)| {
-        if let Some(partition) = files::partition(name).and_then(|(topic, index)| history.mentioned(topic, index)) {
+        if let Some(partition) =
+            files::partition(name).and_then(|(topic, index)| history.partition_named_in_file(topic, index))
+        {
             change(partition.replicas.entry(id).or_default());
         }
     };
@@ -188,11 +193,11 @@ pub(super) fn of_replica(input: &Input, owners: &Owners, history: &mut History) 
         move |replica: &mut Replica| replica.data_end = replica.data_end.max(end.and_then(|end| end.try_into().ok()))
     };
     match input.kind {
-        Kind::Data => change(folder, &end_of(segment::end(path)?)),
-        Kind::DataDump => dump::data_end(path)?
+        FileKind::Data => change(folder, &end_of(segment::end(path)?)),
+        FileKind::DataDump => dump::data_end(path)?
             .into_iter()
             .for_each(|(name, end)| change(&name, &end_of(Some(end)))),
-        Kind::LeaderEpochs => {
+        FileKind::LeaderEpochs => {
             let entry = |row: &[&str]| Some((row.first()?.parse().ok()?, row.get(1)?.parse().ok()?));
             let epochs: Option<Vec<(u32, u64)>> = entries(&files::text(path)?)?.iter().map(|row| entry(row)).collect();
             change(folder, &|replica| replica.epochs.clone_from(&epochs));

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::terms::ids::BrokerId;
 
-use crate::evidence::{FileIndex, Logged};
+use crate::evidence::{FileIndex, LogTime};
 use crate::time::{MINUTE, SECOND, Time};
 
 /// All zones are multiples of this.
@@ -19,7 +19,7 @@ const VOTES_OF_FILE: u32 = 3;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Reference {
     Utc(Time),
-    Line(Logged),
+    Line(LogTime),
 }
 
 #[derive(Default)]
@@ -33,10 +33,10 @@ pub(super) struct Zones {
 }
 
 /// The milliseconds by which each file is ahead of UTC, and whether that is proven for it.
-pub(super) struct Shifts(pub Vec<i64>, pub Vec<bool>);
+pub(super) struct ZoneOffsets(pub Vec<i64>, pub Vec<bool>);
 
 impl Zones {
-    pub fn vote(&mut self, line: Logged, reference: Reference) {
+    pub fn vote(&mut self, line: LogTime, reference: Reference) {
         let (other, time) = match reference {
             Reference::Utc(time) => (None, time),
             Reference::Line(other) => (Some(other.file), other.time),
@@ -49,7 +49,7 @@ impl Zones {
     }
 
     /// Spreads the zones from the files that are tied to UTC. A file without such a tie keeps its times.
-    pub fn shifts(&self) -> Shifts {
+    pub fn shifts(&self) -> ZoneOffsets {
         let mut shifts: Vec<Option<i64>> = self.is_utc.iter().map(|is_utc| is_utc.then_some(0)).collect();
         while self.spread(&mut shifts) {}
         let is_proven = shifts.iter().map(Option::is_some).collect();
@@ -58,7 +58,7 @@ impl Zones {
                 shifts[open] = Some(0);
             }
         }
-        Shifts(shifts.into_iter().flatten().collect(), is_proven)
+        ZoneOffsets(shifts.into_iter().flatten().collect(), is_proven)
     }
 
     /// Determines the files that are tied to determined ones. Returns false if there is none.
@@ -91,12 +91,12 @@ impl Zones {
         };
         let mut has_spread = false;
         for (file, shift) in shifts.iter_mut().enumerate().filter(|(_, shift)| shift.is_none()) {
-            let own = best(of_file.get(&file));
+            let voted = best(of_file.get(&file));
             let of_owner = best(self.owners[file].and_then(|owner| of_process.get(&owner)));
-            *shift = own
+            *shift = voted
                 .filter(|(_, count)| *count >= VOTES_OF_FILE)
                 .or(of_owner)
-                .or(own)
+                .or(voted)
                 .map(|(zone, _)| zone);
             has_spread |= shift.is_some();
         }

@@ -16,7 +16,7 @@ use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
 
 use crate::answer::{Answer, period};
-use crate::history::{Change, History, MIN_ISR, Place, Step, UNCLEAN};
+use crate::history::{Change, History, MIN_ISR, PartitionEntry, Step, UNCLEAN};
 use crate::judge;
 use crate::offsets::{Certainty, Logs};
 use crate::read::Error;
@@ -37,23 +37,23 @@ pub enum Moment {
 /// # Errors
 /// If the files show the state of no partition.
 pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
-    let trouble = |place: Place<'_>| {
-        place
+    let trouble = |entry: PartitionEntry<'_>| {
+        entry
             .partition
             .steps
             .iter()
-            .rposition(Step::is_sound)
-            .and_then(|at| place.partition.steps.get(at + 1))
+            .rposition(Step::is_healthy)
+            .and_then(|at| entry.partition.steps.get(at + 1))
             .map(|step| step.time)
     };
     let until = history
-        .places()
+        .partition_entries()
         .filter_map(trouble)
         .min()
         .filter(|_| moment == Moment::Before);
     let mut topics: BTreeMap<String, TopicView> = BTreeMap::new();
-    for place in history.places() {
-        let steps = &place.partition.steps;
+    for entry in history.partition_entries() {
+        let steps = &entry.partition.steps;
         let Some(step) = steps
             .iter()
             .rev()
@@ -62,15 +62,15 @@ pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
         else {
             continue;
         };
-        let topic = topics.entry(place.topic_label()).or_insert_with(|| TopicView {
-            name: place.topic_label(),
-            id: place.topic.id,
+        let topic = topics.entry(entry.topic_label()).or_insert_with(|| TopicView {
+            name: entry.topic_label(),
+            id: entry.topic.id,
             partitions: Vec::new(),
-            configs: settings(place)
+            configs: settings(entry)
                 .map(|(name, value)| ConfigEntry::new(name, value))
                 .collect(),
         });
-        topic.partitions.push(row(place.index, &step.state));
+        topic.partitions.push(row(entry.index, &step.state));
     }
     let edition = KafkaRelease::of_preset(history.release.preset().name).ok_or(Error::NoPartition);
     let topics: Vec<TopicView> = topics.into_values().collect();
@@ -80,8 +80,8 @@ pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
     }
 }
 
-fn settings(place: Place<'_>) -> impl Iterator<Item = (&'static str, String)> {
-    let settings = place.settings();
+fn settings(entry: PartitionEntry<'_>) -> impl Iterator<Item = (&'static str, String)> {
+    let settings = entry.settings();
     let unclean = settings
         .unclean
         .filter(|is_on| *is_on)
@@ -131,27 +131,27 @@ impl Incident {
         let worst = answer.partitions.iter().find(|trouble| !trouble.replicas.is_empty());
         let wanted = partition.or(worst.map(|trouble| trouble.partition.as_str()));
         let places = history
-            .places()
-            .filter(|place| wanted.is_none_or(|wanted| place.label() == wanted));
-        let leaders = |place: &Place<'_>| {
-            place
+            .partition_entries()
+            .filter(|entry| wanted.is_none_or(|wanted| entry.label() == wanted));
+        let leaders = |entry: &PartitionEntry<'_>| {
+            entry
                 .partition
                 .steps
                 .windows(2)
                 .filter(|pair| pair[0].state.leader != pair[1].state.leader)
                 .count()
         };
-        let place = places
-            .min_by_key(|place| std::cmp::Reverse(leaders(place)))
+        let entry = places
+            .min_by_key(|entry| std::cmp::Reverse(leaders(entry)))
             .ok_or(Error::NoPartition)?;
-        let logs = Logs::of(place);
+        let logs = Logs::of(entry);
         let losses = logs.losses();
-        let steps = period(place, &losses);
+        let steps = period(entry, &losses);
         let (first, last) = steps.first().zip(steps.last()).ok_or(Error::NoPartition)?;
-        let before = cluster(place, steps);
-        let is_to_end = place.partition.steps.last().is_some_and(|end| std::ptr::eq(end, last));
+        let before = cluster(entry, steps);
+        let is_to_end = entry.partition.steps.last().is_some_and(|end| std::ptr::eq(end, last));
         let script = Script::of(
-            place,
+            entry,
             &logs,
             &losses,
             steps,
@@ -159,7 +159,7 @@ impl Incident {
             (first.time, if is_to_end { Time(i64::MAX) } else { last.time }),
         );
         let has_lost = losses.iter().any(|loss| loss.certainty != Certainty::Uncommitted);
-        let property = match &place.partition.findings[..] {
+        let property = match &entry.partition.findings[..] {
             _ if has_lost => Some("no-acked-loss"),
             [.., finding] if finding.defect == Some("min-isr") => Some("complete-replica-leads"),
             _ => None,
@@ -172,7 +172,7 @@ impl Incident {
             ..before.clone()
         };
         Ok(Self {
-            partition: place.label(),
+            partition: entry.label(),
             before,
             scenario,
             end: last.state.clone(),
@@ -220,8 +220,8 @@ impl Incident {
 }
 
 /// Returns the cluster in the first state of the steps.
-fn cluster(place: Place<'_>, steps: &[Step]) -> Scenario {
-    let (first, name) = (&steps[0], place.topic_label());
+fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
+    let (first, name) = (&steps[0], entry.topic_label());
     let brokers: BTreeSet<u32> = steps
         .iter()
         .flat_map(|step| step.state.replicas.iter().chain(&step.state.elr))
@@ -229,9 +229,9 @@ fn cluster(place: Place<'_>, steps: &[Step]) -> Scenario {
         .collect();
     let controller = (101..).find(|id| !brokers.contains(id)).expect("there are few brokers");
     let mut scenario = Scenario::new("before", Control::kraft([controller]), brokers.iter().copied());
-    let preset = place.history.release.preset();
+    let preset = entry.history.release.preset();
     preset.name.clone_into(&mut scenario.preset);
-    let features = place.history.release.features();
+    let features = entry.history.release.features();
     if features.elr != preset.features.elr {
         scenario.switches.insert(
             "elr".to_owned(),
@@ -239,7 +239,7 @@ fn cluster(place: Place<'_>, steps: &[Step]) -> Scenario {
         );
     }
     let mut topic = Topic::new(&name, [first.state.replicas.iter().map(|id| id.0)]);
-    for (key, value) in settings(place) {
+    for (key, value) in settings(entry) {
         topic.config.insert(key.to_owned(), ConfigValue::of_text(&value));
     }
     if let Some(count) = first.min_isr {
@@ -248,9 +248,9 @@ fn cluster(place: Place<'_>, steps: &[Step]) -> Scenario {
     scenario.topics.push(topic);
     scenario
         .first_partition
-        .extend((place.index > 0).then(|| (name.clone(), place.index)));
+        .extend((entry.index > 0).then(|| (name.clone(), entry.index)));
     let state = &first.state;
-    if !first.is_sound() || state.leader != state.replicas.first().copied() {
+    if !first.is_healthy() || state.leader != state.replicas.first().copied() {
         let start = PartitionStart {
             leader: state.leader,
             isr: state.isr.to_vec(),
@@ -262,16 +262,16 @@ fn cluster(place: Place<'_>, steps: &[Step]) -> Scenario {
         scenario
             .state
             .partitions
-            .insert(name, [(PartitionIndex(place.index), start)].into());
+            .insert(name, [(PartitionIndex(entry.index), start)].into());
     }
     // A broker was down if its next event is a start, or if it has none and is down now.
     let was_down = |id: &BrokerId| {
-        let next = place
+        let next = entry
             .history
             .brokers
             .get(id)
             .and_then(|broker| broker.changes.iter().find(|(time, _)| *time > first.time));
-        let is_down = next.map_or(place.history.is_up(*id) == Some(false), |(_, change)| {
+        let is_down = next.map_or(entry.history.is_up(*id) == Some(false), |(_, change)| {
             !matches!(change, Change::Down(_) | Change::DirectoryFailed)
         });
         let is_eligible = state.isr.contains(id) || state.elr.contains(id);

@@ -8,7 +8,7 @@ use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use sim_formats::scenario::schema::{PartitionIndex, Scenario};
 use sim_text::input::time_span::TimeSpan;
 
-use crate::history::{Change, Doubt, MIN_ISR, Place, Reason, Step, Stop};
+use crate::history::{Change, ElectionRisk, MIN_ISR, PartitionEntry, Reason, Step, Stop};
 use crate::judge::Input;
 use crate::offsets::{Cause, Logs, Loss};
 use crate::time::Time;
@@ -20,7 +20,7 @@ const LAG_TIME: &str = "46s";
 
 /// A real event that the script repeats.
 #[derive(Clone, Copy)]
-enum Real<'h> {
+enum RealEvent<'h> {
     Broker(BrokerId, Change),
     /// A step, with the state before it.
     Step(&'h Step, &'h PartitionState),
@@ -28,7 +28,7 @@ enum Real<'h> {
 
 /// A script under construction.
 pub(super) struct Script<'s> {
-    place: Place<'s>,
+    entry: PartitionEntry<'s>,
     logs: &'s Logs<'s>,
     losses: &'s [Loss],
     steps: &'s [Step],
@@ -47,16 +47,16 @@ pub(super) struct Script<'s> {
 impl<'s> Script<'s> {
     /// Returns the events between two times.
     pub fn of(
-        place: Place<'s>,
+        entry: PartitionEntry<'s>,
         logs: &'s Logs<'s>,
         losses: &'s [Loss],
         steps: &'s [Step],
         before: &Scenario,
         (start, end): (Time, Time),
     ) -> Vec<Event> {
-        let mut real: Vec<(Time, Real<'_>)> = Vec::new();
+        let mut real: Vec<(Time, RealEvent<'_>)> = Vec::new();
         for id in &before.brokers {
-            let changes = place
+            let changes = entry
                 .history
                 .brokers
                 .get(id)
@@ -65,13 +65,13 @@ impl<'s> Script<'s> {
             real.extend(
                 changes
                     .filter(|(time, _)| *time > start && *time <= end)
-                    .map(|(time, change)| (*time, Real::Broker(*id, *change))),
+                    .map(|(time, change)| (*time, RealEvent::Broker(*id, *change))),
             );
         }
         real.extend(
             steps
                 .windows(2)
-                .map(|pair| (pair[1].time, Real::Step(&pair[1], &pair[0].state))),
+                .map(|pair| (pair[1].time, RealEvent::Step(&pair[1], &pair[0].state))),
         );
         real.sort_by_key(|(time, _)| *time);
         let highest = losses
@@ -79,11 +79,11 @@ impl<'s> Script<'s> {
             .map(|loss| loss.to.offset)
             .fold(logs.longest().offset, u64::max);
         let mut script = Self {
-            place,
+            entry,
             logs,
             losses,
             steps,
-            topic: place.topic_label(),
+            topic: entry.topic_label(),
             events: Vec::new(),
             down: before.state.stopped.iter().map(|id| (*id, Stop::Clean)).collect(),
             wiped: BTreeSet::new(),
@@ -93,8 +93,8 @@ impl<'s> Script<'s> {
         };
         for (at, (time, event)) in real.iter().enumerate() {
             match *event {
-                Real::Broker(id, change) => script.broker(*time, id, change, &real[at + 1..]),
-                Real::Step(step, before) => script.step(step, before, &real[at + 1..]),
+                RealEvent::Broker(id, change) => script.broker(*time, id, change, &real[at + 1..]),
+                RealEvent::Step(step, before) => script.step(step, before, &real[at + 1..]),
             }
         }
         script.settle(Some("question".to_owned()));
@@ -133,7 +133,7 @@ impl<'s> Script<'s> {
         let has_leader = state.leader.is_some_and(|leader| !self.down.contains_key(&leader));
         let min_isr = self.steps[0]
             .min_isr
-            .unwrap_or(self.place.min_isr())
+            .unwrap_or(self.entry.min_isr())
             .min(state.replicas.len());
         if !has_leader || !state.isr.contains(&id) || state.isr.len() < min_isr {
             return;
@@ -146,7 +146,7 @@ impl<'s> Script<'s> {
             self.end += count;
             self.events.push(Event::ProduceBatch {
                 topic: self.topic.clone(),
-                partition: Some(PartitionIndex(self.place.index)),
+                partition: Some(PartitionIndex(self.entry.index)),
                 key: None,
                 value: format!("w{}-", self.events.len()),
                 records: if self.is_to_scale {
@@ -162,7 +162,7 @@ impl<'s> Script<'s> {
         }
     }
 
-    fn broker(&mut self, time: Time, id: BrokerId, change: Change, later: &[(Time, Real<'_>)]) {
+    fn broker(&mut self, time: Time, id: BrokerId, change: Change, later: &[(Time, RealEvent<'_>)]) {
         let (broker, at) = (id, None);
         match change {
             Change::Down(_) if self.down.contains_key(&id) => return,
@@ -221,11 +221,11 @@ impl<'s> Script<'s> {
     }
 
     /// Cuts a follower off from its leader, unless the real one was in sync before any broker went down or an operator acted.
-    fn hold(&mut self, id: BrokerId, leader: Option<BrokerId>, later: &[(Time, Real<'_>)]) {
+    fn hold(&mut self, id: BrokerId, leader: Option<BrokerId>, later: &[(Time, RealEvent<'_>)]) {
         let joins = later.iter().find_map(|(_, event)| match event {
-            Real::Step(step, _) if step.state.isr.contains(&id) && step.doubt.is_none() => Some(true),
-            Real::Step(step, _) => (!matches!(step.reason, Reason::Input(Input::Propose(_)))).then_some(false),
-            Real::Broker(_, change) => matches!(change, Change::Down(_)).then_some(false),
+            RealEvent::Step(step, _) if step.state.isr.contains(&id) && step.doubt.is_none() => Some(true),
+            RealEvent::Step(step, _) => (!matches!(step.reason, Reason::Input(Input::Propose(_)))).then_some(false),
+            RealEvent::Broker(_, change) => matches!(change, Change::Down(_)).then_some(false),
         });
         if let Some(leader) =
             leader.filter(|leader| *leader != id && joins != Some(true) && !self.held.contains_key(&id))
@@ -238,8 +238,8 @@ impl<'s> Script<'s> {
         }
     }
 
-    fn step(&mut self, step: &Step, before: &PartitionState, later: &[(Time, Real<'_>)]) {
-        let (topic, index, at, after) = (self.topic.clone(), PartitionIndex(self.place.index), None, &step.state);
+    fn step(&mut self, step: &Step, before: &PartitionState, later: &[(Time, RealEvent<'_>)]) {
+        let (topic, index, at, after) = (self.topic.clone(), PartitionIndex(self.entry.index), None, &step.state);
         let count = self.events.len();
         let elect = |kind| Event::Elect {
             topic: topic.clone(),
@@ -249,7 +249,7 @@ impl<'s> Script<'s> {
         };
         match &step.reason {
             Reason::Input(Input::Preferred) => self.events.push(elect(ElectionKind::Preferred)),
-            _ if matches!(step.doubt, Some(Doubt::UncleanByCommand | Doubt::Unclean)) => {
+            _ if matches!(step.doubt, Some(ElectionRisk::UncleanByCommand | ElectionRisk::Unclean)) => {
                 self.events.push(elect(ElectionKind::Unclean))
             }
             Reason::Input(Input::Cancel) => self.events.push(Event::CancelReassignment {
@@ -302,7 +302,7 @@ impl<'s> Script<'s> {
     /// Sets `min.insync.replicas`. A value that stays the same clears the ELR only as a setting of the cluster.
     fn set_min_isr(&mut self, step: &Step) {
         let (topic, at) = (self.topic.clone(), None);
-        let value = (step.min_isr.unwrap_or(self.place.min_isr()) as i64).into();
+        let value = (step.min_isr.unwrap_or(self.entry.min_isr()) as i64).into();
         self.events.push(match step.min_isr == self.steps[0].min_isr {
             true => Event::AlterBrokerConfig {
                 broker: None,

@@ -33,7 +33,7 @@ impl Agent {
     }
 
     /// Returns the response to a request. After `None`, the limit has passed, and the agent is of no further use.
-    pub fn ask(&mut self, request: &Value, patience: WaitLimit) -> Result<Option<Value>, Error> {
+    pub fn call(&mut self, request: &Value, patience: WaitLimit) -> Result<Option<Value>, Error> {
         let ended = || Error::new("the JVM of Kafka's tools has ended").help("this release may need a newer JDK");
         let input = self.jvm.0.stdin.as_mut().expect("it is a pipe");
         input

@@ -78,8 +78,8 @@ pub(super) fn request(action: &ClientCommand) -> Result<(Value, String), &'stati
                 return Err("a consumer takes only the properties of its group, its polls and its offsets");
             }
             let mut request = of_member(name, "join");
-            let own = [("client.id".to_owned(), name.clone())];
-            (request["topics"], request["properties"]) = (json!(topics), json!([&own[..], properties].concat()));
+            let fixed = [("client.id".to_owned(), name.clone())];
+            (request["topics"], request["properties"]) = (json!(topics), json!([&fixed[..], properties].concat()));
             Ok((request, remark))
         }
         ClientCommand::Poll(name, Some(0)) => Ok((of_member(name, "pause"), remark)),
@@ -109,12 +109,12 @@ fn transact(name: &str, action: &Transacting, properties: &Properties) -> Result
             let timeout = timeout
                 .map_or(MINUTE.as_millis() as u64, |time| time.micros() / 1_000)
                 .to_string();
-            let own = [("transactional.id", id), ("transaction.timeout.ms", &timeout)];
+            let fixed = [("transactional.id", id), ("transaction.timeout.ms", &timeout)];
             let given = properties.iter().filter(|(key, _)| key == "max.block.ms");
             request["properties"] = json!(
                 given
                     .map(|(key, value)| (key.as_str(), value))
-                    .chain(own)
+                    .chain(fixed)
                     .collect::<Vec<_>>()
             );
             (
@@ -160,7 +160,7 @@ impl Cluster {
         let mut properties = request["properties"].as_array().cloned().unwrap_or_default();
         properties.push(json!(["bootstrap.servers", self.bootstrap()]));
         request["properties"] = properties.into();
-        let response = self.answer(&request, MINUTE * 2)?;
+        let response = self.agent_response(&request, MINUTE * 2)?;
         Ok(response["result"].as_str().unwrap_or_default().to_owned())
     }
 }

@@ -32,7 +32,7 @@ pub(crate) fn unsupported(action: &ClientCommand) -> Option<&'static str> {
 }
 
 /// The records that a consumer has read.
-pub(crate) struct Read {
+pub(crate) struct ConsumedRecords {
     /// The offsets and values.
     pub records: Vec<(i64, String)>,
     /// Whether it has reached the end of the partition.
@@ -74,13 +74,13 @@ impl Cluster {
             "key": produce.key,
             "values": produce.values,
         });
-        self.answer(&request, delivery(produce)).map(drop)
+        self.agent_response(&request, delivery(produce)).map(drop)
     }
 
     /// Waits for the responses to the records that were sent, and returns them as a recording shows them.
     pub(crate) fn results(&mut self, produce: &Produce) -> Result<Vec<String>, Error> {
         let request = json!({"op": "results", "client": producer(produce), "close": produce.client.is_none()});
-        let response = self.answer(&request, delivery(produce))?;
+        let response = self.agent_response(&request, delivery(produce))?;
         Ok(serde_json::from_value(response["results"].clone()).unwrap_or_default())
     }
 
@@ -90,7 +90,7 @@ impl Cluster {
         partition: &TopicPartition,
         isolation: Isolation,
         limit: Duration,
-    ) -> Result<Read, Error> {
+    ) -> Result<ConsumedRecords, Error> {
         let (level, word) = match isolation {
             Isolation::ReadCommitted => ("read_committed", " read_committed"),
             Isolation::ReadUncommitted => ("read_uncommitted", ""),
@@ -108,8 +108,8 @@ impl Cluster {
             ],
         });
         let began = self.transcript.now();
-        let response = self.answer(&request, limit * 3)?;
-        let read = Read {
+        let response = self.agent_response(&request, limit * 3)?;
+        let read = ConsumedRecords {
             records: serde_json::from_value(response["records"].clone()).unwrap_or_default(),
             is_complete: response["is_complete"] == true,
         };
@@ -145,13 +145,13 @@ impl Cluster {
     }
 
     /// Returns the response to a request that ends by itself within `time`.
-    pub(super) fn answer(&mut self, request: &Value, time: Duration) -> Result<Value, Error> {
-        let response = self.ask(request, time.saturating_add(self.patience.limit))?;
+    pub(super) fn agent_response(&mut self, request: &Value, time: Duration) -> Result<Value, Error> {
+        let response = self.call_agent(request, time.saturating_add(self.patience.limit))?;
         response.ok_or_else(|| Error::new("a Java client has exceeded its own timeout"))
     }
 }
 
-fn texts(read: &Read) -> Vec<String> {
+fn texts(read: &ConsumedRecords) -> Vec<String> {
     let text = |(offset, value): &(i64, String)| format!("{offset}:{}", shorten(value).replace('\n', "\\n"));
     read.records.iter().map(text).collect()
 }

@@ -38,7 +38,7 @@ impl Cluster {
     }
 
     /// Removes the records of a stopped broker from an offset on.
-    pub(crate) fn lose(&self, broker: NodeId, partition: &TopicPartition, from: i64) -> Result<(), Error> {
+    pub(crate) fn truncate_log(&self, broker: NodeId, partition: &TopicPartition, from: i64) -> Result<(), Error> {
         let folder = self.folder(broker, partition);
         folder.map_or(Ok(()), |folder| disk::cut(&folder, from))
     }

@@ -26,7 +26,7 @@ const COMMON: [(&str, &str); 8] = [
     ("group.initial.rebalance.delay.ms", "0"),
 ];
 /// Parts of the names of settings that would lead a node to an address or a folder outside of the cluster.
-const OWN: [&str; 9] = [
+const RESERVED: [&str; 9] = [
     "listener",
     "log.dir",
     "zookeeper.connect",
@@ -61,7 +61,7 @@ pub(super) struct Layout {
 
 impl Layout {
     pub fn new(head: Head, directories: u8) -> Result<Self, Error> {
-        if let Some(key) = own_setting(&head) {
+        if let Some(key) = reserved_setting(&head) {
             return Err(Error::new(format!("the cluster sets {key} itself")));
         }
         let brokers = head.brokers.iter().map(|id| Listener::Broker(*id));
@@ -215,10 +215,11 @@ impl Layout {
 }
 
 /// Returns a setting of a head that only the cluster itself may set.
-pub(crate) fn own_setting(head: &Head) -> Option<&str> {
-    let is_own =
-        |key: &str| OWN.iter().any(|own| key.contains(own)) && !key.ends_with(".ms") && !key.ends_with("second");
+pub(crate) fn reserved_setting(head: &Head) -> Option<&str> {
+    let is_reserved = |key: &str| {
+        RESERVED.iter().any(|reserved| key.contains(reserved)) && !key.ends_with(".ms") && !key.ends_with("second")
+    };
     let mut settings = head.settings.iter();
-    let found = settings.find(|(key, value)| is_own(key) || format!("{key}{value}").contains(['\n', '\r']));
+    let found = settings.find(|(key, value)| is_reserved(key) || format!("{key}{value}").contains(['\n', '\r']));
     found.map(|(key, _)| key.as_str())
 }

@@ -5,27 +5,27 @@
 //! | `layout`, `jvm` | the ports, files and processes of the nodes |
 //! | `processes` | starts, stops and pauses nodes, and cuts links |
 //! | `agent`, `tools`, `clients`, `applications` | Kafka's tools and clients in one resident JVM |
-//! | [`relay`], `sniff` | carries all connections, and delays messages on command |
+//! | [`relay`], `classify` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
-//! | `watch`, `transcript`, `text` | observations in the format of recordings |
+//! | `poller`, `transcript`, `text` | observations in the format of recordings |
 
 mod agent;
 mod applications;
+mod classify;
 mod clients;
 mod disk;
 mod files;
 mod jvm;
 mod layout;
 mod metadata;
+mod poller;
 mod processes;
 pub mod relay;
 pub(crate) mod requests;
-mod sniff;
 mod text;
 mod tools;
 mod transcript;
-mod watch;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -38,20 +38,20 @@ use sim_tools::tools::ToolOutput;
 
 use self::agent::Agent;
 pub use self::applications::Observable;
+pub use self::classify::Position;
 pub(crate) use self::clients::unsupported as unsupported_client;
 use self::jvm::Jvm;
 pub use self::jvm::Runtime;
 use self::layout::Layout;
 pub use self::layout::Listener;
-pub(crate) use self::layout::own_setting;
+pub(crate) use self::layout::reserved_setting;
 pub use self::metadata::{Metadata, Placement};
+use self::poller::MetadataPoller;
 pub(crate) use self::processes::unsupported as unsupported_change;
 use self::relay::Relay;
-pub use self::sniff::Position;
 pub(crate) use self::text::list;
 pub(crate) use self::tools::unsupported as unsupported_tool;
 pub use self::transcript::Transcript;
-use self::watch::Watch;
 use crate::{Error, Kafka, WaitLimit};
 
 /// The time without a change of a partition after which a cluster counts as settled.
@@ -62,7 +62,7 @@ pub struct Cluster {
     // The processes are dropped before their folder.
     servers: BTreeMap<Process, Jvm>,
     agent: Agent,
-    watch: Watch,
+    poller: MetadataPoller,
     pub(crate) relay: Relay,
     layout: Layout,
     runtime: Runtime,
@@ -146,7 +146,7 @@ impl Cluster {
         Ok(Self {
             servers: BTreeMap::new(),
             agent: Agent::start(runtime, layout.root())?,
-            watch: Watch::start(transcript.clone()),
+            poller: MetadataPoller::start(transcript.clone()),
             metadata: controller
                 .map(|id| Metadata::of(&layout.data(*id)[0]))
                 .unwrap_or_default(),
@@ -163,7 +163,7 @@ impl Cluster {
     }
 
     /// Adds settings that only the relay needs. The transcript has them as a remark, because the model has none of them.
-    pub(crate) fn tune(&mut self, settings: impl Iterator<Item = (&'static str, &'static str)>) {
+    pub(crate) fn add_relay_settings(&mut self, settings: impl Iterator<Item = (&'static str, &'static str)>) {
         self.layout.tuning.extend(settings);
         let texts = self.layout.tuning.iter().map(|(key, value)| format!(" {key}={value}"));
         self.transcript
@@ -194,7 +194,7 @@ impl Cluster {
     pub fn settle(&mut self) -> Result<(), Error> {
         let began = Instant::now();
         let is_quiet = || {
-            self.watch
+            self.poller
                 .changed()
                 .map_or(began, |changed| changed.max(began))
                 .elapsed()
@@ -220,8 +220,8 @@ impl Cluster {
     }
 
     /// Returns the response of the agent. After the limit, it replaces the agent and returns `None`.
-    fn ask(&mut self, request: &Value, limit: Duration) -> Result<Option<Value>, Error> {
-        let response = self.agent.ask(request, self.patience.of(limit))?;
+    fn call_agent(&mut self, request: &Value, limit: Duration) -> Result<Option<Value>, Error> {
+        let response = self.agent.call(request, self.patience.of(limit))?;
         if response.is_none() {
             self.agent = Agent::start(&self.runtime, self.layout.root())?;
         }

@@ -64,7 +64,7 @@ impl Cluster {
 
     /// Returns the brokers that run and are not paused.
     pub fn awake(&self) -> Vec<NodeId> {
-        self.watch.awake()
+        self.poller.awake()
     }
 
     /// Waits until these servers respond or have ended. Returns one that does not respond.
@@ -86,7 +86,7 @@ impl Cluster {
 
     /// Waits until all brokers list exactly the brokers that are awake, or until the limit.
     pub(crate) fn await_agreement(&mut self, limit: Duration) -> Result<(), Error> {
-        self.patience.of(limit).holds(|| self.watch.agrees()).map(drop)
+        self.patience.of(limit).holds(|| self.poller.agrees()).map(drop)
     }
 
     /// Kills brokers as a power loss does, but leaves their files as they are.
@@ -313,14 +313,15 @@ impl Cluster {
         if let Process::Node(id) = process
             && self.head().brokers.contains(&id)
         {
-            self.watch.set(id, is_awake.then(|| self.address(Listener::Broker(id))));
+            self.poller
+                .set(id, is_awake.then(|| self.address(Listener::Broker(id))));
         }
     }
 
     fn responds(&self, process: Process) -> bool {
         let listens = |listener| std::net::TcpStream::connect(self.address(listener)).is_ok();
         match process {
-            Process::Node(id) if self.head().brokers.contains(&id) => self.watch.serves(id),
+            Process::Node(id) if self.head().brokers.contains(&id) => self.poller.serves(id),
             Process::Node(id) => listens(Listener::Controller(id)),
             Process::ZooKeeper(id) => listens(Listener::ZooKeeper(id.max(1), 0)),
         }

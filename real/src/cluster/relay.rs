@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use sim_formats::recording::NodeId;
 
 use super::Listener;
-pub use super::sniff::Lane;
-use super::sniff::{self, Kind, Position};
+pub use super::classify::Lane;
+use super::classify::{self, Position, RequestKind};
 
 /// `socket.request.max.bytes`
 const FRAME_BYTES_MAX: usize = 100 << 20;
@@ -293,13 +293,13 @@ impl Shared {
         thread::scope(|scope| {
             scope.spawn(|| {
                 while self.relay_response(id, &server, client).is_some() {}
-                self.cross(id, |from, to| (to, from));
+                self.wait_for_link_delay(id, |from, to| (to, from));
                 self.lock().close(|known, _| known == id);
                 self.changed.notify_all();
             });
             while self.relay_request(id, listener, client, &server).is_some() {}
             // The server still responds to a request that it has received.
-            self.cross(id, |from, to| (from, to));
+            self.wait_for_link_delay(id, |from, to| (from, to));
             self.wait(id, |_, known| {
                 known.lane.is_some() && matches!(known.stage, Stage::Passed(_))
             });
@@ -311,13 +311,13 @@ impl Shared {
 
     fn relay_request(&self, id: u64, listener: Listener, client: &TcpStream, mut server: &TcpStream) -> Option<()> {
         let frame = read_frame(client).ok()?;
-        let (from, kind) = sniff::request(&frame[4..], listener);
-        let is_refused = self.note(id, from, kind)?;
+        let (from, kind) = classify::request(&frame[4..], listener);
+        let is_refused = self.record_request(id, from, kind)?;
         if is_refused {
             thread::park_timeout(REFUSAL);
             return None;
         }
-        self.cross(id, |from, to| (from, to))?;
+        self.wait_for_link_delay(id, |from, to| (from, to))?;
         let is_held = |state: &State, known: &Connection| known.stage == Stage::RequestHeld && state.holds(known);
         while self.wait_once(id, is_held)? {
             let is_orphan = is_closed(client);
@@ -333,16 +333,16 @@ impl Shared {
     }
 
     /// Stores the sender and the kind of a request. Returns whether the request is refused.
-    fn note(&self, id: u64, from: Option<NodeId>, kind: Kind) -> Option<bool> {
+    fn record_request(&self, id: u64, from: Option<NodeId>, kind: RequestKind) -> Option<bool> {
         let mut state = self.lock();
         let (lane, positions, needs) = match kind {
-            Kind::Held(lane, positions) => (Some(lane), positions, Admission::Nothing),
-            Kind::Registration => (None, Vec::new(), Admission::Registration),
-            Kind::Heartbeat(offset) => {
+            RequestKind::Held(lane, positions) => (Some(lane), positions, Admission::Nothing),
+            RequestKind::Registration => (None, Vec::new(), Admission::Registration),
+            RequestKind::Heartbeat(offset) => {
                 state.applied.extend(from.zip(offset));
                 (None, Vec::new(), Admission::All)
             }
-            Kind::Other => (None, Vec::new(), Admission::Nothing),
+            RequestKind::Other => (None, Vec::new(), Admission::Nothing),
         };
         let known = state.connections.get_mut(&id)?;
         (known.from, known.lane, known.positions) = (from, lane, positions);
@@ -364,12 +364,12 @@ impl Shared {
         self.wait(id, |state, known| {
             known.stage == Stage::ResponseHeld && state.is_holding
         })?;
-        self.cross(id, |from, to| (to, from))?;
+        self.wait_for_link_delay(id, |from, to| (to, from))?;
         client.write_all(&frame).ok()
     }
 
     /// Waits for the delay of one direction of a connection.
-    fn cross(&self, id: u64, direction: fn(NodeId, NodeId) -> (NodeId, NodeId)) -> Option<()> {
+    fn wait_for_link_delay(&self, id: u64, direction: fn(NodeId, NodeId) -> (NodeId, NodeId)) -> Option<()> {
         let began = Instant::now();
         self.wait(id, |state, known| {
             let delay = known.from.and_then(|from| state.delays.get(&direction(from, known.to)));

@@ -160,7 +160,7 @@ impl Cluster {
             "args": args,
             "stdin": words.lines().flat_map(|line| [line, "\n"]).collect::<String>(),
         });
-        let Some(response) = self.ask(&request, TIMEOUT.max(self.patience.limit))? else {
+        let Some(response) = self.call_agent(&request, TIMEOUT.max(self.patience.limit))? else {
             return Ok(ToolOutput {
                 exit_code: TIMED_OUT,
                 ..ToolOutput::default()

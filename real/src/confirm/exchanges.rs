@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::terms::ids::{BrokerId, Partition, RecordId};
 
-use super::plan::{Act, Place};
+use super::plan::{Act, FetchPosition};
 
 /// A follower, its leader, and their partition.
 pub(super) type Link = (BrokerId, BrokerId, Partition);
@@ -13,7 +13,7 @@ pub(super) type Link = (BrokerId, BrokerId, Partition);
 #[derive(Default)]
 pub(super) struct Exchanges {
     /// The last fetch on each link.
-    pub places: BTreeMap<Link, Place>,
+    pub places: BTreeMap<Link, FetchPosition>,
     /// The steps that deliver a held response.
     pub deliveries: BTreeMap<usize, Act>,
     /// The first records of the batches that were sent.

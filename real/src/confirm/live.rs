@@ -8,8 +8,8 @@ use sim_formats::recording::{Isolation, Mode, NodeId, Process, TopicPartition};
 use sim_tools::command::Command;
 use sim_tools::command::process::ProcessCommand;
 
-use super::Stage;
-use super::plan::{Act, Order, Place, Plan, Step, Subject, Symptom, state};
+use super::TestCluster;
+use super::plan::{Act, AdminRequest, FetchPosition, Plan, Step, Subject, Symptom, state};
 use crate::cluster::relay::{Admission, Connection, Lane, Reply};
 use crate::cluster::{Cluster, Listener, Metadata, Position, Runtime, list, requests};
 use crate::{Error, WaitLimit};
@@ -53,7 +53,7 @@ struct Write {
 }
 
 /// A real cluster on which a plan runs.
-pub struct Live {
+pub struct LiveCluster {
     cluster: Cluster,
     controller: NodeId,
     writes: Vec<Write>,
@@ -65,7 +65,7 @@ pub struct Live {
     serving: BTreeSet<NodeId>,
 }
 
-impl Live {
+impl LiveCluster {
     /// Starts the cluster of a plan.
     ///
     /// # Errors
@@ -76,12 +76,12 @@ impl Live {
         let session = timeouts.session.as_millis().to_string();
         head.settings.push(("broker.session.timeout.ms".to_owned(), session));
         head.settings
-            .retain(|(key, _)| plan.settings.iter().all(|(own, _)| own != key));
+            .retain(|(key, _)| plan.settings.iter().all(|(planned, _)| planned != key));
         head.settings.extend(plan.settings.clone());
         head.sentence = format!("sim confirm delays messages between the nodes. Claim: {}", plan.claim);
         let controller = head.controllers[0];
         let mut cluster = Cluster::new(runtime, head, plan.directories, timeouts.patience)?;
-        cluster.tune(
+        cluster.add_relay_settings(
             SUSPENDED
                 .map(|key| (key, SUSPENDED_MS))
                 .into_iter()
@@ -118,7 +118,7 @@ impl Live {
         if holds { Ok(()) } else { Err(Error::new(why())) }
     }
 
-    fn await_stillness(&mut self) -> Result<(), Error> {
+    fn await_quiescence(&mut self) -> Result<(), Error> {
         self.require(
             |live| live.cluster.relay.is_still(),
             || "a node does not respond to a request".to_owned(),
@@ -144,14 +144,14 @@ impl Live {
         }
     }
 
-    fn order(&mut self, order: &Order) -> Result<(), Error> {
+    fn order(&mut self, order: &AdminRequest) -> Result<(), Error> {
         let (to, began) = (
             self.cluster.address(Listener::Controller(self.controller)),
             self.cluster.transcript.now(),
         );
         let spaced = |ids: &[NodeId]| list(ids).replace(',', ", ");
         let (line, result) = match order {
-            Order::Create(topic, replicas, min_isr) => {
+            AdminRequest::Create(topic, replicas, min_isr) => {
                 let (setting, rows) = (
                     format!("min.insync.replicas={min_isr}"),
                     list(replicas.iter().map(|ids| spaced(ids))),
@@ -161,12 +161,12 @@ impl Live {
                     requests::create(to, topic, replicas, &[setting]),
                 )
             }
-            Order::Delete(topic) => (format!("delete {topic}"), requests::delete(to, topic)),
-            Order::Reassign(partition, target) => (
+            AdminRequest::Delete(topic) => (format!("delete {topic}"), requests::delete(to, topic)),
+            AdminRequest::Reassign(partition, target) => (
                 format!("reassign {partition} to [{}]", spaced(target)),
                 requests::reassign(to, partition, target),
             ),
-            Order::Elect(partition) => (
+            AdminRequest::Elect(partition) => (
                 format!("elect the preferred leader of {partition}"),
                 requests::elect(to, partition),
             ),
@@ -218,20 +218,20 @@ impl Live {
             self.open.remove(id);
         }
         self.cluster.relay.let_learn(self.open.clone());
-        self.await_stillness()
+        self.await_quiescence()
     }
 
     fn fetch(
         &mut self,
         (from, to): (NodeId, NodeId),
         partition: &TopicPartition,
-        at: Option<Place>,
+        at: Option<FetchPosition>,
         reply: Reply,
     ) -> Result<(), Error> {
         let known = ids(self.cluster.metadata(), partition);
         let is_of_partition =
             |sent: &&Position| known.contains(&sent.topic) && sent.partition == partition.partition.0 as i32;
-        let is_at = |sent: &Position, at: Place| {
+        let is_at = |sent: &Position, at: FetchPosition| {
             known.get(at.generation) == Some(&sent.topic) && (sent.offset, sent.epoch) == (at.offset, at.epoch)
         };
         let mut other = None;
@@ -256,7 +256,7 @@ impl Live {
             )),
             None => error,
         })?;
-        self.await_stillness()
+        self.await_quiescence()
     }
 
     fn deliver(&self, route: (Lane, NodeId, NodeId)) -> Result<(), Error> {
@@ -343,7 +343,7 @@ fn ids(metadata: &Metadata, partition: &TopicPartition) -> Vec<sim_tools::ids::T
     named.map(|(id, _)| *id).collect()
 }
 
-impl Stage for Live {
+impl TestCluster for LiveCluster {
     fn begin(&mut self, step: &Step) {
         let title = step.title.replace('\n', " ");
         self.cluster.transcript.add(format!("# step {}: {title}", step.number));
@@ -368,10 +368,10 @@ impl Stage for Live {
                 self.serving.remove(id);
                 self.cluster.cut_power(&[Process::Node(*id)]);
             }
-            Act::Lose(id, partition, from) => self.cluster.lose(*id, partition, *from)?,
+            Act::Lose(id, partition, from) => self.cluster.truncate_log(*id, partition, *from)?,
             Act::Hold => {
                 self.cluster.relay.hold();
-                self.await_stillness()?;
+                self.await_quiescence()?;
             }
             Act::Release => self.cluster.relay.release(),
             Act::Open(id) => {
@@ -395,7 +395,7 @@ impl Stage for Live {
                 let route = (Lane::Alter, *id, self.controller);
                 let passes = |live: &mut Self| live.cluster.relay.pass(route, *reply, |_| true);
                 self.require(passes, || format!("broker {id} proposes no ISR"))?;
-                self.await_stillness()?;
+                self.await_quiescence()?;
             }
             Act::Proposed(id) => self.deliver((Lane::Alter, *id, self.controller))?,
         }

@@ -12,25 +12,25 @@ use sim_core::{Action, Span};
 use sim_tools::command::Command;
 
 use super::exchanges::Link;
-use super::of_trace::{LAG_MS, Moment, Planner};
-use super::plan::{Act, Place, Subject, state};
+use super::of_trace::{LAG_MS, ModelState, Planner};
+use super::plan::{Act, FetchPosition, Subject, state};
 use crate::cluster::relay::{Admission, Reply};
 
 impl Planner {
     /// Adds the act that delivers the message of a step.
-    pub(super) fn deliver(&mut self, moment: Moment<'_, '_>, step: &Step) -> Result<(), String> {
+    pub(super) fn deliver(&mut self, model: ModelState<'_, '_>, step: &Step) -> Result<(), String> {
         self.acts.extend(self.exchanges.deliveries.remove(&step.number));
         match step.received() {
             Some((Node::Broker(to), Node::Client(client), message)) => {
                 for (partition, records, acks) in message.batches() {
                     let is_retry = records.first().is_some_and(|first| !self.exchanges.sent.insert(*first));
-                    if is_retry && moment.config().idempotent.contains(&client) {
+                    if is_retry && model.config().idempotent.contains(&client) {
                         return Err("a plan has no idempotent producer that could retry".to_owned());
                     }
-                    self.stagger(moment, to, partition);
+                    self.prepare_partial_lag(model, to, partition);
                     self.acts.push(Act::Produce {
                         to,
-                        partition: moment.name(partition),
+                        partition: model.name(partition),
                         acks: match acks {
                             Acks::None => 0,
                             Acks::Leader => 1,
@@ -41,19 +41,19 @@ impl Planner {
                 }
             }
             Some((Node::Broker(to), Node::Broker(from), Msg::Fetch(fetch))) => {
-                let known = self.generations.get(&moment.config().placed(fetch.partition).topic);
-                let place = Place {
+                let known = self.generations.get(&model.config().placed(fetch.partition).topic);
+                let place = FetchPosition {
                     generation: known
                         .and_then(|ids| ids.iter().rposition(|id| *id == fetch.topic))
                         .unwrap_or(0),
                     offset: fetch.from.0.into(),
                     epoch: fetch.epoch.map_or(-1, |epoch| epoch.0.into()),
                 };
-                self.fetch(moment, step, (from, to, fetch.partition), place);
+                self.fetch(model, step, (from, to, fetch.partition), place);
             }
             Some((Node::Controller, Node::Broker(from), Msg::AlterPartition(_))) => {
                 let response = step.sent().find(|(_, message)| matches!(message, Msg::Altered(_)));
-                let delivery = response.and_then(|(queue, message)| delivery(moment, queue, message));
+                let delivery = response.and_then(|(queue, message)| delivery(model, queue, message));
                 self.exchanges
                     .deliveries
                     .extend(delivery.map(|later| (later.number, Act::Proposed(from))));
@@ -69,7 +69,7 @@ impl Planner {
     }
 
     /// Waits for the responses to producers, and obtains the responses to fetches that have waited at a leader.
-    pub(super) fn respond(&mut self, moment: Moment<'_, '_>, step: &Step) {
+    pub(super) fn respond(&mut self, model: ModelState<'_, '_>, step: &Step) {
         let is_timeout = matches!(step.action, Action::Fire(_, Timer::ProduceWait(..)));
         for (queue, op) in &step.ops {
             match (*queue, op) {
@@ -87,8 +87,8 @@ impl Planner {
                     Op::Push(message @ Msg::Fetched(fetched)),
                 ) => {
                     let link = (follower, leader, fetched.partition);
-                    if !is_fetch_of(step, link) && self.hold(moment, link, (*queue, message)) {
-                        self.pass(moment, link, Reply::Hold);
+                    if !is_fetch_of(step, link) && self.hold(model, link, (*queue, message)) {
+                        self.pass(model, link, Reply::Hold);
                     }
                 }
                 _ => {}
@@ -100,9 +100,9 @@ impl Planner {
     ///
     /// A real leader removes all followers whose last complete fetch is too old. So that time passes first, and then
     /// the followers that stay in the ISR fetch once more.
-    fn stagger(&mut self, moment: Moment<'_, '_>, leader: BrokerId, partition: Partition) {
-        let before = moment.replayed.value(Slot::Log(leader, partition), moment.number - 1);
-        let (Some(Value::Log(log)), Some(state)) = (before, moment.cluster().partition(partition)) else {
+    fn prepare_partial_lag(&mut self, model: ModelState<'_, '_>, leader: BrokerId, partition: Partition) {
+        let before = model.replayed.value(Slot::Log(leader, partition), model.number - 1);
+        let (Some(Value::Log(log)), Some(state)) = (before, model.cluster().partition(partition)) else {
             return;
         };
         let is_complete = |follower: &BrokerId| {
@@ -110,7 +110,7 @@ impl Planner {
             *follower != leader && place.map_or(0, |place| place.offset) == i64::from(log.end().0)
         };
         let lags = |follower: &BrokerId| {
-            let later = moment.replayed.steps()[moment.number..].iter();
+            let later = model.replayed.steps()[model.number..].iter();
             let mut silent = later.take_while(|later| !is_fetch_of(later, (*follower, leader, partition)));
             silent.any(|later| later.action == Action::Fire(Node::Broker(leader), Timer::Lag(partition, *follower)))
         };
@@ -118,12 +118,12 @@ impl Planner {
         if !lagging.is_empty() && !staying.is_empty() {
             self.acts.push(Act::Run(Command::Wait(Span::from_us(LAG_MS * 1_000))));
             for follower in staying {
-                self.pass(moment, (follower, leader, partition), Reply::Deliver);
+                self.pass(model, (follower, leader, partition), Reply::Deliver);
             }
         }
     }
 
-    fn fetch(&mut self, moment: Moment<'_, '_>, step: &Step, link: Link, place: Place) {
+    fn fetch(&mut self, model: ModelState<'_, '_>, step: &Step, link: Link, place: FetchPosition) {
         let is_new = self.exchanges.places.insert(link, place) != Some(place);
         let decides = step
             .facts()
@@ -133,18 +133,18 @@ impl Planner {
             is_back && matches!(message, Msg::Fetched(fetched) if fetched.partition == link.2)
         });
         match response {
-            Some(response) if self.hold(moment, link, response) => self.pass(moment, link, Reply::Hold),
+            Some(response) if self.hold(model, link, response) => self.pass(model, link, Reply::Hold),
             _ if !is_new && !decides => {}
-            Some(_) => self.pass(moment, link, Reply::Lose),
+            Some(_) => self.pass(model, link, Reply::Lose),
             // The real leader ends its wait with an empty response.
-            None => self.pass(moment, link, Reply::Deliver),
+            None => self.pass(model, link, Reply::Deliver),
         }
     }
 
     /// Returns true if a later step delivers a response with an effect, and plans that delivery.
     fn hold(
         &mut self,
-        moment: Moment<'_, '_>,
+        model: ModelState<'_, '_>,
         (follower, leader, partition): Link,
         (queue, message): (Slot, &Msg),
     ) -> bool {
@@ -154,7 +154,7 @@ impl Planner {
             true => later.change(Slot::Log(follower, partition)).is_some(),
             false => !later.is_idle(),
         };
-        let later = delivery(moment, queue, message).filter(has_effect);
+        let later = delivery(model, queue, message).filter(has_effect);
         let act = Act::Fetched {
             from: leader,
             to: follower,
@@ -163,11 +163,11 @@ impl Planner {
         later.is_some()
     }
 
-    fn pass(&mut self, moment: Moment<'_, '_>, link: Link, reply: Reply) {
+    fn pass(&mut self, model: ModelState<'_, '_>, link: Link, reply: Reply) {
         self.acts.push(Act::Fetch {
             from: link.0,
             to: link.1,
-            partition: moment.name(link.2),
+            partition: model.name(link.2),
             at: self.exchanges.places.get(&link).copied(),
             reply,
         });
@@ -179,11 +179,11 @@ fn is_fetch_of(step: &Step, (follower, _, partition): Link) -> bool {
 }
 
 /// Returns the step that delivers a message, unless the same message is sent again before.
-fn delivery<'t>(moment: Moment<'t, '_>, queue: Slot, message: &Msg) -> Option<&'t Step> {
+fn delivery<'t>(model: ModelState<'t, '_>, queue: Slot, message: &Msg) -> Option<&'t Step> {
     let Slot::Queue(from, to, _) = queue else { return None };
     let delivers = |later: &Step| later.received() == Some((to, from, message));
     let repeats = |later: &Step| later.sent().any(|sent| sent == (queue, message));
-    let mut later = moment.replayed.steps()[moment.number..].iter();
+    let mut later = model.replayed.steps()[model.number..].iter();
     later
         .find(|later| delivers(later) || repeats(later))
         .filter(|later| delivers(later))

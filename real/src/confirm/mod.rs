@@ -4,8 +4,8 @@
 //! |---|---|
 //! | [`plan`] | the acts that force a run, and the conditions between them |
 //! | `of_trace`, `messages` | make the plan for a trace |
-//! | this module | the driver, which executes any plan on a [`Stage`] |
-//! | `live` | a real cluster as a stage |
+//! | this module | the driver, which executes any plan on a [`TestCluster`] |
+//! | `live` | a real cluster that runs a plan |
 
 mod exchanges;
 mod live;
@@ -15,10 +15,16 @@ pub mod plan;
 
 use serde::Serialize;
 
-pub use self::live::{Live, Timeouts};
+pub use self::live::{LiveCluster, Timeouts};
 pub use self::plan::Plan;
 use self::plan::{Act, Step, Subject, Symptom};
 use crate::{Error, WaitLimit};
+
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::LiveCluster as Live;
+#[doc(hidden)]
+pub use self::TestCluster as Stage;
 
 macro_rules! findings {
     ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!("../../findings/", $name, $kind)))),*] };
@@ -74,7 +80,7 @@ pub enum Confirmation {
 }
 
 /// The cluster on which a plan runs.
-pub trait Stage {
+pub trait TestCluster {
     /// Notes the start of a step.
     fn begin(&mut self, step: &Step);
 
@@ -103,28 +109,28 @@ pub trait Stage {
 /// If the user interrupts.
 pub fn drive(
     plan: &Plan,
-    stage: &mut dyn Stage,
+    cluster: &mut dyn TestCluster,
     patience: WaitLimit,
     progress: &mut dyn FnMut(&Step),
 ) -> Result<Confirmation, Error> {
     for step in &plan.steps {
         progress(step);
-        stage.begin(step);
+        cluster.begin(step);
         let done = step.acts.iter().try_for_each(|act| match act {
-            Act::Await(subject, expected) => wait(stage, subject, expected, patience).and_then(|()| stage.act(act)),
-            other => stage.act(other),
+            Act::Await(subject, expected) => wait(cluster, subject, expected, patience).and_then(|()| cluster.act(act)),
+            other => cluster.act(other),
         });
-        if let Some(outcome) = failure(stage, (step.number, &step.title), done.err(), patience)? {
+        if let Some(outcome) = failure(cluster, (step.number, &step.title), done.err(), patience)? {
             return Ok(outcome);
         }
     }
     let examined = match plan.symptom {
         Symptom::State => Ok((true, last_state(plan))),
-        other => stage.examine(other),
+        other => cluster.examine(other),
     };
     let last = plan.steps.last().map_or(0, |step| step.number);
     let failed = failure(
-        stage,
+        cluster,
         (last, "look for the violation"),
         examined.clone().err(),
         patience,
@@ -141,11 +147,11 @@ pub fn drive(
     }
 }
 
-fn wait(stage: &mut dyn Stage, subject: &Subject, expected: &str, patience: WaitLimit) -> Result<(), Error> {
+fn wait(cluster: &mut dyn TestCluster, subject: &Subject, expected: &str, patience: WaitLimit) -> Result<(), Error> {
     let mut observed = String::new();
     patience.holds(|| {
-        observed = stage.observe(subject);
-        observed == expected || stage.disturbance().is_some()
+        observed = cluster.observe(subject);
+        observed == expected || cluster.disturbance().is_some()
     })?;
     match observed == expected {
         true => Ok(()),
@@ -157,7 +163,7 @@ fn wait(stage: &mut dyn Stage, subject: &Subject, expected: &str, patience: Wait
 
 /// Returns the outcome of a step that has failed or was disturbed.
 fn failure(
-    stage: &mut dyn Stage,
+    cluster: &mut dyn TestCluster,
     (step, title): (usize, &str),
     error: Option<Error>,
     patience: WaitLimit,
@@ -170,7 +176,7 @@ fn failure(
         title: title.to_owned(),
         why,
     };
-    let disturbed = stage.disturbance().map(obstacle).map(Confirmation::Disturbed);
+    let disturbed = cluster.disturbance().map(obstacle).map(Confirmation::Disturbed);
     Ok(disturbed.or(error.map(|error| Confirmation::NotForced(obstacle(error.message)))))
 }
 

@@ -20,7 +20,7 @@ use sim_tools::command::{Command, Words};
 
 use super::Obstacle;
 use super::exchanges::Exchanges;
-use super::plan::{Act, Order, Plan, Step, Subject, Symptom, state};
+use super::plan::{Act, AdminRequest, Plan, Step, Subject, Symptom, state};
 use crate::cluster::Placement;
 use crate::cluster::relay::{Admission, Reply};
 
@@ -59,7 +59,7 @@ pub(super) struct Planner {
 
 /// The model after a step.
 #[derive(Clone, Copy)]
-pub(super) struct Moment<'t, 'c> {
+pub(super) struct ModelState<'t, 'c> {
     pub replayed: &'t ReplayedTrace<'c>,
     pub number: usize,
 }
@@ -81,13 +81,13 @@ impl Plan {
             starting: BTreeSet::new(),
             has_lag: false,
         };
-        planner.prepare(Moment { replayed, number: 0 });
+        planner.prepare(ModelState { replayed, number: 0 });
         let mut steps = vec![planner.finish(0, "prepare the topics".to_owned())];
         let (mut obstacle, last) = (None, violated.step.min(replayed.last()));
         replayed.walk(1..=last, |replayed, step, _| {
             let (number, title) = (step.number, || short(replayed, step));
-            let moment = Moment { replayed, number };
-            if let Err(why) = planner.step(moment, step) {
+            let model = ModelState { replayed, number };
+            if let Err(why) = planner.step(model, step) {
                 obstacle.get_or_insert(Obstacle {
                     step: number,
                     title: title(),
@@ -98,9 +98,9 @@ impl Plan {
                 steps.push(planner.finish(number, title()));
             }
             if number == last {
-                planner.compare_all(moment);
+                planner.compare_all(model);
                 steps.push(planner.finish(number, "compare the whole state".to_owned()));
-                planner.recover(moment, needs_all);
+                planner.recover(model, needs_all);
                 steps.extend((symptom != Symptom::State).then(|| planner.finish(number, "end all faults".to_owned())));
             }
         });
@@ -141,7 +141,7 @@ fn supported(config: &Config, property: &str) -> Result<(Symptom, bool), String>
     found.ok_or_else(|| format!("a violation of {property} cannot be observed from outside"))
 }
 
-impl<'t> Moment<'t, '_> {
+impl<'t> ModelState<'t, '_> {
     pub fn config(self) -> &'t Config {
         self.replayed.config()
     }
@@ -226,13 +226,13 @@ impl Planner {
     }
 
     /// Reaches the first state of the model: the topics exist, and each follower has fetched once.
-    fn prepare(&mut self, moment: Moment<'_, '_>) {
+    fn prepare(&mut self, model: ModelState<'_, '_>) {
         self.acts.push(Act::Hold);
-        (0..moment.config().topics.len()).for_each(|index| self.create(moment, TopicIndex(index as u16)));
-        let partitions = || moment.cluster().partitions();
+        (0..model.config().topics.len()).for_each(|index| self.create(model, TopicIndex(index as u16)));
+        let partitions = || model.cluster().partitions();
         self.acts
-            .extend(partitions().map(|(partition, _)| moment.partition(partition)));
-        self.acts.push(Act::Learn(moment.config().broker_ids().collect()));
+            .extend(partitions().map(|(partition, _)| model.partition(partition)));
+        self.acts.push(Act::Learn(model.config().broker_ids().collect()));
         let mut links = BTreeSet::new();
         for (partition, state) in partitions() {
             let pairs = state.replicas.iter().filter_map(|from| Some((*from, state.leader?)));
@@ -240,16 +240,16 @@ impl Planner {
             self.acts.extend(new.map(|(from, to)| Act::Fetch {
                 from,
                 to,
-                partition: moment.name(partition),
+                partition: model.name(partition),
                 at: None,
                 reply: Reply::Deliver,
             }));
         }
     }
 
-    fn create(&mut self, moment: Moment<'_, '_>, topic: TopicIndex) {
-        let (cluster, name) = (moment.cluster(), &moment.config().topics[usize::from(topic.0)].name);
-        let states = moment
+    fn create(&mut self, model: ModelState<'_, '_>, topic: TopicIndex) {
+        let (cluster, name) = (model.cluster(), &model.config().topics[usize::from(topic.0)].name);
+        let states = model
             .config()
             .partitions_of(topic)
             .filter_map(|partition| cluster.partition(partition));
@@ -258,47 +258,50 @@ impl Planner {
             return;
         };
         self.generations.entry(topic).or_default().push(cluster.topic_id(topic));
-        self.acts
-            .push(Act::Order(Order::Create(name.clone(), replicas, settings.min_isr)));
+        self.acts.push(Act::Order(AdminRequest::Create(
+            name.clone(),
+            replicas,
+            settings.min_isr,
+        )));
         if settings.unclean == UncleanElection::Allowed {
             self.acts
                 .push(alter(Some(name), "unclean.leader.election.enable=true".to_owned()));
         }
     }
 
-    fn step(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) -> Result<(), String> {
+    fn step(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) -> Result<(), String> {
         match &step.action {
             Action::Command(Node::Client(_), _) | Action::Deliver(_) | Action::DeliverOverdue(_) => {}
-            Action::Command(_, order) => self.order(moment, step, order)?,
-            Action::Environment(event) => self.event(moment, step, *event)?,
-            Action::Fire(_, timer) => self.timer(moment, step, *timer),
+            Action::Command(_, order) => self.order(model, step, order)?,
+            Action::Environment(event) => self.event(model, step, *event)?,
+            Action::Fire(_, timer) => self.timer(model, step, *timer),
         }
-        self.deliver(moment, step)?;
-        for id in moment.config().broker_ids() {
-            let applies = step.change(Slot::Image(id)).is_some() && moment.life(id).is_up();
+        self.deliver(model, step)?;
+        for id in model.config().broker_ids() {
+            let applies = step.change(Slot::Image(id)).is_some() && model.life(id).is_up();
             self.acts
                 .extend((applies && !self.starting.contains(&id)).then(|| Act::Learn(vec![id])));
         }
-        self.compare_metadata(moment, step);
-        self.compare_brokers(moment, step);
-        self.respond(moment, step);
+        self.compare_metadata(model, step);
+        self.compare_brokers(model, step);
+        self.respond(model, step);
         Ok(())
     }
 
-    fn order(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, order: &Given) -> Result<(), String> {
+    fn order(&mut self, model: ModelState<'_, '_>, step: &narrate::Step, order: &Given) -> Result<(), String> {
         // An order that the model refuses changes nothing.
-        if metadata_change(moment.replayed, step).is_none() {
+        if metadata_change(model.replayed, step).is_none() {
             return Ok(());
         }
-        let name = |topic: &TopicIndex| moment.config().topics[usize::from(topic.0)].name.as_str();
+        let name = |topic: &TopicIndex| model.config().topics[usize::from(topic.0)].name.as_str();
         let act = match order {
             Given::CreateTopic(topic) => {
-                self.create(moment, *topic);
+                self.create(model, *topic);
                 return Ok(());
             }
-            Given::DeleteTopic(topic) => Act::Order(Order::Delete(name(topic).to_owned())),
-            Given::Reassign(partition, to) => Act::Order(Order::Reassign(moment.name(*partition), to.to_vec())),
-            Given::Elect(partition, Election::Preferred) => Act::Order(Order::Elect(moment.name(*partition))),
+            Given::DeleteTopic(topic) => Act::Order(AdminRequest::Delete(name(topic).to_owned())),
+            Given::Reassign(partition, to) => Act::Order(AdminRequest::Reassign(model.name(*partition), to.to_vec())),
+            Given::Elect(partition, Election::Preferred) => Act::Order(AdminRequest::Elect(model.name(*partition))),
             Given::AlterTopic(topic, settings) => {
                 let is_unclean = settings.unclean == UncleanElection::Allowed;
                 let text = format!(
@@ -311,7 +314,7 @@ impl Planner {
                 alter(topic.as_ref().map(name), format!("min.insync.replicas={}", values[0].1))
             }
             other => {
-                let command = Command::of_action(moment.config(), &step.action);
+                let command = Command::of_action(model.config(), &step.action);
                 Act::Run(command.ok_or_else(|| format!("no command has the effect of `{other}`"))?)
             }
         };
@@ -319,16 +322,16 @@ impl Planner {
         Ok(())
     }
 
-    fn event(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, event: Event) -> Result<(), String> {
+    fn event(&mut self, model: ModelState<'_, '_>, step: &narrate::Step, event: Event) -> Result<(), String> {
         let losses = step.facts().filter_map(|fact| match fact {
             (Node::Broker(id), Fact::Lost { partition, from, .. }) => {
-                Some(Act::Lose(id, moment.name(*partition), from.0.into()))
+                Some(Act::Lose(id, model.name(*partition), from.0.into()))
             }
             _ => None,
         });
-        let before = Moment {
-            number: moment.number - 1,
-            ..moment
+        let before = ModelState {
+            number: model.number - 1,
+            ..model
         };
         match event {
             Event::Start(id) => {
@@ -349,7 +352,7 @@ impl Planner {
             Event::Resume(id) => self.acts.push(process(ProcessChange::Resume, id)),
             Event::Power(id) => self.acts.extend([Act::Power(id)].into_iter().chain(losses)),
             Event::PowerAll => {
-                let running = moment.config().broker_ids().filter(|id| before.life(*id).is_up());
+                let running = model.config().broker_ids().filter(|id| before.life(*id).is_up());
                 self.acts.extend(running.map(Act::Power).chain(losses));
             }
             // The relay passes only the messages that the trace delivers, so faults of links need no act.
@@ -360,14 +363,14 @@ impl Planner {
         Ok(())
     }
 
-    fn timer(&mut self, moment: Moment<'_, '_>, step: &narrate::Step, timer: Timer) {
+    fn timer(&mut self, model: ModelState<'_, '_>, step: &narrate::Step, timer: Timer) {
         match timer {
             Timer::Session(id) => self.acts.push(Act::Admit(id, Admission::Nothing)),
             Timer::Lag(..) => self.has_lag = true,
             Timer::IsrCheck => self.has_lag |= step.facts().any(|(_, fact)| matches!(fact, Fact::IsrProposed { .. })),
             Timer::Balance => {
                 let elected = step.facts().filter_map(|(_, fact)| match fact {
-                    Fact::Decided { partition, .. } => Some(Act::Order(Order::Elect(moment.name(*partition)))),
+                    Fact::Decided { partition, .. } => Some(Act::Order(AdminRequest::Elect(model.name(*partition)))),
                     _ => None,
                 });
                 self.acts.extend(elected);
@@ -377,8 +380,8 @@ impl Planner {
     }
 
     /// Admits the requests that change the metadata as the step does, and waits for these changes.
-    fn compare_metadata(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) {
-        let Some((before, after)) = metadata_change(moment.replayed, step) else {
+    fn compare_metadata(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) {
+        let Some((before, after)) = metadata_change(model.replayed, step) else {
             return;
         };
         let mut started = Vec::new();
@@ -399,26 +402,26 @@ impl Planner {
             }
             started.extend((is_unfenced && self.starting.remove(id)).then(|| Act::Learn(vec![*id])));
         }
-        let all = moment.config().all_partitions();
+        let all = model.config().all_partitions();
         let changed = all.filter(|partition| placement(before, *partition) != placement(after, *partition));
         self.acts
-            .extend(changed.map(|partition| moment.partition(partition)).chain(started));
+            .extend(changed.map(|partition| model.partition(partition)).chain(started));
     }
 
     /// Waits for the ends of processes, and for the changes of logs and high watermarks.
-    fn compare_brokers(&mut self, moment: Moment<'_, '_>, step: &narrate::Step) {
-        let before = Moment {
-            number: moment.number - 1,
-            ..moment
+    fn compare_brokers(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) {
+        let before = ModelState {
+            number: model.number - 1,
+            ..model
         };
         for change in &step.changed {
             match change.slot {
-                Slot::Life(id) if !moment.life(id).is_up() && before.life(id).stage == Stage::Stopping => {
+                Slot::Life(id) if !model.life(id).is_up() && before.life(id).stage == Stage::Stopping => {
                     self.acts
                         .push(Act::Await(Subject::Process(id), state::ENDED.to_owned()));
                 }
-                Slot::Log(id, partition) if moment.life(id).is_up() && !self.starting.contains(&id) => {
-                    let log = moment.log(id, partition);
+                Slot::Log(id, partition) if model.life(id).is_up() && !self.starting.contains(&id) => {
+                    let log = model.log(id, partition);
                     self.acts
                         .extend(log.filter(|log| Some(log) != before.log(id, partition).as_ref()));
                 }
@@ -435,44 +438,44 @@ impl Planner {
                 },
             ) = fact
             {
-                let subject = Subject::HighWatermark(id, moment.name(*partition), high_watermark.0.into());
+                let subject = Subject::HighWatermark(id, model.name(*partition), high_watermark.0.into());
                 self.acts.push(Act::Await(subject, state::REACHED.to_owned()));
             }
         }
     }
 
-    fn compare_all(&mut self, moment: Moment<'_, '_>) {
-        for partition in moment.config().all_partitions() {
-            self.acts.push(moment.partition(partition));
-            let replicas = moment
+    fn compare_all(&mut self, model: ModelState<'_, '_>) {
+        for partition in model.config().all_partitions() {
+            self.acts.push(model.partition(partition));
+            let replicas = model
                 .cluster()
                 .partition(partition)
                 .into_iter()
                 .flat_map(|state| &state.replicas);
             let loaded = replicas.filter(|id| !self.starting.contains(id));
-            self.acts.extend(loaded.filter_map(|id| moment.log(*id, partition)));
+            self.acts.extend(loaded.filter_map(|id| model.log(*id, partition)));
         }
     }
 
     /// Delivers all messages, and waits until the brokers that run are unfenced. May start the others first.
-    fn recover(&mut self, moment: Moment<'_, '_>, needs_all: bool) {
-        let paused = moment
+    fn recover(&mut self, model: ModelState<'_, '_>, needs_all: bool) {
+        let paused = model
             .config()
             .broker_ids()
-            .filter(|id| moment.life(*id).timers.is_frozen());
+            .filter(|id| model.life(*id).timers.is_frozen());
         self.acts.extend(paused.map(|id| process(ProcessChange::Resume, id)));
         // The leaders take over first. A held fetch could otherwise bring them the records that they lack.
-        let leaders = moment.cluster().partitions().filter_map(|(_, state)| state.leader);
-        let serving: BTreeSet<BrokerId> = leaders.filter(|id| moment.life(*id).stage == Stage::Serving).collect();
+        let leaders = model.cluster().partitions().filter_map(|(_, state)| state.leader);
+        let serving: BTreeSet<BrokerId> = leaders.filter(|id| model.life(*id).stage == Stage::Serving).collect();
         self.acts
             .extend((!serving.is_empty()).then(|| Act::Learn(serving.into_iter().collect())));
         self.acts.push(Act::Release);
         let mut conditions = Vec::new();
-        for id in moment.config().broker_ids() {
-            let life = moment.life(id);
+        for id in model.config().broker_ids() {
+            let life = model.life(id);
             let starts = !life.is_up() && needs_all;
             self.acts.extend(starts.then(|| process(ProcessChange::Start, id)));
-            let registers = starts || matches!(life.stage, Stage::Registering(_)) && self.is_unregistered(moment, id);
+            let registers = starts || matches!(life.stage, Stage::Registering(_)) && self.is_unregistered(model, id);
             if starts || life.is_up() && life.stage != Stage::Stopping {
                 let expected = state::broker(false, self.starts[&id] + usize::from(registers));
                 conditions.push(Act::Await(Subject::Broker(id), expected));
@@ -481,10 +484,10 @@ impl Planner {
         self.acts.extend(conditions);
     }
 
-    fn is_unregistered(&self, moment: Moment<'_, '_>, id: BrokerId) -> bool {
-        moment
+    fn is_unregistered(&self, model: ModelState<'_, '_>, id: BrokerId) -> bool {
+        model
             .cluster()
             .broker(id)
-            .is_none_or(|known| known.epoch != moment.life(id).epoch)
+            .is_none_or(|known| known.epoch != model.life(id).epoch)
     }
 }

@@ -10,6 +10,12 @@ use crate::Error;
 use crate::cluster::Observable;
 use crate::cluster::relay::{Admission, Reply};
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::AdminRequest as Order;
+#[doc(hidden)]
+pub use self::FetchPosition as Place;
+
 const BROKERS_MAX: usize = 12;
 const DIRECTORIES_MAX: u8 = 8;
 
@@ -47,7 +53,7 @@ pub enum Act {
     /// Waits until the subject has this state.
     Await(Subject, String),
     /// Sends an order to the controller. A tool would need a broker with current metadata.
-    Order(Order),
+    Order(AdminRequest),
     /// Sends one batch to a broker, and does not wait for the response.
     Produce {
         to: NodeId,
@@ -76,7 +82,7 @@ pub enum Act {
         to: NodeId,
         #[serde(with = "text")]
         partition: TopicPartition,
-        at: Option<Place>,
+        at: Option<FetchPosition>,
         reply: Reply,
     },
     /// Delivers the held response of a leader to a follower.
@@ -89,7 +95,8 @@ pub enum Act {
 
 /// A request of an operator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Order {
+#[serde(rename = "Order", expecting = "enum Order")]
+pub enum AdminRequest {
     /// Creates a topic with the replicas of each partition, and with `min.insync.replicas`.
     Create(String, Vec<Vec<NodeId>>, u8),
     Delete(String),
@@ -100,7 +107,8 @@ pub enum Order {
 
 /// The place from which a follower fetches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+#[serde(rename = "Place", expecting = "struct Place")]
+pub struct FetchPosition {
     /// The number of earlier topics with the same name.
     pub generation: usize,
     pub offset: i64,

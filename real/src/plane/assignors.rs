@@ -7,14 +7,14 @@ use models::coordinator::{PartitionCounts, Partitions};
 use serde::Serialize;
 use sim_core::{Purpose, Stream};
 
-use super::{Compared, Difference, Part, Plane, ask, differing, id_in_bucket, listed};
+use super::{ControlPlane, Difference, Part, RunComparison, ask, differing, id_in_bucket, listed};
 use crate::Error;
 
 const GENERATIONS: i32 = 5;
 const MEMBERS_MAX: u64 = 4;
 
 #[derive(Serialize)]
-struct Question<'q> {
+struct JsonRequest<'q> {
     assignor: Assignor,
     topics: &'q PartitionCounts,
     members: Vec<Member<'q>>,
@@ -33,14 +33,14 @@ struct Member<'q> {
 ///
 /// # Errors
 /// If the plane does not respond.
-pub fn compare(plane: &mut dyn Plane, seed: u64) -> Result<Compared, Error> {
+pub fn compare(plane: &mut dyn ControlPlane, seed: u64) -> Result<RunComparison, Error> {
     let mut stream = Stream::new(seed, Purpose::Workload);
     let assignor = Assignor::ALL[stream.below(4) as usize];
     let names = ["a", "b", "c"].into_iter().take(stream.range(1..=3) as usize);
     let topics: PartitionCounts = names
         .map(|name| (name.to_owned(), stream.range(1..=5) as u32))
         .collect();
-    let (are_equal, mut members, mut compared) = (stream.below(2) == 0, BTreeMap::new(), Compared::default());
+    let (are_equal, mut members, mut compared) = (stream.below(2) == 0, BTreeMap::new(), RunComparison::default());
     for generation in 0..GENERATIONS {
         let number = stream.below(MEMBERS_MAX);
         let id = id_in_bucket(number as usize, |suffix| format!("m{number}-{suffix}"));
@@ -72,7 +72,7 @@ pub fn compare(plane: &mut dyn Plane, seed: u64) -> Result<Compared, Error> {
 }
 
 fn decide(
-    plane: &mut dyn Plane,
+    plane: &mut dyn ControlPlane,
     (assignor, topics, members): (Assignor, &PartitionCounts, &BTreeMap<String, Subscriber>),
     model: &BTreeMap<String, String>,
 ) -> Result<Option<Difference>, Error> {
@@ -86,7 +86,7 @@ fn decide(
         owned: &member.owned,
         generation: member.generation,
     });
-    let question = Question {
+    let question = JsonRequest {
         assignor,
         topics: &topics,
         members: all.collect(),

@@ -18,13 +18,13 @@ use sim_core::{Op, Recorded, Scratch};
 
 use super::request::{Request, Step};
 use super::snapshot::Snapshot;
-use super::{Compared, Difference, Field, Part, Plane, ask, differing, shrink};
+use super::{ControlPlane, Difference, Field, Part, RunComparison, ask, differing, shrink};
 use crate::Error;
 
 const NONE: &str = "NONE";
 
 #[derive(Serialize)]
-struct Question<'q> {
+struct JsonRequest<'q> {
     /// Whether the cluster has eligible leader replicas.
     elr: bool,
     state: &'q Snapshot,
@@ -62,7 +62,7 @@ impl<'c> Runs<'c> {
     ///
     /// # Errors
     /// If the plane does not respond.
-    pub fn compare(&self, plane: &mut dyn Plane, run: &[Decision<Kafka>]) -> Result<Compared, Error> {
+    pub fn compare(&self, plane: &mut dyn ControlPlane, run: &[Decision<Kafka>]) -> Result<RunComparison, Error> {
         Ok(self.replay(plane, run, 0)?.1)
     }
 
@@ -70,7 +70,7 @@ impl<'c> Runs<'c> {
     ///
     /// # Errors
     /// If the plane does not respond.
-    pub fn compare_last(&self, plane: &mut dyn Plane, run: &[Decision<Kafka>]) -> Result<Compared, Error> {
+    pub fn compare_last(&self, plane: &mut dyn ControlPlane, run: &[Decision<Kafka>]) -> Result<RunComparison, Error> {
         Ok(self.replay(plane, run, run.len())?.1)
     }
 
@@ -80,7 +80,7 @@ impl<'c> Runs<'c> {
     /// If the plane does not respond.
     pub fn shrink(
         &self,
-        plane: &mut dyn Plane,
+        plane: &mut dyn ControlPlane,
         run: &[Decision<Kafka>],
         found: &(usize, Difference),
     ) -> Result<(Vec<Decision<Kafka>>, Difference), Error> {
@@ -90,13 +90,13 @@ impl<'c> Runs<'c> {
     /// Skips the steps that are not possible, and returns the others. Compares from step number `first` on.
     fn replay(
         &self,
-        plane: &mut dyn Plane,
+        plane: &mut dyn ControlPlane,
         run: &[Decision<Kafka>],
         first: usize,
-    ) -> Result<(Vec<Decision<Kafka>>, Compared), Error> {
+    ) -> Result<(Vec<Decision<Kafka>>, RunComparison), Error> {
         let mut world = World::new(self.config);
         world.set_values(self.initial.clone());
-        let (mut scratch, mut performed, mut compared) = (Scratch::default(), Vec::new(), Compared::default());
+        let (mut scratch, mut performed, mut compared) = (Scratch::default(), Vec::new(), RunComparison::default());
         for decision in run {
             let Some(offer) = world.find(&decision.action) else {
                 continue;
@@ -168,7 +168,7 @@ fn is_equivalent(request: &Request, model: &str, kafka: &str) -> bool {
 }
 
 fn decide(
-    plane: &mut dyn Plane,
+    plane: &mut dyn ControlPlane,
     step: &Step<'_>,
     request: &Request,
     result: Option<&str>,
@@ -177,7 +177,7 @@ fn decide(
         Snapshot::of(step.config, &step.before.cluster),
         Snapshot::of(step.config, step.after),
     );
-    let question = Question {
+    let question = JsonRequest {
         elr: step.config.controller_rules().elr().is_on(),
         state: &before,
         request,
@@ -185,29 +185,30 @@ fn decide(
     let response: Response = ask(plane, Part::Controller, &question)?;
     // An unexpected exception of Kafka follows its error.
     let error = response.result.split("; ").next().unwrap_or_default();
-    let (kind, fields) = match result.filter(|own| *own != error && !is_equivalent(request, own, error)) {
-        Some(own) => {
-            let field = Field {
-                name: "result".to_owned(),
-                model: own.to_owned(),
-                kafka: response.result.clone(),
-            };
-            (format!("{own} instead of {error}"), vec![field])
-        }
-        None if after == response.state => return Ok(None),
-        None => {
-            let fields = differing(&after.values(), &response.state.values());
-            let names: BTreeSet<&str> = fields
-                .iter()
-                .filter_map(|field| field.name.rsplit(' ').next())
-                .collect();
-            let is_no_leader = fields.iter().all(|field| field.kafka == "[-1]");
-            (
-                Vec::from_iter(names).join(", ") + if is_no_leader { " -1" } else { "" },
-                fields,
-            )
-        }
-    };
+    let (kind, fields) =
+        match result.filter(|model_error| *model_error != error && !is_equivalent(request, model_error, error)) {
+            Some(model_error) => {
+                let field = Field {
+                    name: "result".to_owned(),
+                    model: model_error.to_owned(),
+                    kafka: response.result.clone(),
+                };
+                (format!("{model_error} instead of {error}"), vec![field])
+            }
+            None if after == response.state => return Ok(None),
+            None => {
+                let fields = differing(&after.values(), &response.state.values());
+                let names: BTreeSet<&str> = fields
+                    .iter()
+                    .filter_map(|field| field.name.rsplit(' ').next())
+                    .collect();
+                let is_no_leader = fields.iter().all(|field| field.kafka == "[-1]");
+                (
+                    Vec::from_iter(names).join(", ") + if is_no_leader { " -1" } else { "" },
+                    fields,
+                )
+            }
+        };
     Ok(Some(Difference {
         part: Part::Controller,
         kind: format!("{}: {kind}", request.kind()),

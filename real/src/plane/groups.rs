@@ -10,7 +10,7 @@ use serde::Serialize;
 pub use super::host::Step;
 use super::host::{Host, TOPICS};
 use super::members::Members;
-use super::{Compared, Difference, Part, Plane, ask, differing, listed, shrink};
+use super::{ControlPlane, Difference, Part, RunComparison, ask, differing, listed, shrink};
 use crate::Error;
 
 /// The first release in which these classes serve groups by default.
@@ -18,7 +18,7 @@ pub const OLDEST: (u32, u32) = (4, 0);
 const STEPS: usize = 60;
 
 #[derive(Serialize)]
-struct Question<'q> {
+struct JsonRequest<'q> {
     topics: PartitionCounts,
     steps: &'q [Step],
 }
@@ -56,10 +56,10 @@ impl Histories {
     ///
     /// # Errors
     /// If the plane does not respond.
-    pub fn compare(&self, plane: &mut dyn Plane, steps: &[Step]) -> Result<Compared, Error> {
+    pub fn compare(&self, plane: &mut dyn ControlPlane, steps: &[Step]) -> Result<RunComparison, Error> {
         let topics = TOPICS.map(|(name, count)| (name.to_owned(), count)).into();
-        let responses: Vec<BTreeMap<usize, String>> = ask(plane, Part::Groups, &Question { topics, steps })?;
-        let (mut host, mut compared, mut before) = (Host::new(&self.config), Compared::default(), Vec::new());
+        let responses: Vec<BTreeMap<usize, String>> = ask(plane, Part::Groups, &JsonRequest { topics, steps })?;
+        let (mut host, mut compared, mut before) = (Host::new(&self.config), RunComparison::default(), Vec::new());
         let named = |(request, text): (usize, String)| (format!("response to {}", request + 1), text);
         for (at, (step, kafka)) in steps.iter().zip(responses).enumerate() {
             let model = host
@@ -71,12 +71,12 @@ impl Histories {
             let fields = differing(&model, &kafka.into_iter().map(named).collect());
             compared.decisions += 1;
             if let Some(first) = fields.first() {
-                let contrast = contrast(&first.model, &first.kafka);
+                let summary = first_difference(&first.model, &first.kafka);
                 let difference = Difference {
                     part: Part::Groups,
                     kind: host
-                        .reason(&contrast)
-                        .map_or_else(|| format!("{}: {contrast}", step.kind()), str::to_owned),
+                        .reason(&summary)
+                        .map_or_else(|| format!("{}: {summary}", step.kind()), str::to_owned),
                     before,
                     request: format!("{}. {step}", at + 1),
                     fields,
@@ -94,14 +94,14 @@ impl Histories {
     ///
     /// # Errors
     /// If the plane does not respond.
-    pub fn compare_last(&self, plane: &mut dyn Plane, steps: &[Step]) -> Result<Compared, Error> {
+    pub fn compare_last(&self, plane: &mut dyn ControlPlane, steps: &[Step]) -> Result<RunComparison, Error> {
         let compared = self.compare(plane, steps)?;
         Ok(match compared.decisions == steps.len() as u64 {
-            true => Compared {
+            true => RunComparison {
                 decisions: 1,
                 ..compared
             },
-            false => Compared::default(),
+            false => RunComparison::default(),
         })
     }
 
@@ -111,7 +111,7 @@ impl Histories {
     /// If the plane does not respond.
     pub fn shrink(
         &self,
-        plane: &mut dyn Plane,
+        plane: &mut dyn ControlPlane,
         steps: &[Step],
         found: &(usize, Difference),
     ) -> Result<Difference, Error> {
@@ -123,7 +123,7 @@ impl Histories {
 }
 
 /// Names the first part in which two responses differ: `epoch`, or `NONE instead of UNKNOWN_MEMBER_ID`.
-fn contrast(model: &str, kafka: &str) -> String {
+fn first_difference(model: &str, kafka: &str) -> String {
     let mut pairs = model.split("; ").zip(kafka.split("; "));
     let (model, kafka) = pairs.find(|(model, kafka)| model != kafka).unwrap_or((model, kafka));
     let [model, kafka] = [model, kafka].map(|part| match part.split_once('=') {
@@ -153,9 +153,9 @@ fn text(response: &Response) -> String {
             joined.skip_assignment
         ),
         Response::Synced(assignment) => format!("assignment={}", listed(&assignment.partitions)),
-        Response::Reconciled(own) => {
-            let assignment = own.assignment.as_ref().map_or("unchanged".to_owned(), listed);
-            format!("epoch={}; assignment={assignment}", own.epoch)
+        Response::Reconciled(reconciled) => {
+            let assignment = reconciled.assignment.as_ref().map_or("unchanged".to_owned(), listed);
+            format!("epoch={}; assignment={assignment}", reconciled.epoch)
         }
         Response::Fetched(offsets) => {
             let rows = offsets.iter().filter_map(|(partition, found)| {
@@ -208,7 +208,7 @@ impl fmt::Display for Step {
                 let rows = sync
                     .assignments
                     .iter()
-                    .map(|(id, own)| format!("{id}: {}", listed(&own.partitions)));
+                    .map(|(id, assignment)| format!("{id}: {}", listed(&assignment.partitions)));
                 write!(
                     f,
                     "SyncGroup {}{} assignments={}",
@@ -240,7 +240,7 @@ impl fmt::Display for Step {
 
 fn write_join(f: &mut fmt::Formatter<'_>, join: &Join) -> fmt::Result {
     let names: Vec<&str> = join.protocols.iter().map(|protocol| protocol.name.as_str()).collect();
-    let own = join
+    let subscription = join
         .protocols
         .first()
         .and_then(|first| first.metadata.subscription.clone())
@@ -256,8 +256,8 @@ fn write_join(f: &mut fmt::Formatter<'_>, join: &Join) -> fmt::Result {
         f,
         " protocols={} topics={} owned={}",
         names.join(","),
-        listed(own.topics),
-        listed(own.owned)
+        listed(subscription.topics),
+        listed(subscription.owned)
     )?;
     write!(f, " session={} rebalance={}", join.session, join.rebalance)
 }

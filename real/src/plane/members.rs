@@ -105,9 +105,9 @@ impl Members {
                 (member.joined, member.must_join) = (Some(joined.clone()), false);
             }
             Response::Synced(assignment) => member.owned.clone_from(&assignment.partitions),
-            Response::Reconciled(own) => {
-                (member.generation, member.must_join) = (own.epoch, false);
-                member.owned = own.assignment.clone().unwrap_or_else(|| member.owned.clone());
+            Response::Reconciled(reconciled) => {
+                (member.generation, member.must_join) = (reconciled.epoch, false);
+                member.owned = reconciled.assignment.clone().unwrap_or_else(|| member.owned.clone());
             }
             Response::Refused(CoordinatorError::UnknownMemberId | CoordinatorError::FencedInstanceId) => {
                 member.restart()
@@ -247,7 +247,7 @@ impl Member {
                 metadata
                     .subscription
                     .as_ref()
-                    .is_some_and(|own| own.topics.contains(&partition.topic))
+                    .is_some_and(|subscription| subscription.topics.contains(&partition.topic))
             };
             let readers: Vec<_> = joined
                 .members

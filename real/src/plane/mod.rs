@@ -34,6 +34,12 @@ use serde::de::DeserializeOwned;
 use crate::Error;
 pub use process::Processes;
 
+// Names of earlier releases.
+#[doc(hidden)]
+pub use self::ControlPlane as Plane;
+#[doc(hidden)]
+pub use self::RunComparison as Compared;
+
 /// A part of Kafka that decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -54,7 +60,7 @@ impl Part {
 }
 
 /// Kafka's classes, or a stand-in for them.
-pub trait Plane {
+pub trait ControlPlane {
     /// Returns the response to a question. Each is one line of JSON.
     ///
     /// # Errors
@@ -63,7 +69,7 @@ pub trait Plane {
 }
 
 /// Sends a typed question.
-fn ask<R: DeserializeOwned>(plane: &mut dyn Plane, part: Part, question: &impl Serialize) -> Result<R, Error> {
+fn ask<R: DeserializeOwned>(plane: &mut dyn ControlPlane, part: Part, question: &impl Serialize) -> Result<R, Error> {
     let response = plane.ask(
         part,
         &serde_json::to_string(question).expect("plain data can be written"),
@@ -106,7 +112,7 @@ fn differing(model: &BTreeMap<String, String>, kafka: &BTreeMap<String, String>)
 
 /// The result of one run.
 #[derive(Clone, Debug, Default)]
-pub struct Compared {
+pub struct RunComparison {
     /// The number of compared decisions.
     pub decisions: u64,
     /// The differences, each with the number of steps up to and including its own.
@@ -119,7 +125,7 @@ pub struct Compared {
 fn shrink<S: Clone>(
     steps: &[S],
     (end, difference): &(usize, Difference),
-    mut compare: impl FnMut(&[S]) -> Result<(Vec<S>, Compared), Error>,
+    mut compare: impl FnMut(&[S]) -> Result<(Vec<S>, RunComparison), Error>,
 ) -> Result<(Vec<S>, Difference), Error> {
     let mut best = (steps[..*end].to_vec(), difference.clone());
     let mut length = end.div_ceil(2);
@@ -130,11 +136,11 @@ fn shrink<S: Clone>(
             match compared
                 .differences
                 .into_iter()
-                .find(|(_, own)| own.kind == difference.kind)
+                .find(|(_, found)| found.kind == difference.kind)
             {
-                Some((end, own)) => {
+                Some((end, found)) => {
                     kept.truncate(end);
-                    best = (kept, own);
+                    best = (kept, found);
                 }
                 None => at += length,
             }

@@ -5,7 +5,7 @@ use std::collections::btree_map::Entry;
 use std::io::{BufRead, BufReader, Read, Seek, Write};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
-use super::{Part, Plane};
+use super::{ControlPlane, Part};
 use crate::{Error, Kafka};
 
 /// The first release whose controller has the classes that the sources need.
@@ -70,7 +70,7 @@ impl Processes {
     }
 }
 
-impl Plane for Processes {
+impl ControlPlane for Processes {
     fn ask(&mut self, part: Part, question: &str) -> Result<String, Error> {
         if let Some(response) = self.known.get(question) {
             return Ok(response.clone());

@@ -223,7 +223,7 @@ impl Step<'_> {
             },
             Command::AlterTopic(topic, settings) => self.alter_topic(*topic, *settings),
             Command::SetMinIsr { topic, values } => {
-                let (topic, min_isr) = *values.iter().find(|(own, _)| Some(*own) == *topic)?;
+                let (topic, min_isr) = *values.iter().find(|(index, _)| Some(*index) == *topic)?;
                 let known = self
                     .before
                     .cluster

@@ -131,7 +131,7 @@ impl<'h> SmallGroups<'h> {
 impl State<'_> {
     fn played(mut self, step: Step) -> Self {
         for (request, response) in self.host.play(&step) {
-            if let Some(at) = self.awaited.iter().position(|own| *own == Some(request)) {
+            if let Some(at) = self.awaited.iter().position(|awaited| *awaited == Some(request)) {
                 let settings = self.processes[at].settings(at);
                 self.processes[at]
                     .member

@@ -26,7 +26,7 @@ const SMALL: [(u64, &str); 6] = [
 pub fn world(seed: u64, preset: &str) -> Scenario {
     let mut stream = Stream::new(seed, Purpose::Workload);
     let brokers: Vec<u64> = (1..=stream.range(2..=4)).collect();
-    let mut draw = Draw { stream, brokers };
+    let mut draw = Generator { stream, brokers };
     let (copies, partitions) = (draw.copies(), draw.stream.range(1..=2));
     let topic = draw.topic(copies, partitions);
     let mut commands: Vec<String> = (0..draw.stream.range(2..=6))
@@ -64,12 +64,12 @@ fn cluster(preset: &str, brokers: &[u64], (topic, client): (&str, &str), faults:
     }
 }
 
-struct Draw {
+struct Generator {
     stream: Stream,
     brokers: Vec<u64>,
 }
 
-impl Draw {
+impl Generator {
     fn copies(&mut self) -> u64 {
         self.stream
             .range(1..=self.brokers.len() as u64)

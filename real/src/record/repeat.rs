@@ -39,7 +39,7 @@ pub fn obstacle(recording: &Recording, release: (u32, u32)) -> Option<String> {
         why.map(|why| format!("line {}: {why}", block.line))
     };
     let of_mode = cluster::unsupported_mode(head.mode, release).map(str::to_owned);
-    let of_setting = || cluster::own_setting(head).map(|key| format!("the cluster sets {key} itself"));
+    let of_setting = || cluster::reserved_setting(head).map(|key| format!("the cluster sets {key} itself"));
     of_mode
         .or_else(of_setting)
         .or_else(|| recording.blocks.iter().find_map(of_block))

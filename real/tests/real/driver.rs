@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use real::confirm::plan::{Act, Step, Subject, Symptom};
-use real::confirm::{Confirmation, Stage, drive};
+use real::confirm::{Confirmation, TestCluster, drive};
 use real::{Error, WaitLimit};
 
 use crate::plans::finding;
@@ -25,7 +25,7 @@ struct StandIn {
     has_looked: bool,
 }
 
-impl Stage for StandIn {
+impl TestCluster for StandIn {
     fn begin(&mut self, step: &Step) {
         assert!(self.left.is_empty(), "the driver has skipped acts");
         (self.step, self.left) = (step.number, step.acts.clone());

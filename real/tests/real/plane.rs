@@ -17,7 +17,7 @@ use models::terms::{Brokers, Election, LeaderEpoch, PartitionEpoch};
 use real::plane::graph::Graph;
 use real::plane::groups::{Histories, Step};
 use real::plane::small_groups::SmallGroups;
-use real::plane::{Part, Plane, Processes, assignors, controller, worlds};
+use real::plane::{ControlPlane, Part, Processes, assignors, controller, worlds};
 use real::{Error, Kafka};
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
@@ -54,7 +54,7 @@ impl Recorded {
     }
 }
 
-impl Plane for Recorded {
+impl ControlPlane for Recorded {
     fn ask(&mut self, part: Part, question: &str) -> Result<String, Error> {
         let key = format!("{:016x}", rustc_hash::FxBuildHasher.hash_one(question));
         if let Some(kafka) = &mut self.kafka {

@@ -16,7 +16,7 @@ const POLL: Duration = Duration::from_millis(100);
 type State = (i32, i32, String);
 
 #[derive(Default)]
-struct Seen {
+struct PollerState {
     /// The brokers that run and are not paused.
     asked: BTreeMap<NodeId, SocketAddr>,
     /// The live brokers in the last response of each broker.
@@ -27,9 +27,9 @@ struct Seen {
 }
 
 /// A thread that polls until this value is dropped.
-pub(super) struct Watch(Arc<Mutex<Seen>>);
+pub(super) struct MetadataPoller(Arc<Mutex<PollerState>>);
 
-impl Watch {
+impl MetadataPoller {
     pub fn start(transcript: Transcript) -> Self {
         let seen = Arc::default();
         let weak = Arc::downgrade(&seen);
@@ -77,23 +77,23 @@ impl Watch {
         self.lock().changed
     }
 
-    fn lock(&self) -> MutexGuard<'_, Seen> {
+    fn lock(&self) -> MutexGuard<'_, PollerState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-fn poll(weak: &Weak<Mutex<Seen>>, transcript: &Transcript) -> Option<()> {
-    let watch = Watch(weak.upgrade()?);
-    let asked = watch.lock().asked.clone();
+fn poll(weak: &Weak<Mutex<PollerState>>, transcript: &Transcript) -> Option<()> {
+    let poller = MetadataPoller(weak.upgrade()?);
+    let asked = poller.lock().asked.clone();
     for (broker, address) in asked {
         if let Ok(response) = requests::metadata(address) {
-            watch.lock().take(broker, &response, transcript);
+            poller.lock().take(broker, &response, transcript);
         }
     }
     Some(())
 }
 
-impl Seen {
+impl PollerState {
     fn take(&mut self, broker: NodeId, response: &MetadataResponse, transcript: &Transcript) {
         if self.asked.contains_key(&broker) {
             let live = response.brokers.iter().map(|live| NodeId(live.node_id.0 as u32));
@@ -104,13 +104,13 @@ impl Seen {
             for partition in &topic.partitions {
                 let isr = list(partition.isr_nodes.iter().map(|id| id.0));
                 let state = (partition.leader_id.0, partition.leader_epoch, isr);
-                self.note(format!("{name}-{}", partition.partition_index), state, transcript);
+                self.record_state(format!("{name}-{}", partition.partition_index), state, transcript);
             }
         }
     }
 
     /// Writes a state, unless it may come from a broker that lags.
-    fn note(&mut self, partition: String, new: State, transcript: &Transcript) {
+    fn record_state(&mut self, partition: String, new: State, transcript: &Transcript) {
         let written = self.written.entry(partition.clone()).or_default();
         if written.contains(&new) || written.last().is_some_and(|old| new.1 < old.1) {
             return;

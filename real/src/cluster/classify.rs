@@ -29,7 +29,7 @@ pub struct Position {
     pub epoch: i32,
 }
 
-pub(super) enum Kind {
+pub(super) enum RequestKind {
     Held(Lane, Vec<Position>),
     Registration,
     /// A heartbeat with the metadata offset of its broker.
@@ -38,20 +38,22 @@ pub(super) enum Kind {
 }
 
 /// Returns the node that has sent a request, and the kind of the request. Requests of clients have no node.
-pub(super) fn request(bytes: &[u8], listener: Listener) -> (Option<NodeId>, Kind) {
+pub(super) fn request(bytes: &[u8], listener: Listener) -> (Option<NodeId>, RequestKind) {
     let Some(from) = client_id(bytes).and_then(node) else {
-        return (None, Kind::Other);
+        return (None, RequestKind::Other);
     };
     let key = short(bytes, 0).and_then(|key| ApiKey::try_from(key).ok());
     let kind = match (key, listener) {
-        (Some(ApiKey::Fetch), Listener::Broker(_)) => Kind::Held(Lane::Fetch, positions(bytes).unwrap_or_default()),
-        (Some(ApiKey::Fetch | ApiKey::FetchSnapshot), _) => Kind::Held(Lane::Metadata, Vec::new()),
-        (Some(ApiKey::AlterPartition), _) => Kind::Held(Lane::Alter, Vec::new()),
-        (Some(ApiKey::BrokerRegistration), _) => Kind::Registration,
-        (Some(ApiKey::BrokerHeartbeat), _) => {
-            Kind::Heartbeat(body::<BrokerHeartbeatRequest>(bytes).map(|beat| beat.current_metadata_offset))
+        (Some(ApiKey::Fetch), Listener::Broker(_)) => {
+            RequestKind::Held(Lane::Fetch, positions(bytes).unwrap_or_default())
         }
-        _ => Kind::Other,
+        (Some(ApiKey::Fetch | ApiKey::FetchSnapshot), _) => RequestKind::Held(Lane::Metadata, Vec::new()),
+        (Some(ApiKey::AlterPartition), _) => RequestKind::Held(Lane::Alter, Vec::new()),
+        (Some(ApiKey::BrokerRegistration), _) => RequestKind::Registration,
+        (Some(ApiKey::BrokerHeartbeat), _) => {
+            RequestKind::Heartbeat(body::<BrokerHeartbeatRequest>(bytes).map(|beat| beat.current_metadata_offset))
+        }
+        _ => RequestKind::Other,
     };
     (Some(from), kind)
 }

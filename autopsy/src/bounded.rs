@@ -6,13 +6,13 @@ const RECENT: usize = 16;
 const NOTABLE: usize = 4;
 const AROUND: usize = 8;
 
-/// Whether a list that has just grown to this length is due to be thinned.
+/// Whether a list that has just grown to this length is due to be pruned.
 pub(crate) fn is_due(length: usize) -> bool {
     length >= 2 * RECENT && length.is_multiple_of(RECENT)
 }
 
 /// Returns the events to keep, each with whether events before it were dropped.
-pub(crate) fn thin<T>(events: Vec<T>, is_notable: impl Fn(&T) -> bool) -> impl Iterator<Item = (T, bool)> {
+pub(crate) fn prune<T>(events: Vec<T>, is_notable: impl Fn(&T) -> bool) -> impl Iterator<Item = (T, bool)> {
     let notable = (0..events.len()).rev().filter(|at| is_notable(&events[*at]));
     let notable: Vec<usize> = notable.take(NOTABLE).collect();
     let length = events.len();
@@ -35,7 +35,7 @@ mod tests {
 
     #[test]
     fn an_old_notable_event_stays_with_its_neighbours() {
-        let kept: Vec<(u32, bool)> = thin((0..100).collect(), |event| *event == 30).collect();
+        let kept: Vec<(u32, bool)> = prune((0..100).collect(), |event| *event == 30).collect();
         let expected = (22..=38)
             .chain(84..100)
             .map(|event| (event, event == 22 || event == 84));

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::terms::ids::BrokerId;
 
-use super::condition::Case;
+use super::condition::PartitionHealth;
 use super::words::{brokers, some};
-use crate::file_kind::{Kind, METADATA};
-use crate::history::{Doubt, History, Place, Source};
+use crate::file_kind::{FileKind, METADATA};
+use crate::history::{ElectionRisk, History, PartitionEntry, Source};
 use crate::offsets::{Certainty, Loss};
 use crate::time::MINUTE;
 
@@ -27,44 +27,45 @@ enum Question {
 }
 
 #[derive(Default)]
-pub(super) struct Unknown {
+pub(super) struct OpenQuestions {
     open: BTreeMap<(Question, Vec<BrokerId>), Vec<String>>,
     has_dropped: bool,
     is_estimated: bool,
     lacks_min_isr: bool,
 }
 
-impl Unknown {
+impl OpenQuestions {
     /// Adds the ends of logs on which the cost of an election depends.
-    pub fn ends(&mut self, case: &Case<'_>) {
-        let partition = case.place.partition;
+    pub fn ends(&mut self, health: &PartitionHealth<'_>) {
+        let partition = health.entry.partition;
         let last_leader = partition
             .last_led(partition.steps.len())
             .and_then(|at| partition.steps[at].state.leader);
-        let matters = |id: &BrokerId| !case.complete().contains(id) || last_leader.is_none_or(|leader| leader == *id);
-        let open = case
+        let matters = |id: &BrokerId| !health.complete().contains(id) || last_leader.is_none_or(|leader| leader == *id);
+        let open = health
             .state
             .replicas
             .iter()
-            .filter(|id| matters(id) && case.logs.end(**id).is_none_or(|end| !end.is_exact));
+            .filter(|id| matters(id) && health.logs.end(**id).is_none_or(|end| !end.is_exact));
         let has_logs = |id: &BrokerId| {
-            case.place
+            health
+                .entry
                 .history
                 .processes
                 .get(id)
                 .is_some_and(|process| process.has_server_log)
         };
         let (with, without): (Vec<BrokerId>, Vec<BrokerId>) = open.partition(|id| has_logs(id));
-        self.ask(Question::End, with, case.place);
-        self.ask(Question::EndWithoutLogs, without, case.place);
+        self.add_question(Question::End, with, health.entry);
+        self.add_question(Question::EndWithoutLogs, without, health.entry);
     }
 
     /// Adds the open questions of the past of a partition.
-    pub fn past(&mut self, place: Place<'_>, losses: &[Loss]) {
-        let partition = place.partition;
+    pub fn past(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
+        let partition = entry.partition;
         self.is_estimated |= partition.source == Source::Model;
         self.lacks_min_isr |=
-            !place.history.log.is_whole && place.settings().min_isr.is_none() && !partition.steps.is_empty();
+            !entry.history.log.is_whole && entry.settings().min_isr.is_none() && !partition.steps.is_empty();
         for loss in losses {
             self.has_dropped = true;
             if !loss.to.is_exact || loss.certainty == Certainty::Possible && loss.holders.is_empty() {
@@ -73,22 +74,22 @@ impl Unknown {
                     .and_then(|at| partition.steps[partition.last_led(at)?].state.leader);
                 let new = loss.leader.filter(|_| loss.from.is_none());
                 let ids: BTreeSet<BrokerId> = old.into_iter().chain(new).collect();
-                self.ask(Question::LostRange, ids.into_iter().collect(), place);
+                self.add_question(Question::LostRange, ids.into_iter().collect(), entry);
             }
         }
         let restarted = partition
             .steps
             .iter()
             .rev()
-            .find(|step| step.doubt == Some(Doubt::Restarted));
+            .find(|step| step.doubt == Some(ElectionRisk::Restarted));
         if let Some(step) = restarted.filter(|step| losses.iter().all(|loss| loss.epoch != Some(step.epochs.leader))) {
-            self.ask(Question::PowerLoss, step.state.leader.into_iter().collect(), place);
+            self.add_question(Question::PowerLoss, step.state.leader.into_iter().collect(), entry);
         }
     }
 
-    fn ask(&mut self, question: Question, ids: Vec<BrokerId>, place: Place<'_>) {
+    fn add_question(&mut self, question: Question, ids: Vec<BrokerId>, entry: PartitionEntry<'_>) {
         if !ids.is_empty() {
-            self.open.entry((question, ids)).or_default().push(place.label());
+            self.open.entry((question, ids)).or_default().push(entry.label());
         }
     }
 
@@ -192,7 +193,7 @@ fn of_files(history: &History) -> Vec<String> {
             }));
         }
     }
-    if history.has_local_times && history.count(&[Kind::Log]) > 0 {
+    if history.has_local_times && history.count(&[FileKind::Log]) > 0 {
         sentences.push("The time zone of a log: its times are shown as they stand in the file.".to_owned());
     }
     sentences

@@ -2,8 +2,8 @@
 
 use models::terms::ids::BrokerId;
 
-use crate::evidence::{Life, Replica, Role, Seen};
-use crate::history::{Place, Step};
+use crate::evidence::{ProcessEvent, Replica, ReplicaEvent, Role};
+use crate::history::{PartitionEntry, Step};
 use crate::time::{SECOND, Time};
 
 /// The time by which a log line may precede the record that caused it, because clocks differ.
@@ -30,7 +30,7 @@ pub(super) struct Term {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum DropCause {
     /// The replica truncates its log to follow a leader.
     Truncation,
     /// The broker starts with a shorter log, with an empty one, or with the copy in another directory.
@@ -41,8 +41,8 @@ pub(super) enum Way {
 
 /// Records that a replica has dropped.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Cut {
-    pub way: Way,
+pub(super) struct DroppedRecords {
+    pub way: DropCause,
     pub time: Time,
     pub from: u64,
     /// The state of the log before.
@@ -53,7 +53,7 @@ pub(super) struct Cut {
 
 /// A leader that is elected again without having seen the elections in between.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Missed {
+pub(super) struct MissedElections {
     pub time: Time,
     pub epoch: u32,
     /// Its uncommitted records at that time.
@@ -62,100 +62,100 @@ pub(super) struct Missed {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Walk {
+pub(super) struct ReplicaHistory {
     pub terms: Vec<Term>,
     pub open: Term,
-    pub cuts: Vec<Cut>,
+    pub cuts: Vec<DroppedRecords>,
     /// The start offsets of the leader epochs that it has led.
     pub starts: Vec<(u32, u64)>,
-    pub missed: Vec<Missed>,
+    pub missed: Vec<MissedElections>,
     /// The exact ends with their times.
     pub ends: Vec<(Time, u64)>,
     /// Records that its disk has lost. They are lost to the partition if it leads before it has fetched them again.
-    deficit: Option<Cut>,
+    deficit: Option<DroppedRecords>,
     topic: Option<u64>,
     is_deleted: bool,
     last_seen: Time,
 }
 
-impl Walk {
+impl ReplicaHistory {
     /// Walks through all evidence of a replica. Returns `None` if it is of an earlier topic of the same name.
-    pub fn of(place: Place<'_>, id: BrokerId, replica: &Replica) -> Option<Self> {
-        let has_server_log = place
+    pub fn of(entry: PartitionEntry<'_>, id: BrokerId, replica: &Replica) -> Option<Self> {
+        let has_server_log = entry
             .history
             .processes
             .get(&id)
             .is_some_and(|process| process.has_server_log);
         let is_current = |time: Time| {
-            place.history.has_local_times || place.topic.created.is_none_or(|created| time.since(created) >= -SKEW)
+            entry.history.has_local_times || entry.topic.created.is_none_or(|created| time.since(created) >= -SKEW)
         };
         let mut walk = Self::default();
         for (at, seen) in replica.seen.iter().filter(|(at, _)| is_current(at.time)) {
             walk.last_seen = at.time;
             match *seen {
-                Seen::Role(role) => {
+                ReplicaEvent::Role(role) => {
                     // A process that has just started acts on old metadata until it is registered.
-                    let elected = place
+                    let elected = entry
                         .partition
                         .election(role.epoch)
-                        .map(|at| place.partition.steps[at].time);
+                        .map(|at| entry.partition.steps[at].time);
                     let is_old = walk
                         .deficit
                         .zip(elected)
                         .is_some_and(|(cut, elected)| elected.since(cut.time) < -SKEW);
                     walk.role(id, at.time, role, has_server_log, is_old);
                 }
-                other => walk.see(at.time, other),
+                other => walk.observe(at.time, other),
             }
         }
         if walk
             .topic
-            .zip(place.topic.id)
-            .is_some_and(|(own, id)| own != id.0 as u64)
+            .zip(entry.topic.id)
+            .is_some_and(|(logged_id, id)| logged_id != id.0 as u64)
         {
             return None;
         }
-        walk.lead_without_line(place, id);
-        walk.add_files(place, id, replica);
+        walk.lead_without_line(entry, id);
+        walk.add_files(entry, id, replica);
         let has_joined = |pair: &[Step]| {
             !pair[0].state.isr.contains(&id) && pair[1].state.isr.contains(&id) && pair[1].state.leader != Some(id)
         };
-        let mut joins = place.partition.steps.windows(2).filter(|pair| has_joined(pair));
+        let mut joins = entry.partition.steps.windows(2).filter(|pair| has_joined(pair));
         let end = walk.open.end;
         walk.deficit
             .take_if(|cut| end >= cut.before.end || joins.any(|pair| pair[1].time >= cut.time));
         Some(walk)
     }
 
-    fn see(&mut self, time: Time, seen: Seen) {
+    fn observe(&mut self, time: Time, seen: ReplicaEvent) {
         match seen {
-            Seen::Topic(id) => {
+            ReplicaEvent::Topic(id) => {
                 if self.topic.is_some_and(|old| old != id) {
                     *self = Self::default();
                 }
                 self.topic = Some(id);
             }
-            Seen::Loaded(end) => self.exact(time, end, Some(Way::ShorterLog)),
-            Seen::Created => self.exact(time, 0, Some(Way::EmptyDisk)),
-            Seen::Swapped { kept, removed } => {
+            ReplicaEvent::Loaded(end) => self.exact(time, end, Some(DropCause::ShorterLog)),
+            ReplicaEvent::Created => self.exact(time, 0, Some(DropCause::EmptyDisk)),
+            ReplicaEvent::Swapped { kept, removed } => {
                 self.exact(time, removed, None);
-                self.exact(time, kept, Some(Way::Swap));
+                self.exact(time, kept, Some(DropCause::Swap));
             }
             // A broker writes a last snapshot of a log that it deletes.
-            Seen::AtLeast(_) | Seen::Committed(_) if self.is_deleted => {}
-            Seen::AtLeast(end) => self.open.raise(end),
-            Seen::Committed(end) => {
+            ReplicaEvent::AtLeast(_) | ReplicaEvent::Committed(_) if self.is_deleted => {}
+            ReplicaEvent::AtLeast(end) => self.open.raise(end),
+            ReplicaEvent::Committed(end) => {
                 self.open.committed = self.open.committed.max(end);
                 self.open.raise(end);
             }
-            Seen::Truncated(from) => {
+            ReplicaEvent::Truncated(from) => {
                 // A follower can pass through several terms before it fetches.
                 let has_written = |at: &usize| *at == 0 || self.terms[*at].leads || self.terms[at - 1].end <= from;
                 let earlier = (0..self.terms.len())
                     .rfind(has_written)
                     .and_then(|at| self.terms[at].epoch);
-                self.cuts.push(Cut {
-                    way: Way::Truncation,
+                self.cuts.push(DroppedRecords {
+                    way: DropCause::Truncation,
                     time,
                     from,
                     before: self.open,
@@ -163,25 +163,25 @@ impl Walk {
                 });
                 self.exact(time, from, None);
             }
-            Seen::Deleted | Seen::Gap => {
+            ReplicaEvent::Deleted | ReplicaEvent::Gap => {
                 (self.open, self.deficit) = (Term::default(), None);
-                self.is_deleted = matches!(seen, Seen::Deleted);
+                self.is_deleted = matches!(seen, ReplicaEvent::Deleted);
             }
-            Seen::Role(_) => {}
+            ReplicaEvent::Role(_) => {}
         }
     }
 
     /// Takes note of an exact end. If it is lower than before, `way` is how the disk has lost the rest.
-    fn exact(&mut self, time: Time, end: u64, way: Option<Way>) {
+    fn exact(&mut self, time: Time, end: u64, way: Option<DropCause>) {
         if let Some(way) = way.filter(|_| end < self.open.end) {
-            let first = self.deficit.unwrap_or(Cut {
+            let first = self.deficit.unwrap_or(DroppedRecords {
                 way,
                 time,
                 from: end,
                 before: self.open,
                 epochs: (self.open.epoch, None),
             });
-            self.deficit = Some(Cut { from: end, ..first });
+            self.deficit = Some(DroppedRecords { from: end, ..first });
         }
         self.open.is_final &= end == self.open.end;
         (self.open.end, self.open.exact_at) = (end, Some(time));
@@ -192,8 +192,11 @@ impl Walk {
 
     fn role(&mut self, id: BrokerId, time: Time, role: Role, has_server_log: bool, is_old: bool) {
         // Without `server.log`, a follower's truncation looks like a loss of its disk.
-        let way =
-            (has_server_log || self.open.leads).then_some(if role.end == 0 { Way::EmptyDisk } else { Way::ShorterLog });
+        let way = (has_server_log || self.open.leads).then_some(if role.end == 0 {
+            DropCause::EmptyDisk
+        } else {
+            DropCause::ShorterLog
+        });
         self.exact(time, role.end, way);
         self.open.committed = self.open.committed.max(role.committed);
         self.open.epoch = self.open.epoch.or(role.previous_epoch);
@@ -212,7 +215,7 @@ impl Walk {
             .filter(|cut| leads && role.end < cut.before.end)
         {
             let epochs = (cut.epochs.0, Some(role.epoch));
-            self.cuts.push(Cut {
+            self.cuts.push(DroppedRecords {
                 from: role.end,
                 epochs,
                 ..cut
@@ -225,7 +228,7 @@ impl Walk {
             let Role {
                 epoch, committed, end, ..
             } = role;
-            self.missed.push(Missed {
+            self.missed.push(MissedElections {
                 time,
                 epoch,
                 committed,
@@ -247,34 +250,34 @@ impl Walk {
     }
 
     /// Turns a deficit into a cut if the replica has become the leader, and no `state-change.log` has that line.
-    fn lead_without_line(&mut self, place: Place<'_>, id: BrokerId) {
-        let (Some(cut), steps) = (self.deficit, &place.partition.steps) else {
+    fn lead_without_line(&mut self, entry: PartitionEntry<'_>, id: BrokerId) {
+        let (Some(cut), steps) = (self.deficit, &entry.partition.steps) else {
             return;
         };
         let next = steps
             .iter()
             .find(|step| step.time >= cut.time && step.state.leader.is_some());
-        let leads = next.map_or(steps.is_empty() && cut.way == Way::Swap, |step| {
+        let leads = next.map_or(steps.is_empty() && cut.way == DropCause::Swap, |step| {
             step.state.leader == Some(id)
         });
         if leads
-            && !place
+            && !entry
                 .history
                 .processes
                 .get(&id)
                 .is_some_and(|process| process.has_state_changes)
         {
             let epochs = (cut.epochs.0, next.map(|step| step.epochs.leader));
-            self.cuts.push(Cut { epochs, ..cut });
+            self.cuts.push(DroppedRecords { epochs, ..cut });
             self.deficit = None;
         }
     }
 
     /// Adds the checkpoints and segments, and determines whether the log can have grown since its last observation.
-    fn add_files(&mut self, place: Place<'_>, id: BrokerId, replica: &Replica) {
-        let steps = &place.partition.steps;
-        let leaderless = place.partition.last_led(steps.len()).and_then(|at| steps.get(at + 1));
-        let mut life = place
+    fn add_files(&mut self, entry: PartitionEntry<'_>, id: BrokerId, replica: &Replica) {
+        let steps = &entry.partition.steps;
+        let leaderless = entry.partition.last_led(steps.len()).and_then(|at| steps.get(at + 1));
+        let mut life = entry
             .history
             .processes
             .get(&id)
@@ -282,14 +285,16 @@ impl Walk {
             .flat_map(|process| &process.life);
         // A clean shutdown logs the end of each log that has grown.
         let has_stopped = life
-            .rfind(|(_, life)| *life != Life::Expired)
-            .is_some_and(|(at, life)| *life == Life::Stopped && at.time >= self.last_seen && self.last_seen > Time(0));
+            .rfind(|(_, life)| *life != ProcessEvent::Expired)
+            .is_some_and(|(at, life)| {
+                *life == ProcessEvent::Stopped && at.time >= self.last_seen && self.last_seen > Time(0)
+            });
         let open = &mut self.open;
         open.is_final |= has_stopped
             || leaderless
                 .zip(open.exact_at)
                 .is_some_and(|(step, time)| time >= step.time);
-        open.is_final &= has_stopped || place.partition.state().is_none_or(|state| state.leader.is_none());
+        open.is_final &= has_stopped || entry.partition.state().is_none_or(|state| state.leader.is_none());
         if let Some(end) = replica.data_end {
             (open.end, open.is_final) = (end, true);
         }
