@@ -265,6 +265,7 @@ impl Simulation {
         }
     }
 
+    /// Returns the newest metadata. The image of a broker may lag behind it.
     pub(crate) fn controller_metadata(&self) -> &Metadata {
         models::authority(self.cluster.world())
     }

@@ -68,7 +68,7 @@ pub enum Certainty {
     Lost,
 }
 
-/// The end of a log.
+/// The log end offset of a replica, or a lower bound of it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct LogEnd {
     pub offset: u64,

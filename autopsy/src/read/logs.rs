@@ -285,14 +285,7 @@ impl Reader<'_> {
         if is_sooner(at, logged_state.at) {
             logged_state.at = at;
         }
-        if partition.logged_states.len() > LOGGED_STATES_MAX {
-            let oldest = partition
-                .logged_states
-                .iter()
-                .min_by_key(|(_, logged_state)| (is_unclean(logged_state), logged_state.at.time));
-            let key = oldest.map(|(key, _)| *key);
-            partition.logged_states.retain(|other, _| Some(*other) != key);
-        }
+        drop_oldest_beyond_limit(&mut partition.logged_states);
     }
 
     /// Ties the zone of a line to the registration of a broker in another file.
@@ -386,7 +379,7 @@ fn is_sooner(line: LogTime, other: LogTime) -> bool {
 
 /// Drops the oldest state if there are too many. States of unclean elections go last, because they explain losses.
 fn drop_oldest_beyond_limit<K: Ord + Copy>(states: &mut BTreeMap<K, LoggedState>) {
-    if states.len() <= SIGHTINGS_MAX {
+    if states.len() <= LOGGED_STATES_MAX {
         return;
     }
     let oldest = states

@@ -87,9 +87,9 @@ pub(super) fn topics(path: &Path, history: &mut History) -> io::Result<()> {
         }
         let topic = history.topic(&view.name);
         let mut shown = crate::history::Settings::default();
-        view.configs
-            .iter()
-            .for_each(|config| shown.set(&config.name, Some(&config.value)));
+        for config in &view.configs {
+            shown.set(&config.name, Some(&config.value));
+        }
         topic.settings = if is_whole {
             topic.settings
         } else {
@@ -116,12 +116,8 @@ pub(super) fn topics(path: &Path, history: &mut History) -> io::Result<()> {
                 _ => {}
             }
             let has_past = !partition.steps.is_empty();
-            let suspects: Brokers = state
-                .elr
-                .iter()
-                .copied()
-                .filter(|id| !has_past && state.adding.contains(id))
-                .collect();
+            let is_suspect = |id: &BrokerId| !has_past && state.adding.contains(id);
+            let suspects: Brokers = state.elr.iter().copied().filter(is_suspect).collect();
             partition.push(Step::new(now, state, partition.epochs, Reason::First));
             suspects
                 .iter()
