@@ -166,8 +166,10 @@ fn is_odd_space(letter: char) -> bool {
 }
 
 fn lookalike(letter: char) -> Option<(char, &'static str)> {
-    let found = LOOKALIKES
-        .iter()
-        .find(|(sign, ..)| *sign == letter && !letter.is_ascii());
+    // Each letter of each file comes here, so the usual case must not search the table.
+    if letter.is_ascii() {
+        return None;
+    }
+    let found = LOOKALIKES.iter().find(|(sign, ..)| *sign == letter);
     found.map(|(_, plain, name)| (*plain, *name))
 }

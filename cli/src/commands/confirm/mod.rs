@@ -8,7 +8,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use real::cluster::{Cluster, Runtime};
-use real::confirm::{Confirmation, Live, Plan, Timeouts, drive};
+use real::confirm::{Confirmation, LiveCluster, Plan, Timeouts, drive};
 use real::{Kafka, WaitLimit};
 
 use self::report::{ConfirmReport, Run};
@@ -119,7 +119,7 @@ fn play_all(
             "run {number}: starting a controller and {} brokers",
             plan.brokers.len()
         ));
-        let mut live = Live::start(runtime, plan, timeouts)?;
+        let mut live = LiveCluster::start(runtime, plan, timeouts)?;
         let outcome = drive(plan, &mut live, timeouts.patience, &mut |step| {
             call.out
                 .hint(format_args!("run {number}: step {}: {}", step.number, step.title));

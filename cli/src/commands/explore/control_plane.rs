@@ -7,7 +7,7 @@ use models::config::TimeModel;
 use real::plane::graph::Graph;
 use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
-use real::plane::{Compared, Difference, Part, Processes, assignors, controller, worlds};
+use real::plane::{Difference, Part, Processes, RunComparison, assignors, controller, worlds};
 use sim_core::trace::Decision;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::Scenario;
@@ -195,7 +195,7 @@ impl Comparison<'_> {
         &mut self,
         seed: u64,
         (histories, history): (&Histories, &[Step]),
-        compared: &Compared,
+        compared: &RunComparison,
     ) -> Result<(), CallError> {
         self.note(Part::Groups, seed, compared, |plane, found| {
             Ok((histories.shrink(plane, history, found)?, None))
@@ -240,7 +240,7 @@ impl Comparison<'_> {
         call: &mut Call<'_>,
         (scenario, seed): (&Scenario, u64),
         (runs, run): (&controller::Runs<'_>, &[Decision<models::Kafka>]),
-        compared: &Compared,
+        compared: &RunComparison,
     ) -> Result<(), CallError> {
         let shrinks = !self.args.no_shrink;
         self.note(Part::Controller, seed, compared, |plane, found| {
@@ -269,7 +269,7 @@ impl Comparison<'_> {
         &mut self,
         part: Part,
         seed: u64,
-        compared: &Compared,
+        compared: &RunComparison,
         mut keep: impl FnMut(&mut Processes, &(usize, Difference)) -> Result<(Difference, Option<String>), CallError>,
     ) -> Result<(), CallError> {
         let report = &mut self.report;
