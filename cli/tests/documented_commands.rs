@@ -27,7 +27,9 @@ struct Documented {
 #[test]
 fn every_console_block_prints_what_it_says() {
     let mut wrong = Vec::new();
-    for path in repository::files("md") {
+    // The notes that users of earlier releases have stored are inputs of `sim`, not documents.
+    let is_stored = |path: &String| path.starts_with("compat/") && path.contains("/stored/");
+    for path in repository::files("md").into_iter().filter(|path| !is_stored(path)) {
         let text = std::fs::read_to_string(root().join(&path)).expect("it was listed just now");
         let commands = commands(&text);
         if commands.is_empty() {
