@@ -431,7 +431,7 @@ impl Cluster<'_> {
     /// Executes a request, and waits for the controller.
     ///
     /// # Errors
-    /// If the cluster refuses it, or the simulator does not model it ([`NOT_MODELLED`]).
+    /// If the cluster refuses it, or the simulator does not model it ([`NOT_MODELLED`](crate::admin::NOT_MODELLED)).
     ///
     /// # Panics
     /// If the configuration does not have the [`partition`](Admin::partition) of the request.

@@ -105,7 +105,7 @@ pub fn build(scenario: &Scenario, pace: Option<TimeModel>) -> Result<ClusterSetu
     Ok(built)
 }
 
-/// Builds the cluster of a scenario with a clock, for [`Cluster::open`](super::Cluster::open).
+/// Builds the cluster of a scenario with a clock, for `Cluster::open` of `sim-cluster`.
 ///
 /// # Errors
 /// As [`build`].

@@ -1,4 +1,4 @@
-//! Any model as a world for [`engine`]: a state is an array of IDs, one per slot, and each local step runs once.
+//! Any model as a world for [`engine`](crate::engine): a state is an array of IDs, one per slot, and each local step runs once.
 //!
 //! | file | job |
 //! |---|---|
@@ -240,7 +240,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         self
     }
 
-    /// Returns the same world, in which these steps go first. [`first`] has the conditions. Only [`engine`] applies this reduction.
+    /// Returns the same world, in which these steps go first. [`first`] has the conditions. Only [`engine`](crate::engine) applies this reduction.
     #[must_use]
     pub fn with_first_steps(self, steps: Box<dyn GoFirst<M> + 'c>) -> Self {
         Self {
@@ -249,7 +249,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
         }
     }
 
-    /// Returns the same world without these parts of values. [`dead`] has the conditions. Only [`engine`] applies this reduction.
+    /// Returns the same world without these parts of values. [`dead`] has the conditions. Only [`engine`](crate::engine) applies this reduction.
     #[must_use]
     pub fn without_dead_parts(mut self, parts: Box<dyn DeadParts<M> + 'c>) -> Self {
         let slots = (0..).zip(self.initial.slots());
