@@ -34,12 +34,13 @@ pub fn run(call: &mut Call<'_>, args: &args::Page) -> CommandResult {
     let mut packed = GzEncoder::new(Vec::new(), Compression::default());
     let written = packed.write_all(&module::find(call.out, args.wasm.as_deref())?);
     let packed = written.and_then(|()| packed.finish()).expect("memory takes all bytes");
+    let encoded = STANDARD.encode(packed);
     let page = Page {
         lang: language(call),
         session: Some(&session),
         show: Some(&show),
         course: course.as_ref(),
-        module: Some(&STANDARD.encode(packed)),
+        module: Some(&encoded),
         plain: "This page needs JavaScript. It loads nothing from the network.",
         live: None,
     };

@@ -45,10 +45,11 @@ impl SimulatedPage {
         };
         let plain = plain::form(&Simulator::default().play(&typed)?, &lines);
         let session = if form.is_some() { &typed } else { &self.first };
+        let show = self.simulator.play(session)?;
         let page = Page {
             lang: self.lang,
             session: Some(session),
-            show: Some(&self.simulator.play(session)?),
+            show: Some(&show),
             plain: &plain,
             ..Page::default()
         };

@@ -24,10 +24,11 @@ impl LivePage {
 
     /// Returns the page.
     pub fn html(&self, cluster: &Cluster) -> Result<String, Error> {
+        let show = self.show(cluster)?;
         let page = Page {
             lang: self.lang,
             live: Some(cluster.bootstrap()),
-            show: Some(&self.show(cluster)?),
+            show: Some(&show),
             plain: "This page needs JavaScript. <a href=\"/status\">/status</a> has the state as JSON.",
             ..Page::default()
         };
