@@ -3,10 +3,10 @@
 use std::fmt;
 
 use models::Kafka;
-use models::config::Config;
+use models::config::{ClientConfig, ClientKind, Config};
 use models::message::Command;
 use models::metadata::BrokerState;
-use models::rules::{Features, LongerFollower};
+use models::rules::{Features, LongerFollower, ReadBounds};
 use models::terms::faults::{Fault, Faults};
 use sim_core::Registered;
 use sim_search::interned::reduction::READS_MAX;
@@ -194,6 +194,13 @@ impl Class {
         if self.changes_image() && config.has_redirects() {
             found.push(Obstacle::ReadReplicas);
         }
+        // Metadata completes a read that is in progress, so it does not commute with the fetch that begins one.
+        if self.changes_image()
+            && has_readers(config)
+            && differs(|features, _| features.read_bounds != ReadBounds::Reread)
+        {
+            found.push(Obstacle::Switch("read_bounds"));
+        }
         if self.changes_image() && config.broker_ids().any(|id| config.hosted(id).count() > PARTITIONS_MAX) {
             found.push(Obstacle::Partitions);
         }
@@ -204,6 +211,12 @@ impl Class {
     fn changes_image(self) -> bool {
         self.changes().contains(&"image")
     }
+}
+
+/// Whether a client can fetch records.
+fn has_readers(config: &Config) -> bool {
+    let is_consumer = |client: &ClientConfig| matches!(client.kind, ClientKind::Consumer(_));
+    config.coordination.is_some() || config.clients.iter().any(is_consumer)
 }
 
 /// Whether this command can change the minimum ISR of a topic.
