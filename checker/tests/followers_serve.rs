@@ -192,6 +192,6 @@ fn two_followers_that_led_before_send_a_consumer_to_each_other() {
         (property.expect("it is registered").check)(&world)
     };
     assert_eq!(in_the_end(RedirectBy::Leader), Ok(()));
-    let reason = "client c1 keeps polling and stays at offset 0, though everything below 1 is committed";
+    let reason = "client reader keeps polling and stays at offset 0, though everything below 1 is committed";
     assert_eq!(in_the_end(RedirectBy::AnyReplica), Err(Failure::new("p0", reason)));
 }

@@ -592,7 +592,7 @@ fn write_answered_fails_while_a_record_is_in_hand() {
     let mut world = settled(&config);
     assert_eq!(in_the_end("write-answered", &world), Ok(()));
     perform(&mut world, Action::Command(PRODUCER, Command::SendNext));
-    let reason = "client c0 still waits for the response to m1, though p0 has a leader and enough replicas";
+    let reason = "client c1 still waits for the response to m1, though p0 has a leader and enough replicas";
     fails(in_the_end("write-answered", &world), "m1", reason);
     settle(&mut world, &mut Scratch::default());
     assert_eq!(in_the_end("write-answered", &world), Ok(()));
@@ -890,6 +890,6 @@ fn reads_catch_up_fails_while_a_consumer_is_sent_to_a_dead_broker() {
     };
     assert_eq!(sent(RedirectTo::LiveCopy), Ok(()));
     assert_eq!(sent(RedirectTo::InSync), Ok(()));
-    let reason = "client c1 keeps polling and stays at offset 0, though everything below 1 is committed";
+    let reason = "client c2 keeps polling and stays at offset 0, though everything below 1 is committed";
     fails(sent(RedirectTo::AnyCopy), "p0", reason);
 }

@@ -47,8 +47,9 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
         };
         let end = log.high_watermark();
         if consuming.is_idle() && consuming.position < end && is_at_rest(world) && !comes_to(world, id, end) {
+            let name = &world.config().clients[usize::from(id.0)].name;
             let reason = format!(
-                "client {id} keeps polling and stays at offset {}, though everything below {end} is committed",
+                "client {name} keeps polling and stays at offset {}, though everything below {end} is committed",
                 consuming.position
             );
             return Err(Failure::new(partition.to_string(), reason));

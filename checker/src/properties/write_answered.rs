@@ -31,8 +31,9 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
         if let Some((record, partition, _)) =
             batches.find(|(_, partition, acks)| must_be_answered(&quiet, *partition, *acks))
         {
+            let name = &world.config().clients[usize::from(id.0)].name;
             let reason = format!(
-                "client {id} still waits for the response to {record}, though {partition} has a leader and enough replicas"
+                "client {name} still waits for the response to {record}, though {partition} has a leader and enough replicas"
             );
             return Err(Failure::new(record.to_string(), reason));
         }
