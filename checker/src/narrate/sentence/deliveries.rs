@@ -247,7 +247,10 @@ impl StepFormatter<'_, '_> {
             Some(altered.result.as_ref().map(|_| ()).map_err(|code| *code))
         });
         match answer {
-            Some(Ok(())) => format!("controller accepts ISR {isr}{within} of {}", self.node(from)),
+            // NEW_LEADER_ELECTED is the response to a change that has completed a reassignment. Kafka: `Partition.handleAlterPartitionError`.
+            Some(Ok(()) | Err(Code::NewLeaderElected)) => {
+                format!("controller accepts ISR {isr}{within} of {}", self.node(from))
+            }
             Some(Err(code)) => format!("controller rejects ISR {isr}{within} of {}: {code}", self.node(from)),
             None => format!("controller receives ISR {isr}{within} of {}", self.node(from)),
         }
