@@ -25,7 +25,6 @@ mod settings;
 mod trace_position;
 mod traces;
 mod usage;
-mod wrap;
 
 use std::process::ExitCode;
 use std::time::Instant;

@@ -10,13 +10,13 @@ use anstyle::{AnsiColor, Style};
 use serde::Serialize;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::render::{Color, render_all};
+use sim_text::terminal::{stacked, wrap};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
 pub use crate::args::{ColorMode, Format};
 use crate::exit::reason;
 use crate::program_name::as_called;
-use crate::wrap::{stacked, wrap};
 pub use sim_text::input::numbers::{counted, grouped};
 
 /// Whether stdout was closed at the start of the program.

@@ -4,8 +4,10 @@
 //! |---|---|
 //! | [`encoding`] | decodes text files |
 //! | [`input`] | texts that people write, and their problems |
+//! | [`terminal`] | wraps text and tables to the width of a terminal |
 //! | [`whole_file`] | writes files that are always complete |
 
 pub mod encoding;
 pub mod input;
+pub mod terminal;
 pub mod whole_file;

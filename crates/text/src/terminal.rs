@@ -1,6 +1,6 @@
 //! Wraps text to the width of the terminal.
 
-use sim_text::input::wrap::{columns, lines};
+use crate::input::wrap::{columns, lines};
 
 /// Minimum width of a wrapped cell. A cell with less space moves to the next line.
 const COLUMNS_MIN: usize = 24;
