@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures one build, and writes docs/results.json and the page that shows it, docs/results.md.
 
-    python3 benches/results.py target/release/sim     measures (about two minutes of one core) and writes both files
+    python3 benches/results.py target/release/sim     measures (about three minutes of one core) and writes both files
     python3 benches/results.py --page                 writes the page again from the data
     python3 benches/results.py --check                fails if the page does not show the data
 """
@@ -65,10 +65,8 @@ def answer(*words):
 
 def search(line):
     world, *flags = line.split()
-    limits = ["--max-states", 10**9, "--jobs", 1, "-v"]
-    found, notes, cost = answer("check", ROOT / "scenarios/worlds" / world, *flags, *limits)
-    size = int(re.search(r"(\d+) bytes a state", notes).group(1))
-    return {"arguments": line, "verdict": found["verdict"], "states": found["distinct_states"], "bytes": size, **cost}
+    found, _, cost = answer("check", ROOT / "scenarios/worlds" / world, *flags, "--jobs", 1)
+    return {"arguments": line, "verdict": found["verdict"], "states": found["distinct_states"], **cost}
 
 
 def specification(line):
@@ -136,7 +134,7 @@ def table(headings, rows):
 
 def page(data):
     cost = lambda row: [f"{row['seconds']:.1f} s", f"{row['mib']} MiB"]
-    searches = [[f"`{row['arguments']}`", row["verdict"], row["states"], row["bytes"], *cost(row)] for row in data["searches"]]
+    searches = [[f"`{row['arguments']}`", row["verdict"], row["states"], *cost(row)] for row in data["searches"]]
     specifications = [[f"`{row['arguments']}`", row["states"], *cost(row)] for row in data["specifications"]]
     clusters = [[row["brokers"], row["partitions"], *cost(row)] for row in data["clusters"]]
     grown = [[row["topics"], 5 * row["topics"], *cost(row)] for row in data["growth"]]
@@ -150,9 +148,9 @@ Counts are the same on every machine. Times are processor times of one run with 
 ## Searches
 
 `sim check` of the files in `scenarios/worlds`. `two-records.ron` has three brokers, two records and one kill; the last two worlds have coordinators.
-Bytes count known states, parents and the states to expand. The memory of the process also has the tables of moves.
+The default search counts all states, and `--reduce eager` those that it stores. [What is proved](proved.md) has each pair of faults.
 
-{table(["arguments", "verdict", "stored states", "bytes a state", "time", "memory"], searches)}
+{table(["arguments", "verdict", "states", "time", "memory"], searches)}
 
 ## Specifications
 

@@ -3,13 +3,13 @@
 
   worlds, open   two faults in `two-records.ron`: pairs that end within a minute, and larger ones
   threads        one thread against two, and against two searches side by side
-  catalogue      the small world of each bug, with and without steps that go first
+  catalogue      the small world of each bug, with the default search
   processes      one, two and three processes; a killed, a paused and a foreign one
   peers          two specifications against Stateright and SPIN. It builds them with cargo, spin and gcc
   explore, run   events a second of `sim explore`; the time of a step in clusters of several sizes
 
 Without a section it runs all of them, which takes about 15 minutes. Times are processor seconds unless a column says otherwise.
-MAX_STATES limits each search of the catalogue (3,000,000), LIMIT the seconds of each other search (60).
+LIMIT is the seconds of each search (60).
 BEFORE names an older build of sim, which `explore` and `run` measure in turn. ROUNDS is the number of runs behind a median (3).
 """
 
@@ -56,22 +56,21 @@ def search(*words, jobs=1):
     answer = json.loads(text or "{}")
     if "verdict" not in answer:
         sys.exit(f"{' '.join(line)}\n{text}{notes}")
-    counted = re.search(r"(\d+) bytes a state", notes)
     answer.update(cpu=used.ru_utime + used.ru_stime, wall=time.monotonic() - begun, peak=used.ru_maxrss // 1024)
-    return dict(answer, bytes=counted.group(1) if counted else "?")
+    return answer
 
 
 def row(name, answer):
     print(
-        f"{name:32}{answer['verdict']:14}{answer['distinct_states']:>12,} states{answer['cpu']:7.1f} s"
-        f"{answer['wall']:7.1f} s of the clock{answer['bytes']:>4} bytes a state{answer['peak']:>6} MiB in all",
+        f"{name:32}{answer['verdict']:14}{answer['distinct_states']:>18,} states{answer['cpu']:7.1f} s"
+        f"{answer['wall']:7.1f} s of the clock{answer['peak']:>6} MiB  {answer['engine']}",
         flush=True,
     )
 
 
 def with_faults(*all_faults):
     for faults in all_faults:
-        row(faults, search(TWO_RECORDS, "--faults", faults, "--max-states", "1000000000"))
+        row(faults, search(TWO_RECORDS, "--faults", faults))
 
 
 def worlds():
@@ -85,7 +84,7 @@ def larger():
 
 def threads():
     """Two searches side by side share only the machine, so their gain is the most that two threads can have."""
-    line = lambda jobs: [SIM, "check", TWO_RECORDS, "--faults", "kill=2", "--jobs", str(jobs), "--out", FOLDER]
+    line = lambda jobs: [SIM, "check", TWO_RECORDS, "--reduce", "none", "--jobs", str(jobs), "--out", FOLDER]
 
     def clock(*lines):
         begun = time.monotonic()
@@ -96,28 +95,20 @@ def threads():
 
     rounds = [(clock(line(1)), clock(line(2)), clock(line(1), line(1))) for _ in range(ROUNDS)]
     one, two, both = map(statistics.median, zip(*rounds))
-    print(f"kill=2 by the clock: {one:.1f} s with 1 thread, {two:.1f} s with 2, {both:.1f} s for two searches side by side")
+    print(f"--reduce none by the clock: {one:.1f} s with 1 thread, {two:.1f} s with 2, {both:.1f} s for two searches side by side")
     print(f"two threads are {one / two:.2f} times as quick; the machine allows {2 * one / both:.2f}")
 
 
 def catalogue():
-    """Searches the small world of each bug with and without steps that go first."""
-    found, seconds = {"eager": 0, "first": 0}, {"eager": 0.0, "first": 0.0}
+    """Searches the small world of each bug with the default search."""
+    found, seconds = 0, 0.0
     for card in sorted(ROOT.glob("scenarios/bugs/*/bug.ron")):
         bug, claim = card.parent.name, re.search(r'property: "(.*?)"', card.read_text()).group(1)
-        words = [bug, "--small", "--property", claim, "--max-states", os.environ.get("MAX_STATES", "3000000")]
-        answers = {"first": search(*words, "--reduce", "first")}
-        is_on = "first" in answers["first"]["bounds"]["reductions"]
-        answers["eager"] = search(*words, "--reduce", "eager") if is_on else answers["first"]
-        cells = []
-        for how in ("eager", "first"):
-            answer = answers[how]
-            found[how] += answer["verdict"] == "violated"
-            seconds[how] += answer["cpu"]
-            cells.append(f"{answer['verdict']:13}{answer['distinct_states']:>10,}{answer['cpu']:6.1f} s")
-        print(f"{bug:26}{cells[0]}   {cells[1] if is_on else 'first is off'}", flush=True)
-    for how in found:
-        print(f"--reduce {how}: {found[how]} found, {seconds[how]:.0f} s")
+        answer = search(bug, "--small", "--property", claim, "--max-mem", "8GiB")
+        if answer["verdict"] == "violated":
+            found, seconds = found + 1, seconds + answer["cpu"]
+        row(bug, answer)
+    print(f"{found} found, in {seconds:.0f} s together")
 
 
 def start(count, last=()):
@@ -128,7 +119,7 @@ def start(count, last=()):
     password.write_text("for this benchmark\n")
     for one in sockets:
         one.close()
-    line = [SIM, "check", TWO_RECORDS, "--faults", "kill=1,reset=1", "--jobs", "1", "--out", FOLDER]
+    line = [SIM, "check", TWO_RECORDS, "--faults", "kill=1,reset=1", "--property", "no-acked-loss", "--reduce", "eager", "--jobs", "1", "--out", FOLDER]
     shared = lambda own: ["--workers", hosts, "--process", str(own), "--password-file", password] if count > 1 else []
     pipes = dict(stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     return [subprocess.Popen(line + shared(own) + list(last if own == count - 1 else ()), **pipes) for own in range(count)]

@@ -8,6 +8,7 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use models::config::Config;
+use models::fact::Fact;
 use models::message::Msg;
 use models::settle::{goes_on, settled};
 use models::state::slots::{Slot, Value};
@@ -187,7 +188,7 @@ pub fn search(
 
 /// Returns the inputs of all properties in a search of a cluster. `None` if it stores more than `max_states` states.
 pub fn observe(space: &Interned<'_, Kafka>, max_states: u64) -> Option<Observed> {
-    space.observe(max_states, crate::reduction::is_judged)
+    space.observe(max_states, |fact| !matches!(fact, Fact::GaveUp { .. }))
 }
 
 /// Searches a cluster in any order, on one thread, with the optimization level of this crate.

@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`sample`] | random runs of clusters, quorums and any system, with one file per sampling strategy |
+//! | [`exact`] | the default search of a cluster: symbolic, with breadth-first searches beside it |
 //! | [`reduction`] | steps of a cluster that a search takes at once |
 //! | [`spec`] | small models of single mechanisms, and the published specifications of `sim-specs` |
 //! | [`cluster`] | the cluster world as a searchable system |
@@ -23,6 +24,7 @@
 pub mod causality;
 pub mod clients;
 pub mod cluster;
+pub mod exact;
 pub mod history;
 pub mod losses;
 pub mod narrate;

@@ -7,7 +7,7 @@ mod coordinators;
 mod drivers;
 mod engine;
 mod ensemble_in_cluster;
-mod first_steps;
+mod exact;
 mod followers_serve;
 mod history;
 mod idempotent_records;

@@ -1,7 +1,6 @@
 //! Worlds with coordinators and numbering producers in their slots: runs reach their end, and values survive a checkpoint.
 
 use checker::properties::shared::{ledger, subscriber};
-use checker::reduction::{FirstSteps, Uncovered};
 use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Workload};
 use models::config::{
     ClientConfig, ClientKind, Config, ConsumerConfig, Coordination, PartitionConfig, Reset, TopicConfig, Wants,
@@ -226,10 +225,4 @@ fn values_with_headers_and_commits_are_read_back_and_plain_batches_have_no_bytes
         postcard::to_allocvec(&batches(&world, 1, DATA)[0]),
         Ok(vec![0, 0, 1, 1])
     );
-}
-
-#[test]
-fn no_step_goes_first_with_a_producer_that_numbers_its_batches() {
-    let config = idempotent(Fault::Kill);
-    assert_eq!(FirstSteps::new(&config, []).err(), Some(Uncovered::Applications));
 }

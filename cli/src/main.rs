@@ -12,6 +12,7 @@ mod ignored_flags;
 mod input;
 mod interrupt;
 mod jobs;
+mod memory;
 mod output;
 mod overrides;
 mod overview;

@@ -61,12 +61,12 @@ settings! {
     format "format" "human" "output format: human, json, jsonl" word::<Format>;
     jobs "jobs" "auto" "number of threads; auto is one per core" jobs;
     lang "lang" "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
-    max_mem "max-mem" "4GiB" "memory limit of a search" |text| parse::memory(text).map(|_| ());
+    max_mem "max-mem" "auto" "memory limit of a search; auto is half of the machine's" memory;
     max_states "max-states" "1000000000" "maximum number of states of a search" |text| parse::size(text).map(|_| ());
     max_tries "max-tries" "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
     out "out" "out" "folder for traces" |_| Ok(());
     preset "preset" "" "preset that replaces the scenario's own" preset;
-    reduce "reduce" "first" "reductions of the state space: first, eager, coarse, none" reduce;
+    reduce "reduce" "auto" "reductions of the state space: auto, eager, coarse, none" reduce;
     runs "runs" "1000" "number of seeds to explore" |text| parse::count(text).map(|_| ());
     sampler "sampler" "swarm" "sampling strategy" sampler;
 }
@@ -96,6 +96,15 @@ fn jobs(text: &str) -> Result<(), String> {
             .map(|_| ())
             .map_err(|expected| format!("auto or {expected}"))
     }
+}
+
+fn memory(text: &str) -> Result<(), String> {
+    if text == "auto" {
+        return Ok(());
+    }
+    parse::memory(text)
+        .map(|_| ())
+        .map_err(|expected| format!("auto or {expected}"))
 }
 
 fn reduce(text: &str) -> Result<(), String> {
@@ -263,6 +272,13 @@ impl Settings {
         self.get("reduce").split(',').any(|name| name == name_of(how))
     }
 
+    /// Returns whether a search of single states takes steps at once.
+    pub fn reduces_eagerly(&self) -> bool {
+        [Reduce::Auto, Reduce::Eager, Reduce::First]
+            .into_iter()
+            .any(|how| self.reduces(how))
+    }
+
     /// Returns the value of a numeric setting.
     pub fn number(&self, name: &str) -> u64 {
         self.get(name).parse().expect("checked when it was read")
@@ -270,7 +286,7 @@ impl Settings {
 
     /// Returns the memory limit of a search in bytes.
     pub fn memory(&self) -> u64 {
-        parse::memory(self.get("max-mem")).expect("a setting is refused when it is read, or fits")
+        parse::memory(self.get("max-mem")).unwrap_or_else(|_| crate::memory::default_limit())
     }
 
     /// Returns the folder for traces. An empty setting means the current folder.

@@ -15,7 +15,7 @@ fn check(folder: &Folder, line: &str, code: i32) -> Ran {
 /// Returns the answer without the lines about the way of searching.
 fn what_was_found(ran: &Ran) -> String {
     let lines = ran.stdout.lines();
-    let ways = ["reductions ", "most values ", "fingerprints", "for one order"];
+    let ways = ["reductions ", "most values ", "fingerprints", "breadth-first: "];
     let how = |line: &&str| ways.iter().any(|way| line.contains(way));
     lines.filter(|line| !how(line)).collect::<Vec<_>>().join("\n")
 }
@@ -35,19 +35,20 @@ fn threads_whole_states_and_other_orders_find_the_same() {
         assert_eq!(depth(&other), depth(&what_was_found(&usual)), "{how}");
     }
     for (how, reductions) in [
-        ("", "reductions eager, first "),
-        ("", "for one order of the steps that no property observes"),
+        ("", " states, symbolically"),
+        ("--reduce first", " states, symbolically"),
+        ("--max-states 100000", "reductions eager  "),
         ("--reduce eager", "reductions eager  "),
-        (
-            "--reduce coarse,first",
-            "reductions coarse, eager (first is off with coarse)",
-        ),
+        ("--reduce coarse,first", "reductions coarse, eager "),
         ("--reduce none", "reductions none "),
         ("--reduce coarse", "reductions coarse "),
         ("--reduce coarse,eager", "reductions coarse, eager "),
         ("--exact", "reductions none (eager is off with --exact)"),
         ("--keep-going", "reductions none (eager is off with --keep-going)"),
-        ("--faults late=1", "reductions eager, first (limited by fault late)"),
+        (
+            "--faults late=1 --reduce eager",
+            "reductions eager (limited by fault late)",
+        ),
     ] {
         let ran = check(&folder, how, 0);
         assert!(ran.stdout.contains(reductions), "{how}: {}", ran.stdout);
@@ -60,7 +61,7 @@ fn threads_whole_states_and_other_orders_find_the_same() {
 #[test]
 fn a_search_that_was_cut_short_goes_on_and_ends_with_the_same_counts() {
     let folder = Folder::new();
-    let whole = check(&folder, "", 0);
+    let whole = check(&folder, "--checkpoint other", 0);
     check(&folder, "--checkpoint kept --max-states 900", 3);
     assert_eq!(folder.files(), ["kept/smallest-check.checkpoint"]);
     let refused = check(&folder, "--checkpoint kept", 2);
@@ -92,7 +93,7 @@ fn a_checkpoint_of_another_search_or_a_damaged_one_is_refused() {
 #[test]
 fn a_search_begins_anew_where_another_build_kept_it() {
     let folder = Folder::new();
-    let whole = check(&folder, "", 0);
+    let whole = check(&folder, "--checkpoint other", 0);
     let old = include_bytes!("../../compat/stored/checkpoint/smallest-check.checkpoint");
     folder.write("kept/smallest-check.checkpoint", old);
     let anew = check(&folder, "--checkpoint kept --resume", 0);
@@ -190,7 +191,7 @@ fn what_must_come_in_the_end_is_judged_where_runs_come_to_rest() {
         judged.stdout
     );
     let other = check(&folder, &format!("{line} --search dfs --max-depth 4"), 3);
-    assert!(other.stdout.contains("not checked: leader-returns"), "{}", other.stdout);
+    assert!(other.stdout.contains("\nliveness   undecided\n"), "{}", other.stdout);
 }
 
 #[test]
@@ -237,11 +238,9 @@ fn headings_show_the_settings_that_were_used_and_verdicts_the_losses_that_they_a
     let allowed = "losses that min.insync.replicas=1 allows are not counted: `--property no-acked-loss`";
     assert!(explored.contains(&format!("none found; {allowed}")), "{explored}");
     let checked = folder.line(&format!("check {changed} --max-depth 1")).stdout;
+    let bounds = checked.lines().find(|line| line.starts_with("bounds "));
     assert!(
-        checked
-            .lines()
-            .next()
-            .is_some_and(|line| line.ends_with(", min.insync.replicas=1")),
+        bounds.is_some_and(|line| line.ends_with(", min.insync.replicas=1")),
         "{checked}"
     );
     assert!(checked.contains(allowed), "{checked}");
@@ -259,7 +258,7 @@ fn a_member_that_its_twin_has_fenced_needs_no_partition() {
         "twins.ron",
         format!(r#"(name: "twins", {cluster}, clients: [{clients}])"#),
     );
-    let ran = folder.line("check twins.ron --max-states 200000");
+    let ran = folder.line("check twins.ron");
     assert!(ran.stdout.contains("HOLDS"), "{}{}", ran.stdout, ran.stderr);
 }
 

@@ -43,4 +43,5 @@ mod shell;
 mod suggestions;
 mod tidy;
 mod typed_commands;
+mod verdicts;
 mod workers;

@@ -105,7 +105,8 @@ fn a_question_that_is_not_settled_is_3() {
     folder.write("hollow.ron", hollow);
     let ran = check(&folder, "check hollow.ron", 3);
     assert!(
-        ran.stdout.contains("HOLDS (hollow: 1 witness never reached)"),
+        ran.stdout
+            .contains("INCONCLUSIVE: hollow, because no run reaches leader-changed"),
         "{}",
         ran.stdout
     );

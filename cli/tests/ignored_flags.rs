@@ -70,7 +70,6 @@ fn other_flags_without_effect_are_ignored_with_a_warning() {
             "conform scenarios/recordings/elr-kraft-4.3.txt --format json",
             "--explain",
         ),
-        ("check --search dfs --max-states 500", "--max-mem 1GiB"),
     ] {
         are_ignored(line, flag);
     }

@@ -1,7 +1,7 @@
 //! Prints the speed of the engine of `sim check`. The default world is that of `scenarios/worlds/two-records.ron`.
 //! `cargo run --release -p sim-benches --bin check ROUNDS THREADS BROKERS RECORDS KILLS REDUCE LATE RESETS`
 //!
-//! `REDUCE` is 0 for `none`, 1 for `eager` and 2 for `first`.
+//! `REDUCE` is 0 for `none` and 1 for `eager`.
 
 use std::fs;
 use std::ops::ControlFlow;
@@ -9,7 +9,7 @@ use std::time::Instant;
 
 use checker::cluster::{at_rest, interned, search};
 use checker::properties::{REGISTERED, STEP};
-use checker::reduction::{FirstSteps, Steps};
+use checker::reduction::Steps;
 use models::config::Config;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
@@ -42,18 +42,11 @@ fn main() {
         on_violation: OnViolation::CountAll,
         ..BfsOptions::default()
     };
-    let mut states = REGISTERED.to_vec();
-    states.retain(|property| FirstSteps::knows(property.name));
     for _ in 0..rounds {
-        let space = interned(&config, &states, STEP).resting(at_rest(&[]));
-        let steps = Steps::new(&config, &states).ok().filter(|_| reduce > 0);
+        let space = interned(&config, REGISTERED, STEP).resting(at_rest(&[]));
+        let steps = Steps::new(&config, REGISTERED).ok().filter(|_| reduce > 0);
         let space = match steps {
             Some(steps) => space.with_steps_at_once(Box::new(steps)),
-            None => space,
-        };
-        let names = states.iter().map(|property| property.name);
-        let space = match FirstSteps::new(&config, names).ok().filter(|_| reduce > 1) {
-            Some(steps) => steps.reduce(space),
             None => space,
         };
         let (begun, before) = (Instant::now(), processor());

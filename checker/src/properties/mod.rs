@@ -65,7 +65,8 @@ pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
 /// All properties, in the order in which they are listed and checked.
 ///
 /// A row has the kind of the property (`states`, `steps`, `ends` for liveness, or `clients`), its description and check, and the
-/// requirements of [`applies`]. `only_if_named` marks a property that Kafka does not guarantee to all clients.
+/// requirements of [`applies`]. `only_if_named` marks a property that Kafka does not guarantee to all clients. A scenario checks those of
+/// idempotence by default if its producers have the guarantee.
 pub const PROPERTIES: &[Entry] = &[
     states::<no_committed_loss::NoCommittedLoss>(no_committed_loss::ABOUT, &[AcksAll]).losses(Losses::OfLeader),
     states::<leader_complete::LeaderComplete>(leader_complete::ABOUT, &[Writes]).losses(Losses::OfLeader),

@@ -5,25 +5,20 @@
 //! | `class` | classes of such steps, the reason why each commutes, and the scenarios in which it does |
 //! | `metadata` | metadata that leaves the role of a broker as it is |
 //! | `responses` | responses that a broker or a client ignores |
-//! | `first` | a further reduction: steps for which all others wait, although they need not commute |
-//! | `dead` | parts of values that this further reduction resets |
+//! | `retired` | items of an earlier release, without effect |
 //! | `trace` | shorter traces of violations |
 //!
 //! `checker/tests/steps_at_once.rs` compares the reduced states with the whole graphs of small worlds.
 
 mod class;
-mod dead;
-mod first;
 mod metadata;
 mod responses;
+mod retired;
 mod trace;
 
 use std::fmt;
 
 pub use class::{Class, Obstacle};
-pub use dead::Leftovers;
-pub(crate) use first::is_judged;
-pub use first::{FirstSteps, Uncovered};
 use models::Kafka;
 use models::config::{Config, Control, TimeModel};
 use models::message::{Lane, Msg, Standing};
@@ -34,7 +29,8 @@ use models::terms::ids::Node;
 use sim_core::{Action, Input, Offer, Registered};
 use sim_search::interned::reduction::{AtOnce, READS_MAX};
 
-use responses::is_over;
+#[doc(hidden)]
+pub use retired::{FirstSteps, Leftovers, Uncovered};
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.

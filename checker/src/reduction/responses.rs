@@ -57,6 +57,6 @@ pub(super) fn to_client(client: &Client) -> Option<Class> {
 }
 
 /// Whether no fault is left.
-pub(super) fn is_over(faults: &Faults) -> bool {
+fn is_over(faults: &Faults) -> bool {
     !Fault::ALL.iter().any(|fault| faults.left(*fault).allows())
 }

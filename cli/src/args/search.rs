@@ -119,19 +119,23 @@ pub enum Expect {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Without a scenario, `check` searches a smaller version of the tour: two brokers, one record, one kill with a \
-restart. The search is breadth-first. It stores 64-bit fingerprints of states, and prints how many states it \
-may miss by collisions. The orders dfs and iterative store whole states and use one thread.
+restart.
+
+The search is symbolic: it keeps sets of states as a decision diagram, and covers all of them. A short \
+breadth-first search beside it finds the shortest trace of a shallow defect. --search, --reduce, --max-depth, \
+--max-states, --keep-going, --exact, --checkpoint and --workers select the explicit engine, which visits single states.
 
 Examples:
   $ sim check --preset hw-truncation
   $ sim check --preset kraft-4.4 --max-depth 6
 
-A search that reaches a limit is INCONCLUSIVE, and the exit code is 3. So is a search that holds, but never \
-reaches a witness that the scenario requires: its result is called hollow.")]
+The exit code is 0 only if everything that was asked is decided. A search is INCONCLUSIVE, with exit code 3, if \
+it reaches a limit, if fair cycles do not fit into memory, or if it is hollow: no record is ever acknowledged, \
+or no run reaches a witness that the scenario requires.")]
 pub struct Check {
     /// Scenario file, or name of a built-in scenario.
     pub scenario: Option<String>,
-    /// Search order (default: bfs).
+    /// Visit single states in this order.
     #[arg(long, value_enum)]
     pub search: Option<Order>,
     /// Maximum number of steps from the start.
@@ -151,7 +155,8 @@ pub struct Check {
     pub coverage: bool,
     /// Maximum number of faults of each kind, such as kill=2,power=1.
     ///
-    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list.
+    /// Replaces the numbers of the scenario. admin=2 keeps the first two operator commands of its list. broker-kill=1 is a
+    /// kill that spares the controllers of a quorum and the servers of ZooKeeper.
     #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
     pub faults: Vec<String>,
     /// Search only what the stored trace of this bug uses.
@@ -159,15 +164,13 @@ pub struct Check {
     /// Its faults, commands and records remain. It is the world that `sim mutants` searches.
     #[arg(long, requires = "scenario")]
     pub small: bool,
-    /// Memory limit, such as 512MiB or 8GiB.
-    ///
-    /// Before it stops, the search moves waiting states to a temporary file.
+    /// Memory limit of the process, such as 512MiB or 8GiB (default: half of the machine's).
     #[arg(long, value_name = "SIZE", value_parser = parse::memory)]
     pub max_mem: Option<u64>,
     /// Compare whole states instead of 64-bit fingerprints.
     #[arg(long)]
     pub exact: bool,
-    /// Reductions of the state space, separated by commas (default: first).
+    /// Reductions of the state space, separated by commas (default: auto).
     #[arg(long, value_enum, value_delimiter = ',', value_name = "HOW,..")]
     pub reduce: Vec<Reduce>,
     /// Save the search in this folder every minute and on interruption.
@@ -206,11 +209,14 @@ pub struct Check {
 /// A reduction of the state space of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 pub enum Reduce {
+    /// No reduction in the symbolic search, and eager in the explicit engine.
+    Auto,
     /// No reduction. Traces are the shortest.
     None,
     /// Perform steps at once that commute with all others, such as deliveries that change no role.
     Eager,
-    /// As eager, and perform steps first that no property observes. This is tested, not proved.
+    /// The same as auto, for calls that were written for release 0.2.0.
+    #[value(hide = true)]
     First,
     /// Deliver an immediate fetch response together with its request.
     ///

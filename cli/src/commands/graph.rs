@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use sim_formats::build::build;
 use sim_search::search::drawing::Drawing;
 
-use super::{Call, check};
+use super::Call;
+use super::check::subject::{Subject, subject};
 use crate::args::{Graph, GraphFormat};
 use crate::exit::{CommandResult, Exit};
 use crate::input;
@@ -16,7 +17,7 @@ use crate::report::{Report, each};
 
 /// Draws the states of one scenario, or of a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> CommandResult {
-    let (scenario, given) = check::world(call, args.scenario.as_deref(), &args.faults, &args.property, false)?;
+    let Subject { scenario, given, .. } = subject(call, args.scenario.as_deref(), &args.faults, &args.property, false)?;
     let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
     let cluster = Cluster::new(&built.config, &built.properties, &built.step_properties);
     let drawing = Drawing::of(&cluster, args.max_nodes.max(1));

@@ -11,14 +11,14 @@ use crate::output::grouped;
 use crate::report::each;
 
 /// Describes the verdict of a property.
-fn property_outcome<A>(property: &Counted, verdict: &SearchVerdict<A>) -> String {
+fn property_outcome(property: &Counted, holds: bool) -> String {
     let (states, steps) = (
         counted(property.violating_states, "state"),
         counted(property.violating_steps, "step"),
     );
-    match (property.violating_states, property.violating_steps, verdict) {
-        (0, 0, SearchVerdict::Holds) => "holds".to_owned(),
-        (0, 0, SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_)) => "no violation seen".to_owned(),
+    match (property.violating_states, property.violating_steps, holds) {
+        (0, 0, true) => "holds".to_owned(),
+        (0, 0, false) => "no violation seen".to_owned(),
         (_, 0, _) => format!("violated in {states}"),
         (0, _, _) => format!("violated by {steps}"),
         (_, _, _) => format!("violated in {states}, by {steps}"),
@@ -65,18 +65,21 @@ pub fn print_explored<A>(out: &mut Output, report: &SearchReport<A>) {
 
 /// Prints the verdict of each property.
 pub fn print_properties<A>(out: &mut Output, report: &SearchReport<A>) {
-    let width = report
-        .properties
-        .iter()
-        .map(|property| property.name.len())
-        .fold(21, usize::max)
-        + 3;
-    for property in &report.properties {
+    let holds = matches!(report.verdict, SearchVerdict::Holds);
+    let lines: Vec<(Counted, bool)> = report.properties.iter().map(|property| (*property, holds)).collect();
+    print_property_lines(out, &lines);
+}
+
+/// Prints properties, each with its violations, or else with whether it holds.
+pub fn print_property_lines(out: &mut Output, properties: &[(Counted, bool)]) {
+    let names = properties.iter().map(|(property, _)| property.name.len());
+    let width = names.fold(21, usize::max) + 3;
+    for (property, holds) in properties {
         writeln!(
             out,
             "             {:width$}{}",
             property.name,
-            property_outcome(property, &report.verdict)
+            property_outcome(property, *holds)
         );
     }
 }

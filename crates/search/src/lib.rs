@@ -6,10 +6,12 @@
 //! | [`search`] | options and verdicts of a search of any system; liveness |
 //! | [`engine`] | the search itself: threads, fingerprints, checkpoints |
 //! | [`interned`] | any model as a world for [`engine`]: every value has an ID, and every local step runs once |
+//! | [`symbolic`] | an exact search of such a world over sets of states |
 
 pub mod engine;
 pub mod interned;
 pub mod search;
+pub mod symbolic;
 pub mod system;
 
 pub use search::{Report, Search, Verdict};

@@ -35,7 +35,7 @@ pub enum Reduction {
     None,
     /// No states before steps that commute with all others, where the scenario has such steps.
     Eager,
-    /// As `Eager`, and steps that no property observes go first. A trial searches with and without that rule.
+    /// The default search of `sim check`, which is symbolic. A trial runs it beside `Eager`. The name is that of `--reduce first`.
     First,
 }
 

@@ -2,32 +2,34 @@
 
 use std::ops::ControlFlow;
 
-use checker::cluster::{self, at_rest, in_a_circle, interned};
+use checker::cluster::{self, in_a_circle};
+use checker::exact::{self, ExactOptions, ExactProgress};
 use checker::reduction::{FirstSteps, Steps, Uncovered, shortened};
 use models::Kafka;
 use models::settle::settled;
 use sim_core::trace::Decision;
 use sim_formats::build::ClusterSetup;
-use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
+use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Graph;
 
 use super::limits::{ProgressCallback, Reduction, TrialError, TrialLimits};
 
 /// Maximum number of replays that shorten the trace of a search.
 const TRIES_MAX: u64 = 2_000;
+/// The work of a symbolic search that takes about as long as one stored state of the explicit engine.
+const WORK_OF_A_STATE: u64 = 100;
 
-/// Returns the steps of a world that go first in a search.
-///
-/// # Errors
-/// Fails if the rule does not cover this world or one of its properties.
+/// Receives a number of states or nodes. The search ends if it breaks.
+type Watcher<'w> = dyn FnMut(u64) -> ControlFlow<()> + 'w;
+
+/// Returns a rule without effect, for programs that were written for release 0.2.0.
+#[doc(hidden)]
 pub fn first_steps(built: &ClusterSetup) -> Result<FirstSteps<'_>, Uncovered> {
-    let states = built.properties.iter().map(|property| property.name);
-    let steps = built.step_properties.iter().map(|property| property.name);
-    let ends = built.liveness.iter().map(|property| property.name);
-    FirstSteps::new(&built.config, states.chain(steps).chain(ends))
+    FirstSteps::new(&built.config, [])
 }
 
-/// Searches a world within these limits. `what` is the name of this phase for the progress callback.
+/// Searches a world within these limits. `what` is the name of this phase for the progress callback. The verdict is inconclusive if the
+/// graph for the cycles does not fit into memory.
 ///
 /// # Errors
 /// Fails if the watcher interrupts the search, or if it cannot write to disk.
@@ -37,20 +39,47 @@ pub fn search(
     what: &'static str,
     on_progress: &mut ProgressCallback<'_>,
 ) -> Result<SearchReport<Decision<Kafka>>, TrialError> {
-    let space = interned(&built.config, &built.properties, &built.step_properties);
-    let space = space.resting(at_rest(&built.liveness));
-    let steps = match limits.check_reduction {
-        Reduction::None => None,
-        Reduction::Eager | Reduction::First => Steps::new(&built.config, &built.properties).ok(),
+    let mut is_interrupted = false;
+    let mut watch = |so_far: u64| {
+        let flow = on_progress(what, so_far);
+        is_interrupted |= flow.is_break();
+        flow
     };
+    let searched = match limits.check_reduction {
+        Reduction::None | Reduction::Eager => explicit(built, limits, &mut watch),
+        Reduction::First => default_search(built, limits, &mut watch),
+    };
+    let (mut report, needs_shortening) = searched.map_err(TrialError::Trouble)?;
+    match &mut report.verdict {
+        SearchVerdict::Violated { property, trace } if needs_shortening => {
+            let properties = built.watch(&settled(&built.config));
+            let found = shortened(&built.config, &properties, trace, TRIES_MAX);
+            let found = found.expect("a search replays its own trace to the violation");
+            (*property, *trace) = (found.violation.property, found.decisions);
+        }
+        SearchVerdict::Holds if !built.liveness.is_empty() => {
+            report.verdict = in_cycles(built, limits, report.states, &mut watch);
+        }
+        SearchVerdict::Holds | SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => {}
+    }
+    match is_interrupted {
+        false => Ok(report),
+        true => Err(TrialError::Interrupted),
+    }
+}
+
+/// Runs the explicit engine. Also returns whether a trace has steps that its violation does not need.
+fn explicit(
+    built: &ClusterSetup,
+    limits: &TrialLimits,
+    watch: &mut Watcher<'_>,
+) -> Result<(SearchReport<Decision<Kafka>>, bool), SearchError> {
+    let steps = Steps::new(&built.config, &built.properties).ok();
+    let steps = steps.filter(|_| limits.check_reduction == Reduction::Eager);
     let is_eager = steps.is_some();
-    let space = match steps {
-        Some(steps) => space.with_steps_at_once(Box::new(steps)),
-        None => space,
-    };
-    let space = match first_steps(built) {
-        Ok(steps) if limits.check_reduction == Reduction::First => steps.reduce(space),
-        Ok(_) | Err(_) => space,
+    let world = match steps {
+        Some(steps) => built.question().world().with_steps_at_once(Box::new(steps)),
+        None => built.question().world(),
     };
     let bounds = BfsOptions {
         threads: limits.jobs,
@@ -58,35 +87,49 @@ pub fn search(
         max_memory: Some(limits.check_memory),
         ..BfsOptions::default()
     };
-    let mut flow = ControlFlow::Continue(());
-    let report = cluster::search(&bounds, &space, &mut |come| {
-        flow = on_progress(what, come.states as u64);
-        flow
-    });
-    let mut report = report.map_err(TrialError::Trouble)?;
-    if let (SearchVerdict::Violated { trace, .. }, true) = (&mut report.verdict, is_eager) {
-        let watch = built.watch(&settled(&built.config));
-        let found = shortened(&built.config, &watch, trace, TRIES_MAX);
-        *trace = found
-            .expect("a search replays its own trace to the violation")
-            .decisions;
-    }
-    // Cycles are only in the whole graph.
-    let space = space.without_steps_at_once();
-    if flow.is_continue() && matches!(report.verdict, SearchVerdict::Holds) && !built.liveness.is_empty() {
-        let most = Graph::capacity(&space, limits.check_memory);
-        let graph = cluster::graph(&space, most, &mut |states| {
-            flow = on_progress(what, states as u64);
-            flow.is_continue()
-        });
-        // No quiescent state violates a liveness property, but some runs may repeat a cycle forever.
-        if let Some((property, lasso)) = graph.ok().and_then(|graph| in_a_circle(&graph, &built.liveness)) {
-            let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
-            report.verdict = SearchVerdict::Violated { property, trace };
-        }
-    }
-    match flow {
-        ControlFlow::Continue(()) => Ok(report),
-        ControlFlow::Break(()) => Err(TrialError::Interrupted),
+    let report = cluster::search(&bounds, &world, &mut |reached| watch(reached.states as u64))?;
+    Ok((report, is_eager))
+}
+
+/// Like [`explicit`], with the default search of `sim check`.
+fn default_search(
+    built: &ClusterSetup,
+    limits: &TrialLimits,
+    watch: &mut Watcher<'_>,
+) -> Result<(SearchReport<Decision<Kafka>>, bool), SearchError> {
+    let options = ExactOptions {
+        threads: limits.jobs,
+        max_memory: Some(limits.check_memory),
+        max_work: Some(limits.check_states.saturating_mul(WORK_OF_A_STATE)),
+        max_states: Some(limits.check_states),
+        tolerated: Vec::new(),
+    };
+    let report = exact::search(&built.question(), &options, &mut |reached| match reached {
+        ExactProgress::BreadthFirst(reached) => watch(reached.states as u64),
+        ExactProgress::Symbolic(reached) => watch(reached.nodes),
+    })?;
+    Ok((report.summary(), report.symbolic.is_some() || report.is_eager))
+}
+
+/// Returns the verdict of the fair cycles of a world that has at least this many states.
+fn in_cycles(
+    built: &ClusterSetup,
+    limits: &TrialLimits,
+    states: u64,
+    watch: &mut Watcher<'_>,
+) -> SearchVerdict<Decision<Kafka>> {
+    let world = built.question().world();
+    let most = Graph::capacity(&world, limits.check_memory);
+    let graph =
+        (states <= most as u64).then(|| cluster::graph(&world, most, &mut |states| watch(states as u64).is_continue()));
+    let Some(Ok(graph)) = graph else {
+        return SearchVerdict::Inconclusive(Stopped::MaxMemory);
+    };
+    match in_a_circle(&graph, &built.liveness) {
+        Some((property, lasso)) => SearchVerdict::Violated {
+            property,
+            trace: lasso.stem.into_iter().chain(lasso.cycle).collect(),
+        },
+        None => SearchVerdict::Holds,
     }
 }

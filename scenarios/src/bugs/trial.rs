@@ -17,7 +17,7 @@ pub use super::limits::{ProgressCallback, Reduction, TrialError, TrialLimits};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
-use super::search::{first_steps, search};
+use super::search::search;
 use super::small::SmallWorld;
 use super::validate::control;
 
@@ -112,7 +112,7 @@ pub struct TrialResult {
     pub explore: SamplingResult,
     /// Result of the exhaustive search.
     pub check: SearchResult,
-    /// Result of the same search if steps go first. `None` if that rule is off.
+    /// Result of the default search of `sim check` in the same world. `None` unless the limits ask for it.
     pub first: Option<SearchResult>,
     /// Results with the safeguard on. `None` for an accepted risk without a safeguard.
     pub control: Option<ControlResult>,
@@ -124,7 +124,7 @@ impl TrialResult {
         self.explore.found > 0 || self.check.found || self.first.as_ref().is_some_and(|first| first.found)
     }
 
-    /// Whether the search in which steps go first has ended without the violation that the other search found.
+    /// Whether the default search has covered all states without the violation that the explicit engine found, which would be a defect.
     pub fn is_missed_by_first(&self) -> bool {
         self.check.found && self.first.as_ref().is_some_and(|first| first.exhausted)
     }
@@ -151,9 +151,7 @@ pub fn trial(
     let (first, limits) = match limits.check_reduction {
         Reduction::None | Reduction::Eager => (None, limits),
         Reduction::First => (
-            first_steps(&cluster_setup(&world)?)
-                .is_ok()
-                .then(|| run_search(world.clone(), limits, on_progress)),
+            Some(run_search(world.clone(), limits, on_progress)),
             &TrialLimits {
                 check_reduction: Reduction::Eager,
                 ..*limits

@@ -1,36 +1,104 @@
 //! `sim check`: searches every interleaving within bounds, and reports the verdict of each property.
 
-mod engine;
+mod answer;
+mod checkpoint;
+mod explicit;
+mod gaps;
+mod json;
+mod monitor;
+mod outcome;
 mod reductions;
 mod report;
 mod state_graph;
+pub mod subject;
+mod symbolic;
+mod verdict;
 mod workers;
 
+use checker::exact::Question;
 use checker::explore::Found;
+use checker::properties::no_acked_loss;
 use checker::reduction;
+use models::Kafka;
 use models::config::TimeModel;
 use models::settle::settled;
-use scenarios::bugs::Catalogue;
-use scenarios::bugs::small::SmallWorld;
+use models::terms::Event;
 use sim_core::trace::Decision;
-use sim_formats::build::{ClusterSetup, build};
-use sim_formats::expect;
-use sim_formats::scenario::schema::{Client, Scenario};
-use sim_search::engine::{SearchReport, SearchVerdict};
-
-use engine::SearchOutcome;
+use sim_core::{Action, Registered};
+use sim_formats::build::{ClusterSetup, build, left_out};
+use sim_formats::scenario::schema::Scenario;
+use sim_search::engine::{SearchVerdict, Stopped};
 
 use super::Call;
-use super::explore::{TOUR, expected_on_tour, refuse_ignored_fields};
-use crate::args::Check;
+use super::explore::{TOUR, expected_on_tour};
+use crate::args::{Check, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::ExpectedVerdict;
 use crate::output::grouped;
 use crate::{crash, input, interrupt, overrides, traces};
-use report::{CheckReport, Counterexample};
+use answer::{BROKER_KILL, CheckReport, Counterexample};
+use outcome::{AcceptedLoss, Cycles, SearchOutcome};
+use verdict::Verdicts;
+
+/// Maximum number of properties of one search, because a set of them has 32 bits.
+const PROPERTIES_MAX: usize = 32;
 
 /// Searches one scenario, or a small version of the tour.
 pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
+    apply_flags(call, args)?;
+    let (faults, kills_only_brokers) = fault_words(&args.faults)?;
+    let mut subject = subject::subject(call, args.scenario.as_deref(), &faults, &args.property, args.small)?;
+    let expected = match subject.given {
+        TOUR if args.scenario.is_some() => expected_on_tour(&mut subject.scenario, args.expect).0,
+        _ => ExpectedVerdict::of(&subject.scenario, args.expect),
+    };
+    let scenario = &subject.scenario;
+    let name = match call.settings.preset() {
+        Some(preset) => format!("{}-{preset}-check", scenario.name),
+        None => format!("{}-check", scenario.name),
+    };
+    let built = setup(scenario, subject.given)?;
+    crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
+    call.out
+        .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
+    let question = Question {
+        is_omitted: if kills_only_brokers { kills_no_broker } else { |_| false },
+        ..built.question()
+    };
+    let description = format!("{scenario:?}{}", if kills_only_brokers { BROKER_KILL } else { "" });
+    let mut answer = search(call, args, (scenario, &question), (&name, &description))?;
+    if let Some(own) = args.process.filter(|own| *own > 0) {
+        return Ok(finish_worker(call, own, &answer));
+    }
+    let found = counterexample(call, (scenario, &built), &mut answer, &name)?;
+    let accepted_loss = match (&answer.accepted_loss, &found) {
+        (AcceptedLoss::Found(trace), None) => Some(accepted_loss(call, scenario, trace, &name)?),
+        _ => None,
+    };
+    let verdicts = Verdicts::of(scenario, &built, &answer);
+    let saved = found.as_ref().or(accepted_loss.as_ref()).map(|found| &found.path);
+    let exit = traces::exit_with(saved, verdicts.exit(&answer, &expected));
+    let searched = CheckReport {
+        args,
+        settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults.")),
+        subject: &subject,
+        kills_only_brokers,
+        built: &built,
+        answer,
+        verdicts,
+        expected,
+        found,
+        accepted_loss,
+        exit,
+    };
+    call.answer(&searched, exit)?;
+    if let Some(Err(refusal)) = searched.found.or(searched.accepted_loss).map(|found| found.path) {
+        call.out.problems(&refusal.0);
+    }
+    Ok(exit)
+}
+
+fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
     call.settings
         .flag("max-states", args.max_states.map(|states| states.to_string()));
     call.settings.flag("out", args.out.clone());
@@ -38,55 +106,74 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     call.settings
         .flag("max-mem", args.max_mem.map(|bytes| format!("{}KiB", bytes >> 10)));
     call.settings.reduce_by(&args.reduce);
-    traces::check_folder(&call.settings)?;
-    let (scenario, expected, name) = subject(call, args)?;
-    let given = args.scenario.as_deref().unwrap_or(TOUR);
-    let built = build(&scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
-    crash::working_on(format!("{}, rules {}", scenario.name, scenario.preset));
-    call.out
-        .note(format_args!("searching {} under {}", scenario.name, scenario.preset));
-    let answer = engine::search(call, args, &built, &name, &format!("{scenario:?}"))?;
-    if let Some(own) = args.process.filter(|own| *own > 0) {
-        return Ok(finish_worker(call, own, &answer));
+    if call.settings.reduces(Reduce::First) {
+        call.out
+            .hint("the reduction `first` could miss violations, so the default search runs instead");
     }
-    let found = match &answer.report.verdict {
-        SearchVerdict::Violated { trace, .. } => {
-            let found = match answer.has_steps_at_once() {
-                true => shorten_trace(call, &built, trace),
-                false => built.violation_of(trace),
-            };
-            let found = found.expect("a search replays its own trace to the violation");
-            Some(save_counterexample(call, &scenario, found, &name)?)
+    traces::check_folder(&call.settings)
+}
+
+/// Returns the words of `--faults` with `kill` in place of `broker-kill`, and whether that was among them.
+fn fault_words(words: &[String]) -> Result<(Vec<String>, bool), CallError> {
+    let number_of =
+        |kind: &str, word: &str| Some(word.replace('_', "-").strip_prefix(kind)?.strip_prefix('=')?.to_owned());
+    let has = |kind: &str| words.iter().any(|word| number_of(kind, word).is_some());
+    if has(BROKER_KILL) && has("kill") {
+        let refusal = CallError::usage(format!("--faults takes either kill or {BROKER_KILL}"));
+        return Err(refusal.help("kill=N includes the kills of brokers"));
+    }
+    let as_kill =
+        |word: &String| number_of(BROKER_KILL, word).map_or_else(|| word.clone(), |number| format!("kill={number}"));
+    Ok((words.iter().map(as_kill).collect(), has(BROKER_KILL)))
+}
+
+fn kills_no_broker(action: &Action<Kafka>) -> bool {
+    matches!(
+        action,
+        Action::Environment(Event::KillController(_) | Event::KillServer(_) | Event::KillZooKeeper(_))
+    )
+}
+
+fn setup(scenario: &Scenario, given: &str) -> Result<ClusterSetup, CallError> {
+    let built = build(scenario, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
+    let count = built.question().property_count();
+    if count > PROPERTIES_MAX {
+        let refusal = CallError::usage(format!(
+            "a search checks at most {PROPERTIES_MAX} properties, and {count} apply here"
+        ));
+        return Err(refusal.help("name some of them with --property, and the others in a second call"));
+    }
+    Ok(built)
+}
+
+/// Searches all states with the engine that the call needs, and then the cycles. `names` has the base name of the files of the search, and
+/// a full description of its world.
+fn search(
+    call: &mut Call<'_>,
+    args: &Check,
+    (scenario, question): (&Scenario, &Question<'_>),
+    names: (&str, &str),
+) -> Result<SearchOutcome, CallError> {
+    let is_loss_in_question = left_out(scenario, TimeModel::Free).any(|left| left.name == no_acked_loss::ABOUT.name);
+    let loss = (is_loss_in_question && question.property_count() < PROPERTIES_MAX).then(loss_property);
+    let mut answer = match symbolic::is_selected(&call.settings, args) {
+        true => {
+            state_graph::save_if_asked(call, args, question)?;
+            symbolic::search(call, question, loss)?
         }
-        SearchVerdict::Holds | SearchVerdict::Inconclusive(_) => None,
+        false => explicit::search(call, args, question, loss, names)?,
     };
-    let missing: Vec<String> = built
-        .witnesses
-        .iter()
-        .filter(|name| answer.report.unreached().any(|never| never == *name))
-        .cloned()
-        .collect();
-    let exit = match built.checks_nothing() {
-        true => Exit::Inconclusive,
-        false => exit(&answer.report, &expected, &missing),
-    };
-    let exit = traces::exit_with(found.as_ref().map(|found| &found.path), exit);
-    let searched = CheckReport {
-        args,
-        settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults.")),
-        scenario,
-        built: &built,
-        answer,
-        expected,
-        missing,
-        found,
-        exit,
-    };
-    call.answer(&searched, exit)?;
-    if let Some(Err(refusal)) = searched.found.map(|found| found.path) {
-        call.out.problems(&refusal.0);
+    if !is_loss_in_question {
+        answer.accepted_loss = AcceptedLoss::NotInQuestion;
     }
-    Ok(exit)
+    if args.process.is_none_or(|own| own == 0) {
+        state_graph::search_cycles(call, question, &mut answer);
+    }
+    Ok(answer)
+}
+
+fn loss_property() -> Registered<Kafka> {
+    sim_core::register::<Kafka, no_acked_loss::NoAckedLoss>()
 }
 
 /// Ends a process that has taken part in a search. Process 0 prints the result.
@@ -97,106 +184,60 @@ fn finish_worker(call: &mut Call<'_>, own: usize, answer: &SearchOutcome) -> Exi
         "Process {own} has finished: {states} states together. Process 0 prints the result."
     );
     match answer.report.verdict {
-        SearchVerdict::Inconclusive(_) if interrupt::is_requested() => Exit::Interrupted,
+        SearchVerdict::Inconclusive(Stopped::Interrupted) if interrupt::is_requested() => Exit::Interrupted,
         _ => Exit::Expected,
     }
 }
 
-fn exit<A>(report: &SearchReport<A>, expected: &ExpectedVerdict, missing: &[String]) -> Exit {
-    let verdict = match &report.verdict {
-        SearchVerdict::Violated { property, .. } => expect::Verdict::Violated(property),
-        SearchVerdict::Holds => expect::Verdict::Holds,
-        SearchVerdict::Inconclusive(_) if interrupt::is_requested() => return Exit::Interrupted,
-        SearchVerdict::Inconclusive(_) => expect::Verdict::Inconclusive,
-    };
-    match expected.judge(verdict) {
-        Exit::Expected if verdict == expect::Verdict::Holds && !missing.is_empty() => Exit::Inconclusive,
-        exit => exit,
-    }
-}
-
-/// Returns the scenario, the claimed verdict, and the base name of its traces.
-fn subject(call: &mut Call<'_>, args: &Check) -> Result<(Scenario, ExpectedVerdict, String), CallError> {
-    let (mut scenario, given) = world(call, args.scenario.as_deref(), &args.faults, &args.property, args.small)?;
-    let expected = match given {
-        TOUR if args.scenario.is_some() => expected_on_tour(&mut scenario, args.expect).0,
-        _ => ExpectedVerdict::of(&scenario, args.expect),
-    };
-    let name = match call.settings.preset() {
-        Some(preset) => format!("{}-{preset}-check", scenario.name),
-        None => format!("{}-check", scenario.name),
-    };
-    Ok((scenario, expected, name))
-}
-
-/// Returns the scenario to search and its name. Without a name, returns a small version of the tour. `small` keeps only what the
-/// trace of the bug uses.
-pub fn world<'a>(
+/// Saves the trace of the violation, if there is one. The verdict gets the trace as it is saved.
+fn counterexample(
     call: &mut Call<'_>,
-    named: Option<&'a str>,
-    faults: &[String],
-    properties: &[String],
-    small: bool,
-) -> Result<(Scenario, &'a str), CallError> {
-    let given = named.unwrap_or(TOUR);
-    let change = |scenario: &mut Scenario| {
-        if named.is_none() {
-            make_smallest(scenario);
-        }
-        if small {
-            *scenario = small_world(scenario)?;
-        }
-        overrides::faults(scenario, faults)?;
-        overrides::properties(scenario, properties)
+    (scenario, built): (&Scenario, &ClusterSetup),
+    answer: &mut SearchOutcome,
+    name: &str,
+) -> Result<Option<Counterexample>, CallError> {
+    let SearchVerdict::Violated { property, trace } = &mut answer.report.verdict else {
+        return Ok(None);
     };
-    let scenario = input::scenario(given, &call.settings, change, call.out)?;
-    refuse_ignored_fields(&scenario, given)?;
-    overrides::applicable(&scenario, properties, TimeModel::Free)?;
-    Ok((scenario, given))
-}
-
-/// Returns the small world of a bug.
-fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
-    let catalogue = Catalogue::embedded().map_err(CallError)?;
-    let bug = catalogue.find(&scenario.name).ok_or_else(|| {
-        let problem = format!("--small needs a bug of the catalogue, and `{}` is none", scenario.name);
-        CallError::usage(problem)
-            .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
-    })?;
-    let small = SmallWorld::of(bug)?;
-    Ok(small.world(scenario))
-}
-
-/// Reduces the tour to two brokers, one record, and one kill with restart. No preset loses a record within these bounds.
-fn make_smallest(tour: &mut Scenario) {
-    "smallest".clone_into(&mut tour.name);
-    tour.about = None;
-    tour.brokers.truncate(2);
-    for topic in &mut tour.topics {
-        topic
-            .assignment
-            .iter_mut()
-            .flatten()
-            .for_each(|replicas| replicas.truncate(2));
-    }
-    for client in &mut tour.clients {
-        if let Client::Producer { records, .. } = client {
-            *records = 1;
+    let found = match answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
+        true => {
+            let found = shortened(call, built, trace);
+            // The trace of a symbolic search can pass the violation of another property, and then ends there.
+            let counts = answer.report.properties.iter_mut();
+            let earlier = counts.filter(|counted| counted.name == found.violation.property);
+            let uncounted = earlier.filter(|counted| counted.violating_states + counted.violating_steps == 0);
+            uncounted.for_each(|counted| counted.violating_states = 1);
+            if answer.symbolic.is_some() {
+                *property = found.violation.property;
+            }
+            found
         }
-    }
-    tour.faults = sim_formats::scenario::schema::Faults {
-        kill: 1,
-        ..Default::default()
+        false => built
+            .violation_of(trace)
+            .expect("a search replays its own trace to the violation"),
     };
+    trace.clone_from(&found.decisions);
+    save(call, scenario, found, name).map(Some)
 }
 
-/// Saves the trace of a violation.
-fn save_counterexample(
+/// Saves the trace of a loss that Kafka accepts, with the property that shows it.
+fn accepted_loss(
     call: &mut Call<'_>,
     scenario: &Scenario,
-    found: Found,
+    trace: &[Decision<Kafka>],
     name: &str,
 ) -> Result<Counterexample, CallError> {
+    let scenario = Scenario {
+        properties: vec![no_acked_loss::ABOUT.name.to_owned()],
+        omit: Vec::new(),
+        ..scenario.clone()
+    };
+    let built = build(&scenario, Some(TimeModel::Free)).expect("the same cluster was built with other properties");
+    let found = shortened(call, &built, trace);
+    save(call, &scenario, found, &format!("{name}-accepted-loss"))
+}
+
+fn save(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> Result<Counterexample, CallError> {
     let trace = traces::record(scenario, 0, &found)?;
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, name, call.out);
@@ -207,9 +248,9 @@ fn save_counterexample(
     })
 }
 
-/// Returns the violation without the steps at once that it does not need.
-fn shorten_trace(call: &Call<'_>, built: &ClusterSetup, decisions: &[Decision<models::Kafka>]) -> Option<Found> {
-    let world = settled(&built.config);
-    let watch = built.watch(&world);
-    reduction::shortened(&built.config, &watch, decisions, call.settings.number("max-tries"))
+/// Returns the first violation of a trace without the steps that it does not need.
+fn shortened(call: &Call<'_>, built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Found {
+    let watch = built.watch(&settled(&built.config));
+    let found = reduction::shortened(&built.config, &watch, decisions, call.settings.number("max-tries"));
+    found.expect("a search replays its own trace to the violation")
 }

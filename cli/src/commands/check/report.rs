@@ -1,36 +1,25 @@
-//! Prints the answer of `sim check`: bounds, explored states, the verdict of each property, and the reached witnesses.
+//! Prints the answer of `sim check`: the verdict and what it does not cover, bounds, explored states, each property, and the witnesses.
 
 use checker::narrate::{Layout, ReplayedTrace, page};
 use checker::properties::applies::summary;
-use checker::watch::Violation;
 use checker::witness;
-use models::config::ClientKind;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
-use serde::Serialize;
-use serde_json::{Value, json};
-use sim_core::Budget;
-use sim_core::trace::Decision;
-use sim_formats::build::ClusterSetup;
-use sim_formats::build::uncounted_losses;
-use sim_formats::scenario::schema::Scenario;
+use serde_json::Value;
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
 use sim_text::input::quote::quoted;
 
-use super::engine::SearchOutcome;
-use super::reductions::FIRST;
-use super::state_graph::LivenessCheck;
-use crate::args::Check;
-use crate::commands::search_report::{
-    print_explored, print_properties, print_wrapped, properties_json, verdict_word, witnesses_json,
-};
-use crate::exit::CallError;
+use super::answer::{Bounds, CheckReport, Counterexample};
+use super::outcome::{Cycles, SearchOutcome, SymbolicExtent};
+use super::verdict::{RECORD_ACKED, Verdict};
+use super::{gaps, json};
+use crate::args::{Check, Order};
+use crate::commands::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::exit::Exit;
-use crate::expected::ExpectedVerdict;
-use crate::output::Output;
-use crate::output::{Tone, counted, grouped};
-use crate::report::{Report, sparse};
+use crate::interrupt;
+use crate::output::{Output, Tone, counted, grouped};
+use crate::report::Report;
 
 /// Maximum steps of a counterexample that fit on the first screen.
 const STEPS_SHOWN: usize = 12;
@@ -39,9 +28,18 @@ impl Report for CheckReport<'_> {
     const SCHEMA: &'static str = "sim.check/1";
 
     fn text(&self, out: &mut Output) {
+        let (tone, headline) = headline(self);
+        let headline = out.paint(tone, &headline);
+        writeln!(out, "verdict    {headline}");
+        if self.found.is_none() {
+            gaps::print(out, self);
+        }
         writeln!(out, "bounds     {}{}", Bounds::of(self).text(), self.settings);
-        print_extent(out, self);
-        verdict(out, self);
+        match &self.answer.symbolic {
+            Some(symbolic) => print_symbolic_extent(out, self, symbolic),
+            None => print_extent(out, self),
+        }
+        print_properties(out, self);
         print_witnesses(out, self);
         print_expectation(out, self.args, self);
         if self.args.coverage {
@@ -53,30 +51,31 @@ impl Report for CheckReport<'_> {
     }
 
     fn json(&self) -> Value {
-        let (report, found) = (&self.answer.report, self.found.as_ref());
-        let json = json!({
-            "verdict": if self.built.checks_nothing() { "not-applicable" } else { verdict_word(&report.verdict) },
-            "hollow": matches!(report.verdict, SearchVerdict::Holds) && !self.missing.is_empty(),
-            "distinct_states": report.states,
-            "transitions": report.transitions,
-            "depth": report.depth(),
-            "properties": properties_json(report),
-            "not_applicable": self.built.not_applicable,
-            "not_counted": uncounted_losses(&self.scenario).filter(|_| found.is_none()),
-            "witnesses": witnesses_json(report),
-            "bounds": Bounds::of(self),
-            // Both numbers are whole and small, so the quotient is the same on every machine.
-            "expected_omissions": report.expected_omissions_ppt() as f64 / 1e12,
-            "property": found.map(|found| found.violation.property),
-            "steps": found.map(|found| found.decisions.len()),
-            "circle": match self.answer.ends {
-                LivenessCheck::Cycle(steps) => Some(steps),
-                LivenessCheck::NotJudged | LivenessCheck::QuiescentOnly | LivenessCheck::TooLarge | LivenessCheck::Everywhere => None,
-            },
-            "trace": found.and_then(|found| found.path.as_deref().ok()),
-        });
-        sparse(&["not_applicable", "not_counted"], json)
+        json::answer(self)
     }
+}
+
+fn print_symbolic_extent(out: &mut Output, searched: &CheckReport<'_>, symbolic: &SymbolicExtent) {
+    let report = &searched.answer.report;
+    let extent = match report.verdict {
+        SearchVerdict::Holds => "all",
+        SearchVerdict::Violated { .. } if matches!(searched.answer.cycles, Cycles::Found(_)) => "all",
+        SearchVerdict::Violated { .. } | SearchVerdict::Inconclusive(_) => "at least",
+    };
+    let (states, nodes) = (grouped(symbolic.states), counted(symbolic.nodes, "node"));
+    writeln!(
+        out,
+        "explored   {extent} {states} states, symbolically, as a diagram of {nodes}"
+    );
+    let (states, transitions) = (
+        counted(symbolic.breadth_first_states, "state"),
+        counted(report.transitions, "transition"),
+    );
+    writeln!(
+        out,
+        "           breadth-first: {states}, {transitions}, depth {}",
+        report.depth()
+    );
 }
 
 fn print_extent(out: &mut Output, searched: &CheckReport<'_>) {
@@ -119,78 +118,94 @@ fn omissions(ppt: u64) -> String {
     }
 }
 
-fn verdict(out: &mut Output, searched: &CheckReport<'_>) {
-    let report = &searched.answer.report;
-    let (tone, text) = match &report.verdict {
-        _ if searched.built.checks_nothing() => (Tone::Open, "NOT APPLICABLE: no property was checked".to_owned()),
-        SearchVerdict::Holds if !searched.missing.is_empty() => {
-            let never = match searched.missing.len() {
-                1 => "1 witness".to_owned(),
-                several => format!("{several} witnesses"),
-            };
-            (Tone::Open, format!("HOLDS (hollow: {never} never reached)"))
-        }
-        SearchVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
+/// Returns the first line of the answer.
+fn headline(searched: &CheckReport<'_>) -> (Tone, String) {
+    let (answer, verdicts) = (&searched.answer, &searched.verdicts);
+    let open = |text: String| (Tone::Open, format!("INCONCLUSIVE: {text}"));
+    match &answer.report.verdict {
+        _ if verdicts.overall().is_none() => (Tone::Open, "NOT APPLICABLE: no property was checked".to_owned()),
         SearchVerdict::Violated { property, trace } => {
-            let shortest = match searched.answer.ends {
-                LivenessCheck::Cycle(steps) => format!(", the last {steps} in an endless loop"),
-                _ if searched.answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
+            let shortest = match answer.cycles {
+                Cycles::Found(steps @ 1..) => format!(", the last {steps} in an endless loop"),
+                _ if answer.traces == Traces::Shortest => ", the fewest possible".to_owned(),
                 _ => String::new(),
             };
-            let shortened = searched.found.as_ref().filter(|_| searched.answer.has_steps_at_once());
-            let steps = shortened.map_or(trace.len(), |found| found.decisions.len());
-            let steps = counted(steps, "step");
+            let steps = counted(trace.len(), "step");
             (Tone::Bad, format!("VIOLATED: {property}, in {steps}{shortest}"))
         }
-        SearchVerdict::Inconclusive(stopped) => {
-            let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
-            let (states, frontier) = (grouped(report.states), grouped(report.frontier));
-            let why = match stopped {
-                Stopped::MaxStates => " (--max-states)",
-                Stopped::MaxDepth => " (--max-depth)",
-                Stopped::MaxMemory => " (--max-mem)",
-                Stopped::Interrupted => "",
-            };
-            let text =
-                format!("stopped at {states} states{why}, frontier {frontier}, deepest level complete {deepest}");
-            (Tone::Open, format!("INCONCLUSIVE: {text}"))
+        SearchVerdict::Inconclusive(stopped) => open(stop(answer, *stopped)),
+        SearchVerdict::Holds if verdicts.missing.iter().any(|name| name == RECORD_ACKED) => {
+            open("hollow, because no record is ever acknowledged with acks=all".to_owned())
         }
-    };
-    let text = out.paint(tone, &text);
-    writeln!(out, "verdict    {text}");
-    if matches!(report.verdict, SearchVerdict::Holds) && searched.answer.reductions.contains(&FIRST) {
-        out.line("           for one order of the steps that no property observes (--reduce eager covers all)");
-    }
-    print_properties(out, report);
-    print_liveness(out, searched);
-    if !searched.built.not_applicable.is_empty() {
-        print_wrapped(out, "           ", &summary(&searched.built.not_applicable));
-    }
-    if let (None, Some(sentence)) = (&searched.found, uncounted_losses(&searched.scenario)) {
-        writeln!(out, "           {sentence}");
+        SearchVerdict::Holds if verdicts.is_hollow => open(format!(
+            "hollow, because no run reaches {}",
+            verdicts.missing.join(", ")
+        )),
+        SearchVerdict::Holds if answer.cycles == Cycles::Undecided => {
+            let safety = if verdicts.safety().is_some() {
+                "safety holds, but "
+            } else {
+                ""
+            };
+            let why = if interrupt::is_requested() {
+                "interrupted"
+            } else {
+                "too many states for --max-mem"
+            };
+            open(format!("{safety}fair cycles are undecided ({why})"))
+        }
+        SearchVerdict::Holds if searched.accepted_loss.is_some() => {
+            let text = "HOLDS within these bounds, but an acknowledged record is lost in a way that Kafka accepts";
+            (Tone::Open, text.to_owned())
+        }
+        SearchVerdict::Holds => (Tone::Good, "HOLDS within these bounds".to_owned()),
     }
 }
 
-/// Prints where liveness properties were judged.
-fn print_liveness(out: &mut Output, searched: &CheckReport<'_>) {
-    let ends = &searched.built.liveness;
-    let names: Vec<&str> = ends.iter().map(|property| property.name).collect();
-    let names = names.join(", ");
-    match searched.answer.ends {
-        _ if ends.is_empty() => {}
-        LivenessCheck::NotJudged => writeln!(
-            out,
-            "           not checked: {names} (liveness properties need --search bfs)"
-        ),
-        LivenessCheck::TooLarge => writeln!(
-            out,
-            "           checked in quiescent states, not in cycles (too many states for --max-mem): {names}"
-        ),
-        LivenessCheck::Everywhere => writeln!(
-            out,
-            "           checked in quiescent states and in fair cycles: {names}"
-        ),
-        LivenessCheck::QuiescentOnly | LivenessCheck::Cycle(_) => {}
+/// Describes where a search has ended early.
+fn stop(answer: &SearchOutcome, stopped: Stopped) -> String {
+    let report = &answer.report;
+    let why = match stopped {
+        Stopped::MaxStates => " (--max-states)",
+        Stopped::MaxDepth => " (--max-depth)",
+        Stopped::MaxMemory => " (--max-mem)",
+        Stopped::Interrupted => "",
+    };
+    if let Some(symbolic) = &answer.symbolic {
+        return format!("stopped at {} states{why}", grouped(symbolic.states));
+    }
+    let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
+    let (states, frontier) = (grouped(report.states), grouped(report.frontier));
+    format!("stopped at {states} states{why}, frontier {frontier}, deepest level complete {deepest}")
+}
+
+/// Prints the verdicts of safety and of liveness, each with its properties.
+fn print_properties(out: &mut Output, searched: &CheckReport<'_>) {
+    let (answer, verdicts) = (&searched.answer, &searched.verdicts);
+    for (heading, verdict, is_liveness) in [
+        ("safety", verdicts.safety(), false),
+        ("liveness", verdicts.liveness(), true),
+    ] {
+        let Some(verdict) = verdict else { continue };
+        // Only a breadth-first search checks quiescent states without the whole graph.
+        let has_quiescent_states = searched.args.search.is_none_or(|order| order == Order::Bfs);
+        let text = match (verdict, answer.cycles) {
+            (Verdict::Holds, _) if is_liveness => "holds in quiescent states and in fair cycles",
+            (Verdict::Inconclusive, Cycles::Undecided) if is_liveness && has_quiescent_states => {
+                "undecided: no quiescent state violates it, but fair cycles were not searched"
+            }
+            (Verdict::Inconclusive, _) => "undecided",
+            (Verdict::Holds | Verdict::Violated, _) => verdict.word(),
+        };
+        writeln!(out, "{heading:<11}{text}");
+        let properties = verdicts.of_kind(is_liveness);
+        let lines: Vec<_> = properties
+            .map(|property| (property.counted, property.verdict == Verdict::Holds))
+            .collect();
+        print_property_lines(out, &lines);
+    }
+    if !searched.built.not_applicable.is_empty() {
+        print_wrapped(out, "           ", &summary(&searched.built.not_applicable));
     }
 }
 
@@ -200,17 +215,17 @@ fn print_expectation(out: &mut Output, args: &Check, searched: &CheckReport<'_>)
         let claim = searched.expected.claim();
         writeln!(out, "           NOT expected: the expected result is {claim}");
     }
-    let rules = models::rules::preset(&searched.scenario.preset).map(|preset| preset.features.truncation);
+    let rules = models::rules::preset(&searched.subject.scenario.preset).map(|preset| preset.features.truncation);
     let holds = matches!(searched.answer.report.verdict, SearchVerdict::Holds);
     if args.scenario.is_none() && args.faults.is_empty() && holds && rules == Some(Truncation::HighWatermark) {
         out.line("\nThese rules lose records only in a larger cluster: a loss needs three brokers and two kills.\n");
-        let preset = &searched.scenario.preset;
+        let preset = &searched.subject.scenario.preset;
         writeln!(out, "  see a loss  sim explore tour --preset {preset}");
     }
 }
 
 fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
-    let never: Vec<&str> = searched.answer.report.unreached().collect();
+    let never = &searched.answer.unreached;
     let all = witness::ALL.len();
     let names = witness::ALL
         .iter()
@@ -224,18 +239,22 @@ fn print_witnesses(out: &mut Output, searched: &CheckReport<'_>) {
     };
     let text = format!("{} of {all} witnesses{list}", all - never.len());
     print_wrapped(out, "reached    ", &text);
-    if !searched.missing.is_empty() {
+    if !searched.verdicts.missing.is_empty() {
         writeln!(
             out,
             "           required, but not reached: {}",
-            searched.missing.join(", ")
+            searched.verdicts.missing.join(", ")
         );
     }
 }
 
 fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
+    let is_partial = searched.answer.symbolic.is_some();
+    if is_partial {
+        out.line("taken      in the breadth-first search:");
+    }
     for (at, (kind, count)) in searched.answer.report.kinds.iter().enumerate() {
-        let heading = if at == 0 { "taken" } else { "" };
+        let heading = if at == 0 && !is_partial { "taken" } else { "" };
         let count = if *count == 0 {
             "never".to_owned()
         } else {
@@ -270,80 +289,4 @@ fn counterexample(out: &mut Output, searched: &CheckReport<'_>, found: &Countere
     let trace = quoted(path);
     writeln!(out, "\n  see it      sim replay {trace} --diff");
     writeln!(out, "  why         sim explain {trace}");
-}
-
-/// The bounds of the search.
-#[derive(Serialize)]
-struct Bounds<'s> {
-    preset: &'s str,
-    brokers: usize,
-    partitions: usize,
-    records: u64,
-    faults: serde_json::Map<String, serde_json::Value>,
-    max_depth: Option<usize>,
-    max_states: u64,
-    reductions: &'s [&'static str],
-}
-
-impl<'s> Bounds<'s> {
-    fn of(searched: &'s CheckReport<'_>) -> Self {
-        let config = &searched.built.config;
-        let records = config.clients.iter().map(|client| match &client.kind {
-            ClientKind::Producer(producer) => u64::from(producer.batches) * u64::from(producer.batch_records),
-            ClientKind::Consumer(_) => 0,
-        });
-        let faults = config.faults.iter().filter_map(|(fault, budget)| match budget {
-            Budget::Left(0) => None,
-            Budget::Left(left) => Some((fault.name().to_owned(), left.into())),
-            Budget::Unlimited => Some((fault.name().to_owned(), serde_json::Value::Null)),
-        });
-        Bounds {
-            preset: &searched.scenario.preset,
-            brokers: config.brokers.len(),
-            partitions: config.partitions.len(),
-            records: records.sum(),
-            faults: faults.collect(),
-            max_depth: searched.answer.max_depth,
-            max_states: searched.answer.max_states,
-            reductions: &searched.answer.reductions,
-        }
-    }
-
-    fn text(&self) -> String {
-        let mut parts = vec![format!("brokers {}", self.brokers)];
-        if self.partitions > 1 {
-            parts.push(format!("partitions {}", self.partitions));
-        }
-        parts.push(format!("records {}", self.records));
-        parts.extend(self.faults.iter().map(|(fault, left)| format!("{fault}<={left}")));
-        if self.faults.contains_key("kill") || self.faults.contains_key("power") {
-            parts.push("restart after each".to_owned());
-        }
-        parts.extend(self.max_depth.map(|depth| format!("depth<={depth}")));
-        format!("{}   rules {}", parts.join(", "), self.preset)
-    }
-}
-
-/// A search with the data for its report.
-pub(super) struct CheckReport<'b> {
-    pub(super) args: &'b Check,
-    /// The changes of the command line, each behind a comma.
-    pub(super) settings: String,
-    pub(super) scenario: Scenario,
-    pub(super) built: &'b ClusterSetup,
-    pub(super) answer: SearchOutcome,
-    /// The claimed verdict.
-    pub(super) expected: ExpectedVerdict,
-    /// Witnesses that the scenario demands and the search did not reach.
-    pub(super) missing: Vec<String>,
-    /// The first violation with its saved trace.
-    pub(super) found: Option<Counterexample>,
-    pub(super) exit: Exit,
-}
-
-/// A violation with its trace.
-pub(super) struct Counterexample {
-    pub(super) violation: Violation,
-    pub(super) decisions: Vec<Decision<models::Kafka>>,
-    pub(super) path: Result<String, CallError>,
 }

@@ -3,28 +3,35 @@
 use std::path::Path;
 
 use checker::cluster::{self, in_a_circle};
+use checker::exact::Question;
 use models::Kafka;
-use sim_core::trace::Decision;
-use sim_formats::build::ClusterSetup;
 use sim_formats::trace::write_whole;
-use sim_search::engine::{SearchReport, SearchVerdict};
+use sim_search::engine::SearchVerdict;
 use sim_search::interned::{Graph, Interned, TooLarge};
+use sim_search::search::Traces;
 
+use super::monitor::Monitor;
+use super::outcome::{Cycles, SearchOutcome};
+use super::reductions::unreduced_but_for_round_trips;
+use crate::args::Check;
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::interrupt;
+use crate::memory::MemoryLimit;
 use crate::output::grouped;
-use crate::progress::Progress;
 use crate::report::object;
 
 /// Maximum states of a saved graph.
 const STATES_WRITTEN: usize = 1_000_000;
 
-/// Writes all states and steps to a file.
-pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Result<(), CallError> {
-    let graph = build_graph(call, space, STATES_WRITTEN).map_err(|TooLarge| {
+/// Writes all states and steps to the file of `--save-graph`.
+pub fn save_if_asked(call: &mut Call<'_>, args: &Check, question: &Question<'_>) -> Result<(), CallError> {
+    let Some(path) = &args.save_graph else { return Ok(()) };
+    let world = unreduced_but_for_round_trips(&call.settings, question);
+    let graph = build_graph(call, &world, STATES_WRITTEN).map_err(|TooLarge| {
         let most = grouped(STATES_WRITTEN);
-        let refusal = CallError::usage(format!("--save-graph writes at most {most} states, and there are more"));
+        let refusal = CallError::usage(format!(
+            "--save-graph writes at most {most} states within --max-mem, and there are more"
+        ));
         refusal.help("give fewer faults or records; `sim graph --max-nodes 100` draws the states nearest to the start")
     })?;
     let drawing = cluster::drawing(&graph);
@@ -45,33 +52,35 @@ pub fn save(call: &mut Call<'_>, space: &Interned<'_, Kafka>, path: &str) -> Res
     Ok(())
 }
 
-/// Judges liveness properties in fair cycles. The search has judged them in quiescent states.
-pub fn check_liveness(
-    call: &mut Call<'_>,
-    built: &ClusterSetup,
-    space: &Interned<'_, Kafka>,
-    report: &mut SearchReport<Decision<Kafka>>,
-) -> LivenessCheck {
-    if built.liveness.is_empty() {
-        return LivenessCheck::NotJudged;
+/// Judges liveness properties in fair cycles, if no state or step violates a property.
+pub fn search_cycles(call: &Call<'_>, question: &Question<'_>, answer: &mut SearchOutcome) {
+    if question.liveness.is_empty() || answer.report.verdict != SearchVerdict::Holds {
+        return;
     }
-    if !matches!(report.verdict, SearchVerdict::Holds) {
-        return LivenessCheck::QuiescentOnly;
+    answer.cycles = Cycles::Undecided;
+    let world = unreduced_but_for_round_trips(&call.settings, question);
+    let most = Graph::capacity(&world, MemoryLimit::new(call.settings.memory()).of_search());
+    if answer.report.states > most as u64 {
+        return;
     }
-    let most = Graph::capacity(space, call.settings.memory());
-    if report.states > most as u64 {
-        return LivenessCheck::TooLarge;
-    }
-    let Ok(graph) = build_graph(call, space, most) else {
-        return LivenessCheck::TooLarge;
+    let Ok(graph) = build_graph(call, &world, most) else {
+        return;
     };
-    let Some((property, lasso)) = in_a_circle(&graph, &built.liveness) else {
-        return LivenessCheck::Everywhere;
-    };
-    let circle = lasso.cycle.len();
-    let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
-    report.verdict = SearchVerdict::Violated { property, trace };
-    LivenessCheck::Cycle(circle)
+    // The graph compares fingerprints. If it has as many states as the exact search, no two of them have collided.
+    if answer.symbolic.is_none() || graph.states() as u64 == answer.report.states {
+        answer.cycles = Cycles::None;
+    }
+    if let Some((property, lasso)) = in_a_circle(&graph, question.liveness) {
+        (answer.cycles, answer.traces) = (Cycles::Found(lasso.cycle.len()), Traces::AsFound);
+        let violated = answer
+            .report
+            .properties
+            .iter_mut()
+            .filter(|counted| counted.name == property);
+        violated.for_each(|counted| counted.violating_states = lasso.cycle.len().max(1) as u64);
+        let trace = lasso.stem.into_iter().chain(lasso.cycle).collect();
+        answer.report.verdict = SearchVerdict::Violated { property, trace };
+    }
 }
 
 fn build_graph<'s, 'c>(
@@ -79,24 +88,9 @@ fn build_graph<'s, 'c>(
     space: &'s Interned<'c, Kafka>,
     most: usize,
 ) -> Result<Graph<'s, 'c, Kafka>, TooLarge> {
-    let mut progress = Progress::new(call.settings.verbosity);
+    let mut monitor = Monitor::new(&call.settings);
     cluster::graph(space, most, &mut |states| {
-        progress.tick(|_| format!("{} states kept with their steps", grouped(states)));
-        interrupt::flow().is_continue()
+        let flow = monitor.tick(|_| format!("{} states kept with their steps", grouped(states)));
+        flow.is_continue()
     })
-}
-
-/// How liveness properties were judged. They can fail in a quiescent state, or in a fair cycle.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum LivenessCheck {
-    /// The scenario has no liveness properties, or this search does not support them.
-    NotJudged,
-    /// Only in quiescent states, because there is a violation or the search is incomplete.
-    QuiescentOnly,
-    /// Only in quiescent states, because the graph of all states and steps does not fit into memory.
-    TooLarge,
-    /// In quiescent states and in cycles. All properties hold.
-    Everywhere,
-    /// A cycle violates a property. Its length is the number of steps at the end of the trace.
-    Cycle(usize),
 }

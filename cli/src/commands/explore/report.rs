@@ -17,7 +17,7 @@ use sim_text::input::quote::quoted;
 use super::findings::{FoundViolation, NotablePlays, SavedPlay, is_loss};
 use super::rules::CLAIMED;
 use super::small_world::SmallWorldSearch;
-use super::{RuleSet, seeds};
+use super::{RuleSet, TOUR, seeds};
 use crate::args::Explore;
 use crate::exit::Exit;
 use crate::output::Output;
@@ -429,7 +429,10 @@ fn about_violation(args: &Explore, row: &Row, lost: &FoundViolation) -> Vec<(&'s
         commands.push(("smaller", format!("sim shrink {trace}")));
     }
     if args.scenario.is_none() && row.exit == Exit::Expected && args.faults.is_empty() {
-        commands.push(("for sure", format!("sim check --preset {}", models::rules::NEWEST)));
+        commands.push((
+            "for sure",
+            format!("sim check {TOUR} --preset {} --faults kill=1", models::rules::NEWEST),
+        ));
     }
     commands
 }

@@ -1,6 +1,6 @@
 //! `sim mutants`: checks that each bug of the catalogue is found, and that its scenario is clean with the safeguard on.
 
-mod partial_order;
+mod default_search;
 mod report;
 mod row;
 mod rule_tables;
@@ -22,6 +22,7 @@ use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::grouped;
 use crate::parts::{Part, Parts, share};
 use crate::progress::Progress;
+use crate::settings::Source;
 use crate::{crash, input, interrupt};
 use report::Trials;
 use row::Row;
@@ -80,7 +81,7 @@ fn limits_of_call(call: &Call<'_>, args: &Mutants) -> TrialLimits {
         sampler: named.map_or(SAMPLER, |(_, kind, _)| *kind),
         check_states: args.check_max_states,
         control_events: args.control_events,
-        check_reduction: match call.settings.reduces(Reduce::First) {
+        check_reduction: match call.settings.reduces(Reduce::Auto) || call.settings.reduces(Reduce::First) {
             true => Reduction::First,
             false => usual.check_reduction,
         },
@@ -238,6 +239,9 @@ fn select_samplers(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
     Ok(SAMPLERS.iter().filter(named).copied().collect())
 }
 
+/// The default memory of a search of a trial. It is fixed, so that larger machines give the same tables.
+const CHECK_MEMORY: u64 = 4 << 30;
+
 /// Returns the default limits of a trial.
 pub fn default_limits(call: &Call<'_>) -> TrialLimits {
     TrialLimits {
@@ -246,11 +250,14 @@ pub fn default_limits(call: &Call<'_>) -> TrialLimits {
         steps: 1_000,
         sampler: SAMPLER,
         check_states: 3_000_000,
-        check_reduction: match call.settings.reduces(Reduce::First) || call.settings.reduces(Reduce::Eager) {
+        check_reduction: match call.settings.reduces_eagerly() {
             true => Reduction::Eager,
             false => Reduction::None,
         },
-        check_memory: call.settings.memory(),
+        check_memory: match call.settings.source("max-mem") {
+            Source::Default => call.settings.memory().min(CHECK_MEMORY),
+            Source::Flag | Source::Variable(_) | Source::File(_) => call.settings.memory(),
+        },
         control_events: 1_000_000,
         jobs: call.settings.jobs(),
     }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use sim_text::input::quote::quoted;
 
 use super::Row;
-use super::partial_order;
+use super::default_search;
 use super::rule_tables;
 use crate::output::Output;
 use crate::output::{Tone, grouped};
@@ -60,7 +60,7 @@ impl Report for Trials<'_> {
         );
         conclusion(out, &counted);
         print_faster_engine(out, &counted);
-        partial_order::print(out, rows);
+        default_search::print(out, rows);
         rule_tables::print_quorum(out, &self.quorum);
         rule_tables::print_guards(out, &self.guards);
         for row in rows {
@@ -313,7 +313,7 @@ fn row_json(row: &Row<'_>, timing: Timing) -> Value {
             "complete_to": check.complete_to,
             "faults": numbers(&check.faults),
         },
-        "first": partial_order::json(tried),
+        "first": default_search::json(tried),
         "control": tried.control.as_ref().map(control_json),
         "layer": card.layer.name(),
         "kind": card.kind.name(),

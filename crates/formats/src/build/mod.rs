@@ -44,7 +44,9 @@ pub use clients::{FRESH, Roster};
 pub use coordination::is_hosted;
 pub use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
-pub use names::{client_properties, liveness, names, not_applicable, properties, step_properties};
+pub use names::{
+    LeftOut, client_properties, left_out, liveness, meets_need, names, not_applicable, properties, step_properties,
+};
 pub use refusal::Refusal;
 use refusal::{byte, refuse};
 pub use times::SETTLE_MAX;
@@ -206,6 +208,17 @@ impl ClusterSetup {
             step_properties: &self.step_properties,
             liveness: &self.liveness,
             ..Plan::new(&self.config)
+        }
+    }
+
+    /// Returns this cluster with its properties, for an exhaustive search.
+    pub fn question(&self) -> checker::exact::Question<'_> {
+        checker::exact::Question {
+            config: &self.config,
+            properties: &self.properties,
+            step_properties: &self.step_properties,
+            liveness: &self.liveness,
+            is_omitted: |_| false,
         }
     }
 

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use checker::clients::ClientProperty;
 use checker::explore::SAMPLERS;
 use checker::properties::applies::{self, Need, NotApplicable};
-use checker::properties::{Checked, Entry, Liveness, PROPERTIES};
+use checker::properties::{Checked, Entry, Liveness, PROPERTIES, no_duplicate_idempotent, order_per_key};
 use checker::witness;
 use models::Kafka;
 use models::config::TimeModel;
@@ -109,18 +109,58 @@ fn checked(scenario: &Scenario) -> impl Iterator<Item = &'static Entry> {
 pub(super) fn is_requested(scenario: &Scenario, property: &Entry) -> bool {
     let name = property.about.name;
     let is_named = scenario.properties.iter().any(|wanted| wanted == name);
-    let is_default = scenario.properties.is_empty() && property.checked == Checked::ByDefault;
+    let is_default = scenario.properties.is_empty() && is_checked_by_default(scenario, property);
     let is_omitted = scenario.omit.iter().any(|omission| omission.property == name);
     (is_named || is_default) && !is_omitted
 }
 
+/// Whether Kafka promises this property to the clients of a scenario. Idempotence counts only where it applies, so that other scenarios do
+/// not list it as not applicable.
+fn is_checked_by_default(scenario: &Scenario, property: &Entry) -> bool {
+    let name = property.about.name;
+    let applies = || lacking(scenario, TimeModel::Free, name).is_none();
+    match property.checked {
+        Checked::ByDefault => true,
+        Checked::IfNamed if name == no_duplicate_idempotent::ABOUT.name => applies(),
+        Checked::IfNamed if name == order_per_key::ABOUT.name => applies() && !can_reorder(scenario),
+        Checked::IfNamed => false,
+    }
+}
+
+/// Whether a producer without idempotence has several requests in flight, so that a retry can overtake.
+fn can_reorder(scenario: &Scenario) -> bool {
+    let mut producers = scenario.clients.iter().filter_map(Client::properties);
+    producers.any(|set| {
+        let settings = configured(&scenario.preset, &set).map(|own| own.settings);
+        settings.is_ok_and(|settings| !settings.idempotent && settings.in_flight > 1)
+    })
+}
+
+/// A property that applies to a scenario, but is not checked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LeftOut {
+    pub name: &'static str,
+    /// Whether Kafka promises it to the clients of the scenario.
+    pub is_promised: bool,
+}
+
+/// Returns the properties that apply to a scenario at this pace and that it does not request, in the order of the table.
+pub fn left_out(scenario: &Scenario, pace: TimeModel) -> impl Iterator<Item = LeftOut> {
+    let unrequested = PROPERTIES.iter().filter(|property| !is_requested(scenario, property));
+    let applying = unrequested.filter(move |property| lacking(scenario, pace, property.about.name).is_none());
+    applying.map(|property| LeftOut {
+        name: property.about.name,
+        is_promised: is_checked_by_default(scenario, property),
+    })
+}
+
 /// Returns the reason why a property does not apply to this scenario, if there is one.
 fn lacking(scenario: &Scenario, pace: TimeModel, name: &str) -> Option<NotApplicable> {
-    applies::not_applicable(name, |need| has(scenario, pace, need))
+    applies::not_applicable(name, |need| meets_need(scenario, pace, need))
 }
 
 /// Returns true if the cluster, clients, script or faults of a scenario meet a requirement of a property.
-fn has(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
+pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
     let zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
     let has_client = |is_one: fn(&Client) -> bool| scenario.clients.iter().any(is_one);
     match need {

@@ -1,13 +1,16 @@
 //! Assigns IDs to values, operations and steps. All threads share it. They read without a lock, and lock one list to add to it.
 
 use std::hash::{BuildHasher, Hash};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use hashbrown::HashTable;
 use rustc_hash::FxBuildHasher;
 use serde::de::DeserializeOwned;
 use sim_core::{Input, Model, Op, content, slot_mix};
+
+/// Estimates what a value owns on the heap, from the length of its canonical bytes.
+const BYTES_PER_SERIALIZED_BYTE: usize = 12;
 
 /// All values, operations and steps with an ID.
 pub(super) struct Arena<M: Model> {
@@ -16,6 +19,8 @@ pub(super) struct Arena<M: Model> {
     ops: Distinct<(u16, Vec<Op<M>>)>,
     steps: Distinct<(M::Node, Input<M>)>,
     runs: [AtomicU64; 3],
+    /// The length of the canonical bytes of all values.
+    serialized: AtomicUsize,
 }
 
 /// Code of a model whose calls are counted.
@@ -66,12 +71,18 @@ impl<M: Model> Arena<M> {
             ops: Distinct::new(),
             steps: Distinct::new(),
             runs: Default::default(),
+            serialized: AtomicUsize::new(0),
         }
     }
 
     /// Returns the ID of a value of this slot.
     pub(super) fn value(&self, at: usize, value: M::Value) -> u32 {
-        self.slots[at].id(value, |value| Self::worth(at, value))
+        self.slots[at].id(value, |value| {
+            let mut bytes = Vec::new();
+            let digest = content(value, &mut bytes);
+            self.serialized.fetch_add(bytes.len(), Ordering::Relaxed);
+            slot_mix(at, digest)
+        })
     }
 
     /// Returns the value with this ID.
@@ -135,6 +146,16 @@ impl<M: Model> Arena<M> {
 
     pub(super) fn values_per_slot(&self) -> impl Iterator<Item = usize> {
         self.slots.iter().map(|slot| slot.items.count())
+    }
+
+    /// Returns an estimate of the memory of all values, operations and steps.
+    pub(super) fn bytes(&self) -> usize {
+        /// The entry of an item in the index of its list, which is half full on average.
+        const INDEX_BYTES: usize = 32;
+        let values = self.values_per_slot().sum::<usize>() * (size_of::<M::Value>() + INDEX_BYTES);
+        let operations = self.ops.items.count() * (2 * size_of::<Op<M>>() + INDEX_BYTES);
+        let steps = self.steps.items.count() * (size_of::<Input<M>>() + INDEX_BYTES);
+        values + operations + steps + self.serialized.load(Ordering::Relaxed) * BYTES_PER_SERIALIZED_BYTE
     }
 
     pub(super) fn count(&self, code: Code, runs: usize) {

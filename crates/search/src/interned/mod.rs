@@ -4,14 +4,14 @@
 //! |---|---|
 //! | `arena` | the IDs of values, operations and steps |
 //! | [`reduction`] | steps that a search takes at once |
-//! | [`first`] | steps for which all others wait |
-//! | [`dead`], `dead_check` | parts of values that nothing reads again |
 //! | `observed` | the values that properties see in a search |
 //! | `plan` | the offers of a value, as IDs |
 //! | `memory` | tables of IDs |
 //! | `graph` | all states and steps in memory; endless fair runs |
 //! | `successors` | the successors of a state, as differences to it |
 //! | `states`, `search` | states as arrays of IDs; runs the engine on them |
+//! | `symbolic` | the world for the search over sets of states |
+//! | `retired` | items of an earlier release, without effect |
 //! | `system` | the world as a [`System`](crate::System), for searches in any order |
 //! | `worker` | the cache of one thread: offers, outcomes of steps, results of operations, verdicts |
 //!
@@ -20,26 +20,24 @@
 //! slot alone determines its offers, and a property reads at most three slots.
 
 mod arena;
-pub mod dead;
-mod dead_check;
-pub mod first;
 mod graph;
 mod memory;
 mod observed;
 mod plan;
 pub mod reduction;
+mod retired;
 pub(crate) mod search;
 mod states;
 mod successors;
+mod symbolic;
 mod system;
 mod worker;
 
 use serde::de::DeserializeOwned;
-use sim_core::{Action, Failure, Instance, Model, Offer, Op, Registered, StepProperty, World};
+use sim_core::{Action, Failure, Instance, Model, Offer, Offers, Op, Registered, StepProperty, World};
 
-use arena::Arena;
-pub use dead::DeadParts;
-pub use first::GoFirst;
+use crate::engine::Marks;
+use arena::{Arena, Code};
 pub use graph::{Graph, Lasso, Told, TooLarge};
 pub use observed::{Missed, Observed};
 pub use reduction::AtOnce;
@@ -54,6 +52,8 @@ pub use self::QuiescentCheck as Resting;
 pub use self::WitnessFn as Witnessing;
 #[doc(hidden)]
 pub use self::reduction as at_once;
+#[doc(hidden)]
+pub use self::retired::{dead, dead::DeadParts, first, first::GoFirst};
 
 /// Names of the kinds of actions, in the order of [`Action`].
 pub(crate) const KINDS: [&str; 5] = ["deliver", "deliver late", "fire", "command", "environment"];
@@ -148,14 +148,12 @@ pub struct Interned<'c, M: Model> {
     goes_on: fn(&Offer<M>) -> bool,
     /// Properties of quiescent states, with their bits.
     at_rest: Vec<(QuiescentCheck<M>, u32)>,
+    /// Selects the actions that never happen.
+    is_omitted: fn(&Action<M>) -> bool,
     /// Recognises the responses that are delivered together with their requests.
     round_trips: Option<Answers<M>>,
     /// The steps that are taken at once, and the places of the slots that can offer them.
     at_once: Option<(Box<dyn AtOnce<M> + 'c>, Vec<u16>)>,
-    /// Selects the steps that go first.
-    first: Option<Box<dyn GoFirst<M> + 'c>>,
-    /// The dead parts of values, and the places of the slots that can have them.
-    dead: Option<(Box<dyn DeadParts<M> + 'c>, Vec<u16>)>,
     /// The symmetry, and the place of each slot in the image.
     mirror: Option<(Mirror<M>, Vec<usize>)>,
     arena: Arena<M>,
@@ -212,12 +210,17 @@ impl<'c, M: Shareable> Interned<'c, M> {
             on_steps,
             goes_on: |_| true,
             at_rest: Vec::new(),
+            is_omitted: |_| false,
             round_trips: None,
             at_once: None,
-            first: None,
-            dead: None,
             mirror: None,
         }
+    }
+
+    /// Returns the same world, in which these actions never happen.
+    #[must_use]
+    pub fn without_actions(self, is_omitted: fn(&Action<M>) -> bool) -> Self {
+        Self { is_omitted, ..self }
     }
 
     /// Returns the same world, in which a request and its immediate response are one step, as in the published specifications. A
@@ -240,42 +243,10 @@ impl<'c, M: Shareable> Interned<'c, M> {
         self
     }
 
-    /// Returns the same world, in which these steps go first. [`first`] has the conditions. Only [`engine`](crate::engine) applies this reduction.
-    #[must_use]
-    pub fn with_first_steps(self, steps: Box<dyn GoFirst<M> + 'c>) -> Self {
-        Self {
-            first: Some(steps),
-            ..self
-        }
-    }
-
-    /// Returns the same world without these parts of values. [`dead`] has the conditions. Only [`engine`](crate::engine) applies this reduction.
-    #[must_use]
-    pub fn without_dead_parts(mut self, parts: Box<dyn DeadParts<M> + 'c>) -> Self {
-        let slots = (0..).zip(self.initial.slots());
-        let places = slots.filter(|(_, slot)| parts.is_concerned(**slot));
-        let places = places.map(|(at, _)| at).collect();
-        self.dead = Some((parts, places));
-        self
-    }
-
-    /// Returns the same world, in which no step goes first and all values are whole.
-    #[must_use]
-    pub fn without_first_steps(self) -> Self {
-        Self {
-            first: None,
-            dead: None,
-            ..self
-        }
-    }
-
     /// Returns the same world with all states.
     #[must_use]
     pub fn without_steps_at_once(self) -> Self {
-        Self {
-            at_once: None,
-            ..self.without_first_steps()
-        }
+        Self { at_once: None, ..self }
     }
 
     /// Returns the same world, in which a state and its image count as one. This is sound only if each step and each property has an
@@ -305,6 +276,44 @@ impl<'c, M: Shareable> Interned<'c, M> {
         let world = self.world(state);
         let violated = self.at_rest.iter().filter(|(check, _)| check(&world).is_err());
         violated.fold(0, |bits, (_, bit)| bits | bit)
+    }
+
+    /// Returns the actions that a value of a slot makes possible if the budget allows them.
+    fn offers(&self, at: usize, value: u32) -> Vec<Offer<M>> {
+        let (slot, value) = (self.initial.slots()[at], self.arena.get(at, value));
+        let mut offers = Vec::new();
+        M::offers(self.initial.config(), slot, value, &mut Offers::whole(&mut offers));
+        offers.retain(|offer| !(self.is_omitted)(&offer.action));
+        offers
+    }
+
+    /// Returns a value after the operations with this ID, with the step properties that they violate and the witnesses that they reach.
+    fn operate(&self, operations: u32, value: u32) -> (u32, Marks) {
+        let (arena, config) = (&self.arena, self.initial.config());
+        arena.count(Code::Operation, 1);
+        let (at, operations) = arena.ops_of(operations);
+        let (mut after, mut marks) = (arena.get(at, value).clone(), Marks::default());
+        for operation in operations {
+            if let Op::Record(node, fact) = operation {
+                for (property, bit) in &self.on_steps {
+                    if (property.check)(config, &after, *node, fact).is_err() {
+                        marks.violated |= bit;
+                    }
+                }
+            }
+            marks.reached |= (self.witnessing)(config, operation);
+            M::operate(&mut after, operation);
+        }
+        (arena.value(at, after), marks)
+    }
+
+    /// Whether an instance of a property holds for these values of its slots.
+    fn holds(&self, instance: usize, values: &[u32]) -> bool {
+        let (arena, placed) = (&self.arena, &self.instances[instance]);
+        arena.count(Code::Property, 1);
+        let values = placed.places.iter().zip(values);
+        let values: Vec<&M::Value> = values.map(|(place, id)| arena.get(usize::from(*place), *id)).collect();
+        (placed.instance.check)(self.initial.config(), &values).is_ok()
     }
 
     /// Returns the world with these values.

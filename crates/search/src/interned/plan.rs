@@ -1,6 +1,6 @@
 //! Converts the offers of a value to IDs, once for each value of a slot.
 
-use sim_core::{Model, Offer, Offers, Op};
+use sim_core::{Model, Offer, Op};
 
 use super::arena::Arena;
 use super::{Interned, Shareable, kind};
@@ -21,18 +21,9 @@ pub(super) struct Plan<M: Model> {
 impl<M: Shareable> Plan<M> {
     /// Returns all offers of a value of a slot.
     pub(super) fn of(space: &Interned<'_, M>, at: usize, id: u32) -> Vec<Plan<M>> {
-        let arena = &space.arena;
-        let mut offers: Vec<Offer<M>> = Vec::new();
-        let value = arena.get(at, id);
-        M::offers(
-            space.initial.config(),
-            space.initial.slots()[at],
-            value,
-            &mut Offers::whole(&mut offers),
-        );
+        let offers = space.offers(at, id).into_iter();
         offers
-            .into_iter()
-            .map(|offer| Plan::new(space, arena, (at, id), offer))
+            .map(|offer| Plan::new(space, &space.arena, (at, id), offer))
             .collect()
     }
 

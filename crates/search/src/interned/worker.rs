@@ -1,13 +1,12 @@
 //! The cache of one thread, from which it calculates successors.
 
 mod chains;
-mod dead;
 mod source;
 mod steps_at_once;
 
 use rustc_hash::FxHashMap;
 use sim_core::trace::Decision;
-use sim_core::{Action, Offer, Op, outcome};
+use sim_core::{Action, Offer, outcome};
 
 use super::arena::Code;
 use super::memory::{FOOTPRINT_MAX, Key, Run, Steps, entry, pooled};
@@ -108,8 +107,6 @@ pub struct Worker<M: Shareable> {
     making: PartialSuccessor,
     /// By slot, then by value: its shares in the fingerprints of a state and of its image.
     images: Vec<Vec<Option<(u64, u64)>>>,
-    /// By value of the budget, slot and value: the value without its dead parts.
-    alive: Vec<Vec<Vec<Option<u32>>>>,
     /// The decisions of the successor with this number, if they are requested.
     wanted: Option<(usize, Vec<Decision<M>>)>,
     /// The offer of each successor, if they are requested.
@@ -212,7 +209,6 @@ impl<M: Shareable> Worker<M> {
             offering: Vec::new(),
             making: PartialSuccessor::default(),
             images: vec![Vec::new(); slots],
-            alive: Vec::new(),
             wanted: None,
             noted: None,
             log: None,
@@ -528,22 +524,9 @@ impl<M: Shareable> Worker<M> {
     #[cold]
     fn operate_first(&mut self, space: &Interned<'_, M>, op: u32) -> (u16, u32, Operated) {
         let arena = &space.arena;
-        arena.count(Code::Operation, 1);
-        let (at, contents) = arena.ops_of(op);
+        let at = arena.ops_of(op).0;
         let value = self.making.words[at];
-        let (mut after, mut violated, mut reached) = (arena.get(at, value).clone(), 0, 0);
-        for content in contents {
-            if let Op::Record(node, fact) = content {
-                for (property, bit) in &space.on_steps {
-                    if (property.check)(space.initial.config(), &after, *node, fact).is_err() {
-                        violated |= bit;
-                    }
-                }
-            }
-            reached |= (space.witnessing)(space.initial.config(), content);
-            M::operate(&mut after, content);
-        }
-        let id = arena.value(at, after);
+        let (id, Marks { violated, reached }) = space.operate(op, value);
         let gain = arena.mix(at, id).wrapping_sub(arena.mix(at, value));
         let operation = entry(&mut self.operations, op);
         (operation.at, operation.reached) = (at as u16, reached);
@@ -642,13 +625,8 @@ impl<M: Shareable> Worker<M> {
         for (word, place) in key.iter_mut().zip(&placed.places) {
             *word = state[usize::from(*place)];
         }
-        let holds = *self.verdicts[at as usize].entry(key).or_insert_with(|| {
-            let arena = &space.arena;
-            arena.count(Code::Property, 1);
-            let values = placed.places.iter().zip(key);
-            let values: Vec<&M::Value> = values.map(|(place, id)| arena.get(usize::from(*place), id)).collect();
-            (placed.instance.check)(space.initial.config(), &values).is_ok()
-        });
+        let known = self.verdicts[at as usize].entry(key);
+        let holds = *known.or_insert_with(|| space.holds(at as usize, &key));
         if holds { 0 } else { placed.bit }
     }
 }

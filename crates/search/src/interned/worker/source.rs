@@ -35,7 +35,7 @@ impl<'c, M: Shareable> Interned<'c, M> {
             properties: self.names.len(),
             kinds: KINDS.len(),
             has_images: self.mirror.is_some(),
-            has_chains: self.at_once.is_some() || self.first.is_some(),
+            has_chains: self.at_once.is_some(),
             visit: None,
             at_rest: (!self.at_rest.is_empty()).then_some(at_rest),
             source: Box::new(source),
@@ -137,14 +137,13 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
             self.add_slots_of_offer(number, &mut reads);
             let at_once = self.worker.offers[number as usize].at_once;
             reads.push(slot);
-            self.worker.add_slots_of_dead_parts(self.space, number, &mut reads);
             reads.extend(self.worker.ids[at_once.range()].iter().map(|place| *place as u16));
             reads.sort_unstable();
             reads.dedup();
             reads.retain(|read| *read != slot);
             Offered {
                 place: number - offers.first,
-                may_go_first: self.worker.may_go_first(self.space, number),
+                may_go_first: at_once.len > 0,
                 reads,
             }
         };
@@ -160,7 +159,6 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
         let mut log = self.worker.log.as_mut().map(std::mem::take).unwrap_or_default();
         let outcome = |number| {
             let mut changes = out.get(number).1.to_vec();
-            self.worker.reset_dead_parts(self.space, (offer, state), &mut changes);
             changes.sort_unstable_by_key(|change| change.at);
             let places = changes.iter().map(|change| usize::from(change.at));
             let before = self.worker.shares(self.space, places.map(|at| (at, state[at])));
@@ -185,9 +183,8 @@ impl<M: Shareable> Source for WorkerSource<'_, '_, M> {
             outcomes: &outcomes,
             operations: &operations,
         };
-        let goes_first = self.worker.goes_first(self.space, &step, &mut reads);
+        let goes_first = self.worker.is_taken_at_once(self.space, &step, &mut reads);
         reads.push(slot);
-        self.worker.add_slots_of_dead_parts(self.space, offer, &mut reads);
         reads.sort_unstable();
         reads.dedup();
         Performed {

@@ -1,4 +1,4 @@
-//! Compares the searches of `sim mutants` with those in which steps go first.
+//! Compares the searches of `sim mutants` with the default search of `sim check`, which is symbolic.
 
 use scenarios::bugs::trial::TrialResult;
 use serde_json::{Value, json};
@@ -13,24 +13,19 @@ pub fn print(out: &mut Output, rows: &[Row<'_>]) {
     if pairs().next().is_none() {
         return;
     }
-    let (mut both, mut states, mut reduced) = (0, 0, 0);
-    for (row, first) in pairs().filter(|(row, first)| row.tried.check.found && first.found) {
-        both += 1;
-        states += row.tried.check.distinct_states;
-        reduced += first.distinct_states;
-    }
     writeln!(
         out,
-        "With --reduce first, the search found {both} of the same {} in {} instead of {} states.",
+        "The default search of `sim check` found {} of the same {}.",
+        pairs()
+            .filter(|(row, default)| row.tried.check.found && default.found)
+            .count(),
         pairs().filter(|(row, _)| row.tried.check.found).count(),
-        grouped(reduced),
-        grouped(states)
     );
     for (row, first) in pairs() {
         let name = &row.bug.name;
         if row.tried.is_missed_by_first() {
             let missed = out.paint(Tone::Bad, "MISSED");
-            writeln!(out, "  {missed} {name}: the rule omits the violation");
+            writeln!(out, "  {missed} {name}: it has seen all states without the violation");
         } else if first.found && !row.tried.check.found {
             let states = grouped(first.distinct_states);
             writeln!(out, "  also found {name}, in {states} states");
@@ -38,7 +33,7 @@ pub fn print(out: &mut Output, rows: &[Row<'_>]) {
     }
 }
 
-/// Returns the search of a bug in which steps go first, unless the rule is off for this bug.
+/// Returns the default search of a bug, unless a setting selects a reduction.
 pub fn json(tried: &TrialResult) -> Option<Value> {
     let first = tried.first.as_ref()?;
     Some(json!({

@@ -1,0 +1,108 @@
+//! `--checkpoint` and `--resume`: the file of a search, and its lock.
+
+use std::fs::File;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io};
+
+use sim_search::engine::Checkpointing;
+
+use crate::args::Check;
+use crate::commands::Call;
+use crate::exit::CallError;
+
+/// Interval between two checkpoints.
+const BETWEEN_CHECKPOINTS: Duration = Duration::from_secs(60);
+
+/// Returns the checkpoint of the search and its lock, if `--checkpoint` asks for one.
+pub fn checkpoint(
+    call: &mut Call<'_>,
+    args: &Check,
+    name: &str,
+    world: String,
+) -> Result<Option<(Checkpointing, Lock)>, CallError> {
+    let Some(folder) = &args.checkpoint else {
+        return Ok(None);
+    };
+    let path = PathBuf::from(folder).join(format!("{name}.checkpoint"));
+    fs::create_dir_all(folder).map_err(|error| CallError::io(format!("{folder}: {error}")))?;
+    let lock = Lock::of(&path)?;
+    if path.exists() && !args.resume {
+        let text = format!("{} contains an unfinished search", path.display());
+        let refusal = CallError::usage(text);
+        return Err(refusal.help("--resume continues it; remove the file to start again"));
+    }
+    let mut kept = Checkpointing {
+        path,
+        every: BETWEEN_CHECKPOINTS,
+        world,
+        resume: args.resume,
+    };
+    if kept.resume {
+        resume(call, &mut kept).map_err(|error| CallError::io(format!("{}: {error}", kept.path.display())))?;
+    }
+    Ok(Some((kept, lock)))
+}
+
+/// Lock of a checkpoint, so that only one search uses it.
+pub struct Lock {
+    /// A separate file, because each write replaces the checkpoint.
+    path: PathBuf,
+    _file: File,
+}
+
+impl Lock {
+    fn of(checkpoint: &Path) -> Result<Lock, CallError> {
+        let path = checkpoint.with_extension("lock");
+        loop {
+            let mut options = File::options();
+            let file = options.create(true).truncate(false).write(true).open(&path);
+            let file = file.map_err(|error| CallError::io(format!("{}: {error}", path.display())))?;
+            if is_locked(&file) {
+                let refusal = CallError::io(format!("another search uses {}", checkpoint.display()));
+                return Err(refusal.help("wait until it ends, or choose another folder with --checkpoint"));
+            }
+            // The previous search has removed this file after it was opened, so a new one is needed.
+            if path.exists() {
+                return Ok(Lock { path, _file: file });
+            }
+        }
+    }
+}
+
+/// Tries to lock the file. Returns true if another process holds the lock. Some network file systems do not support locks.
+#[cfg(unix)]
+fn is_locked(file: &File) -> bool {
+    use rustix::fs::{FlockOperation, flock};
+    flock(file, FlockOperation::NonBlockingLockExclusive) == Err(rustix::io::Errno::WOULDBLOCK)
+}
+
+/// Only Unix has locks.
+#[cfg(not(unix))]
+fn is_locked(_file: &File) -> bool {
+    false
+}
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        // A remaining lock file does no harm, because its lock is free.
+        drop(fs::remove_file(&self.path));
+    }
+}
+
+/// Resumes from the checkpoint. If another build wrote it, renames the checkpoint and starts a new search.
+fn resume(call: &mut Call<'_>, kept: &mut Checkpointing) -> io::Result<()> {
+    if kept.is_of_another_build()? {
+        let old = kept.path.with_extension("checkpoint.old");
+        fs::rename(&kept.path, &old)?;
+        call.out.hint(format_args!(
+            "the search starts again: another build of sim wrote {}, which is now {}",
+            kept.path.display(),
+            old.display()
+        ));
+        kept.resume = false;
+    } else {
+        call.out.note(format_args!("continuing from {}", kept.path.display()));
+    }
+    Ok(())
+}

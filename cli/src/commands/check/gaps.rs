@@ -1,0 +1,90 @@
+//! Prints what an answer of `sim check` without a violation does not cover.
+
+use checker::properties::no_acked_loss;
+use models::config::TimeModel;
+use models::terms::faults::Fault;
+use sim_formats::build::{left_out, uncounted_losses};
+use sim_search::engine::SearchVerdict;
+use sim_text::input::quote::quoted;
+
+use super::answer::CheckReport;
+use super::outcome::AcceptedLoss;
+use crate::commands::search_report::print_wrapped;
+use crate::output::{Output, counted};
+
+pub fn print(out: &mut Output, searched: &CheckReport<'_>) {
+    print_decided(out, searched);
+    print_accepted_loss(out, searched);
+    if searched.answer.reductions.contains(&"coarse") {
+        out.line("only       runs in which a fetch and its immediate response are one step (--reduce coarse)");
+    }
+    if !searched.subject.dropped_faults.is_empty() {
+        let dropped = words(&searched.subject.dropped_faults);
+        writeln!(
+            out,
+            "dropped    --faults leaves out these faults of the scenario: {dropped}"
+        );
+    }
+    let all = left_out(&searched.subject.scenario, TimeModel::Free);
+    let (promised, others): (Vec<_>, Vec<_>) = all
+        .filter(|left| left.name != no_acked_loss::ABOUT.name)
+        .partition(|left| left.is_promised);
+    let mut heading = "left out   ";
+    for (properties, kind) in [(promised, "promised by Kafka"), (others, "not promised")] {
+        let names: Vec<&str> = properties.iter().map(|left| left.name).collect();
+        if !names.is_empty() {
+            print_wrapped(out, heading, &format!("{kind}: {}", names.join(", ")));
+            heading = "           ";
+        }
+    }
+}
+
+/// Prints the largest fault budgets that an unfinished search has decided.
+fn print_decided(out: &mut Output, searched: &CheckReport<'_>) {
+    let (Some(symbolic), SearchVerdict::Inconclusive(_)) = (&searched.answer.symbolic, &searched.answer.report.verdict)
+    else {
+        return;
+    };
+    let budgets: Vec<String> = symbolic.decided_faults.iter().map(|budget| words(budget)).collect();
+    let text = match &symbolic.decided_faults[..] {
+        [] => "nothing, not even the runs without faults".to_owned(),
+        [only] if only.is_empty() => "no state or step violates a property in runs without faults".to_owned(),
+        _ => format!(
+            "no state or step violates a property in runs with at most {}",
+            budgets.join(" or ")
+        ),
+    };
+    print_wrapped(out, "decided    ", &text);
+}
+
+fn print_accepted_loss(out: &mut Output, searched: &CheckReport<'_>) {
+    if let Some(loss) = &searched.accepted_loss {
+        let steps = counted(loss.decisions.len(), "step");
+        print_wrapped(
+            out,
+            "loss       ",
+            &format!("after {steps}, {}", loss.violation.failure.reason),
+        );
+        if let Ok(path) = &loss.path {
+            writeln!(out, "           why  sim explain {}", quoted(path));
+        }
+    } else if matches!(searched.answer.accepted_loss, AcceptedLoss::Undecided) {
+        let of_any_setting = || {
+            format!(
+                "losses that Kafka accepts are undecided: `--property {}`",
+                no_acked_loss::ABOUT.name
+            )
+        };
+        let text = uncounted_losses(&searched.subject.scenario).unwrap_or_else(of_any_setting);
+        writeln!(out, "loss       {text}");
+    }
+}
+
+/// Returns faults as `--faults` takes them.
+fn words(budget: &[(Fault, u8)]) -> String {
+    let words: Vec<String> = budget
+        .iter()
+        .map(|(fault, number)| format!("{fault}={number}"))
+        .collect();
+    words.join(",")
+}

@@ -1,0 +1,79 @@
+//! The answer of `sim check` as JSON.
+
+use models::config::TimeModel;
+use models::terms::faults::Fault;
+use serde_json::{Value, json};
+use sim_formats::build::{left_out, uncounted_losses};
+
+use super::answer::{Bounds, CheckReport};
+use super::outcome::{AcceptedLoss, Cycles};
+use super::verdict::Verdict;
+use crate::report::{each, sparse};
+
+pub fn answer(searched: &CheckReport<'_>) -> Value {
+    let (answer, verdicts, found) = (&searched.answer, &searched.verdicts, searched.found.as_ref());
+    let (report, symbolic, scenario) = (&answer.report, answer.symbolic.as_ref(), &searched.subject.scenario);
+    let states = match symbolic {
+        Some(symbolic) if symbolic.states > u64::MAX.into() => json!(symbolic.states as f64),
+        Some(_) | None => json!(report.states),
+    };
+    let json = json!({
+        "verdict": verdicts.overall().map_or("not-applicable", Verdict::word),
+        "hollow": verdicts.is_hollow,
+        "distinct_states": states,
+        "transitions": report.transitions,
+        "depth": report.depth(),
+        "properties": each(&verdicts.properties, |property| json!({
+            "name": property.counted.name,
+            "verdict": property.verdict.word(),
+            "violating_states": property.counted.violating_states,
+            "violating_steps": property.counted.violating_steps,
+        })),
+        "not_applicable": searched.built.not_applicable,
+        "not_counted": uncounted_losses(scenario).filter(|_| found.is_none()),
+        "witnesses": each(&report.witnesses, |(name, depth)| {
+            json!({ "name": name, "reached": !answer.unreached.contains(name), "depth": depth })
+        }),
+        "bounds": Bounds::of(searched),
+        // Both numbers are whole and small, so the quotient is the same on every machine.
+        "expected_omissions": report.expected_omissions_ppt() as f64 / 1e12,
+        "property": found.map(|found| found.violation.property),
+        "steps": found.map(|found| found.decisions.len()),
+        "circle": match answer.cycles {
+            Cycles::Found(steps) => Some(steps),
+            Cycles::NotSearched | Cycles::Undecided | Cycles::None => None,
+        },
+        "trace": found.and_then(|found| found.path.as_deref().ok()),
+        "engine": if symbolic.is_some() { "symbolic" } else { "explicit" },
+        "safety": verdicts.safety().map(Verdict::word),
+        "liveness": verdicts.liveness().map(Verdict::word),
+        "accepted_loss": accepted_loss(searched),
+        "left_out": each(left_out(scenario, TimeModel::Free), |left| json!({ "name": left.name, "promised": left.is_promised })),
+        "dropped_faults": faults(&searched.subject.dropped_faults),
+        "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
+    });
+    sparse(&["not_applicable", "not_counted"], json)
+}
+
+fn accepted_loss(searched: &CheckReport<'_>) -> Value {
+    let loss = searched.accepted_loss.as_ref();
+    let verdict = match searched.answer.accepted_loss {
+        AcceptedLoss::NotInQuestion => return Value::Null,
+        AcceptedLoss::Found(_) if loss.is_some() => "found",
+        AcceptedLoss::Found(_) | AcceptedLoss::Undecided => "undecided",
+        AcceptedLoss::None => "none",
+    };
+    json!({
+        "verdict": verdict,
+        "reason": loss.map(|loss| &loss.violation.failure.reason),
+        "steps": loss.map(|loss| loss.decisions.len()),
+        "trace": loss.and_then(|loss| loss.path.as_deref().ok()),
+    })
+}
+
+fn faults(budget: &[(Fault, u8)]) -> Value {
+    let entries = budget
+        .iter()
+        .map(|(fault, number)| (fault.name().to_owned(), json!(number)));
+    Value::Object(entries.collect())
+}

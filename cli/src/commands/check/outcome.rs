@@ -1,0 +1,87 @@
+//! The result of a search of `sim check`, in the same form for both engines.
+
+use models::Kafka;
+use models::state::slots::Slot;
+use models::terms::faults::Fault;
+use sim_core::trace::Decision;
+use sim_search::engine::SearchReport;
+use sim_search::search::Traces;
+
+/// The result of a search.
+pub struct SearchOutcome {
+    /// Its verdict covers states, steps and quiescent states, and a violation in a cycle.
+    pub report: SearchReport<Decision<Kafka>>,
+    /// `None` if the explicit engine has given the verdict.
+    pub symbolic: Option<SymbolicExtent>,
+    /// Whether the trace of a violation is the shortest.
+    pub traces: Traces,
+    /// Whether that trace has steps that the violation does not need.
+    pub needs_shortening: bool,
+    /// The active reductions.
+    pub reductions: Vec<&'static str>,
+    /// Why a selected reduction is off or limited.
+    pub reductions_note: Option<String>,
+    pub cycles: Cycles,
+    pub accepted_loss: AcceptedLoss,
+    /// The witnesses that were never reached.
+    pub unreached: Vec<&'static str>,
+    /// Number of values of each slot, the largest first.
+    pub values: Vec<(Slot, usize)>,
+    pub max_depth: Option<usize>,
+    pub max_states: u64,
+}
+
+/// The extent of a symbolic search.
+pub struct SymbolicExtent {
+    pub states: u128,
+    pub nodes: u64,
+    /// The states of the breadth-first search beside it.
+    pub breadth_first_states: u64,
+    /// The largest fault budgets within which no state or step violates a property.
+    pub decided_faults: Vec<Vec<(Fault, u8)>>,
+}
+
+/// The result of the search for fair cycles in which a liveness property fails.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cycles {
+    /// There is no liveness property, or the search of the states has not ended without a violation.
+    NotSearched,
+    /// The graph of all states and steps does not fit into memory, or its search was interrupted.
+    Undecided,
+    /// There is no such cycle.
+    None,
+    /// The last steps of the trace are such a cycle. It has this many.
+    Found(usize),
+}
+
+/// Whether an acknowledged record can be lost in a way that Kafka accepts.
+pub enum AcceptedLoss {
+    /// No producer gets acknowledgements, or the verdict covers such a loss.
+    NotInQuestion,
+    /// The search has not looked for it, or has not finished.
+    Undecided,
+    /// No run loses an acknowledged record.
+    None,
+    /// A run that loses one.
+    Found(Vec<Decision<Kafka>>),
+}
+
+impl SearchOutcome {
+    /// Creates the outcome of the explicit engine without reductions.
+    pub fn new(report: SearchReport<Decision<Kafka>>, values: Vec<(Slot, usize)>, max_states: u64) -> Self {
+        Self {
+            unreached: report.unreached().collect(),
+            report,
+            symbolic: None,
+            traces: Traces::Shortest,
+            needs_shortening: false,
+            reductions: Vec::new(),
+            reductions_note: None,
+            cycles: Cycles::NotSearched,
+            accepted_loss: AcceptedLoss::Undecided,
+            values,
+            max_depth: None,
+            max_states,
+        }
+    }
+}

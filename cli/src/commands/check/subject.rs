@@ -1,0 +1,96 @@
+//! The scenario that `sim check` and `sim graph` search, with the changes of the command line.
+
+use models::config::TimeModel;
+use models::terms::faults::Fault;
+use scenarios::bugs::Catalogue;
+use scenarios::bugs::small::SmallWorld;
+use sim_formats::scenario::schema::{Client, Faults, Scenario};
+
+use crate::commands::Call;
+use crate::commands::explore::{TOUR, refuse_ignored_fields};
+use crate::exit::CallError;
+use crate::{input, overrides};
+
+/// A scenario to search.
+pub struct Subject<'a> {
+    pub scenario: Scenario,
+    /// Its name or path on the command line.
+    pub given: &'a str,
+    /// The faults of the scenario that `--faults` has dropped.
+    pub dropped_faults: Vec<(Fault, u8)>,
+}
+
+/// Returns the scenario to search. Without a name, that is a small version of the tour. `small` keeps only what the trace of the bug uses.
+pub fn subject<'a>(
+    call: &mut Call<'_>,
+    named: Option<&'a str>,
+    faults: &[String],
+    properties: &[String],
+    small: bool,
+) -> Result<Subject<'a>, CallError> {
+    let given = named.unwrap_or(TOUR);
+    let mut dropped_faults = Vec::new();
+    let change = |scenario: &mut Scenario| {
+        if named.is_none() {
+            make_smallest(scenario);
+        }
+        if small {
+            *scenario = small_world(scenario)?;
+        }
+        let own = scenario.faults.clone();
+        overrides::faults(scenario, faults)?;
+        dropped_faults = dropped(&own, &scenario.faults);
+        overrides::properties(scenario, properties)
+    };
+    let scenario = input::scenario(given, &call.settings, change, call.out)?;
+    refuse_ignored_fields(&scenario, given)?;
+    overrides::applicable(&scenario, properties, TimeModel::Free)?;
+    Ok(Subject {
+        scenario,
+        given,
+        dropped_faults,
+    })
+}
+
+/// Returns how many faults of each kind the first budget has in excess of the second.
+fn dropped(own: &Faults, searched: &Faults) -> Vec<(Fault, u8)> {
+    let excess = own
+        .listed()
+        .map(|(fault, number)| (fault, number.saturating_sub(searched.number(fault))));
+    excess.filter(|(_, excess)| *excess > 0).collect()
+}
+
+/// Returns the small world of a bug.
+fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
+    let catalogue = Catalogue::embedded().map_err(CallError)?;
+    let bug = catalogue.find(&scenario.name).ok_or_else(|| {
+        let problem = format!("--small needs a bug of the catalogue, and `{}` is none", scenario.name);
+        CallError::usage(problem)
+            .help("`sim list bugs` lists them; `--faults kill=1` limits the faults of other scenarios")
+    })?;
+    let small = SmallWorld::of(bug)?;
+    Ok(small.world(scenario))
+}
+
+/// Reduces the tour to two brokers, one record, and one kill with restart. No preset loses a record within these bounds.
+fn make_smallest(tour: &mut Scenario) {
+    "smallest".clone_into(&mut tour.name);
+    tour.about = None;
+    tour.brokers.truncate(2);
+    for topic in &mut tour.topics {
+        topic
+            .assignment
+            .iter_mut()
+            .flatten()
+            .for_each(|replicas| replicas.truncate(2));
+    }
+    for client in &mut tour.clients {
+        if let Client::Producer { records, .. } = client {
+            *records = 1;
+        }
+    }
+    tour.faults = Faults {
+        kill: 1,
+        ..Default::default()
+    };
+}

@@ -1,0 +1,69 @@
+//! The memory of the machine and of this process, and the limit that `--max-mem` sets for the latter.
+
+use std::ops::ControlFlow;
+
+use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, System};
+
+/// The limit on a machine that does not report its memory.
+const FALLBACK_BYTES: u64 = 4 << 30;
+/// Memory of the program before it searches: its code, the scenario and the stacks of its threads.
+const PROGRAM_BYTES: u64 = 40 << 20;
+
+/// Returns half of the memory of the machine, or of its container.
+pub fn default_limit() -> u64 {
+    let mut system = System::new();
+    system.refresh_memory();
+    let of_container = system.cgroup_limits().map_or(u64::MAX, |limits| limits.total_memory);
+    match system.total_memory().min(of_container) {
+        0 => FALLBACK_BYTES,
+        total => total / 2,
+    }
+}
+
+/// The memory limit of the process.
+///
+/// A search estimates its own memory, so that it ends at the same state in each run. In case the estimate is too low, the resident memory
+/// of the process is measured, too.
+pub struct MemoryLimit {
+    bytes: u64,
+    system: System,
+    is_reached: bool,
+}
+
+impl MemoryLimit {
+    pub fn new(bytes: u64) -> Self {
+        Self {
+            bytes,
+            system: System::new(),
+            is_reached: false,
+        }
+    }
+
+    /// Returns the memory that the estimate of a search may reach. The rest is for the program, and for a table while it grows.
+    pub fn of_search(&self) -> u64 {
+        self.bytes.saturating_sub(PROGRAM_BYTES) / 4 * 3
+    }
+
+    /// Returns the resident memory of the process in bytes, or 0 if the system does not report it.
+    pub fn resident(&mut self) -> u64 {
+        let Ok(own) = sysinfo::get_current_pid() else { return 0 };
+        let only_memory = ProcessRefreshKind::nothing().without_tasks().with_memory();
+        self.system
+            .refresh_processes_specifics(ProcessesToUpdate::Some(&[own]), false, only_memory);
+        self.system.process(own).map_or(0, sysinfo::Process::memory)
+    }
+
+    /// Breaks if the process is so near to its limit that the next table to grow might exceed it.
+    pub fn check(&mut self) -> ControlFlow<()> {
+        if self.resident() <= self.bytes / 8 * 7 {
+            return ControlFlow::Continue(());
+        }
+        self.is_reached = true;
+        ControlFlow::Break(())
+    }
+
+    /// Whether [`check`](Self::check) has ended a search.
+    pub fn is_reached(&self) -> bool {
+        self.is_reached
+    }
+}

@@ -1,0 +1,232 @@
+//! Tests that `sim check` says HOLDS only of what it has covered. Its first lines, its JSON and its exit code must name the rest.
+
+use serde_json::{Value, json};
+
+use crate::folder::{Folder, root};
+
+/// Returns a folder with a scenario of `cli/tests/verdicts` as `case.ron`.
+fn folder_with(case: &str) -> Folder {
+    let folder = Folder::new();
+    let path = root().join(format!("cli/tests/verdicts/{case}.ron"));
+    folder.write("case.ron", std::fs::read(path).expect("the case exists"));
+    folder
+}
+
+/// Runs `sim check` as text and as JSON. Returns the text, and the object.
+#[track_caller]
+fn check(folder: &Folder, line: &str, code: i32) -> (String, Value) {
+    let ran = folder.line(&format!("check {line}"));
+    assert_eq!(ran.code, code, "sim check {line}\n{}{}", ran.stdout, ran.stderr);
+    let answer = answer(folder, line);
+    assert_eq!(answer["exit"], code);
+    (ran.stdout, answer)
+}
+
+fn answer(folder: &Folder, line: &str) -> Value {
+    let ran = folder.line(&format!("check {line} --format json"));
+    serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("sim check {line}\n{}{}", ran.stdout, ran.stderr))
+}
+
+#[track_caller]
+fn assert_first_line(text: &str, start: &str) {
+    assert!(text.starts_with(&format!("verdict    {start}")), "{text}");
+}
+
+#[test]
+fn a_follower_that_applies_two_elections_at_once_is_found_also_with_reduce_first() {
+    let folder = folder_with("skipped-epoch");
+    let ran = folder.line("check case.ron --reduce first --format json");
+    assert!(ran.stderr.contains("the default search runs instead"), "{}", ran.stderr);
+    let answer: Value = serde_json::from_str(&ran.stdout).unwrap();
+    assert_eq!(
+        [&answer["property"], &answer["engine"], &answer["exit"]],
+        [&json!("isr-complete"), &json!("symbolic"), &json!(1)]
+    );
+    let replayed = folder.line(&format!("replay {}", answer["trace"].as_str().unwrap()));
+    assert!(replayed.stdout.contains("VIOLATED isr-complete"), "{}", replayed.stdout);
+}
+
+#[test]
+fn a_raised_minimum_loses_a_record_unless_the_elr_is_off() {
+    let folder = folder_with("raised-min-isr");
+    let (text, _) = check(&folder, "case.ron", 1);
+    assert_first_line(&text, "VIOLATED: no-committed-loss, in 9 steps, the fewest possible");
+    assert_eq!(answer(&folder, "case.ron --set elr=off")["verdict"], "holds");
+}
+
+#[test]
+fn a_raised_minimum_is_found_in_the_world_with_every_command() {
+    let folder = Folder::new();
+    let world = include_str!("../../scenarios/worlds/every-command-kraft.ron");
+    let (start, end) = (world.find("faults: (").unwrap(), world.find("switches:").unwrap());
+    let faults = r#"faults: (expiry: 1, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 3)]),"#;
+    folder.write("case.ron", [&world[..start], faults, &world[end..]].concat());
+    let (text, _) = check(&folder, "case.ron", 1);
+    assert_first_line(&text, "VIOLATED: isr-complete, in 8 steps");
+}
+
+#[test]
+fn an_elr_that_is_kept_without_a_leader_loses_a_record_under_a_lower_minimum() {
+    let folder = folder_with("kept-elr");
+    assert_eq!(answer(&folder, "case.ron")["property"], "no-committed-loss");
+    assert_eq!(answer(&folder, "case.ron --set elr_leaderless=off")["verdict"], "holds");
+}
+
+#[test]
+fn a_loss_that_kafka_accepts_is_named_with_a_trace_by_both_engines() {
+    for engine in ["", "--reduce eager"] {
+        let folder = folder_with("one-copy-left");
+        let (text, answer) = check(&folder, &format!("case.ron {engine}"), 0);
+        assert_first_line(&text, "HOLDS within these bounds, but an acknowledged record is lost");
+        assert_eq!(
+            [&answer["verdict"], &answer["accepted_loss"]["verdict"]],
+            ["holds", "found"]
+        );
+        let replayed = folder.line(&format!(
+            "replay {}",
+            answer["accepted_loss"]["trace"].as_str().unwrap()
+        ));
+        assert!(
+            replayed.stdout.contains("VIOLATED no-acked-loss"),
+            "{}",
+            replayed.stdout
+        );
+    }
+    let folder = folder_with("one-copy-left");
+    assert_eq!(
+        answer(&folder, "case.ron --faults kill=1")["accepted_loss"]["verdict"],
+        "none"
+    );
+    let (text, saved) = check(&folder, "case.ron --checkpoint kept", 0);
+    assert_eq!(saved["accepted_loss"]["verdict"], "undecided");
+    assert!(
+        text.lines().nth(1).unwrap().contains("`--property no-acked-loss`"),
+        "{text}"
+    );
+}
+
+#[test]
+fn idempotence_is_checked_by_default_and_listed_if_it_is_left_out() {
+    let folder = folder_with("retry-after-purge");
+    let (text, _) = check(&folder, "case.ron", 1);
+    assert_first_line(&text, "VIOLATED: no-duplicate-idempotent, in 8 steps");
+    let (text, answer) = check(&folder, "case.ron --property no-committed-loss", 0);
+    let left_out = answer["left_out"].as_array().unwrap();
+    for name in ["no-duplicate-idempotent", "order-per-key", "leader-returns"] {
+        assert!(
+            left_out.contains(&json!({ "name": name, "promised": true })),
+            "{answer}"
+        );
+        assert!(text[..text.find("\nbounds").unwrap()].contains(name), "{text}");
+    }
+    assert!(left_out.contains(&json!({ "name": "complete-replica-leads", "promised": false })));
+}
+
+#[test]
+fn faults_that_the_flag_drops_are_named() {
+    let (text, answer) = check(&folder_with("raised-min-isr"), "case.ron --faults power=1", 0);
+    assert!(
+        text.contains("leaves out these faults of the scenario: kill=1,expiry=1,admin=1\n"),
+        "{text}"
+    );
+    assert_eq!(answer["dropped_faults"], json!({ "kill": 1, "expiry": 1, "admin": 1 }));
+    let more_kills = self::answer(&folder_with("raised-min-isr"), "case.ron --faults kill=2");
+    assert_eq!(more_kills["dropped_faults"], json!({ "expiry": 1, "admin": 1 }));
+}
+
+#[test]
+fn a_cluster_that_never_acknowledges_a_record_is_inconclusive() {
+    for engine in ["", "--reduce none"] {
+        let (text, answer) = check(&folder_with("never-acknowledged"), &format!("case.ron {engine}"), 3);
+        assert_first_line(&text, "INCONCLUSIVE: hollow, because no record is ever acknowledged");
+        assert_eq!(
+            [&answer["verdict"], &answer["hollow"]],
+            [&json!("inconclusive"), &json!(true)]
+        );
+    }
+    let of_leaders = answer(&folder_with("never-acknowledged"), "case.ron --property leader-in-isr");
+    assert_eq!(of_leaders["verdict"], "holds");
+}
+
+#[test]
+fn too_little_memory_does_not_turn_an_endless_loop_into_a_verdict_that_holds() {
+    let folder = Folder::new();
+    let (text, _) = check(&folder, "kafka-10706 --small --expect holds --max-mem 16MiB", 3);
+    assert_first_line(&text, "INCONCLUSIVE");
+    let both = "--property no-committed-loss --property leader-returns";
+    let (text, answer) = check(
+        &folder,
+        &format!("tour --faults kill=1 --set min.insync.replicas=2 {both} --max-mem 1GiB"),
+        3,
+    );
+    assert_first_line(&text, "INCONCLUSIVE: safety holds, but fair cycles are undecided");
+    assert_eq!(
+        [&answer["verdict"], &answer["safety"], &answer["liveness"]],
+        ["inconclusive", "holds", "inconclusive"]
+    );
+}
+
+#[test]
+fn a_depth_first_search_decides_liveness_too() {
+    let folder = Folder::new();
+    let found = answer(&folder, "kafka-13959 --small --search dfs");
+    assert_eq!([&found["verdict"], &found["liveness"]], ["violated", "violated"]);
+}
+
+#[test]
+fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
+    let folder = Folder::with_scenarios();
+    let line = "scenarios/worlds/two-records.ron --faults kill=3 --max-mem 100MiB";
+    let (text, answer) = check(&folder, &format!("{line} --jobs 1"), 3);
+    assert_first_line(&text, "INCONCLUSIVE: stopped at ");
+    assert!(
+        text.lines().nth(1).unwrap().ends_with("in runs with at most kill=1"),
+        "{text}"
+    );
+    assert_eq!(answer["decided_faults"], json!([{ "kill": 1 }]));
+    assert_eq!(folder.line(&format!("check {line} --jobs 2")).stdout, text);
+}
+
+/// Linux reports the largest resident memory of a process until the process has ended.
+#[test]
+#[cfg(target_os = "linux")]
+fn the_memory_limit_holds_for_the_whole_process_with_each_engine() {
+    const LIMIT_KIB: u64 = 128 << 10;
+    for engine in [
+        &[][..],
+        &["--reduce", "eager"],
+        &["--reduce", "none"],
+        &["--search", "dfs"],
+    ] {
+        let folder = Folder::new();
+        let words = [&["check", "tour", "--max-mem", "128MiB", "--jobs", "1"], engine].concat();
+        let mut command = folder.command(&words);
+        let mut child = command.stdout(std::process::Stdio::null()).spawn().unwrap();
+        let (path, mut peak) = (format!("/proc/{}/status", child.id()), 0);
+        while child.try_wait().unwrap().is_none() {
+            let status = std::fs::read_to_string(&path).unwrap_or_default();
+            let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+            peak = peak.max(line.map_or(0, |line| line.trim().trim_end_matches(" kB").parse().unwrap()));
+            std::thread::yield_now();
+        }
+        assert_eq!(child.wait().unwrap().code(), Some(3), "{engine:?}");
+        assert!((LIMIT_KIB / 4..=LIMIT_KIB).contains(&peak), "{engine:?}: {peak} KiB");
+    }
+}
+
+#[test]
+fn a_kill_of_a_broker_spares_the_controllers_of_a_quorum() {
+    let folder = Folder::new();
+    let cluster = r#"control: Kraft(controllers: [101, 102, 103]), brokers: [1], topics: [(name: "t")]"#;
+    folder.write(
+        "case.ron",
+        format!(r#"(name: "quorum", {cluster}, properties: ["metadata-agreement"])"#),
+    );
+    let (text, answer) = check(&folder, "case.ron --faults broker-kill=1", 0);
+    assert!(
+        text.contains("broker-kill<=1") && text.contains("\"broker restarted\""),
+        "{text}"
+    );
+    assert_eq!(answer["bounds"]["faults"], json!({ "broker-kill": 1 }));
+    assert_eq!(folder.line("check case.ron --faults broker-kill=1,kill=1").code, 2);
+}

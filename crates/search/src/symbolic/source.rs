@@ -1,0 +1,80 @@
+//! The interface between the symbolic search and a world of slots. All values, offers and operations are numbers, so the search is compiled once.
+
+/// The place of a slot in a state.
+pub(crate) type Place = u16;
+
+/// An action that a value makes possible.
+pub(crate) struct Offered {
+    /// Equal offers have the same number.
+    pub(crate) offer: u32,
+    /// The slots that its steps read, in ascending order.
+    pub(crate) reads: Vec<Place>,
+    /// The operation that spends its fault.
+    pub(crate) spend: Option<u32>,
+}
+
+/// A change of one slot.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(crate) enum SlotChange {
+    /// A step has read the first value, and leaves the second one.
+    Replace(u32, u32),
+    /// Operations, which apply to any value.
+    Operate(u32),
+}
+
+/// One way in which an offer can end.
+#[derive(Clone, Default)]
+pub(crate) struct Outcome {
+    /// Each slot occurs once.
+    pub(crate) changes: Vec<(Place, SlotChange)>,
+    /// The properties that an operation on a read slot violates, as bits.
+    pub(crate) violated: u32,
+}
+
+/// A state property on certain slots.
+pub(crate) struct Instance {
+    pub(crate) places: Vec<Place>,
+    /// The property, as a bit.
+    pub(crate) property: u32,
+}
+
+/// A world of slots. The search calls [`perform`](Source::perform) and [`operate`](Source::operate) only with values of reachable states,
+/// so a world can note witnesses there.
+pub(crate) trait Source {
+    /// Returns the value of each slot.
+    fn initial(&mut self) -> Vec<u32>;
+
+    /// Returns the slot of the fault budget.
+    fn budget(&self) -> Place;
+
+    fn offers(&mut self, place: Place, value: u32) -> Vec<Offered>;
+
+    /// Whether a value of the budget allows this [`spend`](Offered::spend).
+    fn affords(&self, budget: u32, spend: u32) -> bool;
+
+    /// Adds all outcomes of an offer, given the values of the slots that it reads. The budget allows the offer.
+    fn perform(&mut self, offer: u32, read: &[(Place, u32)], outcomes: &mut Vec<Outcome>);
+
+    /// Returns the value after these operations, and the step properties that they violate.
+    fn operate(&mut self, operations: u32, value: u32) -> (u32, u32);
+
+    fn instances(&self) -> Vec<Instance>;
+
+    /// Whether an instance holds for these values of its slots.
+    fn holds(&self, instance: usize, values: &[u32]) -> bool;
+
+    /// Whether any property is checked in quiescent states.
+    fn judges_quiescent_states(&self) -> bool;
+
+    /// Whether a value offers nothing that happens by itself.
+    fn is_quiescent(&self, place: Place, value: u32) -> bool;
+
+    /// Returns the properties that a quiescent state violates.
+    fn violated_when_quiescent(&self, state: &[u32]) -> u32;
+
+    /// Returns the number of a step from one state to another that violates at least these step properties.
+    fn step_between(&mut self, from: &[u32], to: &[u32], violated: u32) -> Option<u16>;
+
+    /// Returns an estimate of the memory of all values and tables.
+    fn bytes(&self) -> usize;
+}
