@@ -68,7 +68,7 @@ settings! {
     preset "preset" "" "preset that replaces the scenario's own" preset;
     reduce "reduce" "auto" "reductions of the state space: auto, eager, coarse, none" reduce;
     runs "runs" "1000" "number of seeds to explore" |text| parse::count(text).map(|_| ());
-    sampler "sampler" "swarm" "sampling strategy" sampler;
+    sampler "sampler" "auto" "sampling strategy; auto is explorer, or swarm with a number of runs" sampler;
 }
 
 fn one_of(words: &[&str], text: &str) -> Result<(), String> {
@@ -120,7 +120,15 @@ fn preset(text: &str) -> Result<(), String> {
 }
 
 fn sampler(text: &str) -> Result<(), String> {
-    one_of(sim_formats::build::names().samplers, text)
+    match text {
+        "auto" => Ok(()),
+        _ => one_of(&samplers(), text),
+    }
+}
+
+/// Returns the names of the strategies of `sim explore`.
+pub fn samplers() -> Vec<&'static str> {
+    [&[sim_explorer::NAME], sim_formats::build::names().samplers].concat()
 }
 
 /// The source of a value.

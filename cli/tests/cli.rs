@@ -16,6 +16,7 @@ mod documented_settings;
 mod errors;
 mod exit_codes;
 mod explore;
+mod explorer;
 mod export;
 mod files;
 mod folder;

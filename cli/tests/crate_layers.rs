@@ -8,7 +8,7 @@ const LAYERS: &[&[&str]] = &[
     &["crates/search", "crates/http"],
     &["models", "crates/text", "crates/specs"],
     &["checker", "crates/tools"],
-    &["crates/formats"],
+    &["crates/formats", "crates/explorer"],
     &["crates/cluster"],
     &["crates/advisor"],
     &["crates/conform"],

@@ -19,6 +19,9 @@ Examples:
 The exit code is 0 if the outcome is the expected one. Random runs cannot prove a property, so a run without \
 a violation ends with `none found`, never with `holds`.
 
+Each seed is an exploration of many runs, which continue the rare states of earlier ones. With --runs, --shard or \
+--save, each seed is a single run of the sampler `swarm`, unless --sampler names another strategy.
+
 If the runs miss a bug of the catalogue, `explore` searches a smaller world of it. That takes up to a minute.
 
 If the scenario has a script, `explore` plays it 200 times, each time with other faults at random times.")]
@@ -28,7 +31,7 @@ pub struct Explore {
     /// First seed.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
     pub seed: u64,
-    /// Number of seeds (default: 1000, or 200 for a script).
+    /// Number of seeds (default: 63 explorations, 1000 runs of a sampler, or 200 plays of a script).
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count)]
     pub runs: Option<u64>,
     /// Time limit, instead of a number of seeds.
@@ -51,7 +54,7 @@ pub struct Explore {
     /// Folder for traces (default: out).
     #[arg(long, value_name = "DIR")]
     pub out: Option<String>,
-    /// Sampling strategy: see `sim list samplers` (default: swarm).
+    /// Sampling strategy: see `sim list samplers` (default: explorer, or swarm with --runs).
     #[arg(long, value_name = "NAME")]
     pub sampler: Option<String>,
     /// Run only part I of N of the seeds, counted from 0.

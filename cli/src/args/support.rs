@@ -159,7 +159,7 @@ pub enum LabVerb {
 tools. The exit code is 5 if the only problem is a trace that this build does not reproduce.
 
 Examples:
-  $ sim validate out/hw-truncation-294.trace.ron")]
+  $ sim validate out/hw-truncation-7.trace.ron")]
 pub struct Validate {
     /// Files to check.
     #[arg(required = true)]

@@ -68,9 +68,9 @@ A PLACE is a step (42), a virtual time of a session (12.5s), end, violation, or 
 script (label:after-stop).
 
 Examples:
-  $ sim replay out/hw-truncation-294.trace.ron --diff
-  $ sim replay out/hw-truncation-294.trace.ron --from 3 --to 5 --messages
-  $ sim replay out/hw-truncation-294.trace.ron --history --continue quiet
+  $ sim replay out/hw-truncation-7.trace.ron --diff
+  $ sim replay out/hw-truncation-7.trace.ron --from 3 --to 5 --messages
+  $ sim replay out/hw-truncation-7.trace.ron --history --continue quiet
 
 If this build does not reproduce a trace, `replay` prints the recorded steps from the first difference on. The \
 exit code is then 5. `--renew` searches for the same violation under the rules of this build, and writes a new trace.")]
@@ -128,7 +128,7 @@ Each candidate must violate the same property of the same kind of object, so tha
 another bug.
 
 Examples:
-  $ sim shrink out/hw-truncation-294.trace.ron --out out/smaller.trace.ron")]
+  $ sim shrink out/hw-truncation-7.trace.ron --out out/smaller.trace.ron")]
 pub struct Shrink {
     /// Trace file, or - for standard input.
     pub trace: String,
@@ -144,9 +144,9 @@ pub struct Shrink {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Examples:
-  $ sim explain out/hw-truncation-294.trace.ron
-  $ sim explain out/hw-truncation-294.trace.ron --counterfactuals
-  $ sim explain out/hw-truncation-294.trace.ron --why controller.t-0.leader")]
+  $ sim explain out/hw-truncation-7.trace.ron
+  $ sim explain out/hw-truncation-7.trace.ron --counterfactuals
+  $ sim explain out/hw-truncation-7.trace.ron --why controller.t-0.leader")]
 pub struct Explain {
     /// Trace file, or - for standard input.
     pub trace: String,
@@ -190,8 +190,8 @@ The page needs no network. It shows the messages between the nodes, the changes 
 of the cluster, and the outcome if one step had been different.
 
 Examples:
-  $ sim report out/hw-truncation-294.trace.ron --out lost.html
-  $ sim report out/hw-truncation-294.trace.ron
+  $ sim report out/hw-truncation-7.trace.ron --out lost.html
+  $ sim report out/hw-truncation-7.trace.ron
   $ sim report --lab 7 --out lab.html")]
 pub struct Report {
     /// Trace files, or - for standard input.
@@ -215,7 +215,7 @@ pub struct Report {
 #[command(after_long_help = "\
 Examples:
   $ sim describe tour
-  $ sim describe out/hw-truncation-294.trace.ron --at 4 --logs")]
+  $ sim describe out/hw-truncation-7.trace.ron --at 4 --logs")]
 pub struct Describe {
     /// Scenario file, name of a built-in scenario, or trace file.
     pub input: String,
@@ -281,7 +281,7 @@ script with the same seed. The output has the steps that differ, then the verdic
 do not count, and neither do sessions, registrations and fencing under several control planes.
 
 Examples:
-  $ sim compare out/hw-truncation-294.trace.ron --presets hw-truncation,kip-101
+  $ sim compare out/hw-truncation-7.trace.ron --presets hw-truncation,kip-101
   $ sim compare 08-preferred-leaders --vary min.insync.replicas=1,2
   $ sim compare 23-separate --control zk,kraft,kraft-combined"
 )]
@@ -312,9 +312,9 @@ Without an action, `branch` lists all that are possible. The later steps of the 
 possible, then the cluster settles.
 
 Examples:
-  $ sim branch out/hw-truncation-294.trace.ron --at 4
-  $ sim branch out/hw-truncation-294.trace.ron --at 4 kill 2
-  $ sim branch out/hw-truncation-294.trace.ron --at 4 nothing
+  $ sim branch out/hw-truncation-7.trace.ron --at 4
+  $ sim branch out/hw-truncation-7.trace.ron --at 4 kill 2
+  $ sim branch out/hw-truncation-7.trace.ron --at 4 nothing
 
 `nothing` leaves out the next step. The trace of a script branches at a label: `--at label:NAME start 2, elect unclean`. \
 A session of `sim serve --kafka` takes a command of the shell: `--at 12.5s docker kill kafka2`.")]
@@ -332,8 +332,8 @@ pub struct Branch {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Examples:
-  $ sim export out/hw-truncation-294.trace.ron --to mermaid
-  $ sim export out/hw-truncation-294.trace.ron --to kafka-cli")]
+  $ sim export out/hw-truncation-7.trace.ron --to mermaid
+  $ sim export out/hw-truncation-7.trace.ron --to kafka-cli")]
 pub struct Export {
     /// Trace file, or - for standard input.
     pub trace: String,

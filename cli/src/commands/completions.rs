@@ -24,9 +24,9 @@ pub fn run(call: &mut Call<'_>, args: &Completions) -> CommandResult {
 fn with_names(arg: Arg) -> Arg {
     let names = names();
     let valid = match arg.get_id().as_str() {
-        "preset" | "presets" => names.presets,
-        "property" => names.properties,
-        "sampler" => names.samplers,
+        "preset" | "presets" => names.presets.to_vec(),
+        "property" => names.properties.to_vec(),
+        "sampler" => crate::settings::samplers(),
         _ => return arg,
     };
     arg.value_parser(PossibleValuesParser::new(valid))

@@ -186,6 +186,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
             SAMPLERS
                 .iter()
                 .map(|(name, _, about)| Item::new(*name, *about))
+                .chain([Item::new(sim_explorer::NAME, sim_explorer::ABOUT)])
                 .collect(),
         ),
         ListKind::Settings => ("settings", settings_items(call)),

@@ -187,8 +187,8 @@ mod tests {
     #[test]
     fn a_page_stands_beside_its_trace() {
         assert_eq!(
-            default_path("out/hw-truncation-294.trace.ron"),
-            "out/hw-truncation-294.html"
+            default_path("out/hw-truncation-7.trace.ron"),
+            "out/hw-truncation-7.html"
         );
         assert_eq!(default_path("a.ron"), "a.html");
         assert_eq!(default_path("-"), "trace.html");

@@ -24,7 +24,7 @@ pub const SAMPLERS: &[(&str, SamplerKind, &str)] = &[
     (
         "swarm",
         SamplerKind::Swarm,
-        "each run draws its own fault kinds and weights (default)",
+        "each run draws its own fault kinds and weights",
     ),
     (
         "uniform",

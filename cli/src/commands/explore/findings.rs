@@ -13,6 +13,7 @@ use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
+use super::limits::uses_explorer;
 use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::CallError;
@@ -86,7 +87,10 @@ pub fn run(
     let mut small = found.clone();
     if !args.no_shrink {
         let tries = call.settings.number("max-tries");
-        let shrunk = Shrinker::new(&built.config, initial.clone(), &watch, tries).shrink(found);
+        let shrunk = match uses_explorer(&call.settings, args, scenario) {
+            true => sim_explorer::shrink(&built.config, &watch, found, tries),
+            false => Shrinker::new(&built.config, initial.clone(), &watch, tries).shrink(found),
+        };
         hint_at_more_tries(call, shrunk.minimal);
         small = shrunk.found;
     }

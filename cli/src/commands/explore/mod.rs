@@ -12,12 +12,13 @@ mod session;
 mod small_world;
 
 use std::fmt::Display;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use checker::explore::{FromState, OnViolation, Part, Plan, Source, Tried, explore_source};
 use models::config::TimeModel;
 use models::settle::settled;
 use sim_cluster::play::Script;
+use sim_explorer::Explorer;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_text::input::diagnostic::Diagnostic;
@@ -35,15 +36,13 @@ use report::Row;
 use rules::RuleSet;
 
 use limits::apply_flags;
-use limits::{STEPS_MAX, sampler, seeds};
+use limits::{STEPS_MAX, refuse_explorer, sampler, seeds, uses_explorer};
 pub use rules::{TOUR, expected_on_tour, refuse_ignored_fields};
-
-/// Number of runs before a small world is searched, if the call limits the time and not the runs.
-const RUNS_BEFORE_SEARCH: u64 = 1_000;
 
 /// Explores one scenario, or the tour.
 pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
     if let Some(name) = &args.control_plane {
+        refuse_explorer(args, "--control-plane")?;
         return control_plane::run(call, args, name);
     }
     if let Some(given) = args
@@ -129,6 +128,7 @@ fn row(
     progress: &mut Progress,
 ) -> Result<Row, CallError> {
     let pace = if set.has_script() {
+        refuse_explorer(args, "a script")?;
         TimeModel::Clock
     } else {
         TimeModel::Free
@@ -147,25 +147,23 @@ fn row(
         None => settled(&built.config).into_values(),
         Some(_) => Vec::new(),
     };
-    let world = FromState(&plan, &initial);
-    let source = script.as_ref().map_or::<&dyn Source, _>(&world, |script| script);
+    let deadline = args
+        .budget
+        .and_then(|budget| Instant::now().checked_add(budget / set.of));
+    let is_stopped = || interrupt::is_requested() || deadline.is_some_and(|deadline| Instant::now() >= deadline);
+    let source: &dyn Source = match &script {
+        Some(script) => script,
+        None if uses_explorer(&call.settings, args, &set.scenario) => &Explorer::new(&plan, &is_stopped),
+        None => &FromState(&plan, &initial),
+    };
     let (part, searched) = sample_or_search(call, args, &set, (&plan, source), runs, progress)?;
     let tried = Tried::of(&plan, &part);
     let file = |word: &dyn Display| format!("{}-{word}", set.file);
-    let lost = match (
-        &tried.first,
-        &script,
-        searched.as_ref().and_then(|all| all.found.as_ref()),
-    ) {
+    let own = (&set.scenario, &built);
+    let of_search = searched.as_ref().and_then(|all| all.found.as_ref());
+    let lost = match (&tried.first, &script, of_search) {
         (Some((seed, _)), Some(script), _) => Some(findings::play(call, args, script, &file(seed), *seed)?),
-        (Some((seed, found)), None, _) => Some(findings::run(
-            call,
-            args,
-            (&set.scenario, &built),
-            &file(seed),
-            Some(*seed),
-            found,
-        )?),
+        (Some((seed, found)), None, _) => Some(findings::run(call, args, own, &file(seed), Some(*seed), found)?),
         (None, _, Some((world, built, found))) => {
             Some(findings::run(call, args, (world, built), &file(&"check"), None, found)?)
         }
@@ -180,6 +178,7 @@ fn row(
     };
     let exit = set.expected.judge(verdict);
     Ok(Row {
+        is_explored: uses_explorer(&call.settings, args, &set.scenario),
         set,
         tried,
         searched,
@@ -217,7 +216,8 @@ fn sample_or_search(
     let bug = small_world::bug_to_search(args, set).filter(|_| plan.runs > 0 && !set.has_script());
     let mut part = match runs {
         Runs::Sampled if end.is_some() && bug.is_some() => {
-            let runs = RUNS_BEFORE_SEARCH;
+            // The usual number of seeds comes first, then the search, and the other seeds take the time that is left.
+            let runs = seeds(&call.settings, args, set);
             sample(set, (&Plan { runs, ..*plan }, source), end, progress)
         }
         Runs::Sampled => sample(set, (plan, source), end, progress),
@@ -241,7 +241,7 @@ fn plan<'b>(call: &Call<'_>, args: &Explore, set: &RuleSet, built: &'b ClusterSe
         runs: match args.budget {
             _ if built.checks_nothing() => 0,
             Some(_) => u64::MAX,
-            None => seeds(&call.settings, set),
+            None => seeds(&call.settings, args, set),
         },
         steps_max: usize::try_from(steps_max).unwrap_or(usize::MAX),
         jobs: call.settings.jobs(),

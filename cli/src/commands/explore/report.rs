@@ -30,6 +30,8 @@ use crate::settings::Timing;
 /// The result for one set of rules.
 pub struct Row {
     pub set: RuleSet,
+    /// Whether each seed was an exploration of the explorer, and not a single run.
+    pub is_explored: bool,
     pub tried: Tried,
     /// The search of the small world, if the runs have missed a catalogued bug.
     pub searched: Option<SmallWorldSearch>,
@@ -48,6 +50,15 @@ pub struct Row {
 }
 
 impl Row {
+    /// Returns the word for the work of one seed.
+    fn unit(&self) -> &'static str {
+        match (self.set.has_script(), self.is_explored) {
+            (true, _) => "play",
+            (false, true) => "exploration",
+            (false, false) => "run",
+        }
+    }
+
     /// Describes the losses that the settings allow, if no violation was found.
     fn not_counted(&self) -> Option<String> {
         let is_green = self.lost.is_none() && !self.checks_nothing;
@@ -122,7 +133,7 @@ fn head(out: &mut Output, settings: &Settings, args: &Explore, rows: &[Row]) {
         .flat_map(char::to_lowercase)
         .chain(letters)
         .collect();
-    let runs = seeds(settings, &first.set);
+    let runs = seeds(settings, args, &first.set);
     let seeds = match args.budget {
         Some(_) => format!("{}..", args.seed),
         None => format!("{}..={}", args.seed, args.seed.wrapping_add(runs - 1)),
@@ -290,10 +301,11 @@ fn verdicts(out: &mut Output, rows: &[Row]) {
         }
         if let Some((losing, seed)) = row.tried.losing.filter(|_| row.notable.lost.is_none()) {
             let (label, losing, runs) = (&row.set.label, grouped(losing), grouped(row.tried.runs));
+            let unit = if row.is_explored { row.unit() } else { "run" };
             let property = no_acked_loss::ABOUT.name;
             writeln!(
                 out,
-                "{label}: acknowledged records are gone in {losing} of {runs} runs, first with seed {seed}. \
+                "{label}: acknowledged records are gone in {losing} of {runs} {unit}s, first with seed {seed}. \
                  `--property {property}` counts them."
             );
         } else if let Some(sentence) = row.not_counted() {
@@ -310,15 +322,10 @@ fn verdicts(out: &mut Output, rows: &[Row]) {
     }
     if found.is_empty() && rows.iter().all(|row| row.exit == Exit::Expected) {
         let runs: u64 = rows.iter().map(|row| row.tried.runs).sum();
+        let (runs, unit) = (grouped(runs), rows.first().map_or("run", Row::unit));
         writeln!(
             out,
-            "No violation found in {} {}. This is not a proof: other runs exist.",
-            grouped(runs),
-            if rows.iter().any(|row| row.set.has_script()) {
-                "plays"
-            } else {
-                "runs"
-            }
+            "No violation found in {runs} {unit}s. This is not a proof: other runs exist."
         );
     }
     for searched in rows.iter().filter_map(|row| row.searched.as_ref()) {
@@ -365,6 +372,9 @@ fn print_coverage(out: &mut Output, rows: &[Row]) {
     // Plays count neither their kinds of faults nor their states.
     out.line(match rows.iter().any(|row| row.set.has_script()) {
         true => format!("How thorough: {covered}."),
+        false if rows.iter().any(|row| row.is_explored) => {
+            format!("How thorough: {fired} of {budget} fault kinds fired, {covered}.")
+        }
         false => format!(
             "How thorough: {fired} of {budget} fault kinds fired, {covered}, {} new states per 1,000 runs at the end.",
             grouped(new)
@@ -484,12 +494,14 @@ fn row_json(row: &Row) -> Value {
         "not_applicable": row.not_applicable,
         "not_counted": row.not_counted(),
         "search": row.searched.as_ref().map(search),
+        "explorations": row.is_explored.then_some(row.tried.runs),
     });
     sparse(&OPTIONAL, json)
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 9] = [
+const OPTIONAL: [&str; 10] = [
+    "explorations",
     "file",
     "play_seed",
     "losing_runs",

@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Counts the bugs that each strategy of `sim explore` finds without a hint, within 1 and within 5 seconds of one thread.
+
+The three scenarios beside this file are general: no fault or property is chosen for a bug. Each line of a table turns one bug on in one of them:
+
+  world, switches   the scenario, and the rules of the bug
+  fix               the rules that cure it
+  command           an operator's command that it needs. A defect without a switch would hide all others if the scenario had that command
+  omit              properties that fail with the fix, too
+
+A bug counts if a violation is found and its trace replays. Times are processor times.
+"""
+
+import argparse
+import json
+import os
+import re
+import resource
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import NotRequired, TypedDict
+
+HERE = Path(__file__).resolve().parent
+LIMITS = (1, 5)
+
+
+class Bug(TypedDict):
+    """A line of a table."""
+
+    bug: str
+    world: str
+    switches: NotRequired[dict[str, str]]
+    fix: NotRequired[dict[str, str]]
+    command: NotRequired[str]
+    omit: NotRequired[list[str]]
+
+
+def scenario(bug: Bug, is_fixed: bool) -> str:
+    """Returns the general scenario with the rules of a bug, or with its fix."""
+    text = (HERE / f"{bug['world']}.ron").read_text()
+    own = re.findall(r"switches: (\{.*\})", text)[0]
+    switches = json.loads(own) | bug.get("switches", {}) | (bug.get("fix", {}) if is_fixed else {})
+    text = text.replace(own, json.dumps(switches))
+    if "command" in bug and (not is_fixed or "fix" in bug):
+        text = text.replace("admin: [", f"admin: [{bug['command']},")
+    for name in bug.get("omit", []):
+        text = text.replace(f'"{name}",', "").replace("omit: [", f'omit: [(property: "{name}", reason: "fails with the fix, too"), ')
+    return text
+
+
+def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
+    """Returns the processor time until the first violation, or None if there is none within the last limit."""
+
+    def limit_time() -> None:
+        resource.setrlimit(resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
+
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "world.ron").write_text(text)
+        command = [str(sim), "explore", "world.ron", "--no-config", "--jobs", "1", "--budget", "10min", "--no-shrink", *flags]
+        process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, preexec_fn=limit_time)
+        _, status, used = os.wait4(process.pid, 0)
+        if os.WIFSIGNALED(status):
+            return None
+        traces = sorted(Path(folder).glob("out/*.trace.ron"))
+        if os.waitstatus_to_exitcode(status) != 1 or not traces:
+            sys.exit(f"{' '.join(command)} has failed with\n{text}")
+        replay = subprocess.run([sim, "replay", traces[0], "--no-config"], capture_output=True, text=True, check=False)
+        if "VIOLATED" not in replay.stdout:
+            sys.exit(f"the trace does not replay:\n{traces[0].read_text()}")
+        return used.ru_utime + used.ru_stime
+
+
+def main() -> None:
+    """Prints a line for each bug and the totals. With --fixed, the exit code is 1 if anything is found."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("sim", type=Path)
+    parser.add_argument("--table", type=Path, default=HERE / "bugs.jsonl")
+    parser.add_argument("--samplers", default="explorer,swarm,pos,pct", help="the strategies, which take turns")
+    parser.add_argument("--seed", default="0", help="the first seed")
+    parser.add_argument("--fixed", action="store_true", help="search each scenario with the fix of the bug")
+    given = parser.parse_args()
+    bugs: list[Bug] = [json.loads(line) for line in given.table.read_text().splitlines()]
+    times: dict[str, list[float]] = {sampler: [] for sampler in given.samplers.split(",")}
+    print(f"{'':22}" + "".join(f"{sampler:>10}" for sampler in times))
+    for bug in bugs:
+        cells = ""
+        for sampler, found in times.items():
+            seconds = seconds_to_find(given.sim.resolve(), scenario(bug, given.fixed), ["--sampler", sampler, "--seed", given.seed])
+            found += [] if seconds is None else [seconds]
+            cells += f"{'-' if seconds is None else f'{seconds:.2f} s':>10}"
+        print(f"{bug['bug']:22}{cells}", flush=True)
+    for limit in LIMITS:
+        counts = "".join(f"{sum(seconds <= limit for seconds in found):>10}" for found in times.values())
+        print(f"{f'of {len(bugs)}, within {limit} s':22}{counts}")
+    sys.exit(given.fixed and any(times.values()))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,156 @@
+//! The exploration of one seed: each run continues a state of the archive, and offers the state after each move to it.
+
+use checker::explore::{Found, Plan, RunOutcome};
+use checker::losses::{Acknowledged, Fate};
+use models::World;
+use models::config::Config;
+use sim_core::Purpose;
+
+use crate::archive::{Archive, EntryId};
+use crate::ending;
+use crate::moves::{Departures, Walk};
+use crate::random::Random;
+use crate::scope::Scope;
+use crate::simulation::{Simulation, Snapshot, Step};
+use crate::symptoms::Diagnosis;
+
+/// A run has at most this many moves. One from the settled cluster has three times as many.
+const MOVES_MAX: usize = 4;
+/// The share of the runs that end fairly. The others only extend the archive, and check safety.
+const ENDING_PERCENT: u64 = 30;
+/// An exploration that has met no new view in this many runs is over. In a small scenario, that comes long before its last event.
+const IDLE_RUNS_MAX: u64 = 2_000;
+
+/// A state of the archive.
+struct Entry {
+    snapshot: Snapshot,
+    departures: Departures,
+    /// The entry before it, and the steps from there.
+    parent: EntryId,
+    steps: Vec<Step>,
+    /// The number of steps from the settled cluster.
+    depth: usize,
+}
+
+struct Exploration<'c, 's> {
+    walk: Walk<'c, 's>,
+    archive: Archive<Entry>,
+    diagnosis: Diagnosis,
+    /// The entry after which the steps of the simulation begin.
+    latest: EntryId,
+    steps_max: usize,
+    /// The largest number of acknowledged records that were gone at the end of a run.
+    lost: u64,
+}
+
+/// Explores the scope of a seed, until the first violation.
+pub fn explore(config: &Config, plan: &Plan<'_>, seed: u64, is_stopped: &dyn Fn() -> bool) -> RunOutcome {
+    config.reads.take();
+    let scope = Scope::of(config, seed);
+    let mut simulation = Simulation::new(config, plan, scope.faults.clone());
+    let root = Entry {
+        snapshot: simulation.snapshot(),
+        departures: Departures::default(),
+        parent: EntryId::ROOT,
+        steps: Vec::new(),
+        depth: 0,
+    };
+    let mut exploration = Exploration {
+        diagnosis: Diagnosis::new(&simulation.world, scope.partition),
+        walk: Walk::new(simulation, Random::new(seed, Purpose::Schedule), &scope),
+        archive: Archive::new(root),
+        latest: EntryId::ROOT,
+        steps_max: plan.steps_max,
+        lost: 0,
+    };
+    let mut idle_runs = 0;
+    while !exploration.walk.is_violated() && exploration.walk.simulation.events < scope.events {
+        let views = exploration.archive.views();
+        exploration.run();
+        idle_runs = if exploration.archive.views() == views {
+            idle_runs + 1
+        } else {
+            0
+        };
+        if idle_runs == IDLE_RUNS_MAX || is_stopped() {
+            break;
+        }
+    }
+    let (found, simulation) = (exploration.found(), &exploration.walk.simulation);
+    RunOutcome {
+        seed,
+        events: simulation.events,
+        lost: if found.is_some() { 0 } else { exploration.lost },
+        found,
+        reached: simulation.reached,
+        fired: simulation.fired,
+        reads: config.reads.take(),
+        ..RunOutcome::default()
+    }
+}
+
+impl Exploration<'_, '_> {
+    fn run(&mut self) {
+        self.latest = self.archive.select(&mut self.walk.random);
+        let start = self.archive.get(self.latest);
+        self.walk.simulation.restore(&start.snapshot);
+        self.walk.departures.clone_from(&start.departures);
+        let moves_max = if self.latest == EntryId::ROOT {
+            3 * MOVES_MAX
+        } else {
+            MOVES_MAX
+        };
+        for _ in 0..=self.walk.random.below(moves_max) {
+            self.walk.depart();
+            let depth = self.archive.get(self.latest).depth + self.walk.simulation.steps.len();
+            if self.walk.is_violated() || depth >= self.steps_max {
+                break;
+            }
+            self.offer_state(depth);
+        }
+        if !self.walk.is_violated() && self.walk.random.percent(ENDING_PERCENT) {
+            ending::end(&mut self.walk);
+            self.lost = self.lost.max(records_gone(&self.walk.simulation.world));
+        }
+    }
+
+    fn offer_state(&mut self, depth: usize) {
+        let price = self.walk.price();
+        let Walk {
+            simulation,
+            random,
+            departures,
+            ..
+        } = &mut self.walk;
+        let views = self.diagnosis.views(simulation, &departures.held);
+        let kept = self.archive.offer(views, price, random, || Entry {
+            snapshot: simulation.snapshot(),
+            departures: departures.clone(),
+            parent: self.latest,
+            steps: std::mem::take(&mut simulation.steps),
+            depth,
+        });
+        self.latest = kept.unwrap_or(self.latest);
+    }
+
+    /// Returns the violation of the last run, with all steps from the settled cluster.
+    fn found(&self) -> Option<Found> {
+        let simulation = &self.walk.simulation;
+        let violation = simulation.violation.clone()?;
+        let parent = |id: &EntryId| (*id != EntryId::ROOT).then(|| self.archive.get(*id).parent);
+        let path: Vec<EntryId> = std::iter::successors(Some(self.latest), parent).collect();
+        let kept = path.iter().rev().flat_map(|id| &self.archive.get(*id).steps);
+        let decisions = kept.chain(&simulation.steps).map(|step| simulation.decision(step));
+        Some(Found {
+            violation,
+            decisions: decisions.collect(),
+        })
+    }
+}
+
+fn records_gone(world: &World<'_>) -> u64 {
+    let missing = Acknowledged::of(world).missing(world).into_iter();
+    missing
+        .filter(|record| matches!(record.fate, Fate::Gone { .. }))
+        .count() as u64
+}

@@ -1,0 +1,149 @@
+//! Selects the next fault or operator's command: first its kind, and then one of that kind.
+
+use models::state::slots::Slot;
+use models::terms::{Event, Fault, Node, Timer};
+use models::{Kafka, World, authority};
+use sim_core::{Action, Candidate, Model, Offers};
+
+use crate::random::Random;
+use crate::scope::Scope;
+use crate::simulation::Simulation;
+
+/// A fault that concerns the partition of the scope is this many times as likely as another one.
+const RELEVANT_WEIGHT: u32 = 5;
+
+/// For each kind of fault, the indexes of the slots that can offer one.
+pub struct FaultSites(Vec<Vec<usize>>);
+
+impl FaultSites {
+    pub fn of(world: &World<'_>) -> Self {
+        let sites = |fault: &Fault| {
+            let places = 0..world.slots().len();
+            places
+                .filter(|place| can_offer(world.slots()[*place], *fault))
+                .collect()
+        };
+        Self(Fault::ALL.iter().map(sites).collect())
+    }
+
+    /// Performs a fault or a command. Returns false if none is possible, or if none has an effect.
+    pub fn inject(&self, simulation: &mut Simulation<'_>, scope: &Scope, random: &mut Random) -> bool {
+        let mut kinds: [u32; Fault::ALL.len()] = std::array::from_fn(|index| {
+            let fault = Fault::ALL[index];
+            u32::from(simulation.budget.left(fault).allows()) * weight(fault)
+        });
+        while let Some(kind) = random.weighted(&kinds) {
+            kinds[kind] = 0;
+            let possible = self.possible(&simulation.world, scope, Fault::ALL[kind]);
+            let share = |(_, action): &(usize, Action<Kafka>)| match is_relevant(&simulation.world, scope, action) {
+                true => RELEVANT_WEIGHT,
+                false => 1,
+            };
+            let mut shares: Vec<u32> = possible.iter().map(share).collect();
+            while let Some(chosen) = random.weighted(&shares) {
+                shares[chosen] = 0;
+                let (place, action) = &possible[chosen];
+                if simulation.inject(*place, action, random) {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    /// Returns the possible actions that spend this fault, each with the index of its slot.
+    fn possible(&self, world: &World<'_>, scope: &Scope, fault: Fault) -> Vec<(usize, Action<Kafka>)> {
+        let (mut possible, mut offered) = (Vec::new(), Vec::<Candidate<Kafka>>::new());
+        for &place in &self.0[fault as usize] {
+            let (slot, value) = (world.slots()[place], &world.values()[place]);
+            Kafka::offers(world.config(), slot, value, &mut Offers::names(&mut offered));
+            let of_kind = offered.drain(..).filter(|candidate| candidate.spends == Some(fault));
+            let actions = of_kind.map(|candidate| candidate.action);
+            possible.extend(
+                actions
+                    .filter(|action| scope.allows(action))
+                    .map(|action| (place, action)),
+            );
+        }
+        possible
+    }
+}
+
+/// Returns how likely a kind of fault is. A timeout has the most variants.
+fn weight(fault: Fault) -> u32 {
+    match fault {
+        Fault::Expiry => 16,
+        Fault::Kill | Fault::Admin => 8,
+        Fault::Power | Fault::Stop => 4,
+        Fault::Pause | Fault::Reset | Fault::Late | Fault::Wipe | Fault::Snapshot => 3,
+        Fault::PowerAll | Fault::DirFail | Fault::FullDisk => 2,
+        // Holding a connection back does nearly the same.
+        Fault::Cut | Fault::CutOneWay | Fault::SlowDisk => 1,
+    }
+}
+
+/// Whether a slot can ever offer this kind of fault. It saves the time to ask the others.
+fn can_offer(slot: Slot, fault: Fault) -> bool {
+    let is_of_connection = matches!(fault, Fault::Reset | Fault::Late);
+    let is_of_link = matches!(fault, Fault::Cut | Fault::CutOneWay);
+    match slot {
+        _ if !Kafka::can_offer(slot) => false,
+        Slot::Queue(..) => is_of_connection,
+        Slot::Links => !is_of_connection && !matches!(fault, Fault::Expiry | Fault::Admin | Fault::Kill),
+        _ => !is_of_connection && !is_of_link,
+    }
+}
+
+/// Whether an action happens at a controller, or at a broker with a replica of the partition of the scope.
+pub fn is_relevant(world: &World<'_>, scope: &Scope, action: &Action<Kafka>) -> bool {
+    let broker = match action {
+        Action::Deliver(Slot::Queue(_, Node::Client(_), _)) => return false,
+        Action::Deliver(Slot::Queue(_, Node::Broker(id), _)) | Action::Fire(_, Timer::Session(id)) => id,
+        Action::Environment(Event::Kill(id) | Event::Power(id) | Event::Stop(id) | Event::Pause(id)) => id,
+        _ => return true,
+    };
+    let metadata = authority(world);
+    let has_replica = metadata
+        .partition(scope.partition)
+        .is_none_or(|state| state.replicas.contains(broker));
+    has_replica || metadata.controller() == Some(*broker)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use models::config::TimeModel;
+    use sim_core::{Budget, Purpose, Scratch};
+    use sim_formats::build::{build, names};
+    use sim_formats::scenario::load::load_file;
+
+    use super::*;
+
+    #[test]
+    fn no_slot_offers_a_fault_for_which_it_is_not_asked() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios/worlds");
+        let mut kinds = std::collections::BTreeSet::new();
+        for name in ["kraft", "zookeeper", "quorum", "combined", "zk-servers"] {
+            let loaded = load_file(&folder.join(format!("every-fault-{name}.ron")), &names()).unwrap();
+            let mut built = build(&loaded.scenario, Some(TimeModel::Free)).unwrap();
+            for fault in [Fault::PowerAll, Fault::Wipe, Fault::DirFail] {
+                built.config.faults.set(fault, Budget::Left(1));
+            }
+            let (mut world, mut random) = (built.initial(), Random::new(0, Purpose::Schedule));
+            let mut offers = Vec::new();
+            for _ in 0..200 {
+                world.enabled(&mut offers);
+                for (offer, fault) in offers.iter().filter_map(|offer| Some((offer, offer.spends?))) {
+                    let slot = Kafka::offered_by(world.config(), &offer.action);
+                    assert!(can_offer(slot, fault), "{slot} offers {fault}");
+                    kinds.insert(fault);
+                }
+                if let Some(offer) = offers.get(random.below(offers.len().max(1))) {
+                    world.apply(offer, &mut random, &mut Scratch::default());
+                }
+            }
+        }
+        assert_eq!(kinds.len(), Fault::ALL.len(), "{kinds:?}");
+    }
+}

@@ -1,0 +1,60 @@
+//! Shrinks the trace of an exploration.
+//!
+//! The explorer makes many requests overdue. The passes of [`Shrinker`] only remove steps, so they cannot replace an overdue request by one
+//! that arrives in order. This module tries that, too.
+
+use checker::explore::Found;
+use checker::shrink::{LenientReplay, Shrinker, Shrunk};
+use checker::watch::Watch;
+use models::Kafka;
+use models::config::Config;
+use models::settle::settled;
+use models::state::slots::{Slot, Value};
+use models::terms::Event;
+use sim_core::Action;
+use sim_core::trace::Decision;
+
+/// Returns a smaller trace with the same violation. Each round of shrinking gives up after `tries_max` replays.
+pub fn shrink(config: &Config, watch: &Watch, found: &Found, tries_max: u64) -> Shrunk {
+    let initial = settled(config).into_values();
+    let mut shrunk = Shrinker::new(config, initial.clone(), watch, tries_max).shrink(found);
+    loop {
+        let found = &shrunk.found;
+        let mut candidates = (0..found.decisions.len()).filter_map(|step| in_order(&found.decisions, step));
+        match candidates.find_map(|decisions| replay(config, (&initial, watch), &decisions, found)) {
+            Some(simpler) => shrunk = Shrinker::new(config, initial.clone(), watch, tries_max).shrink(&simpler),
+            None => return shrunk,
+        }
+    }
+}
+
+/// If this step makes a request overdue, returns the decisions without it. The request then arrives on its connection.
+fn in_order(decisions: &[Decision<Kafka>], step: usize) -> Option<Vec<Decision<Kafka>>> {
+    let Action::Environment(Event::Late(from, to, lane)) = decisions[step].action else {
+        return None;
+    };
+    let (queue, mut others) = (Slot::Queue(from, to, lane), decisions.to_vec());
+    others.remove(step);
+    let mut later = others[step..].iter_mut();
+    later
+        .find(|decision| decision.action == Action::DeliverOverdue(queue))?
+        .action = Action::Deliver(queue);
+    Some(others)
+}
+
+/// Returns the steps up to the first violation of safety, if it is like the wanted one.
+fn replay(
+    config: &Config,
+    (initial, watch): (&[Value], &Watch),
+    decisions: &[Decision<Kafka>],
+    wanted: &Found,
+) -> Option<Found> {
+    let mut replay = LenientReplay::new(config, initial, watch);
+    let violation = decisions
+        .iter()
+        .find_map(|decision| replay.apply(decision).then(|| replay.violation())?)?;
+    violation.is_like(&wanted.violation).then_some(Found {
+        violation,
+        decisions: replay.applied,
+    })
+}

@@ -1,0 +1,155 @@
+//! The messages and timers that wait after a move, and what they say against the present state.
+
+use std::mem::{Discriminant, discriminant};
+
+use models::message::{FetchResult, Fetched, Msg, raft};
+use models::state::log::Log;
+use models::state::slots::{Slot, Value};
+use models::terms::{Lane, Node, Timer};
+use sim_core::Action;
+
+use super::state::{Age, State};
+use crate::simulation::{ActionId, Simulation};
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Waiting {
+    Timer(Discriminant<Timer>),
+    /// A request that is handled after its connection has closed.
+    Overdue,
+    Disconnect,
+    Metadata,
+    /// A request of ZooKeeper's controller, with the age of its leader epoch.
+    LeaderAndIsr(Option<Age>),
+    StopReplica,
+    FromZooKeeper,
+    ToControlPlane,
+    IsrProposal,
+    /// The partition has changed since the proposal.
+    OldIsrProposal,
+    IsrAccepted,
+    IsrRefused,
+    Fetch(Option<Age>),
+    /// The follower has truncated its log below the offset of its fetch.
+    FetchBeyondEnd,
+    Records(Option<Age>),
+    /// The leader no longer has the records of its response, or their topic was deleted.
+    RecordsThatAreGone,
+    OtherFetchResponse,
+    Quorum(Discriminant<raft::Msg>),
+    Other(Discriminant<Msg>),
+}
+
+/// All that waits, each with its sender and its receiver. A timer has its node as both.
+pub struct InFlight(Vec<(Node, Node, Waiting)>);
+
+impl InFlight {
+    pub fn of(state: &State<'_>, simulation: &Simulation<'_>, held: &[ActionId]) -> Self {
+        let mut all = Vec::new();
+        for free in simulation.free_actions() {
+            match (simulation.action(free.id), &state.world.values()[free.place]) {
+                (Action::Deliver(Slot::Queue(from, to, lane)), Value::Queue(queue)) => {
+                    let head = queue.messages().first();
+                    all.push((
+                        *from,
+                        *to,
+                        head.map_or(Waiting::Disconnect, |head| of_message(state, *from, *lane, head)),
+                    ));
+                }
+                (Action::DeliverOverdue(Slot::Queue(from, to, lane)), Value::Queue(queue)) => {
+                    all.push((*from, *to, Waiting::Overdue));
+                    all.extend(
+                        queue
+                            .overdue()
+                            .map(|late| (*from, *to, of_message(state, *from, *lane, late))),
+                    );
+                }
+                (Action::Fire(node, timer), _) if held.contains(&free.id) => {
+                    // The end of a session concerns its broker.
+                    let node = if let Timer::Session(id) = timer {
+                        Node::Broker(*id)
+                    } else {
+                        *node
+                    };
+                    all.push((node, node, Waiting::Timer(discriminant(timer))));
+                }
+                _ => {}
+            }
+        }
+        Self(all)
+    }
+
+    /// Returns the timers of a node, and its messages from and to the control plane.
+    pub fn at(&self, node: Node) -> impl Iterator<Item = Waiting> {
+        self.0.iter().filter_map(move |&(from, to, waiting)| {
+            let is_own = match waiting {
+                Waiting::Timer(_) | Waiting::Metadata | Waiting::LeaderAndIsr(_) | Waiting::StopReplica => to == node,
+                Waiting::FromZooKeeper | Waiting::IsrAccepted | Waiting::IsrRefused => to == node,
+                Waiting::ToControlPlane | Waiting::IsrProposal | Waiting::OldIsrProposal => from == node,
+                Waiting::Overdue => from == node && matches!(to, Node::Controller | Node::ZooKeeper),
+                _ => false,
+            };
+            is_own.then_some(waiting)
+        })
+    }
+
+    pub fn between(&self, sender: Node, receiver: Node) -> impl Iterator<Item = Waiting> {
+        let of_link = self
+            .0
+            .iter()
+            .filter(move |(from, to, _)| (*from, *to) == (sender, receiver));
+        of_link.map(|(.., waiting)| *waiting)
+    }
+}
+
+fn of_message(state: &State<'_>, from: Node, lane: Lane, message: &Msg) -> Waiting {
+    let log = if let Node::Broker(id) = from {
+        state.replica(id).map(|(_, log)| log)
+    } else {
+        None
+    };
+    match message {
+        Msg::Fetch(fetch) if fetch.partition == state.partition => {
+            match log.is_some_and(|log| fetch.from > log.end()) {
+                true => Waiting::FetchBeyondEnd,
+                false => Waiting::Fetch(fetch.epoch.and_then(|epoch| state.age(epoch))),
+            }
+        }
+        Msg::Fetched(fetched) if fetched.partition == state.partition => of_fetch_response(state, fetched, log),
+        Msg::AlterPartition(proposal) if proposal.partition == state.partition => {
+            match state
+                .current
+                .is_some_and(|current| current.partition_epoch == proposal.partition_epoch)
+            {
+                true => Waiting::IsrProposal,
+                false => Waiting::OldIsrProposal,
+            }
+        }
+        Msg::Altered(response) if response.result.is_ok() => Waiting::IsrAccepted,
+        Msg::Altered(_) => Waiting::IsrRefused,
+        Msg::LeaderAndIsr(request) if request.partition == state.partition => {
+            Waiting::LeaderAndIsr(state.age(request.state.leader_epoch))
+        }
+        Msg::StopReplica(_) => Waiting::StopReplica,
+        Msg::Raft(message) => Waiting::Quorum(discriminant(message)),
+        _ if from == Node::ZooKeeper => Waiting::FromZooKeeper,
+        _ if matches!(lane, Lane::Metadata | Lane::Channel) => Waiting::Metadata,
+        _ if matches!(lane, Lane::Control | Lane::Session) && matches!(from, Node::Broker(_)) => {
+            Waiting::ToControlPlane
+        }
+        _ => Waiting::Other(discriminant(message)),
+    }
+}
+
+fn of_fetch_response(state: &State<'_>, response: &Fetched, leader_log: Option<&Log>) -> Waiting {
+    let FetchResult::Records { batches, .. } = &response.result else {
+        return Waiting::OtherFetchResponse;
+    };
+    let is_kept = |batch| leader_log.is_some_and(|log| log.batches().contains(batch));
+    match batches.is_empty() {
+        true => Waiting::OtherFetchResponse,
+        false if !batches.iter().all(is_kept) || response.topic != state.metadata.topic_id(state.topic()) => {
+            Waiting::RecordsThatAreGone
+        }
+        false => Waiting::Records(response.epoch.and_then(|epoch| state.age(epoch))),
+    }
+}
