@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use checker::cluster;
-use checker::exact::Question;
+use checker::exact::{self, ExactOptions, Question};
 use models::Kafka;
 use sim_core::Registered;
 use sim_core::trace::Decision;
@@ -41,18 +41,17 @@ pub fn search(
         refuse_flags_of_breadth_first(args)?;
         in_order(call, args, question, order)
     };
-    // A second search would need its own checkpoint, and the other processes.
+    // A world that needs a checkpoint or several processes is too large for a second search.
     let is_alone = args.checkpoint.is_none() && args.workers.is_none();
     if let Some(loss) = loss.filter(|_| is_alone && outcome.report.verdict == SearchVerdict::Holds) {
-        outcome.accepted_loss = search_accepted_loss(call, args, question, loss)?;
+        outcome.accepted_loss = search_accepted_loss(call, question, loss)?;
     }
     Ok(outcome)
 }
 
-/// Searches the same world again, for a loss that Kafka accepts.
+/// Searches the same world again, for a loss that Kafka accepts. The default search does that in a fraction of the time.
 fn search_accepted_loss(
     call: &Call<'_>,
-    args: &Check,
     question: &Question<'_>,
     loss: Registered<Kafka>,
 ) -> Result<AcceptedLoss, CallError> {
@@ -63,13 +62,13 @@ fn search_accepted_loss(
         ..*question
     };
     let mut monitor = Monitor::new(&call.settings);
-    let world = Reductions::of(&call.settings, args, &question).world(&call.settings, &question);
-    let search = BfsOptions {
-        on_violation: OnViolation::Stop,
-        ..bounds(call, args, &monitor)
+    let options = ExactOptions {
+        threads: call.settings.jobs(),
+        max_memory: Some(monitor.memory.of_search()),
+        ..ExactOptions::default()
     };
-    let report = cluster::search(&search, &world, &mut |reached| monitor.explicit(reached));
-    Ok(match report.map_err(refusal)?.verdict {
+    let report = exact::search(&question, &options, &mut |reached| monitor.exact(reached));
+    Ok(match report.map_err(refusal)?.summary().verdict {
         SearchVerdict::Violated { trace, .. } => AcceptedLoss::Found(trace),
         SearchVerdict::Holds => AcceptedLoss::None,
         SearchVerdict::Inconclusive(_) => AcceptedLoss::Undecided,
