@@ -3,8 +3,8 @@
 
     python3 benches/proved.py target/release/sim SECONDS [FAULT..]
 
-SECONDS limits the processor time of each search. Rows that are decided, or that had as much time before, are kept. So a second call with more
-seconds continues the table, and an interrupted call loses one row. With kinds of faults, only their pairs are searched.
+SECONDS limits the processor time of each search. Rows that are decided, or that had as much time before, are kept. So a second call
+with more seconds continues the table, and an interrupted call loses one row. With kinds of faults, only their pairs are searched.
 Remove docs/proved.json after a change of the model.
 """
 
@@ -125,7 +125,8 @@ def section(preset: str, rows: list[Row]) -> str:
     lines = "\n".join(map(line, rows))
     return f"""## {preset}
 
-Of {len(rows)} pairs, safety holds for {holding}, is violated for {violated}, and is undecided for {len(rows) - holding - violated}. Liveness is violated for {stuck}.
+Of {len(rows)} pairs, safety holds for {holding}, is violated for {violated}, and is undecided for {len(rows) - holding - violated}.
+Liveness is violated for {stuck}.
 
 | `--faults` | safety | liveness | accepted loss | states | time |
 |---|---|---|---|---|---|
@@ -140,14 +141,15 @@ def page(rows: list[Row]) -> str:
     return f"""# What is proved
 
 Each row is one [search](search.md) of the cluster below, with at most these two faults and with all properties that Kafka promises.
-It says nothing about more faults, records or partitions, or about operator commands and snapshots. [Differences from Kafka](fidelity.md) apply.
+It says nothing about more faults, records or partitions, or about operator commands and snapshots.
+[Differences from Kafka](fidelity.md) apply.
 
 ```ron proved.ron
 {scenario}
 ```
 
-- **violated:** `sim explain` names the cause of the trace, and [Findings](findings.md) has the known defects. If liveness is violated, a second search
-  checks safety alone, and the row has the time of both.
+- **violated:** `sim explain` names the cause of the trace, and [Findings](findings.md) has the known defects.
+  If liveness is violated, a second search checks safety alone, and the row has the time of both.
 - **undecided:** the search was stopped after the time in its row, or has ended at a violation of safety. More time decides more rows.
 - **only at rest:** no quiescent state violates a liveness property, but fair cycles are undecided.
 - **accepted loss:** whether a run loses an acknowledged record in a way that Kafka accepts.

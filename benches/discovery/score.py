@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Counts the bugs that each strategy of `sim explore` finds without a hint, within 1 and within 5 seconds of one thread.
 
-The three scenarios beside this file are general: no fault or property is chosen for a bug. Each line of a table turns one bug on in one of them:
+The three scenarios beside this file are general: no fault or property is chosen for a bug.
+Each line of a table turns one bug on in one of them:
 
   world, switches   the scenario, and the rules of the bug
   fix               the rules that cure it
@@ -20,21 +21,21 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
-from typing import NotRequired, TypedDict
+from typing import TypedDict
 
 HERE = Path(__file__).resolve().parent
 LIMITS = (1, 5)
 
 
-class Bug(TypedDict):
+class Bug(TypedDict, total=False):
     """A line of a table."""
 
     bug: str
     world: str
-    switches: NotRequired[dict[str, str]]
-    fix: NotRequired[dict[str, str]]
-    command: NotRequired[str]
-    omit: NotRequired[list[str]]
+    switches: dict[str, str]
+    fix: dict[str, str]
+    command: str
+    omit: list[str]
 
 
 def scenario(bug: Bug, is_fixed: bool) -> str:
