@@ -9,7 +9,7 @@ Each line of a table turns one bug on in one of them:
   command           an operator's command that it needs. A defect without a switch would hide all others if the scenario had that command
   omit              properties that fail with the fix, too
 
-A bug counts if a violation is found and its trace replays. Times are processor times.
+A bug counts if a violation is found and its trace replays. Times are processor times. The script needs Linux.
 """
 
 import argparse
@@ -53,14 +53,11 @@ def scenario(bug: Bug, is_fixed: bool) -> str:
 
 def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
     """Returns the processor time until the first violation, or None if there is none within the last limit."""
-
-    def limit_time() -> None:
-        resource.setrlimit(resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
-
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "world.ron").write_text(text)
         command = [str(sim), "explore", "world.ron", "--no-config", "--jobs", "1", "--budget", "10min", "--no-shrink", *flags]
-        process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, preexec_fn=limit_time)
+        process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        resource.prlimit(process.pid, resource.RLIMIT_CPU, (LIMITS[-1], LIMITS[-1]))
         _, status, used = os.wait4(process.pid, 0)
         if os.WIFSIGNALED(status):
             return None
@@ -89,7 +86,7 @@ def main() -> None:
         cells = ""
         for sampler, found in times.items():
             seconds = seconds_to_find(given.sim.resolve(), scenario(bug, given.fixed), ["--sampler", sampler, "--seed", given.seed])
-            found += [] if seconds is None else [seconds]
+            found.extend([] if seconds is None else [seconds])
             cells += f"{'-' if seconds is None else f'{seconds:.2f} s':>10}"
         print(f"{bug['bug']:22}{cells}", flush=True)
     for limit in LIMITS:
