@@ -6,15 +6,14 @@ use std::process::ExitCode;
 use checker::cluster::interned;
 use checker::properties::{REGISTERED, STEP};
 use checker::reduction::Steps;
-use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
+use models::config::{ClientKind, Config};
 use models::rules::preset;
 use models::terms::faults::{Fault, Faults};
-use models::terms::ids::Partition;
 
 #[path = "../tests/steps_at_once/whole.rs"]
 mod whole;
 
-use whole::{Difference, compare};
+use whole::{Difference, compare, reader};
 
 const PRESETS: [&str; 5] = ["kraft-4.4", "kraft-3.7", "kraft-3.3", "kip-320", "hw-truncation"];
 /// Larger worlds are skipped.
@@ -40,15 +39,7 @@ fn config(name: &str, size: Size, faults: &[Fault]) -> Config {
     config.faults = faults.iter().fold(Faults::default(), |all, fault| all.with(*fault, 1));
     match (size, &mut config.clients[0].kind) {
         (Size::Retry, ClientKind::Producer(producer)) => producer.retries = 1,
-        (Size::Consumer, _) => config.clients.push(ClientConfig {
-            name: "reader".to_owned(),
-            kind: ClientKind::Consumer(ConsumerConfig {
-                partition: Partition(0),
-                reset: Reset::Earliest,
-                wants: Wants::Records,
-                nearby: Default::default(),
-            }),
-        }),
+        (Size::Consumer, _) => config.clients.push(reader()),
         (Size::Smallest | Size::Retry | Size::ThreeBrokers, _) => {}
     }
     config

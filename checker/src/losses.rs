@@ -334,3 +334,9 @@ fn leads(world: &World<'_>, id: BrokerId, partition: Partition) -> bool {
     let role = world.get(Slot::Replica(id, partition));
     runs && matches!(role, Value::Replica(replica) if matches!(replica.role, Role::Leader(_)))
 }
+
+/// Returns the number of acknowledged records that are gone.
+pub fn records_gone(world: &World<'_>) -> u64 {
+    let missing = Acknowledged::of(world).missing(world).into_iter();
+    missing.filter(|one| matches!(one.fate, Fate::Gone { .. })).count() as u64
+}

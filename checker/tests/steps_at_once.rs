@@ -9,7 +9,7 @@ use checker::properties::{REGISTERED, STEP};
 use checker::reduction::{Class, Obstacle, Steps, Unsupported, shortened};
 use checker::watch::Watch;
 use models::Kafka;
-use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, Reset, TimeModel, Wants};
+use models::config::{Config, Control, TimeModel};
 use models::message::Command;
 use models::message::{Lane, Msg};
 use models::rules::{Features, is_readable, preset};
@@ -24,7 +24,7 @@ use sim_search::engine::{BfsOptions, SearchVerdict};
 use sim_search::interned::{AtOnce, Interned, InternedSystem};
 
 use crate::coordinators::{CLASSIC, CONSUMER};
-use whole::{Counts, Difference, compare};
+use whole::{Counts, Difference, compare, reader};
 
 const STATES_MAX: usize = 200_000;
 
@@ -161,15 +161,7 @@ fn steps_at_once_commute_with_a_lower_minimum_isr() {
 #[test]
 fn steps_at_once_commute_with_reads_that_take_two_steps() {
     let mut config = world(rules("kip-320"), &[(Fault::Kill, 1)]);
-    config.clients.push(ClientConfig {
-        name: "reader".to_owned(),
-        kind: ClientKind::Consumer(ConsumerConfig {
-            partition: Partition(0),
-            reset: Reset::Earliest,
-            wants: Wants::Records,
-            nearby: Default::default(),
-        }),
-    });
+    config.clients.push(reader());
     compare(&reduced(&config), 5 * STATES_MAX).expect("a reduced search covers all states");
 }
 

@@ -5,6 +5,8 @@ use std::ops::ControlFlow;
 
 use checker::cluster::search;
 use models::Kafka;
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, Reset, Wants};
+use models::terms::ids::Partition;
 use sim_search::engine::BfsOptions;
 use sim_search::interned::{Interned, Successors};
 use sim_search::search::OnViolation;
@@ -133,5 +135,18 @@ impl Whole {
             self.steps(at).iter().filter(|step| !has_counterpart(step)).count()
         };
         unstored.map(without).sum()
+    }
+}
+
+/// Returns a consumer of the first partition.
+pub fn reader() -> ClientConfig {
+    ClientConfig {
+        name: "reader".to_owned(),
+        kind: ClientKind::Consumer(ConsumerConfig {
+            partition: Partition(0),
+            reset: Reset::Earliest,
+            wants: Wants::Records,
+            nearby: Default::default(),
+        }),
     }
 }

@@ -109,3 +109,13 @@ pub fn witnesses_json<A>(report: &SearchReport<A>) -> Value {
         |(name, depth)| json!({ "name": name, "reached": depth.is_some(), "depth": depth }),
     )
 }
+
+/// Describes a running search of single states after this many seconds.
+pub fn progress_line(reached: sim_search::search::Progress, seconds: u64) -> String {
+    let (states, frontier) = (grouped(reached.states), grouped(reached.frontier));
+    let speed = grouped(reached.states as u64 / seconds);
+    format!(
+        "{states} states, frontier {frontier}, depth {}, {speed} states/s",
+        reached.depth
+    )
+}

@@ -1,8 +1,7 @@
 //! The exploration of one seed: each run continues a state of the archive, and offers the state after each move to it.
 
 use checker::explore::{Found, Plan, RunOutcome};
-use checker::losses::{Acknowledged, Fate};
-use models::World;
+use checker::losses::records_gone;
 use models::config::Config;
 use sim_core::Purpose;
 
@@ -146,11 +145,4 @@ impl Exploration<'_, '_> {
             decisions: decisions.collect(),
         })
     }
-}
-
-fn records_gone(world: &World<'_>) -> u64 {
-    let missing = Acknowledged::of(world).missing(world).into_iter();
-    missing
-        .filter(|record| matches!(record.fate, Fate::Gone { .. }))
-        .count() as u64
 }

@@ -14,7 +14,7 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Candidate, Enabled, Fingerprint, Purpose, Sampler, Scratch, Selected, Stream};
 
 use super::{Plan, SamplerKind};
-use crate::losses::{Acknowledged, Fate};
+use crate::losses::records_gone;
 use crate::quiescence::{Alone, Ending, Order, let_alone};
 use crate::sample::strategy::{ClassUniform, EVENTS_MAX, Pct, Pos, StateArchive, Swarm, TimedRun, Uniform};
 use crate::sample::{WorldRun, sample};
@@ -165,7 +165,7 @@ impl<'c> Runner<'c> {
             journal.end(&mut world, &mut rest);
         }
         if journal.outcome.found.is_none() {
-            journal.outcome.lost = lost(&world);
+            journal.outcome.lost = records_gone(&world);
         }
         SEED_UNDER_WAY.set(None);
         journal.outcome.reads = self.reads | self.config.reads.take();
@@ -223,12 +223,6 @@ impl<'c> Runner<'c> {
         };
         WorldRun::new(world, sampler, seed, self.watch.step_properties.clone())
     }
-}
-
-/// Returns the number of acknowledged records that are gone.
-fn lost(world: &World<'_>) -> u64 {
-    let missing = Acknowledged::of(world).missing(world).into_iter();
-    missing.filter(|one| matches!(one.fate, Fate::Gone { .. })).count() as u64
 }
 
 /// Ends a run early if processes that are down stay down.

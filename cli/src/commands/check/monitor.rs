@@ -7,6 +7,7 @@ use checker::exact::ExactProgress;
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Progress as SearchProgress;
 
+use crate::commands::search_report::progress_line;
 use crate::interrupt;
 use crate::memory::MemoryLimit;
 use crate::output::{counted, grouped};
@@ -28,14 +29,7 @@ impl Monitor {
     }
 
     pub fn explicit(&mut self, reached: SearchProgress) -> ControlFlow<()> {
-        self.tick(|seconds| {
-            let (states, frontier) = (grouped(reached.states), grouped(reached.frontier));
-            let speed = grouped(reached.states as u64 / seconds);
-            format!(
-                "{states} states, frontier {frontier}, depth {}, {speed} states/s",
-                reached.depth
-            )
-        })
+        self.tick(|seconds| progress_line(reached, seconds))
     }
 
     pub fn exact(&mut self, reached: ExactProgress) -> ControlFlow<()> {

@@ -13,9 +13,9 @@ use super::quorum_report::QuorumReport;
 use super::quorum_report::{Bounds, ChangedSwitches, properties};
 use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
+use crate::commands::search_report::progress_line;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::interrupt;
-use crate::output::grouped;
 use crate::progress::Progress;
 
 /// The models of a quorum with their descriptions.
@@ -79,14 +79,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     };
     let mut progress = Progress::new(call.settings.verbosity);
     let searched = subject.search(args.property.as_deref(), bounds.reduced, &search, &mut |come| {
-        progress.tick(|seconds| {
-            let (states, frontier) = (grouped(come.states), grouped(come.frontier));
-            let speed = grouped(come.states as u64 / seconds);
-            format!(
-                "{states} states, frontier {frontier}, depth {}, {speed} states/s",
-                come.depth
-            )
-        });
+        progress.tick(|seconds| progress_line(come, seconds));
         interrupt::flow()
     });
     drop(progress);
