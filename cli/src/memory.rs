@@ -44,6 +44,12 @@ impl MemoryLimit {
         self.bytes.saturating_sub(PROGRAM_BYTES) / 4 * 3
     }
 
+    /// Like [`of_search`](Self::of_search), for the symbolic search. Its collections leave gaps in the heap, so the process takes up
+    /// to 1.4 times the estimate. With half, the estimate ends the search well before the measured memory does.
+    pub fn of_symbolic_search(&self) -> u64 {
+        self.bytes.saturating_sub(PROGRAM_BYTES) / 2
+    }
+
     /// Returns the resident memory of the process in bytes, or 0 if the system does not report it.
     pub fn resident(&mut self) -> u64 {
         let Ok(own) = sysinfo::get_current_pid() else { return 0 };

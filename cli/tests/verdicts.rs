@@ -176,7 +176,7 @@ fn a_depth_first_search_decides_liveness_too() {
 #[test]
 fn a_search_at_its_memory_limit_names_the_largest_budget_that_it_has_decided() {
     let folder = Folder::with_scenarios();
-    let line = "scenarios/worlds/two-records.ron --faults kill=3 --max-mem 100MiB";
+    let line = "scenarios/worlds/two-records.ron --faults kill=3 --max-mem 192MiB";
     let (text, answer) = check(&folder, &format!("{line} --jobs 1"), 3);
     assert_first_line(&text, "INCONCLUSIVE: stopped at ");
     assert!(

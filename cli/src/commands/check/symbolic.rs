@@ -33,7 +33,7 @@ pub fn search(
     let mut monitor = Monitor::new(&call.settings);
     let options = ExactOptions {
         threads: call.settings.jobs(),
-        max_memory: Some(monitor.memory.of_search()),
+        max_memory: Some(monitor.memory.of_symbolic_search()),
         tolerated: loss.into_iter().collect(),
         ..ExactOptions::default()
     };
@@ -41,6 +41,10 @@ pub fn search(
     let found = found.map_err(|error| CallError::io(error.to_string()))?;
     let mut report = found.summary();
     monitor.explain(&mut report.verdict);
+    if monitor.memory.is_reached() {
+        call.out
+            .hint("the measured memory of the process has ended the search, so its counts can differ between runs");
+    }
     let mut outcome = SearchOutcome::new(report, found.values.clone(), call.settings.number("max-states"));
     outcome.unreached = found.unreached();
     let Some(symbolic) = &found.symbolic else {
