@@ -322,6 +322,16 @@ features! {
     elected_controller_starts: Switch = Off, ZooKeeper, "no release, KAFKA-13407";
     /// A ZooKeeper-mode controller rejects a reassignment that would remove every in-sync replica of a partition.
     reassignment_in_sync: Switch = Off, ZooKeeper, "no release, KAFKA-14424";
+    /// An election from the ELR clears the ELR if the new leader alone is enough for min.insync.replicas.
+    elr_cleared_by_election: Switch = Off, Kraft, "no release";
+    /// Setting min.insync.replicas raises the partition epoch, so that a leader with the old value cannot change the ISR.
+    min_isr_epoch: Switch = Off, Kraft, "no release";
+    /// The report of a replica's directory can elect this replica.
+    report_elects: Switch = Off, Kraft, "no release";
+    /// A new ZooKeeper-mode controller removes brokers without a replica from the ISR.
+    failover_trims_isr: Switch = Off, ZooKeeper, "no release";
+    /// A ZooKeeper-mode broker stops leading a partition when its metadata shows that it has no replica any more.
+    removed_leader_stops: Switch = Off, ZooKeeper, "no release";
 }
 
 /// Whether a switch has an effect under this control plane.

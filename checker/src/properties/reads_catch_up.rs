@@ -21,7 +21,7 @@ pub const ABOUT: About = About {
     claim: "Under a serving leader, a consumer that keeps polling receives every committed record.",
     formula: "□(∃ Live leader) ∧ □◇(c polls) ∧ r is committed ⇝ c gets r",
     assumptions: "checked when the cluster is quiescent: from there, the consumer polls again and again, and its \
-                  preferred read replica expires once (`metadata.max.age.ms`); not checked with a clock, while \
+                  metadata and preferred read replica expire once (`metadata.max.age.ms`); not checked with a clock, while \
                   brokers repeat the same steps for ever, or for a consumer that stops with an error when its \
                   position is out of range",
     source: "KIP-392, KAFKA-13778, KAFKA-15390; AbstractFetch.selectReadReplica",
@@ -73,7 +73,7 @@ fn reader<'w>(world: &'w World<'_>, id: ClientId) -> Option<&'w Consuming> {
 }
 
 /// Whether polls alone bring the client to `end`. Its behaviour depends only on its own state, so a repeated state
-/// repeats forever. The only exception is a preferred read replica, which expires.
+/// repeats forever. The only exceptions are its metadata and a preferred read replica, which expire.
 fn comes_to(world: &World<'_>, id: ClientId, end: Offset) -> bool {
     let (mut world, mut scratch) = (world.clone(), Scratch::default());
     let mut ask = |world: &mut World<'_>, offer: Offer<models::Kafka>| {
@@ -95,6 +95,8 @@ fn comes_to(world: &World<'_>, id: ClientId, end: Offset) -> bool {
             seen.clear();
             let old = Offer::new(Action::Fire(me, Timer::ReadReplica));
             ask(&mut world, old.step(me, Input::Fired(Timer::ReadReplica)));
+            let refresh = Offer::new(Action::Command(me, Command::Refresh));
+            ask(&mut world, refresh.step(me, Input::Commanded(Command::Refresh)));
         } else {
             seen.push(now);
         }

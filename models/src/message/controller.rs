@@ -59,10 +59,7 @@ pub struct AlterPartition {
 impl AlterPartition {
     /// The id that the response refers to.
     pub fn id(&self) -> ProposalId {
-        ProposalId {
-            leader_epoch: self.leader_epoch,
-            turn: self.turn,
-        }
+        ProposalId::new(self.topic, self.leader_epoch, self.turn)
     }
 }
 
@@ -86,8 +83,20 @@ impl fmt::Display for AlterPartition {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ProposalId {
     pub leader_epoch: LeaderEpoch,
-    /// How many times the leader had switched to another controller.
+    /// Counts how often the leader had switched to another controller. Each topic of the same name counts from another value.
     pub turn: u8,
+}
+
+impl ProposalId {
+    /// Returns the id of a proposal. It differs for a topic that was deleted and created again, because Kafka's
+    /// `Partition.submitAlterPartition` gives the response to the object that has asked.
+    pub fn new(topic: TopicId, leader_epoch: LeaderEpoch, turn: u8) -> Self {
+        let first_turn = topic.0.reverse_bits();
+        Self {
+            leader_epoch,
+            turn: first_turn.wrapping_add(turn),
+        }
+    }
 }
 
 /// The response to an ISR proposal.

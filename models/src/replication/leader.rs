@@ -263,11 +263,7 @@ pub fn on_alter_partition_response(mut at: PartitionSide<'_>, cx: &mut Context<'
     let Role::Leader(leading) = &mut at.replica.role else {
         return;
     };
-    let own = ProposalId {
-        leader_epoch: at.replica.leader_epoch,
-        turn: leading.turn,
-    };
-    if altered.to != own {
+    if altered.to != ProposalId::new(at.log.topic(), at.replica.leader_epoch, leading.turn) {
         return;
     }
     let skips = cx.config().has_zookeeper()

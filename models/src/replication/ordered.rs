@@ -117,12 +117,25 @@ pub fn on_stop_replica(mut at: OrderedSide<'_>, cx: &mut Context<'_>, request: &
 
 /// Retries ISR expansions after an `UpdateMetadata` request.
 pub fn on_metadata_updated(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
+    stop_if_removed(&mut at, cx);
     at.retry_expansions(cx);
+}
+
+/// Ends the leadership of a broker that has missed the `StopReplica` request of a reassignment. No release does this.
+fn stop_if_removed(at: &mut PartitionSide<'_>, cx: &mut Context<'_>) {
+    let state = at.cluster().partition(at.partition);
+    let is_removed =
+        state.is_some_and(|state| !state.replicas.contains(&at.me) && state.leader_epoch > at.replica.leader_epoch);
+    let leads = matches!(at.replica.role, Role::Leader(_));
+    if leads && is_removed && cx.config().rules(at.me).removed_leader_stops().is_on() {
+        at.turn(cx, Role::Follower(Following::default()), None);
+    }
 }
 
 /// Sends an unanswered proposal again, or retries refused expansions, after a new controller or a new ZooKeeper
 /// session.
 pub fn on_resend_isr_change(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
+    stop_if_removed(&mut at, cx);
     match &at.replica.role {
         Role::Leader(leading) if leading.asked && leading.pending.is_some() => at.propose_again(cx),
         Role::Leader(_) | Role::Follower(_) | Role::Offline => at.retry_expansions(cx),

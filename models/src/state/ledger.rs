@@ -188,14 +188,14 @@ impl Ledger {
             }
             Fact::Committed {
                 partition,
+                epoch,
                 records,
                 quorum,
                 min_isr,
                 ..
             } => {
                 let copies = (*min_isr).min(quorum.len() as u8);
-                let promises = self.of(*partition);
-                records.iter().for_each(|stored| promises.commit(*stored, copies));
+                self.of(*partition).commit_all(*epoch, records, copies);
             }
             Fact::Acked {
                 partition,
@@ -305,6 +305,17 @@ impl Promises {
         self.read = self.read.split_off(&below);
         self.gave_way = self.gave_way.split_off(&below);
         self.lost_early.retain(|(offset, ..)| *offset >= below);
+    }
+
+    /// Records a new high watermark of the leader of `epoch`.
+    fn commit_all(&mut self, epoch: LeaderEpoch, records: &[Stored], copies: u8) {
+        let is_deposed = self.decided.is_some_and(|(latest, _)| epoch < latest);
+        for stored in records {
+            // A deposed leader counts old fetches, so it does not renew a promise whose copies are lost meanwhile.
+            if !(is_deposed && self.committed_at(stored.offset) == Some(stored)) {
+                self.commit(*stored, copies);
+            }
+        }
     }
 
     fn commit(&mut self, stored: Stored, copies: u8) {

@@ -169,12 +169,18 @@ pub fn on_assign(
         ..PartitionTarget::default()
     };
     let mut batch = Batch::new();
+    let sees_new_directory = cx.config().controller_rules().report_elects().is_on();
+    if sees_new_directory {
+        at.put(&mut batch, Record::Placed(partition, id));
+    }
     let change = at.change(cx, &mut batch, partition, targets);
     if change.is_empty() {
         batch.log.push(LogRecord::Directories(partition, id));
         at.put(&mut batch, Record::Partition(partition, change.merged(&state)));
     }
-    at.put(&mut batch, Record::Placed(partition, id));
+    if !sees_new_directory {
+        at.put(&mut batch, Record::Placed(partition, id));
+    }
     at.commit(cx, batch, None);
 }
 

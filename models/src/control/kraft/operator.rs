@@ -328,10 +328,11 @@ impl ControllerSide<'_> {
         let Some(state) = self.controller.cluster.partition(partition) else {
             return;
         };
-        if state.elr.is_empty() && state.last_known_elr.is_empty() {
+        let rules = cx.config().controller_rules();
+        if state.elr.is_empty() && state.last_known_elr.is_empty() && !rules.min_isr_epoch().is_on() {
             return;
         }
-        if state.leader.is_none() && cx.config().controller_rules().elr_leaderless().is_on() {
+        if state.leader.is_none() && rules.elr_leaderless().is_on() {
             return;
         }
         let mut next = state.clone();

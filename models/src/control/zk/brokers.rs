@@ -55,12 +55,29 @@ impl KafkaControllerSide<'_> {
         self.update_metadata(cx, &alive, &[], MetadataReason::Beginning);
         self.bring_online(cx, &alive);
         let mut plan = Plan::new(Then::Nothing);
+        self.trim_isrs(cx, tree, &mut plan);
         for id in cx.config().broker_ids().filter(|id| !alive.contains(id)) {
             self.remove_replicas(cx, tree, &mut plan, id);
         }
         self.elect_offline(cx, tree, &mut plan);
         self.carry_out(cx, plan);
         self.go_on(cx);
+    }
+
+    /// Plans the removal of ISR members without a replica. A controller leaves one behind if it fails between the two writes of a
+    /// cancelled reassignment. No release does this.
+    fn trim_isrs(&self, cx: &Context<'_>, cluster: &Cluster, plan: &mut Plan) {
+        let round = plan.next_round();
+        for (partition, state) in cluster.partitions().filter(|(id, _)| !self.is_doomed(cx, *id)) {
+            let mut next = zk_election::next_epoch(state);
+            next.isr.retain(|id| state.replicas.contains(id));
+            next.leader = next.leader.filter(|id| next.isr.contains(id));
+            let is_trimmed = next.isr != state.isr && !next.isr.is_empty();
+            if is_trimmed && cx.config().rules(self.me).failover_trims_isr().is_on() {
+                let to = alive_replicas(cluster, &next);
+                plan.put(partition, Self::plain(next), round, to);
+            }
+        }
     }
 
     /// Sends replicas on these brokers their stored roles, and all brokers the states of their partitions.

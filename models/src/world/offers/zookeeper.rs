@@ -205,7 +205,8 @@ pub(super) fn told(config: &Config, offer: Offer<Kafka>, id: BrokerId, request: 
         MetadataReason::Beginning => Local::AskAgain(partition),
         MetadataReason::Change => Local::Told(partition),
     };
-    if config.pace == TimeModel::Clock && request.occasion == MetadataReason::Change {
+    let only_retries = request.occasion == MetadataReason::Change;
+    if config.pace == TimeModel::Clock && only_retries && !config.rules(id).removed_leader_stops().is_on() {
         return offer;
     }
     config
