@@ -36,7 +36,8 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
     }
     for id in world.config().client_ids() {
         let partition = world.config().target(id);
-        let Some(state) = quiet.cluster().partition(partition) else {
+        // With ZooKeeper, clients lose the leader of a topic as soon as its deletion is requested.
+        let Some((_, state)) = quiet.partitions().find(|(own, _)| *own == partition) else {
             continue;
         };
         let (Some(consuming), Some(leader)) = (reader(world, id), quiet.serving_leader(partition, state)) else {

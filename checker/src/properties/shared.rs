@@ -7,6 +7,7 @@ use models::client::{Client, Work};
 use models::config::Config;
 use models::consensus::raft;
 use models::decisions::partition_change::Choice;
+use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
 use models::replication::{Leading, Replica, Role};
 use models::state::application::Subscriber;
@@ -178,14 +179,16 @@ pub fn is_governed(world: &World<'_>) -> bool {
         Value::RaftManager(at) => at,
         other => panic!("the slot of a member of the quorum holds {other:?}"),
     };
-    let takes_part = |id| {
-        let member = &manager(id).member;
-        member.leads() || matches!(member.role, raft::member::Role::Follower(_))
+    let takes_part = |voter: &&VoterKey| {
+        let member = &manager(voter.id).member;
+        // With a new disk, a controller is an observer, although the voters have its id (KIP-853).
+        let is_voter = roster.raft.rules.is_same(voter, member.key(voter.id));
+        is_voter && (member.leads() || matches!(member.role, raft::member::Role::Follower(_)))
     };
     let active = roster.controllers().map(|(id, _)| id).find(|id| is_active(*id));
     active.is_some_and(|id| {
         let voters = roster.voters(&manager(id).log);
-        let part = voters.iter().filter(|voter| takes_part(voter.id)).count();
+        let part = voters.iter().filter(takes_part).count();
         part > voters.len() / 2
     })
 }

@@ -60,7 +60,7 @@ impl PartitionChangeBuilder<'_> {
                 (Some(leader), Choice::Clean) if isr.is_empty() => {
                     isr.push(leader);
                     elr.retain(|id| *id != leader);
-                    // Kafka fills the ELR before it elects. That is safe as long as a lower minimum clears the ELR.
+                    // Kafka fills the ELR before it elects, which is safe as long as a lower minimum clears the ELR.
                     let commits_alone = !elr.is_empty() && self.min_isr <= 1;
                     if commits_alone && self.features.elr_cleared_by_election().is_on() {
                         elr.clear();
