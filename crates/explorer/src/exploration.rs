@@ -7,6 +7,7 @@ use sim_core::Purpose;
 
 use crate::archive::{Archive, EntryId};
 use crate::ending;
+use crate::exact::{Exact, search_exactly};
 use crate::moves::{Departures, Walk};
 use crate::random::Random;
 use crate::scope::Scope;
@@ -19,6 +20,8 @@ const MOVES_MAX: usize = 4;
 const ENDING_PERCENT: u64 = 30;
 /// An exploration that has met no new view in this many runs is over. In a small scenario, that comes long before its last event.
 const IDLE_RUNS_MAX: u64 = 2_000;
+/// The work of the exact search of a smallest part. It takes some tenths of a second.
+const EXACT_WORK: u64 = 500_000;
 
 /// A state of the archive.
 struct Entry {
@@ -42,10 +45,36 @@ struct Exploration<'c, 's> {
     lost: u64,
 }
 
-/// Explores the scope of a seed, until the first violation.
+/// Explores the scope of a seed, until the first violation. `config` is the caller's own copy of the plan's configuration.
 pub fn explore(config: &Config, plan: &Plan<'_>, seed: u64, is_stopped: &dyn Fn() -> bool) -> RunOutcome {
-    config.reads.take();
     let scope = Scope::of(config, seed);
+    let mut outcome = explore_scope(config, plan, (seed, &scope), is_stopped);
+    if scope.is_smallest && outcome.found.is_none() && !is_stopped() {
+        let config = &scope.narrowed(config);
+        if let Exact::Violated(found) = search_exactly(&Plan { config, ..*plan }, EXACT_WORK) {
+            (outcome.found, outcome.lost) = (Some(found), 0);
+        }
+    }
+    outcome
+}
+
+/// Explores a scenario that is small already: with all its faults, and for at most this many events.
+pub fn explore_whole(plan: &Plan<'_>, seed: u64, events: u64) -> RunOutcome {
+    explore_scope(
+        plan.config,
+        plan,
+        (seed, &Scope::whole(plan.config, seed, events)),
+        &|| false,
+    )
+}
+
+fn explore_scope(
+    config: &Config,
+    plan: &Plan<'_>,
+    (seed, scope): (u64, &Scope),
+    is_stopped: &dyn Fn() -> bool,
+) -> RunOutcome {
+    config.reads.take();
     let mut simulation = Simulation::new(config, plan, scope.faults.clone());
     let root = Entry {
         snapshot: simulation.snapshot(),
@@ -56,7 +85,7 @@ pub fn explore(config: &Config, plan: &Plan<'_>, seed: u64, is_stopped: &dyn Fn(
     };
     let mut exploration = Exploration {
         diagnosis: Diagnosis::new(&simulation.world, scope.partition),
-        walk: Walk::new(simulation, Random::new(seed, Purpose::Schedule), &scope),
+        walk: Walk::new(simulation, Random::new(seed, Purpose::Schedule), scope),
         archive: Archive::new(root),
         latest: EntryId::ROOT,
         steps_max: plan.steps_max,

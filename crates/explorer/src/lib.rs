@@ -10,6 +10,7 @@
 //! |---|---|
 //! | `scope` | the faults, the partition and the length of the exploration of a seed |
 //! | `exploration` | its loop of runs |
+//! | `exact` | the search of all states of the smallest parts |
 //! | `moves`, `faults`, `ending` | the departures of a run, and the check of liveness at its end |
 //! | `simulation` | a world that can be saved and restored |
 //! | `symptoms` | how a state differs from a healthy cluster |
@@ -18,6 +19,7 @@
 
 mod archive;
 mod ending;
+mod exact;
 mod exploration;
 mod faults;
 mod moves;
@@ -32,6 +34,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use checker::explore::{OnViolation, Plan, SeedRunner, Source};
 use models::config::Config;
 
+pub use exact::{Exact, search_exactly};
+pub use exploration::{explore, explore_whole};
 pub use shrink::shrink;
 
 /// The name of this strategy among the samplers.
@@ -62,7 +66,7 @@ impl Source for Explorer<'_> {
     fn runner<'r>(&'r self, config: &'r Config) -> SeedRunner<'r> {
         Box::new(move |seed, place| {
             let is_stopped = || self.first_violation.load(Ordering::Relaxed) < place || (self.is_stopped)();
-            let outcome = exploration::explore(config, self.plan, seed, &is_stopped);
+            let outcome = explore(config, self.plan, seed, &is_stopped);
             if outcome.found.is_some() && self.plan.on_violation == OnViolation::Stop {
                 self.first_violation.fetch_min(place, Ordering::Relaxed);
             }

@@ -13,6 +13,8 @@ use crate::random::Random;
 
 /// The share of the seeds that explore only a part of the faults.
 const PART_PERCENT: u64 = 65;
+/// One of so many seeds has a single fault or command, and also searches all states of that part.
+const SMALLEST_PART_EVERY: u64 = 16;
 /// The events of the shortest exploration, and how often that is doubled for the longest one.
 const EVENTS_MIN: u64 = 10_000;
 const DOUBLINGS_MAX: u32 = 6;
@@ -25,22 +27,61 @@ pub struct Scope {
     pub partition: Partition,
     /// The exploration ends with the first run after this many events.
     pub events: u64,
+    /// Whether the part is so small that the exact search follows.
+    pub is_smallest: bool,
 }
 
 impl Scope {
     pub fn of(config: &Config, seed: u64) -> Self {
         let mut random = Random::new(seed, Purpose::Faults);
-        let partitions: Vec<Partition> = config.all_partitions().collect();
-        let mut scope = Self {
-            faults: config.faults.clone(),
-            omitted: Vec::new(),
-            partition: random.pick(&partitions).unwrap_or(Partition(0)),
-            events: events(seed),
-        };
-        if random.percent(PART_PERCENT) {
+        let mut scope = Self::with_all_faults(config, &mut random, events(seed));
+        // These seeds have the shortest explorations.
+        if seed % SMALLEST_PART_EVERY == SMALLEST_PART_EVERY - 2 {
+            scope.keep_one(config, seed / SMALLEST_PART_EVERY, &mut random);
+        } else if random.percent(PART_PERCENT) {
             scope.reduce(config, &mut random);
         }
         scope
+    }
+
+    /// Returns a scope with all faults and commands, and with this length.
+    pub fn whole(config: &Config, seed: u64, events: u64) -> Self {
+        Self::with_all_faults(config, &mut Random::new(seed, Purpose::Faults), events)
+    }
+
+    fn with_all_faults(config: &Config, random: &mut Random, events: u64) -> Self {
+        let partitions: Vec<Partition> = config.all_partitions().collect();
+        Self {
+            faults: config.faults.clone(),
+            omitted: Vec::new(),
+            partition: random.pick(&partitions).unwrap_or(Partition(0)),
+            events,
+            is_smallest: false,
+        }
+    }
+
+    /// Keeps a single fault. The kinds take turns.
+    fn keep_one(&mut self, config: &Config, turn: u64, random: &mut Random) {
+        let allowed = config.faults.iter().filter(|(_, budget)| budget.allows());
+        let kinds: Vec<Fault> = allowed.map(|(fault, _)| fault).collect();
+        self.is_smallest = true;
+        let Some(position) = turn.checked_rem(kinds.len() as u64) else {
+            return;
+        };
+        self.faults = Faults::default().with(kinds[position as usize], 1);
+        self.omitted.clone_from(&config.admin);
+        if !self.omitted.is_empty() {
+            let kept = self.omitted[random.below(self.omitted.len())].clone();
+            self.omitted.retain(|command| *command != kept);
+        }
+    }
+
+    /// Returns the cluster with only the faults and commands of this scope.
+    pub fn narrowed(&self, config: &Config) -> Config {
+        let mut config = config.clone();
+        config.faults.clone_from(&self.faults);
+        config.admin.retain(|command| !self.omitted.contains(command));
+        config
     }
 
     /// Keeps some kinds of faults, and at most three of the operator's commands.
