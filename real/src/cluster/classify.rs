@@ -47,7 +47,8 @@ pub(super) fn request(bytes: &[u8], listener: Listener) -> (Option<NodeId>, Requ
         (Some(ApiKey::Fetch), Listener::Broker(_)) => {
             RequestKind::Held(Lane::Fetch, positions(bytes).unwrap_or_default())
         }
-        (Some(ApiKey::Fetch | ApiKey::FetchSnapshot), _) => RequestKind::Held(Lane::Metadata, Vec::new()),
+        (Some(ApiKey::Fetch), _) => RequestKind::Held(Lane::Metadata, positions(bytes).unwrap_or_default()),
+        (Some(ApiKey::FetchSnapshot), _) => RequestKind::Held(Lane::Metadata, Vec::new()),
         (Some(ApiKey::AlterPartition), _) => RequestKind::Held(Lane::Alter, Vec::new()),
         (Some(ApiKey::BrokerRegistration), _) => RequestKind::Registration,
         (Some(ApiKey::BrokerHeartbeat), _) => {
@@ -56,6 +57,11 @@ pub(super) fn request(bytes: &[u8], listener: Listener) -> (Option<NodeId>, Requ
         _ => RequestKind::Other,
     };
     (Some(from), kind)
+}
+
+/// Returns the version of a request.
+pub(super) fn version(bytes: &[u8]) -> Option<i16> {
+    short(bytes, 2)
 }
 
 fn short(bytes: &[u8], at: usize) -> Option<i16> {
@@ -76,7 +82,7 @@ fn node(client: &str) -> Option<NodeId> {
 
 /// Decodes a request. Versions that are newer than the library usually add only tagged fields.
 fn body<R: Decodable + HeaderVersion + Message>(bytes: &[u8]) -> Option<R> {
-    let version = short(bytes, 2)?.min(R::VERSIONS.max);
+    let version = version(bytes)?.min(R::VERSIONS.max);
     let mut rest = Bytes::copy_from_slice(bytes);
     RequestHeader::decode(&mut rest, R::header_version(version)).ok()?;
     R::decode(&mut rest, version).ok()

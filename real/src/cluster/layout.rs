@@ -13,7 +13,7 @@ use super::text::list;
 use crate::Error;
 
 /// These ports are below the range from which systems choose the ports of outgoing connections.
-const PORTS: Range<u16> = 21_000..23_000;
+const PORTS: Range<u16> = 21_000..32_768;
 /// The settings that recordings have without listing them, and small buffers.
 const COMMON: [(&str, &str); 8] = [
     ("num.network.threads", "2"),

@@ -23,6 +23,7 @@ mod poller;
 mod processes;
 pub mod relay;
 pub(crate) mod requests;
+mod shorten;
 mod text;
 mod tools;
 mod transcript;

@@ -1,6 +1,6 @@
 //! Relays all connections of a cluster on loopback, and delays the messages between its nodes on command.
 //!
-//! The relay never changes a message. It only delays a message or closes a connection, as a network can.
+//! The relay delays a message or closes a connection, as a network can. It changes only one kind of message: see `shorten`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read, Write};
@@ -15,6 +15,7 @@ use sim_formats::recording::NodeId;
 use super::Listener;
 pub use super::classify::Lane;
 use super::classify::{self, Position, RequestKind};
+use super::shorten::shortened;
 
 /// `socket.request.max.bytes`
 const FRAME_BYTES_MAX: usize = 100 << 20;
@@ -62,6 +63,8 @@ pub struct Connection {
     pub positions: Vec<Position>,
     /// Whether the sender has closed it while its request was held.
     pub is_orphan: bool,
+    /// The version of the last request.
+    version: i16,
     sockets: [TcpStream; 2],
 }
 
@@ -71,6 +74,8 @@ struct State {
     is_holding: bool,
     /// Brokers that fetch metadata freely.
     learning: BTreeSet<NodeId>,
+    /// The offset of the last metadata record that a broker may get.
+    metadata_limits: BTreeMap<NodeId, i64>,
     admissions: BTreeMap<NodeId, Admission>,
     /// The metadata offset in the last heartbeat of each broker.
     applied: BTreeMap<NodeId, i64>,
@@ -82,11 +87,18 @@ struct State {
 
 impl State {
     fn holds(&self, connection: &Connection) -> bool {
-        let is_learning = connection.from.is_some_and(|from| self.learning.contains(&from));
+        let is_beyond_limit = |limit| connection.positions.iter().any(|position| position.offset > limit);
+        let is_learning = connection.from.is_some_and(|from| self.learning.contains(&from))
+            && !self.metadata_limit(connection).is_some_and(is_beyond_limit);
         self.is_holding
             && connection
                 .lane
                 .is_some_and(|lane| lane != Lane::Metadata || !is_learning)
+    }
+
+    fn metadata_limit(&self, connection: &Connection) -> Option<i64> {
+        let from = connection.from.filter(|_| connection.lane == Some(Lane::Metadata))?;
+        self.metadata_limits.get(&from).copied()
     }
 
     fn close(&mut self, is_meant: impl Fn(u64, &Connection) -> bool) {
@@ -157,6 +169,14 @@ impl Relay {
     /// Lets exactly these brokers fetch metadata freely.
     pub fn let_learn(&self, brokers: BTreeSet<NodeId>) {
         self.change(|state| state.learning = brokers);
+    }
+
+    /// Keeps the metadata records after an offset from a broker, or ends that limit.
+    pub fn limit_metadata(&self, broker: NodeId, last: Option<i64>) {
+        self.change(|state| match last {
+            Some(last) => state.metadata_limits.insert(broker, last),
+            None => state.metadata_limits.remove(&broker),
+        });
     }
 
     pub fn admit(&self, broker: NodeId, admission: Admission) {
@@ -281,6 +301,7 @@ impl Shared {
             stage: Stage::Idle,
             positions: Vec::new(),
             is_orphan: false,
+            version: 0,
             sockets: [client.try_clone()?, server.try_clone()?],
         };
         let id = {
@@ -313,6 +334,7 @@ impl Shared {
         let frame = read_frame(client).ok()?;
         let (from, kind) = classify::request(&frame[4..], listener);
         let is_refused = self.record_request(id, from, kind)?;
+        self.lock().connections.get_mut(&id)?.version = classify::version(&frame[4..]).unwrap_or(0);
         if is_refused {
             thread::park_timeout(REFUSAL);
             return None;
@@ -354,7 +376,12 @@ impl Shared {
     fn relay_response(&self, id: u64, server: &TcpStream, mut client: &TcpStream) -> Option<()> {
         let frame = read_frame(server).ok()?;
         let mut state = self.lock();
-        match state.connections.get(&id)?.stage {
+        let known = state.connections.get(&id)?;
+        let limit = state.metadata_limit(known);
+        let frame = limit
+            .and_then(|last| shortened(&frame, known.version, last))
+            .unwrap_or(frame);
+        match known.stage {
             Stage::Passed(Reply::Lose) => return None,
             Stage::Passed(Reply::Hold) => state.set(id, Stage::ResponseHeld),
             Stage::Passed(Reply::Deliver) => state.set(id, Stage::Idle),

@@ -63,6 +63,8 @@ pub struct LiveCluster {
     open: BTreeSet<NodeId>,
     /// The brokers that no act keeps from sending heartbeats.
     serving: BTreeSet<NodeId>,
+    /// The number of each step so far, with the offset of the last metadata record before it.
+    metadata_before: Vec<(usize, i64)>,
 }
 
 impl LiveCluster {
@@ -95,6 +97,7 @@ impl LiveCluster {
             result: Vec::new(),
             open: BTreeSet::new(),
             serving: plan.brokers.iter().copied().collect(),
+            metadata_before: Vec::new(),
         })
     }
 
@@ -207,8 +210,22 @@ impl LiveCluster {
         });
     }
 
-    fn learn(&mut self, brokers: &[NodeId]) -> Result<(), Error> {
+    fn learn_all(&mut self, brokers: &[NodeId]) -> Result<(), Error> {
         let last = self.cluster.metadata().last;
+        self.learn(brokers, last)
+    }
+
+    fn learn_up_to(&mut self, broker: NodeId, step: usize) -> Result<(), Error> {
+        let later = self.metadata_before.iter().find(|(number, _)| *number > step);
+        let (_, last) = *later.ok_or_else(|| Error::new(format!("step {step} has not ended yet")))?;
+        self.cluster.relay.limit_metadata(broker, Some(last));
+        self.learn(&[broker], last)?;
+        self.cluster.relay.limit_metadata(broker, None);
+        Ok(())
+    }
+
+    /// Lets brokers fetch metadata until each has applied the record at the offset `last`.
+    fn learn(&mut self, brokers: &[NodeId], last: i64) -> Result<(), Error> {
         self.cluster
             .relay
             .let_learn(self.open.iter().chain(brokers).copied().collect());
@@ -345,6 +362,7 @@ fn ids(metadata: &Metadata, partition: &TopicPartition) -> Vec<sim_tools::ids::T
 
 impl TestCluster for LiveCluster {
     fn begin(&mut self, step: &Step) {
+        self.metadata_before.push((step.number, self.cluster.metadata().last));
         let title = step.title.replace('\n', " ");
         self.cluster.transcript.add(format!("# step {}: {title}", step.number));
     }
@@ -378,7 +396,8 @@ impl TestCluster for LiveCluster {
                 self.open.insert(*id);
                 self.cluster.relay.let_learn(self.open.clone());
             }
-            Act::Learn(brokers) => self.learn(brokers)?,
+            Act::Learn(brokers) => self.learn_all(brokers)?,
+            Act::LearnUpTo(id, step) => self.learn_up_to(*id, *step)?,
             Act::Admit(id, admission) => {
                 self.serving.retain(|known| known != id || *admission == Admission::All);
                 self.cluster.relay.admit(*id, *admission);

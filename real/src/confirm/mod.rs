@@ -30,7 +30,17 @@ macro_rules! findings {
     ($($name:literal $kind:literal,)*) => { [$(($name, include_str!(concat!("../../findings/", $name, $kind)))),*] };
 }
 
-/// The findings of `docs/findings.md`, each with the text of its trace or plan.
+/// Returns the findings of `docs/findings.md`, each with the text of its trace or plan.
+pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
+    FINDINGS.into_iter().chain(findings![
+        "raised-min-isr" ".trace.ron",
+        "late-proposal" ".plan.ron",
+        "unfinished-removal" ".trace.ron",
+        "fenced-static-member" ".plan.ron",
+    ])
+}
+
+/// The [`findings`] of the release 0.2. Their number is a part of this type, so it gets no further one.
 pub const FINDINGS: [(&str, &str); 14] = findings![
     "moved-elr" ".trace.ron",
     "min-isr" ".trace.ron",

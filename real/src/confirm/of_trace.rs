@@ -55,6 +55,8 @@ pub(super) struct Planner {
     /// Brokers that have started and are not yet unfenced. They fetch metadata freely.
     starting: BTreeSet<BrokerId>,
     has_lag: bool,
+    /// The metadata of the controller after each step so far, from step 0 on.
+    metadata: Vec<Cluster>,
 }
 
 /// The model after a step.
@@ -80,6 +82,7 @@ impl Plan {
             starts: replayed.config().broker_ids().map(|id| (id, 1)).collect(),
             starting: BTreeSet::new(),
             has_lag: false,
+            metadata: Vec::new(),
         };
         planner.prepare(ModelState { replayed, number: 0 });
         let mut steps = vec![planner.finish(0, "prepare the topics".to_owned())];
@@ -227,6 +230,7 @@ impl Planner {
 
     /// Reaches the first state of the model: the topics exist, and each follower has fetched once.
     fn prepare(&mut self, model: ModelState<'_, '_>) {
+        self.metadata.push(model.cluster().clone());
         self.acts.push(Act::Hold);
         (0..model.config().topics.len()).for_each(|index| self.create(model, TopicIndex(index as u16)));
         let partitions = || model.cluster().partitions();
@@ -270,6 +274,7 @@ impl Planner {
     }
 
     fn step(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) -> Result<(), String> {
+        self.metadata.push(model.cluster().clone());
         match &step.action {
             Action::Command(Node::Client(_), _) | Action::Deliver(_) | Action::DeliverOverdue(_) => {}
             Action::Command(_, order) => self.order(model, step, order)?,
@@ -279,13 +284,25 @@ impl Planner {
         self.deliver(model, step)?;
         for id in model.config().broker_ids() {
             let applies = step.change(Slot::Image(id)).is_some() && model.life(id).is_up();
-            self.acts
-                .extend((applies && !self.starting.contains(&id)).then(|| Act::Learn(vec![id])));
+            if applies && !self.starting.contains(&id) {
+                self.acts.push(self.learning(model, id));
+            }
         }
         self.compare_metadata(model, step);
         self.compare_brokers(model, step);
         self.respond(model, step);
         Ok(())
+    }
+
+    /// Returns the act that gives a broker the metadata which it has in the model. Later batches may still wait.
+    fn learning(&self, model: ModelState<'_, '_>, id: BrokerId) -> Act {
+        let Some(Value::Image(image)) = model.replayed.value(Slot::Image(id), model.number) else {
+            unreachable!("each broker has an image")
+        };
+        match self.metadata.iter().rposition(|cluster| *cluster == image.0) {
+            Some(number) if number < model.number => Act::LearnUpTo(id, number),
+            Some(_) | None => Act::Learn(vec![id]),
+        }
     }
 
     fn order(&mut self, model: ModelState<'_, '_>, step: &narrate::Step, order: &Given) -> Result<(), String> {

@@ -74,6 +74,8 @@ pub enum Act {
     Open(NodeId),
     /// Lets brokers apply all metadata that the controller has, at once.
     Learn(Vec<NodeId>),
+    /// Lets a broker apply the metadata that the controller had after the step with this number. Later batches stay held.
+    LearnUpTo(NodeId, usize),
     /// Limits the requests of a broker that reach the controller.
     Admit(NodeId, Admission),
     /// Passes a fetch of a follower to a leader.
@@ -235,6 +237,7 @@ impl Act {
             | Self::Power(id)
             | Self::Lose(id, ..)
             | Self::Open(id)
+            | Self::LearnUpTo(id, _)
             | Self::Admit(id, _)
             | Self::Propose(id, _)
             | Self::Proposed(id)

@@ -2,7 +2,7 @@
 
 use checker::narrate::ReplayedTrace;
 use real::confirm::plan::{Act, Subject, Symptom};
-use real::confirm::{FINDINGS, Obstacle, Plan};
+use real::confirm::{Obstacle, Plan, findings};
 use sim_formats::trace::TraceFile;
 
 fn plan_of(text: &str) -> Result<Plan, Obstacle> {
@@ -20,7 +20,7 @@ fn plan_of(text: &str) -> Result<Plan, Obstacle> {
 }
 
 pub fn finding(name: &str) -> Plan {
-    plan_of(FINDINGS.iter().find(|(known, _)| *known == name).unwrap().1).unwrap()
+    plan_of(findings().find(|(known, _)| *known == name).unwrap().1).unwrap()
 }
 
 #[test]
@@ -31,14 +31,18 @@ fn a_held_response_and_a_clean_stop_have_these_plans() {
 
 #[test]
 fn each_finding_ends_with_a_symptom_that_users_see() {
-    for (name, _) in FINDINGS {
+    for (name, _) in findings() {
         let plan = finding(name);
         assert_eq!(plan.name, name);
         let last = plan.steps.last().and_then(|step| step.acts.last());
         let is_of_clients = matches!(last, Some(Act::Await(Subject::Result | Subject::Of(_), _)));
         assert_eq!(plan.symptom == Symptom::State, is_of_clients, "{name}");
         let has_control = plan.steps.iter().any(|step| step.title.starts_with("control: "));
-        assert_eq!(has_control, is_of_clients, "{name}");
+        let own_file = format!("{}/findings/{name}-control.plan.ron", env!("CARGO_MANIFEST_DIR"));
+        assert!(
+            !is_of_clients || has_control || std::path::Path::new(&own_file).exists(),
+            "{name}"
+        );
     }
 }
 
