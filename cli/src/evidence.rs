@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use autopsy::world::{Moment, table};
 use autopsy::{Error, History, Options};
+use sim_args::Verb;
 
-use crate::args::Verb;
 use crate::exit::CallError;
 use crate::settings::Settings;
 

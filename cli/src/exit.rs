@@ -73,7 +73,7 @@ impl Exit {
 }
 
 /// The problems that ended a command without an answer.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct CallError(pub Vec<Diagnostic>);
 
 impl CallError {

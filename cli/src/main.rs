@@ -1,6 +1,5 @@
 //! Entry point of `sim`: parses the command line, runs the command, and maps its result to an exit code.
 
-mod args;
 mod call;
 mod commands;
 mod crash;
@@ -16,7 +15,6 @@ mod memory;
 mod output;
 mod overrides;
 mod overview;
-mod parse;
 mod parts;
 mod pasted;
 mod program_name;
@@ -32,8 +30,8 @@ use std::time::Instant;
 
 use clap::FromArgMatches;
 use clap::error::ErrorKind;
+use sim_args::{Cli, Verb};
 
-use args::{Cli, Verb};
 use exit::{CallError, Exit};
 use output::{Characters, ColorMode, Format, Output, Verbosity};
 use settings::{Settings, Timing};

@@ -1,8 +1,8 @@
 //! Prints the overview of all commands, for `sim` without arguments and for `sim --help`.
 
 use clap::CommandFactory;
+use sim_args::Cli;
 
-use crate::args::{self, Cli};
 use crate::exit::Exit;
 use crate::output;
 
@@ -24,13 +24,13 @@ const GROUPS: [(&str, &[&str]); 7] = [
     ("Set up", &["completions", "man", "help"]),
     (
         "For makers of the checker",
-        &["mutants", "matrix", "spec", "conform", "selfcheck", "merge"],
+        &["sweep", "mutants", "matrix", "spec", "conform", "selfcheck", "merge"],
     ),
 ];
 
 /// Returns the parser of the command line, with this overview in its help.
 pub fn command() -> clap::Command {
-    args::command(&groups(), output::width(&std::io::stdout()))
+    sim_args::command(&groups(), output::width(&std::io::stdout()))
 }
 
 /// Renders the overview.

@@ -4,9 +4,8 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use clap::CommandFactory;
+use sim_args::Cli;
 use sim_text::input::quote::quoted;
-
-use crate::args::Cli;
 
 /// The name of the installed program.
 const NAME: &str = "sim";

@@ -6,15 +6,15 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use serde::Deserialize;
+use sim_args::parse;
+use sim_args::{Global, Lang, Reduce};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
 
-use crate::args::{Global, Lang, Reduce};
 use crate::exit::{CallError, known, reason};
 use crate::output::{Characters, ColorMode, Format, Verbosity};
-use crate::parse;
 
 /// Name of the settings file.
 const FILE: &str = "sim.ron";

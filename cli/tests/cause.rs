@@ -31,6 +31,8 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
                                  old and of the proposed ISR (KIP-497).
              here       step 5   broker 3 fetches offset 1; broker 1 HW 0 -> 1 (m1 is committed here)
              otherwise  step 5   broker 3 fetches offset 1
+             searched            with the faults, commands and records of this trace, the violation is then in
+                                 none of all 298,200 states.
 
               see it      sim replay scenarios/bugs/kip-497/regression.trace.ron --diff
         "#]],
@@ -55,6 +57,8 @@ fn an_explanation_names_the_rule_and_the_first_step_that_goes_otherwise() {
              otherwise  step 18  broker 2 receives epoch 0 instead of 1, with end offset 1 and truncates its log
                                  to 0; broker 2 log [m2@0 e1] -> [] LEO 1 -> 0 (m2 is removed; it was never
                                  committed)
+             searched            with the faults, commands and records of this trace, 480,013 events then show
+                                 no such violation. That is no proof.
 
               see it      sim replay scenarios/bugs/kip-279/regression.trace.ron --diff
         "#]],

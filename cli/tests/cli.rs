@@ -22,6 +22,7 @@ mod files;
 mod folder;
 mod ignored_flags;
 mod import_circles;
+mod known;
 mod lab;
 mod lag;
 mod layout;

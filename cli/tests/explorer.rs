@@ -48,6 +48,7 @@ fn a_raised_minimum_isr_is_found_with_default_flags_and_its_seed_repeats_alone()
 fn a_raised_minimum_isr_is_found_among_all_other_commands() {
     let folder = Folder::with_scenarios();
     let found = explore(&folder, "scenarios/worlds/every-command-kraft.ron --expect violates", 0);
+    assert_eq!(found["known"]["name"], "raised-min-isr");
     assert!(replayed(&folder, &found).contains("operator: t min.insync.replicas=3"));
 }
 

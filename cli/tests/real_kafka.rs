@@ -25,7 +25,7 @@ fn without_a_jdk_the_message_says_so() {
 #[test]
 fn each_finding_replays_and_its_printed_plan_is_read_again() {
     let folder = Folder::new();
-    for (name, _) in real::confirm::FINDINGS {
+    for (name, _) in real::confirm::findings() {
         let printed = folder.sim(&["confirm", name, "--plan"]);
         assert_eq!((printed.code, printed.stderr.as_str()), (0, ""), "{name}");
         folder.write("saved.ron", format!("\u{feff}{}", printed.stdout.replace('\n', "\r\n")));

@@ -61,8 +61,9 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
     let (start, end) = (world.find("faults: (").unwrap(), world.find("switches:").unwrap());
     let faults = r#"faults: (expiry: 1, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 3)]),"#;
     folder.write("case.ron", [&world[..start], faults, &world[end..]].concat());
-    let (text, _) = check(&folder, "case.ron", 1);
+    let (text, answer) = check(&folder, "case.ron --expect violates", 0);
     assert_first_line(&text, "VIOLATED: isr-complete, in 8 steps");
+    assert_eq!(answer["known"]["violations"][0]["known"]["name"], "raised-min-isr");
 }
 
 #[test]
@@ -70,6 +71,10 @@ fn an_elr_that_is_kept_without_a_leader_loses_a_record_under_a_lower_minimum() {
     let folder = folder_with("kept-elr");
     assert_eq!(answer(&folder, "case.ron")["property"], "no-committed-loss");
     assert_eq!(answer(&folder, "case.ron --set elr_leaderless=off")["verdict"], "holds");
+    assert_eq!(
+        answer(&folder, "case.ron --set elr_cleared_by_election=on")["verdict"],
+        "holds"
+    );
 }
 
 #[test]

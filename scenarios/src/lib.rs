@@ -25,8 +25,9 @@ pub use models::replication::segments;
 #[doc(hidden)]
 pub use sim_advisor::infer as whence;
 pub use sim_advisor::{audit, import, infer, plan};
-pub use sim_cluster::{cause, compare, losses, play, play as player, view};
+pub use sim_cluster::{compare, losses, play, play as player, view};
 pub use sim_conform as conform;
+pub use sim_diagnosis::cause;
 pub use sim_formats::{build, expect, recording, scenario, trace};
 pub use sim_shell as shell;
 pub use sim_text::{encoding, input, whole_file};

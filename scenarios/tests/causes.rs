@@ -6,8 +6,9 @@ use checker::narrate::ReplayedTrace;
 use models::config::TimeModel;
 use models::rules::PRESETS;
 use scenarios::bugs::{Bug, Catalogue};
-use sim_cluster::cause::causes;
 use sim_cluster::compare::under_preset;
+use sim_diagnosis::cause::diagnose;
+use sim_diagnosis::search::Effort;
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 
@@ -32,7 +33,14 @@ fn explained(mut look: impl FnMut(&Bug, &TraceFile, &ReplayedTrace<'_>, &Explana
 fn the_cause_of_every_regression_is_the_safeguard_of_its_card() {
     let mut wrong = Vec::new();
     explained(|bug, trace, replayed, explanation| {
-        let found = causes(trace, replayed, explanation).map_or_else(Vec::new, |causes| causes.found);
+        // Short searches are enough, because none of them may refute the safeguard.
+        let effort = Effort {
+            events: 5_000,
+            work: 0,
+            seed: 0,
+        };
+        let diagnosis = diagnose(trace, replayed, explanation, effort);
+        let found = diagnosis.map_or_else(Vec::new, |diagnosis| diagnosis.causes.found);
         let named = found.iter().any(|cause| bug.card.safeguard.contains_key(cause.rule));
         // An accepted risk may have no safeguard.
         if !bug.card.safeguard.is_empty() && !named {

@@ -14,6 +14,7 @@ mod golden;
 mod group_tables;
 mod growth;
 mod idle_records;
+mod known;
 mod lab_questions;
 mod labs;
 mod pasted;

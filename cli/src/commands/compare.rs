@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use models::config::TimeModel;
 use serde_json::{Value, json};
+use sim_args::{Compare, ControlPlane};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow, played, steps_apart, under_preset,
 };
@@ -15,7 +16,6 @@ use sim_formats::trace::TraceFile;
 use sim_text::input::numbers::seconds;
 
 use super::{Call, describe, replay};
-use crate::args::{Compare, ControlPlane};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;

@@ -2,10 +2,10 @@
 
 use clap::Arg;
 use clap::builder::PossibleValuesParser;
+use sim_args::Completions;
 use sim_formats::build::names;
 
 use super::Call;
-use crate::args::Completions;
 use crate::exit::{CommandResult, Exit};
 use crate::overview;
 

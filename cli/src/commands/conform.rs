@@ -5,13 +5,13 @@ use std::sync::Mutex;
 
 use scenarios::builtin;
 use serde_json::Value;
+use sim_args::Conform;
 use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, SimulatedCluster, conform, not_modelled};
 use sim_formats::recording::{Recording, RecordingError};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, SourceLine};
 use sim_text::input::spelling::did_you_mean;
 
 use super::Call;
-use crate::args::Conform;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::jobs::in_parallel;

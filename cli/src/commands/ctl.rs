@@ -5,11 +5,11 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::Duration;
 
+use sim_args::Ctl;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
 use super::Call;
-use crate::args::Ctl;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, interrupt};
 

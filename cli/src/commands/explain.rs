@@ -2,21 +2,23 @@
 
 use std::collections::BTreeSet;
 
-use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, table, why};
-use checker::narrate::{Layout, ReplayedTrace, entry, short};
+use checker::causality::{AlternativeRules, Causality, Explanation, Judge, counterfactuals, paragraph, table, why};
+use checker::narrate::{Layout, ReplayedTrace, Step, entry, short};
 use models::config::{Config, TimeModel, UncleanElection};
 use models::rules::PRESETS;
-use models::terms::ids::RecordId;
+use models::terms::ids::{Node, RecordId};
 use serde_json::{Value, json};
-use sim_cluster::cause::{Causes, causes};
+use sim_args::Explain;
 use sim_cluster::compare::under_preset;
+use sim_core::Action;
+use sim_diagnosis::cause::{Diagnosis, diagnose};
+use sim_diagnosis::search::Effort;
 use sim_formats::build::build;
 use sim_text::input::quote::quoted;
 use wire::Purpose;
 
 use super::Call;
 use super::replay::{self, LoadedTrace};
-use crate::args::Explain;
 use crate::exit::{CallError, CommandResult};
 use crate::output::Output;
 use crate::report::{Report, each};
@@ -27,7 +29,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
     let replayed_trace = opened.replayed()?;
     let causality = Causality::of(&replayed_trace);
     let mut sections = requested_sections(args, &opened, &replayed_trace, &causality)?;
-    let mut found = None;
+    let mut diagnosis = None;
     let asked = args.why.is_some() || args.message.is_some() || args.step.is_some();
     let explains = (!asked || args.counterfactuals) && !args.dot;
     if explains && opened.reach.parting.is_some() {
@@ -60,11 +62,9 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
                 .help("add --record m17, --why PATH or --step N"),
             None => nothing_to_explain(),
         })?;
-        sections.push(("story", explanation.text(&replayed_trace)));
-        found = causes(&opened.trace, &replayed_trace, &explanation);
-        if let Some(causes) = &found {
-            sections.push(("cause", causes.text()));
-        }
+        sections.push(("story", story(&replayed_trace, &explanation)));
+        diagnosis = diagnose(&opened.trace, &replayed_trace, &explanation, Effort::USUAL);
+        sections.extend(diagnosis.as_ref().map(|diagnosis| ("cause", diagnosis.text())));
         if args.counterfactuals {
             sections.push((
                 "counterfactuals",
@@ -72,17 +72,28 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
             ));
         }
     }
-    let (opened, causes) = (&opened, found);
+    let opened = &opened;
     call.answer(
         &ExplainReport {
             args,
             opened,
             sections,
-            causes,
+            diagnosis,
         },
         opened.exit(),
     )?;
     Ok(opened.end(call))
+}
+
+/// Returns the text of an explanation. The history of a lost record has no commands of an operator, so they follow it.
+fn story(replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> String {
+    let is_command = |step: &&Step| matches!(step.action, Action::Command(Node::Controller | Node::Broker(_), _));
+    let steps = replayed_trace.steps().iter().filter(|_| explanation.loss.is_some());
+    let commands = steps
+        .filter(is_command)
+        .filter(|step| explanation.slice.contains(&step.number));
+    let commands = commands.map(|step| paragraph("command", Some(step.number), &short(replayed_trace, step)));
+    explanation.text(replayed_trace) + &commands.collect::<String>()
 }
 
 /// Returns the sections that `--dot`, `--why`, `--message` and `--step` ask for.
@@ -127,7 +138,7 @@ struct ExplainReport<'a> {
     args: &'a Explain,
     opened: &'a LoadedTrace,
     sections: Vec<(&'static str, String)>,
-    causes: Option<Causes>,
+    diagnosis: Option<Diagnosis>,
 }
 
 impl Report for ExplainReport<'_> {
@@ -166,8 +177,17 @@ impl Report for ExplainReport<'_> {
     fn json(&self) -> Value {
         let sections = each(&self.sections, |(name, text)| json!({ "name": name, "text": text }));
         let mut json = json!({ "trace": self.args.trace, "sections": sections });
-        if let Some(causes) = &self.causes {
-            json["causes"] = json!(causes.found);
+        if let Some(diagnosis) = &self.diagnosis {
+            json["causes"] = each(&diagnosis.causes.found, |cause| {
+                let mut json = json!(cause);
+                json["evidence"] = json!(diagnosis.evidence(cause));
+                json
+            });
+            json["known"] = json!(diagnosis.known);
+            json["refuted"] = each(
+                &diagnosis.refuted,
+                |(rule, value, _)| json!({ "rule": rule, "value": value }),
+            );
         }
         json
     }

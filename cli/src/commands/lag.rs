@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_args::Lag;
 use sim_cluster::play::{Entry, Options, Until, play};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_tools::groups::lag::{Commit, Status, evaluate};
@@ -12,7 +13,6 @@ use sim_tools::tools::TopicPartition;
 use sim_tools::tools::groups::GroupView;
 
 use super::Call;
-use crate::args::Lag;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::input;

@@ -9,12 +9,13 @@ use models::terms::faults::Fault;
 use scenarios::builtin::{self, Builtin};
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_args::{Lang, List, ListKind};
+use sim_diagnosis::known::{self, Known};
 use sim_formats::build::CONSUMER_FAULTS;
 use sim_formats::scenario::event_list::EVENTS;
 use sim_formats::scenario::settings::{Release, SETTINGS, Setting, Support};
 
 use super::{Call, mutants, spec};
-use crate::args::{Lang, List, ListKind};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::report::Report;
@@ -139,6 +140,11 @@ impl Report for Listing {
     }
 }
 
+fn defect(known: &Known) -> Item {
+    let item = Item::new(&known.name, &known.title);
+    item.with("kind", known.kind.text()).with("page", &known.page)
+}
+
 fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), CallError> {
     Ok(match what {
         ListKind::Scenarios => ("scenarios", scenarios(call.settings.lang())),
@@ -191,6 +197,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
         ),
         ListKind::Settings => ("settings", settings_items(call)),
         ListKind::Bugs => ("bugs", bugs()?),
+        ListKind::Defects => ("defects", known::all().iter().map(defect).collect()),
         ListKind::Specs => (
             "specs",
             spec::all()
@@ -327,7 +334,7 @@ fn print_item(call: &mut Call<'_>, what: ListKind, word: &'static str, item: Ite
             );
         }
         ListKind::Switches | ListKind::Witnesses | ListKind::Faults | ListKind::Events | ListKind::Samplers => None,
-        ListKind::Settings | ListKind::Specs | ListKind::Bugs | ListKind::Recordings => None,
+        ListKind::Settings | ListKind::Specs | ListKind::Bugs | ListKind::Defects | ListKind::Recordings => None,
     };
     print(call, word, vec![detailed.unwrap_or(item)], Form::Details)
 }

@@ -1,7 +1,8 @@
 //! `sim man`: prints a manual page.
 
+use sim_args::Man;
+
 use super::Call;
-use crate::args::Man;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::overview;
 use crate::{input, usage};

@@ -6,9 +6,9 @@ use scenarios::bugs::saved::SavedCell;
 use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
 use serde_json::{Value, json};
+use sim_args::Matrix;
 
 use super::{Call, mutants};
-use crate::args::Matrix;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::grouped;

@@ -17,6 +17,7 @@ mod explore;
 mod export;
 mod graph;
 mod history;
+mod known;
 mod lab;
 mod lag;
 mod list;
@@ -37,10 +38,13 @@ mod serve;
 pub mod shell;
 mod shrink;
 mod spec;
+mod sweep;
 pub mod validate;
 mod whence;
+mod witnesses;
 
-use crate::args::Verb;
+use sim_args::Verb;
+
 pub use crate::call::Call;
 use crate::exit::{CommandResult, Exit};
 use crate::output::Output;
@@ -67,6 +71,7 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Command
         Some(Verb::Lab(args)) => lab::run(&mut call, &args),
         Some(Verb::Check(args)) => check::run(&mut call, &args),
         Some(Verb::Explore(args)) => explore::run(&mut call, &args),
+        Some(Verb::Sweep(args)) => sweep::run(&mut call, &args),
         Some(Verb::Merge(args)) => merge::run(&mut call, &args),
         Some(Verb::Run(args)) => run::run(&mut call, &args),
         Some(Verb::Shell(args)) => shell::run(&mut call, &args),

@@ -13,7 +13,6 @@ use sim_text::whole_file;
 use super::explain::alternative_rules;
 use super::replay::{LoadedTrace, StepFilter};
 use super::{Call, lab, replay};
-use crate::args;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
@@ -46,7 +45,7 @@ impl Report for PageFile<'_> {
 }
 
 /// Writes the page.
-pub fn run(call: &mut Call<'_>, args: &args::Report) -> CommandResult {
+pub fn run(call: &mut Call<'_>, args: &sim_args::Report) -> CommandResult {
     if let Some(given) = &args.lab {
         let shelf = lab::find_lab(given)?;
         let number = shelf.lab().number;

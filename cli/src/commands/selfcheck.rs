@@ -5,6 +5,7 @@ use models::config::TimeModel;
 use scenarios::builtin;
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_args::Selfcheck;
 use sim_cluster::play::{Options, Until, play};
 use sim_core::digest::{Digest, content};
 use sim_formats::build::build;
@@ -13,7 +14,6 @@ use sim_formats::trace::RULES_REVISION;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
-use crate::args::Selfcheck;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::jobs::in_parallel;
 use crate::output::Output;

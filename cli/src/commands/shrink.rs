@@ -5,6 +5,7 @@ use checker::shrink::{Minimal, Shrinker, Shrunk};
 use checker::watch::Violation;
 use models::config::TimeModel;
 use serde_json::{Value, json};
+use sim_args::Shrink;
 use sim_cluster::play::{FailingPlay, Removable};
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::trace::{Replay, Run, TraceFile};
@@ -12,7 +13,6 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use super::replay::{self, LoadedTrace};
-use crate::args::Shrink;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::{counted, grouped};

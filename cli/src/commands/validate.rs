@@ -5,6 +5,7 @@ use std::path::Path;
 
 use scenarios::bugs::{budget_problems, card_problems};
 use serde_json::{Value, json};
+use sim_args::Validate;
 use sim_formats::build::{build, names};
 use sim_formats::recording::Recording;
 use sim_formats::scenario::load::{self, FILE_BYTES_MAX};
@@ -15,7 +16,6 @@ use sim_text::input::quote::quoted;
 use sim_tools::groups;
 
 use super::{Call, conform, replay};
-use crate::args::Validate;
 use crate::exit::{CommandResult, Exit};
 use crate::file_kind::File;
 use crate::output::Output;

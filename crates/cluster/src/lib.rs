@@ -5,7 +5,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`compare`], [`cause`] | one experiment under several rules; the rules that cause a violation |
+//! | [`compare`] | one experiment under several rules |
 //! | [`play`] | plays the script of a scenario |
 //! | `cluster` | the facade: owns the parts, runs the event loop, dispatches commands |
 //! | `journal`, [`timeline`] | the observers: the choices of a seed, properties and a journal; a run as plain data over time |
@@ -31,7 +31,6 @@
 pub mod admin;
 mod agenda;
 pub mod applications;
-pub mod cause;
 mod clients;
 mod cluster;
 pub mod compare;

@@ -3,16 +3,14 @@
 use std::collections::BTreeMap;
 
 use checker::watch::Violation;
-use models::Kafka;
 use models::config::TimeModel;
-use models::message::Command;
 use models::terms::faults::Fault;
-use models::terms::ids::{ClientId, Node};
+use sim_core::Scratch;
 use sim_core::trace::perform;
-use sim_core::{Action, Scratch};
-use sim_formats::build::{ClusterSetup, Refusal, build, commands};
+use sim_diagnosis::small::{limit_records, records_sent, times_given};
+use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
-use sim_formats::scenario::schema::{Client, Faults, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Faults, NodeId, Scenario, Topic};
 use sim_formats::trace::{TraceFile, what_is_spent};
 
 use super::Bug;
@@ -64,8 +62,11 @@ impl SmallWorld {
         let (mut records, mut without) = (BTreeMap::new(), Vec::new());
         if let Some(trace) = &bug.regression {
             let built = trace.built()?;
-            records = records_sent(trace, &built, &bug.scenario);
-            faults.admin.retain(|command| is_used(command, trace, &built));
+            let decisions = trace.decisions();
+            records = records_sent(&decisions, &built, &bug.scenario);
+            faults
+                .admin
+                .retain(|command| times_given(command, &decisions, &built) > 0);
             if !faults.admin.iter().any(names_brokers) {
                 without = unneeded_brokers(bug, &faults, trace);
             }
@@ -81,15 +82,7 @@ impl SmallWorld {
     pub fn world(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.clone();
         scenario.faults = self.faults.clone();
-        for client in &mut scenario.clients {
-            if let Client::Producer { id, records, .. } = client
-                && let Some(used) = self.records.get(id)
-            {
-                *records = *used.min(records);
-            }
-        }
-        let has_work = |client: &Client| !matches!(client, Client::Producer { records: 0, .. });
-        scenario.clients.retain(has_work);
+        limit_records(&mut scenario, &self.records);
         self.without.iter().for_each(|broker| remove(*broker, &mut scenario));
         scenario
     }
@@ -158,41 +151,6 @@ fn still_violates(scenario: &Scenario, trace: &TraceFile, property: &str) -> boo
         }
     }
     violates(watch.in_the_end(&world))
-}
-
-/// Whether an operator gives this command in a trace.
-fn is_used(command: &AdminCommand, trace: &TraceFile, built: &ClusterSetup) -> bool {
-    let commands = commands(&built.config, command);
-    let given = trace.steps.iter().map(|step| &step.decision.action);
-    given
-        .filter_map(|action| match action {
-            Action::<Kafka>::Command(_, given) => Some(given),
-            _ => None,
-        })
-        .any(|given| commands.contains(given))
-}
-
-/// Returns the number of records that each producer of a single partition sends in a trace.
-fn records_sent(trace: &TraceFile, built: &ClusterSetup, scenario: &Scenario) -> BTreeMap<String, u32> {
-    let roster = built.config.clients.iter().enumerate();
-    let sources: Vec<Option<&str>> = roster.map(|(at, _)| built.roster.source(ClientId(at as u16))).collect();
-    let mut batches: BTreeMap<&str, u32> = BTreeMap::new();
-    for step in &trace.steps {
-        if let Action::<Kafka>::Command(Node::Client(client), Command::SendNext) = &step.decision.action
-            && let Some(source) = sources[usize::from(client.0)]
-        {
-            *batches.entry(source).or_default() += 1;
-        }
-    }
-    let used = |client: &Client| {
-        let Client::Producer { id, batch, .. } = client else {
-            return None;
-        };
-        let is_one = sources.iter().filter(|source| **source == Some(id)).count() == 1;
-        let batches = batches.get(id.as_str()).copied().unwrap_or(0);
-        is_one.then(|| (id.clone(), batches * batch.unwrap_or(1)))
-    };
-    scenario.clients.iter().filter_map(used).collect()
 }
 
 #[cfg(test)]

@@ -13,13 +13,13 @@ use sim_advisor::audit::{
     Answer, Change, Condition, Effects, Group, Limits, OversizedScenario, Question, Release, answers, groups, large,
     single_failures, warnings,
 };
+use sim_args::Audit;
 use sim_cluster::view::{Seen, View, dialect};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
 
 use super::{Call, shell};
-use crate::args::Audit;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;
 use crate::jobs::in_parallel;

@@ -1,12 +1,12 @@
 //! Prints the results of `sim audit` as text.
 
 use sim_advisor::audit::{ALL_ORDERS_MAX, Answer, Condition, Impact, Question};
+use sim_args::Audit;
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{AuditReport, ChangeResult, GroupResult, Layout};
-use crate::args::Audit;
 use crate::output::Output;
 use crate::output::counted;
 

@@ -1,18 +1,17 @@
 //! The data of an answer of `sim check`, for its text and its JSON.
 
-use checker::watch::Violation;
 use models::config::ClientKind;
 use models::terms::faults::Fault;
 use serde::Serialize;
+use sim_args::Check;
 use sim_core::Budget;
-use sim_core::trace::Decision;
 use sim_formats::build::ClusterSetup;
 
-use super::outcome::SearchOutcome;
+use super::outcome::{Counterexample, SearchOutcome};
+use super::past_known::PastKnown;
 use super::subject::Subject;
 use super::verdict::Verdicts;
-use crate::args::Check;
-use crate::exit::{CallError, Exit};
+use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
 
 /// The word of `--faults` for kills that spare the controllers of a quorum and the servers of ZooKeeper.
@@ -32,16 +31,10 @@ pub struct CheckReport<'b> {
     pub verdicts: Verdicts,
     /// The first violation with its saved trace.
     pub found: Option<Counterexample>,
+    pub past_known: PastKnown,
     /// A loss that Kafka accepts, if there is no violation.
     pub accepted_loss: Option<Counterexample>,
     pub exit: Exit,
-}
-
-/// A violation with its trace.
-pub struct Counterexample {
-    pub violation: Violation,
-    pub decisions: Vec<Decision<models::Kafka>>,
-    pub path: Result<String, CallError>,
 }
 
 /// The bounds of the search.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use checker::cluster;
 use checker::exact::{self, ExactOptions, Question};
 use models::Kafka;
+use sim_args::{Check, Order};
 use sim_core::Registered;
 use sim_core::trace::Decision;
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
@@ -17,7 +18,6 @@ use super::outcome::{AcceptedLoss, SearchOutcome};
 use super::reductions::Reductions;
 use super::state_graph;
 use super::workers::processes;
-use crate::args::{Check, Order};
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::output::grouped;
@@ -64,7 +64,7 @@ fn search_accepted_loss(
     let mut monitor = Monitor::new(&call.settings);
     let options = ExactOptions {
         threads: call.settings.jobs(),
-        max_memory: Some(monitor.memory.of_search()),
+        max_memory: Some(monitor.memory.of_symbolic_search()),
         ..ExactOptions::default()
     };
     let report = exact::search(&question, &options, &mut |reached| monitor.exact(reached));

@@ -59,11 +59,11 @@ fn print_decided(out: &mut Output, searched: &CheckReport<'_>) {
 
 fn print_accepted_loss(out: &mut Output, searched: &CheckReport<'_>) {
     if let Some(loss) = &searched.accepted_loss {
-        let steps = counted(loss.decisions.len(), "step");
+        let steps = counted(loss.case.found.decisions.len(), "step");
         print_wrapped(
             out,
             "loss       ",
-            &format!("after {steps}, {}", loss.violation.failure.reason),
+            &format!("after {steps}, {}", loss.case.found.violation.failure.reason),
         );
         if let Ok(path) = &loss.path {
             writeln!(out, "           why  sim explain {}", quoted(path));

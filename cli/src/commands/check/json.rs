@@ -37,13 +37,14 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "bounds": Bounds::of(searched),
         // Both numbers are whole and small, so the quotient is the same on every machine.
         "expected_omissions": report.expected_omissions_ppt() as f64 / 1e12,
-        "property": found.map(|found| found.violation.property),
-        "steps": found.map(|found| found.decisions.len()),
+        "property": found.map(|found| found.case.found.violation.property),
+        "steps": found.map(|found| found.case.found.decisions.len()),
         "circle": match answer.cycles {
             Cycles::Found(steps) => Some(steps),
             Cycles::NotSearched | Cycles::Undecided | Cycles::None => None,
         },
         "trace": found.and_then(|found| found.path.as_deref().ok()),
+        "known": searched.past_known.json(),
         "engine": if symbolic.is_some() { "symbolic" } else { "explicit" },
         "safety": verdicts.safety().map(Verdict::word),
         "liveness": verdicts.liveness().map(Verdict::word),
@@ -52,7 +53,7 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "dropped_faults": faults(&searched.subject.dropped_faults),
         "decided_faults": symbolic.map(|symbolic| each(&symbolic.decided_faults, |budget| faults(budget))),
     });
-    sparse(&["not_applicable", "not_counted"], json)
+    sparse(&["not_applicable", "not_counted", "known"], json)
 }
 
 fn accepted_loss(searched: &CheckReport<'_>) -> Value {
@@ -65,8 +66,8 @@ fn accepted_loss(searched: &CheckReport<'_>) -> Value {
     };
     json!({
         "verdict": verdict,
-        "reason": loss.map(|loss| &loss.violation.failure.reason),
-        "steps": loss.map(|loss| loss.decisions.len()),
+        "reason": loss.map(|loss| &loss.case.found.violation.failure.reason),
+        "steps": loss.map(|loss| loss.case.found.decisions.len()),
         "trace": loss.and_then(|loss| loss.path.as_deref().ok()),
     })
 }

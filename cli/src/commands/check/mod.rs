@@ -7,6 +7,7 @@ mod gaps;
 mod json;
 mod monitor;
 mod outcome;
+mod past_known;
 mod reductions;
 mod report;
 mod state_graph;
@@ -23,21 +24,24 @@ use models::Kafka;
 use models::config::TimeModel;
 use models::settle::settled;
 use models::terms::Event;
+use sim_args::{Check, Reduce};
 use sim_core::trace::Decision;
 use sim_core::{Action, Registered};
+use sim_diagnosis::case::Case;
 use sim_formats::build::{ClusterSetup, build, left_out};
+use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::{SearchVerdict, Stopped};
 
 use super::Call;
 use super::explore::{TOUR, expected_on_tour};
-use crate::args::{Check, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::ExpectedVerdict;
 use crate::output::grouped;
 use crate::{crash, input, interrupt, overrides, traces};
-use answer::{BROKER_KILL, CheckReport, Counterexample};
-use outcome::{AcceptedLoss, Cycles, SearchOutcome};
+use answer::{BROKER_KILL, CheckReport};
+use outcome::{AcceptedLoss, Counterexample, Cycles, SearchOutcome};
+use past_known::PastKnown;
 use verdict::Verdicts;
 
 /// Maximum number of properties of one search, because a set of them has 32 bits.
@@ -70,14 +74,17 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     if let Some(own) = args.process.filter(|own| *own > 0) {
         return Ok(finish_worker(call, own, &answer));
     }
-    let found = counterexample(call, (scenario, &built), &mut answer, &name)?;
+    let (found, past_known) = counterexample(call, (scenario, &built), &mut answer, (&name, &expected))?.unzip();
     let accepted_loss = match (&answer.accepted_loss, &found) {
         (AcceptedLoss::Found(trace), None) => Some(accepted_loss(call, scenario, trace, &name)?),
         _ => None,
     };
-    let verdicts = Verdicts::of(scenario, &built, &answer);
+    let (verdicts, past_known) = (Verdicts::of(scenario, &built, &answer), past_known.unwrap_or_default());
     let saved = found.as_ref().or(accepted_loss.as_ref()).map(|found| &found.path);
-    let exit = traces::exit_with(saved, verdicts.exit(&answer, &expected));
+    let exit = match past_known.has_gone_on {
+        true => Exit::Unexpected,
+        false => traces::exit_with(saved, verdicts.exit(&answer, &expected)),
+    };
     let searched = CheckReport {
         args,
         settings: overrides::in_heading(&call.settings, &[], |key| key.starts_with("faults.")),
@@ -88,6 +95,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
         verdicts,
         expected,
         found,
+        past_known,
         accepted_loss,
         exit,
     };
@@ -189,35 +197,32 @@ fn finish_worker(call: &mut Call<'_>, own: usize, answer: &SearchOutcome) -> Exi
     }
 }
 
-/// Saves the trace of the violation, if there is one. The verdict gets the trace as it is saved.
+/// Saves the trace of the violation, if there is one, and goes on past a known defect. The verdict gets the trace as it is saved.
 fn counterexample(
     call: &mut Call<'_>,
     (scenario, built): (&Scenario, &ClusterSetup),
     answer: &mut SearchOutcome,
-    name: &str,
-) -> Result<Option<Counterexample>, CallError> {
+    (name, expected): (&str, &ExpectedVerdict),
+) -> Result<Option<(Counterexample, PastKnown)>, CallError> {
     let SearchVerdict::Violated { property, trace } = &mut answer.report.verdict else {
         return Ok(None);
     };
     let found = match answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
-        true => {
-            let found = shortened(call, built, trace);
-            // The trace of a symbolic search can pass the violation of another property, and then ends there.
-            let counts = answer.report.properties.iter_mut();
-            let earlier = counts.filter(|counted| counted.name == found.violation.property);
-            let uncounted = earlier.filter(|counted| counted.violating_states + counted.violating_steps == 0);
-            uncounted.for_each(|counted| counted.violating_states = 1);
-            if answer.symbolic.is_some() {
-                *property = found.violation.property;
-            }
-            found
-        }
+        true => shortened(call, built, trace),
         false => built
             .violation_of(trace)
             .expect("a search replays its own trace to the violation"),
     };
     trace.clone_from(&found.decisions);
-    save(call, scenario, found, name).map(Some)
+    // The trace of a symbolic search can pass the violation of another property, and then ends there.
+    if answer.symbolic.is_some() && answer.needs_shortening && !matches!(answer.cycles, Cycles::Found(_)) {
+        *property = found.violation.property;
+    }
+    let is_expected = expected.judge(Verdict::Violated(property)) == Exit::Expected;
+    answer.count_violation(found.violation.property);
+    let mut found = save(call, scenario, found, name)?;
+    let past_known = PastKnown::search(call, (scenario, name), (&mut found, answer), is_expected)?;
+    Ok(Some((found, past_known)))
 }
 
 /// Saves the trace of a loss that Kafka accepts, with the property that shows it.
@@ -241,9 +246,9 @@ fn save(call: &mut Call<'_>, scenario: &Scenario, found: Found, name: &str) -> R
     let trace = traces::record(scenario, 0, &found)?;
     let folder = call.settings.out().to_owned();
     let path = traces::keep(&trace, &folder, name, call.out);
+    let scenario = scenario.clone();
     Ok(Counterexample {
-        violation: found.violation,
-        decisions: found.decisions,
+        case: Case { scenario, found },
         path,
     })
 }

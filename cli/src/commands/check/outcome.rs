@@ -4,8 +4,11 @@ use models::Kafka;
 use models::state::slots::Slot;
 use models::terms::faults::Fault;
 use sim_core::trace::Decision;
+use sim_diagnosis::case::Case;
 use sim_search::engine::SearchReport;
 use sim_search::search::Traces;
+
+use crate::exit::CallError;
 
 /// The result of a search.
 pub struct SearchOutcome {
@@ -29,6 +32,12 @@ pub struct SearchOutcome {
     pub values: Vec<(Slot, usize)>,
     pub max_depth: Option<usize>,
     pub max_states: u64,
+}
+
+/// A violation with its trace.
+pub struct Counterexample {
+    pub case: Case,
+    pub path: Result<String, CallError>,
 }
 
 /// The extent of a symbolic search.
@@ -67,6 +76,20 @@ pub enum AcceptedLoss {
 }
 
 impl SearchOutcome {
+    /// Counts a violation of a property that the search itself has not counted.
+    pub fn count_violation(&mut self, property: &str) {
+        for counted in self
+            .report
+            .properties
+            .iter_mut()
+            .filter(|counted| counted.name == property)
+        {
+            if counted.violating_states + counted.violating_steps == 0 {
+                counted.violating_states = 1;
+            }
+        }
+    }
+
     /// Creates the outcome of the explicit engine without reductions.
     pub fn new(report: SearchReport<Decision<Kafka>>, values: Vec<(Slot, usize)>, max_states: u64) -> Self {
         Self {

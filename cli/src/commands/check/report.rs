@@ -6,16 +6,17 @@ use checker::witness;
 use models::rules::{Features, Truncation};
 use models::settle::settled;
 use serde_json::Value;
+use sim_args::{Check, Order};
 use sim_search::engine::{SearchVerdict, Stopped};
 use sim_search::search::Traces;
 use sim_text::input::quote::quoted;
 
-use super::answer::{Bounds, CheckReport, Counterexample};
-use super::outcome::{Cycles, SearchOutcome, SymbolicExtent};
-use super::verdict::{RECORD_ACKED, Verdict};
+use super::answer::{Bounds, CheckReport};
+use super::outcome::{Counterexample, Cycles, SearchOutcome, SymbolicExtent};
+use super::verdict::Verdict;
 use super::{gaps, json};
-use crate::args::{Check, Order};
 use crate::commands::search_report::{print_explored, print_property_lines, print_wrapped};
+use crate::commands::witnesses::RECORD_ACKED;
 use crate::exit::Exit;
 use crate::interrupt;
 use crate::output::{Output, Tone, counted, grouped};
@@ -34,6 +35,7 @@ impl Report for CheckReport<'_> {
         if self.found.is_none() {
             gaps::print(out, self);
         }
+        self.past_known.print(out);
         writeln!(out, "bounds     {}{}", Bounds::of(self).text(), self.settings);
         match &self.answer.symbolic {
             Some(symbolic) => print_symbolic_extent(out, self, symbolic),
@@ -46,7 +48,7 @@ impl Report for CheckReport<'_> {
             coverage(out, self);
         }
         if let Some(found) = &self.found {
-            counterexample(out, self, found);
+            counterexample(out, found);
         }
     }
 
@@ -274,17 +276,18 @@ fn coverage(out: &mut Output, searched: &CheckReport<'_>) {
     }
 }
 
-fn counterexample(out: &mut Output, searched: &CheckReport<'_>, found: &Counterexample) {
-    let config = &searched.built.config;
+fn counterexample(out: &mut Output, found: &Counterexample) {
+    let config = &found.case.built().config;
     let initial = settled(config).into_values();
-    let replayed_trace = ReplayedTrace::of(config, &initial, &found.decisions).expect("a search replays its own trace");
+    let replayed_trace =
+        ReplayedTrace::of(config, &initial, &found.case.found.decisions).expect("a search replays its own trace");
     out.line("");
     let from = (replayed_trace.last() + 1).saturating_sub(STEPS_SHOWN).max(1);
     if from > 1 {
         writeln!(out, "    ({} before)", counted(from as u64 - 1, "step"));
     }
     out.text(page(&replayed_trace, from, replayed_trace.last(), Layout::default()));
-    writeln!(out, "      {}", found.violation.failure.reason);
+    writeln!(out, "      {}", found.case.found.violation.failure.reason);
     let Ok(path) = &found.path else { return };
     let trace = quoted(path);
     writeln!(out, "\n  see it      sim replay {trace} --diff");

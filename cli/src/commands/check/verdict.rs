@@ -1,19 +1,18 @@
 //! Decides the verdicts of safety and of liveness, and the exit code. A verdict holds only if nothing that it depends on is open.
 
-use checker::properties::{self, applies::Need};
-use models::config::TimeModel;
-use sim_formats::build::{ClusterSetup, meets_need};
+use sim_formats::build::ClusterSetup;
 use sim_formats::expect;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::{Counted, SearchVerdict};
 
 use super::outcome::{Cycles, SearchOutcome};
+use crate::commands::witnesses::required_witnesses;
 use crate::exit::Exit;
 use crate::expected::ExpectedVerdict;
 use crate::interrupt;
 
-/// The witness of an acknowledgement under `acks=all`.
-pub const RECORD_ACKED: &str = "record-acked";
+/// Stands among the missing witnesses if a scenario has only its first state.
+const SECOND_STATE: &str = "a second state";
 
 /// The verdict of some properties.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -51,11 +50,10 @@ pub struct Verdicts {
 
 impl Verdicts {
     pub fn of(scenario: &Scenario, built: &ClusterSetup, answer: &SearchOutcome) -> Self {
-        let mut missing = built.witnesses.clone();
-        if needs_an_acknowledgement(scenario, answer) && !missing.iter().any(|name| name == RECORD_ACKED) {
-            missing.push(RECORD_ACKED.to_owned());
-        }
+        let mut missing = required_witnesses(scenario, built);
         missing.retain(|name| answer.unreached.contains(&name.as_str()));
+        // A cluster in which nothing can happen exercises no property.
+        missing.extend((answer.report.states == 1 && missing.is_empty()).then(|| SECOND_STATE.to_owned()));
         let has_seen_all = answer.report.verdict == SearchVerdict::Holds || matches!(answer.cycles, Cycles::Found(_));
         let of_property = |counted: &Counted| {
             let is_liveness = built.liveness.iter().any(|property| property.name == counted.name);
@@ -111,21 +109,4 @@ impl Verdicts {
             _ => Exit::Inconclusive,
         }
     }
-}
-
-/// Whether a producer waits for `acks=all`, and a checked property is about records.
-fn needs_an_acknowledgement(scenario: &Scenario, answer: &SearchOutcome) -> bool {
-    let entries = answer
-        .report
-        .properties
-        .iter()
-        .filter_map(|counted| properties::find(counted.name));
-    let mut needs = entries.flat_map(|entry| entry.needs);
-    let is_about_records = |need: &Need| {
-        matches!(
-            need,
-            Need::Writes | Need::Answers | Need::AcksAll | Need::Idempotent | Need::Order | Need::Numbering
-        )
-    };
-    meets_need(scenario, TimeModel::Free, Need::AcksAll) && needs.any(is_about_records)
 }

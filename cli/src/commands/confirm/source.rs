@@ -6,7 +6,7 @@ use checker::explore::{Tried, explore_part};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::settle::settled;
-use real::confirm::{FINDINGS, Obstacle, Plan};
+use real::confirm::{Obstacle, Plan, findings};
 use sim_formats::build::build;
 use sim_formats::trace::TraceFile;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -20,9 +20,9 @@ use crate::{input, interrupt, traces};
 /// Returns the plan, or the step that no plan can force.
 pub fn plan(call: &mut Call<'_>, given: &str) -> Result<Result<Plan, Obstacle>, CallError> {
     let is_file = given == "-" || Path::new(given).is_file();
-    let finding = FINDINGS.iter().find(|(name, _)| *name == given && !is_file);
+    let finding = findings().find(|(name, _)| *name == given && !is_file);
     let text = match finding {
-        Some((_, text)) => (*text).to_owned(),
+        Some((_, text)) => text.to_owned(),
         None if is_file => input::text(given, Kind::Trace, traces::BYTES_MAX)?,
         None => String::new(),
     };

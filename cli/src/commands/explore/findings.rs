@@ -4,17 +4,18 @@ use checker::causality::{Causality, loss_of};
 use checker::explore::{Found, Run};
 use checker::narrate::ReplayedTrace;
 use checker::properties::no_acked_loss;
-use checker::shrink::{Minimal, Shrinker};
+use checker::shrink::Minimal;
 use models::settle::settled;
+use sim_args::Explore;
 use sim_cluster::losses::Loss;
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
-use sim_formats::build::ClusterSetup;
+use sim_diagnosis::case::Case;
+use sim_diagnosis::known::Known;
+use sim_diagnosis::search::Judged;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
-use super::limits::uses_explorer;
-use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::traces;
@@ -25,6 +26,8 @@ pub struct FoundViolation {
     pub seed: Option<u64>,
     /// The violated property.
     pub property: &'static str,
+    /// The known defect or accepted risk that it shows.
+    pub known: Option<&'static Known>,
     /// Number of events up to the violation.
     pub steps_before: usize,
     /// Number of events in the saved trace.
@@ -77,34 +80,48 @@ pub fn is_loss(property: &str) -> bool {
 pub fn run(
     call: &mut Call<'_>,
     args: &Explore,
-    (scenario, built): (&Scenario, &ClusterSetup),
-    file: &str,
-    seed: Option<u64>,
+    scenario: &Scenario,
+    (file, seed): (&str, Option<u64>),
     found: &Found,
 ) -> Result<FoundViolation, CallError> {
-    let world = settled(&built.config);
-    let (watch, initial) = (built.watch(&world), world.into_values());
-    let mut small = found.clone();
-    if !args.no_shrink {
-        let tries = call.settings.number("max-tries");
-        let shrunk = match uses_explorer(&call.settings, args, scenario) {
-            true => sim_explorer::shrink(&built.config, &watch, found, tries),
-            false => Shrinker::new(&built.config, initial.clone(), &watch, tries).shrink(found),
-        };
-        hint_at_more_tries(call, shrunk.minimal);
-        small = shrunk.found;
+    if args.no_shrink {
+        let (scenario, found) = (scenario.clone(), found.clone());
+        return save(call, &Case { scenario, found }, file, seed);
     }
-    let trace = traces::record(scenario, seed.unwrap_or(0), &small)?;
+    let shrunk = Judged::of(found.clone(), (scenario, scenario), call.settings.number("max-tries"));
+    judged(call, &shrunk, file, seed)
+}
+
+/// Like [`run`], for a violation that is shrunk already.
+pub fn judged(
+    call: &mut Call<'_>,
+    judged: &Judged,
+    file: &str,
+    seed: Option<u64>,
+) -> Result<FoundViolation, CallError> {
+    hint_at_more_tries(call, judged.minimal);
+    Ok(FoundViolation {
+        steps_before: judged.steps_before,
+        shrunk: true,
+        known: judged.known,
+        ..save(call, &judged.case, file, seed)?
+    })
+}
+
+fn save(call: &mut Call<'_>, case: &Case, file: &str, seed: Option<u64>) -> Result<FoundViolation, CallError> {
+    let (built, found) = (case.built(), &case.found);
+    let trace = traces::record(&case.scenario, seed.unwrap_or(0), found)?;
     let folder = call.settings.out().to_owned();
-    let replayed_trace = ReplayedTrace::of(&built.config, &initial, &small.decisions)
+    let replayed_trace = ReplayedTrace::of(&built.config, settled(&built.config).values(), &found.decisions)
         .map_err(|stuck| internal_error(&stuck.to_string()))?;
     Ok(FoundViolation {
         seed,
-        property: small.violation.property,
+        property: found.violation.property,
+        known: None,
         steps_before: found.decisions.len(),
-        steps: small.decisions.len(),
-        shrunk: !args.no_shrink,
-        what: violation_text(&replayed_trace, &small),
+        steps: found.decisions.len(),
+        shrunk: false,
+        what: violation_text(&replayed_trace, found),
         trace: traces::keep(&trace, &folder, file, call.out),
         play: None,
     })
@@ -129,6 +146,7 @@ pub fn play(
     Ok(FoundViolation {
         seed: Some(seed),
         property: small.violation.property,
+        known: None,
         steps_before: first.decisions.len(),
         steps: played.decisions.len(),
         shrunk: !args.no_shrink,

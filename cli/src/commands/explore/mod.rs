@@ -4,9 +4,11 @@
 mod control_plane;
 mod control_plane_report;
 mod findings;
+mod groups;
 mod limits;
 mod parts;
 mod report;
+mod row;
 mod rules;
 mod session;
 mod small_world;
@@ -14,17 +16,18 @@ mod small_world;
 use std::fmt::Display;
 use std::time::{Duration, Instant};
 
-use checker::explore::{FromState, OnViolation, Part, Plan, Source, Tried, explore_source};
+use checker::explore::{FromState, OnViolation, Part, Plan, Run, Source, Tried, explore_source};
 use models::config::TimeModel;
 use models::settle::settled;
+use sim_args::Explore;
 use sim_cluster::play::Script;
+use sim_diagnosis::triage::{Strategy, Triage, TriageLog};
 use sim_explorer::Explorer;
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::expect::Verdict;
 use sim_text::input::diagnostic::Diagnostic;
 
 use super::Call;
-use crate::args::Explore;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::expected::worst;
 use crate::output::grouped;
@@ -32,7 +35,7 @@ use crate::parts::Parts;
 use crate::progress::Progress;
 use crate::{crash, input, interrupt, traces};
 
-use report::Row;
+use row::Row;
 use rules::RuleSet;
 
 use limits::apply_flags;
@@ -143,52 +146,74 @@ fn row(
         .has_script()
         .then(|| Script::new(&set.scenario, plan.sampler, args.seed));
     let script = script.transpose().map_err(|problem| script_error(args, *problem))?;
-    let initial = match script {
-        None => settled(&built.config).into_values(),
-        Some(_) => Vec::new(),
-    };
     let deadline = args
         .budget
         .and_then(|budget| Instant::now().checked_add(budget / set.of));
     let is_stopped = || interrupt::is_requested() || deadline.is_some_and(|deadline| Instant::now() >= deadline);
-    let source: &dyn Source = match &script {
-        Some(script) => script,
-        None if uses_explorer(&call.settings, args, &set.scenario) => &Explorer::new(&plan, &is_stopped),
-        None => &FromState(&plan, &initial),
+    let is_expected = |property: &str| set.expected.judge(Verdict::Violated(property)) == Exit::Expected;
+    let is_explored = uses_explorer(&call.settings, args, &set.scenario);
+    // A signature describes a shrunk trace without a clock.
+    let triage = (script.is_none() && !args.no_shrink).then(|| Triage {
+        scenario: &set.scenario,
+        plan: &plan,
+        strategy: if is_explored {
+            Strategy::Explorer
+        } else {
+            Strategy::Sampler
+        },
+        tries_max: call.settings.number("max-tries"),
+        is_expected: &is_expected,
+        is_stopped: &is_stopped,
+        log: TriageLog::default(),
+    });
+    let source: &dyn Source = match (&script, &triage) {
+        (Some(script), _) => script,
+        (None, Some(triage)) => triage,
+        (None, None) if is_explored => &Explorer::new(&plan, &is_stopped),
+        (None, None) => &FromState(&plan, &settled(&built.config).into_values()),
     };
-    let (part, searched) = sample_or_search(call, args, &set, (&plan, source), runs, progress)?;
+    let (part, searched) = sample_or_search(call, args, &set, (&plan, source, triage.as_ref()), runs, progress)?;
     let tried = Tried::of(&plan, &part);
+    let last_place = part.runs[..tried.runs as usize].last().map_or(0, |run| run.at);
+    let groups = triage.map(|triage| triage.groups(last_place)).unwrap_or_default();
+    let mut row = Row::new(set.clone(), &built, tried, is_explored);
+    (row.groups, row.lost) = groups::save(call, &set, args.seed, groups)?;
+    row.searched = searched;
+    save_findings(call, args, &mut row, script.as_ref(), &part.runs)?;
+    row.judge(part.runs, args.save.is_some());
+    Ok(row)
+}
+
+/// Saves the first violation unless it is in a group, and the notable plays of a script.
+fn save_findings(
+    call: &mut Call<'_>,
+    args: &Explore,
+    row: &mut Row,
+    script: Option<&Script<'_>>,
+    runs: &[Run],
+) -> Result<(), CallError> {
+    let set = &row.set;
     let file = |word: &dyn Display| format!("{}-{word}", set.file);
-    let own = (&set.scenario, &built);
-    let of_search = searched.as_ref().and_then(|all| all.found.as_ref());
-    let lost = match (&tried.first, &script, of_search) {
+    let of_search = row.searched.as_ref().and_then(|all| all.found.as_ref());
+    let has_unknown_group = row.groups.iter().any(|group| group.first.known.is_none());
+    let first = match (&row.tried.first, script, of_search) {
+        _ if has_unknown_group => None,
         (Some((seed, _)), Some(script), _) => Some(findings::play(call, args, script, &file(seed), *seed)?),
-        (Some((seed, found)), None, _) => Some(findings::run(call, args, own, &file(seed), Some(*seed), found)?),
-        (None, _, Some((world, built, found))) => {
-            Some(findings::run(call, args, (world, built), &file(&"check"), None, found)?)
-        }
+        (Some((seed, found)), None, _) => Some(findings::run(
+            call,
+            args,
+            &set.scenario,
+            (&file(seed), Some(*seed)),
+            found,
+        )?),
+        (None, _, Some((world, found))) => Some(findings::run(call, args, world, (&file(&"check"), None), found)?),
         (None, _, None) => None,
     };
-    let counted = &part.runs[..tried.runs as usize];
-    let notable = script.map(|script| findings::save_notable(call, &script, &set.file, args.seed, counted));
-    let verdict = match &lost {
-        None if built.checks_nothing() => Verdict::Inconclusive,
-        Some(lost) => Verdict::Violated(lost.property),
-        None => Verdict::NoneFound,
-    };
-    let exit = set.expected.judge(verdict);
-    Ok(Row {
-        is_explored: uses_explorer(&call.settings, args, &set.scenario),
-        set,
-        tried,
-        searched,
-        runs: if args.save.is_some() { part.runs } else { Vec::new() },
-        lost,
-        notable: notable.unwrap_or_default(),
-        checks_nothing: built.checks_nothing(),
-        not_applicable: built.not_applicable,
-        exit,
-    })
+    row.lost = first.or(row.lost.take());
+    if let Some(script) = script {
+        row.notable = findings::save_notable(call, script, &set.file, args.seed, &runs[..row.tried.runs as usize]);
+    }
+    Ok(())
 }
 
 /// Refuses a script that cannot have its faults. It is an error of the call if they come from `--faults`.
@@ -208,7 +233,7 @@ fn sample_or_search(
     call: &mut Call<'_>,
     args: &Explore,
     set: &RuleSet,
-    (plan, source): (&Plan<'_>, &dyn Source),
+    (plan, source, triage): (&Plan<'_>, &dyn Source, Option<&Triage<'_>>),
     runs: &mut Runs<'_>,
     progress: &mut Progress,
 ) -> Result<(Part, Option<small_world::SmallWorldSearch>), CallError> {
@@ -221,7 +246,10 @@ fn sample_or_search(
             sample(set, (&Plan { runs, ..*plan }, source), end, progress)
         }
         Runs::Sampled => sample(set, (plan, source), end, progress),
-        Runs::Saved(saved) => Part::joined_from(plan, source, saved.runs_of(set)?),
+        Runs::Saved(saved) => match triage {
+            Some(triage) => triage.joined(saved.runs_of(set)?),
+            None => Part::joined_from(plan, source, saved.runs_of(set)?),
+        },
     };
     let Some(bug) = bug.filter(|_| part.first.is_none()) else {
         return Ok((part, None));

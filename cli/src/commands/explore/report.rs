@@ -2,23 +2,23 @@
 
 use std::time::Duration;
 
-use checker::explore::{Run, Tried};
-use checker::properties::applies::{NotApplicable, summary};
+use checker::properties::applies::summary;
 use checker::properties::no_acked_loss;
 use checker::witness;
 use models::terms::faults::Fault;
 use scenarios::bugs::Catalogue;
 use serde_json::{Value, json};
+use sim_args::Explore;
 use sim_cluster::losses::Loss;
-use sim_formats::build::{corrected, uncounted_losses};
+use sim_formats::build::corrected;
 use sim_formats::scenario::load::event_to_ron;
 use sim_text::input::quote::quoted;
 
 use super::findings::{FoundViolation, NotablePlays, SavedPlay, is_loss};
+use super::row::Row;
 use super::rules::CLAIMED;
 use super::small_world::SmallWorldSearch;
-use super::{RuleSet, TOUR, seeds};
-use crate::args::Explore;
+use super::{TOUR, groups, seeds};
 use crate::exit::Exit;
 use crate::output::Output;
 use crate::output::{Tone, counted, grouped};
@@ -26,45 +26,6 @@ use crate::overrides;
 use crate::report::{Report, each, sparse};
 use crate::settings::Settings;
 use crate::settings::Timing;
-
-/// The result for one set of rules.
-pub struct Row {
-    pub set: RuleSet,
-    /// Whether each seed was an exploration of the explorer, and not a single run.
-    pub is_explored: bool,
-    pub tried: Tried,
-    /// The search of the small world, if the runs have missed a catalogued bug.
-    pub searched: Option<SmallWorldSearch>,
-    /// The runs, if they will be saved.
-    pub runs: Vec<Run>,
-    /// The first violation, if there is one.
-    pub lost: Option<FoundViolation>,
-    /// The plays with most lost or repeated records.
-    pub notable: NotablePlays,
-    /// Whether no property was checked, because none applies to the scenario.
-    pub checks_nothing: bool,
-    /// Properties of `--property` that do not apply to the scenario.
-    pub not_applicable: Vec<NotApplicable>,
-    /// The exit code for this set of rules.
-    pub exit: Exit,
-}
-
-impl Row {
-    /// Returns the word for the work of one seed.
-    fn unit(&self) -> &'static str {
-        match (self.set.has_script(), self.is_explored) {
-            (true, _) => "play",
-            (false, true) => "exploration",
-            (false, false) => "run",
-        }
-    }
-
-    /// Describes the losses that the settings allow, if no violation was found.
-    fn not_counted(&self) -> Option<String> {
-        let is_green = self.lost.is_none() && !self.checks_nothing;
-        is_green.then(|| uncounted_losses(&self.set.scenario)).flatten()
-    }
-}
 
 /// The results for all sets of rules.
 pub struct ExploreReport<'r> {
@@ -93,6 +54,8 @@ impl Report for ExploreReport<'_> {
         head(out, self.settings, args, rows);
         table(out, rows);
         rows.iter().for_each(|row| needed_faults(out, row));
+        rows.iter()
+            .for_each(|row| groups::print(out, &row.groups, row.tried.runs));
         verdicts(out, rows);
         rows.iter().for_each(|row| notable_plays(out, row));
         print_coverage(out, rows);
@@ -176,10 +139,11 @@ fn table(out: &mut Output, rows: &[Row]) {
             ),
             None => {
                 let events = format!("{:>9} run", grouped(row.tried.events));
-                (
-                    [label, "none found".into(), format!("{:>8}", "-"), events, "-".into()],
-                    Tone::Good,
-                )
+                let (verdict, tone) = match row.hollow() {
+                    Some(_) => ("inconclusive", Tone::Open),
+                    None => ("none found", Tone::Good),
+                };
+                ([label, verdict.into(), format!("{:>8}", "-"), events, "-".into()], tone)
             }
             Some(lost) => {
                 let verdict = if is_loss(lost.property) { "LOST" } else { "VIOLATED" };
@@ -294,38 +258,51 @@ fn verdicts(out: &mut Output, rows: &[Row]) {
         let property = row.lost.as_ref().map_or("", |lost| lost.property);
         writeln!(out, "NOT expected: {} violates {property}.", subject(row));
     }
-    for row in rows {
-        if !row.not_applicable.is_empty() {
-            let (label, summary) = (&row.set.label, summary(&row.not_applicable));
-            writeln!(out, "{label}: {summary}.");
-        }
-        if let Some((losing, seed)) = row.tried.losing.filter(|_| row.notable.lost.is_none()) {
-            let (label, losing, runs) = (&row.set.label, grouped(losing), grouped(row.tried.runs));
-            let unit = if row.is_explored { row.unit() } else { "run" };
-            let property = no_acked_loss::ABOUT.name;
-            writeln!(
-                out,
-                "{label}: acknowledged records are gone in {losing} of {runs} {unit}s, first with seed {seed}. \
-                 `--property {property}` counts them."
-            );
-        } else if let Some(sentence) = row.not_counted() {
-            writeln!(out, "{}: none found; {sentence}.", row.set.label);
-        }
+    for (row, known) in expected.iter().filter_map(|row| Some((row, row.lost.as_ref()?.known?))) {
+        let (label, kind) = (&row.set.label, known.kind.text());
+        writeln!(out, "{label} shows the {kind} {}: {}", known.name, known.page);
     }
-    let unsettled = |row: &&Row| row.exit == Exit::Inconclusive && !row.checks_nothing;
-    for row in rows.iter().filter(unsettled) {
+    rows.iter().for_each(|row| gaps(out, row));
+    summary_of_runs(out, rows);
+}
+
+/// Prints what the runs of a row do not cover.
+fn gaps(out: &mut Output, row: &Row) {
+    if !row.not_applicable.is_empty() {
+        let (label, summary) = (&row.set.label, summary(&row.not_applicable));
+        writeln!(out, "{label}: {summary}.");
+    }
+    if let Some((losing, seed)) = row.tried.losing.filter(|_| row.notable.lost.is_none()) {
+        let (label, losing, runs) = (&row.set.label, grouped(losing), grouped(row.tried.runs));
+        let unit = if row.is_explored { row.unit() } else { "run" };
+        let property = no_acked_loss::ABOUT.name;
+        writeln!(
+            out,
+            "{label}: acknowledged records are gone in {losing} of {runs} {unit}s, first with seed {seed}. \
+                 `--property {property}` counts them."
+        );
+    } else if let Some(sentence) = row.not_counted() {
+        writeln!(out, "{}: none found; {sentence}.", row.set.label);
+    }
+    if let Some(why) = row.hollow() {
+        writeln!(out, "Inconclusive: {why}.");
+    } else if row.exit == Exit::Inconclusive && !row.checks_nothing {
         writeln!(
             out,
             "Inconclusive: {} should violate a property, but no run did.",
             subject(row)
         );
     }
-    if found.is_empty() && rows.iter().all(|row| row.exit == Exit::Expected) {
+}
+
+/// Prints how many runs there were, and how many of them have a violation.
+fn summary_of_runs(out: &mut Output, rows: &[Row]) {
+    if rows.iter().all(|row| row.lost.is_none() && row.exit == Exit::Expected) {
         let runs: u64 = rows.iter().map(|row| row.tried.runs).sum();
-        let (runs, unit) = (grouped(runs), rows.first().map_or("run", Row::unit));
+        let runs = counted(runs, rows.first().map_or("run", Row::unit));
         writeln!(
             out,
-            "No violation found in {runs} {unit}s. This is not a proof: other runs exist."
+            "No violation found in {runs}. This is not a proof: other runs exist."
         );
     }
     for searched in rows.iter().filter_map(|row| row.searched.as_ref()) {
@@ -476,6 +453,7 @@ fn row_json(row: &Row) -> Value {
         "verdict": match lost {
             Some(_) => "violated",
             None if row.checks_nothing => "not-applicable",
+            None if row.hollow().is_some() => "inconclusive",
             None => "none-found",
         },
         "expected": row.exit == Exit::Expected,
@@ -494,13 +472,19 @@ fn row_json(row: &Row) -> Value {
         "not_applicable": row.not_applicable,
         "not_counted": row.not_counted(),
         "search": row.searched.as_ref().map(search),
+        "known": lost.and_then(|lost| lost.known),
+        "violations": groups::json(&row.groups),
+        "hollow": row.hollow(),
         "explorations": row.is_explored.then_some(row.tried.runs),
     });
     sparse(&OPTIONAL, json)
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 10] = [
+const OPTIONAL: [&str; 13] = [
+    "known",
+    "violations",
+    "hollow",
     "explorations",
     "file",
     "play_seed",

@@ -1,6 +1,7 @@
 //! `sim explore SESSION`: keeps the requests of real clients, and moves one fault in each run.
 
-use crate::args::Explore;
+use sim_args::Explore;
+
 use crate::commands::Call;
 use crate::exit::{CommandResult, Exit};
 use crate::output::counted;

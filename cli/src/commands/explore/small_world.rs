@@ -10,13 +10,13 @@ use scenarios::bugs::search::search;
 use scenarios::bugs::small::SmallWorld;
 use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
-use sim_formats::build::{ClusterSetup, build};
+use sim_args::Explore;
+use sim_formats::build::build;
 use sim_formats::expect::Verdict;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::SearchVerdict;
 
 use super::{Call, RuleSet};
-use crate::args::Explore;
 use crate::commands::mutants::default_limits;
 use crate::exit::{CallError, Exit};
 use crate::interrupt;
@@ -33,7 +33,7 @@ pub struct SmallWorldSearch {
     /// Whether the search has seen all states.
     pub is_complete: bool,
     /// The violation with its world.
-    pub found: Option<(Scenario, ClusterSetup, Found)>,
+    pub found: Option<(Scenario, Found)>,
 }
 
 /// Prints the result as a sentence.
@@ -99,6 +99,6 @@ pub fn search_small_world(
     Ok(Some(SmallWorldSearch {
         states: report.states,
         is_complete: matches!(report.verdict, SearchVerdict::Holds),
-        found: found.map(|found| (world, built, found)),
+        found: found.map(|found| (world, found)),
     }))
 }

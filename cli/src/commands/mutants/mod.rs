@@ -15,9 +15,9 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
+use sim_args::{Mutants, Reduce};
 
 use super::Call;
-use crate::args::{Mutants, Reduce};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::grouped;
 use crate::parts::{Part, Parts, share};

@@ -4,8 +4,9 @@ mod cluster;
 mod recover;
 mod restart;
 
+use sim_args::{Plan, PlanVerb};
+
 use super::Call;
-use crate::args::{Plan, PlanVerb};
 use crate::exit::CommandResult;
 
 pub fn run(call: &mut Call<'_>, args: &Plan) -> CommandResult {

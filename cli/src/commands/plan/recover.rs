@@ -6,11 +6,11 @@ use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
 use sim_advisor::plan::recover::{Case, Recovery, Start, recover};
+use sim_args::Recover;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
 use super::cluster::read;
-use crate::args::Recover;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::file_kind::File;

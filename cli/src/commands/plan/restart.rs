@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use sim_advisor::plan::Layout;
 use sim_advisor::plan::restart::{Change, Plan, Proof, Reason, Request, defects, fewest_in_sync, plan, prove};
+use sim_args::Restart;
 use sim_text::input::spelling::listed;
 
 use super::cluster::{PlanInput, read};
-use crate::args::Restart;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;

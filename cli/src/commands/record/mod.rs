@@ -5,13 +5,13 @@ mod recordings;
 use std::path::Path;
 
 use real::record::Recorder;
+use sim_args::Record;
 use sim_shell::terminal::Pause;
 use sim_shell::{Shell, commands};
 use sim_text::input::diagnostic::Kind;
 
 use super::confirm::{runtime, save_transcript, wait_limit};
 use super::{Call, shell};
-use crate::args::Record;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, interrupt};
 

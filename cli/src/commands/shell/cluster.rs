@@ -1,12 +1,12 @@
 //! The cluster on which commands run: a scenario, or some brokers without topics.
 
 use scenarios::bugs::releases::plane;
+use sim_args::parse::Brokers;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::input;
-use crate::parse::Brokers;
 
 /// Returns the scenario with this name, or a cluster with these brokers.
 pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Brokers>) -> Result<Scenario, CallError> {

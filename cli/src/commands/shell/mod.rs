@@ -17,6 +17,7 @@ mod session;
 use std::io::IsTerminal;
 use std::path::Path;
 
+use sim_args::{Run, Shell};
 use sim_shell::commands;
 use sim_shell::terminal::Pause;
 use sim_text::input::diagnostic::Kind;
@@ -25,7 +26,6 @@ pub use self::cluster::scenario;
 use self::lines::{Prompt, Source};
 use self::session::Session;
 use super::Call;
-use crate::args::{Run, Shell};
 use crate::exit::{CallError, CommandResult};
 use crate::file_kind::{File, begins_with_a_tool};
 use crate::input;

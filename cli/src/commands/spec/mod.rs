@@ -10,7 +10,6 @@ use checker::spec::{BoundsError, Specification, Symmetry, isr_negotiation, repli
 use scenarios::small_models;
 
 use super::Call;
-use crate::args::{OnOff, Spec};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::grouped;
@@ -20,6 +19,7 @@ use crate::{input, interrupt};
 use checker::spec::SpecReport;
 use flags::refuse_foreign;
 use serde_json::{Value, json};
+use sim_args::{OnOff, Spec};
 
 /// Name of the specification that is not a variant of replication.
 const NEGOTIATION: &str = "isr-negotiation";

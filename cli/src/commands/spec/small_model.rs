@@ -2,10 +2,10 @@
 
 use checker::spec::Guard;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
+use sim_args::Spec;
 use sim_search::Verdict;
 
 use super::flags::refuse_foreign;
-use crate::args::Spec;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::interrupt;

@@ -9,6 +9,7 @@ use std::thread;
 
 use page::Simulator;
 use serde::Serialize;
+use sim_args::Serve;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
 use wire::{Cluster, Listener, Options};
@@ -16,7 +17,6 @@ use wire::{Cluster, Listener, Options};
 use super::http::{self, JSON, PendingRequest, Request, Response};
 use super::simulated::{API, answer_api};
 use super::{PATIENCE, foreign};
-use crate::args::Serve;
 use crate::commands::Call;
 use crate::commands::page::language;
 use crate::exit::{CallError, CommandResult, Exit};

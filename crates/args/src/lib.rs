@@ -6,6 +6,7 @@ mod format;
 mod kafka;
 mod layout;
 mod page;
+pub mod parse;
 mod plan;
 mod real;
 mod search;
@@ -25,7 +26,7 @@ pub use kafka::Ctl;
 pub use layout::{Audit, Lag, Whence};
 pub use page::Page;
 pub use plan::{Plan, PlanVerb, Recover, Restart};
-pub use search::{Check, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec};
+pub use search::{Check, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec, Sweep};
 pub use serve::Serve;
 pub use shell::Shell;
 pub use support::{Completions, Conform, Lab, LabVerb, List, ListKind, Man, Selfcheck, Validate};
@@ -111,6 +112,8 @@ pub enum Verb {
     Merge(Merge),
     /// Search all interleavings within bounds.
     Check(Check),
+    /// Find what a changed switch cures and what it breaks.
+    Sweep(Sweep),
     /// Run a scenario once and print what changed.
     Run(Run),
     /// Run the commands of Kafka's tools on a simulated cluster.

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use models::config::{Config, Control};
+use models::config::Config;
 use models::consensus::{raft, zab};
-use models::rules::{Features, NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, coordination, is_readable, preset};
+use models::rules::{Features, PRESETS, coordination, is_readable, preset};
 use sim_formats::build::UNCLEAN;
 use sim_formats::scenario::changes::switch_of;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
+
+use crate::known::newest_preset;
 
 /// A rule with its alternative values.
 #[derive(Clone, Debug)]
@@ -31,17 +33,9 @@ pub(super) struct Rule {
     pub before: Vec<&'static str>,
 }
 
-/// Returns the preset with the newest rules for this control plane.
-pub(super) fn newest(control: Control) -> &'static str {
-    match control {
-        Control::Kraft | Control::Quorum => NEWEST,
-        Control::ZooKeeper { .. } => NEWEST_WITH_ZOOKEEPER,
-    }
-}
-
 /// Returns all rules that can affect the cluster of this scenario.
 pub(super) fn of(scenario: &Scenario, config: &Config) -> Vec<Rule> {
-    let newest = newest(config.control);
+    let newest = newest_preset(config.control);
     let features = preset(newest).expect("the newest preset is one of them").features;
     let mut rules = Vec::new();
     for ((row, (_, values)), (_, safe)) in Features::TABLE.iter().zip(Features::values()).zip(features.words()) {

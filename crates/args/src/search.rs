@@ -1,4 +1,4 @@
-//! Arguments of the commands that search: `explore`, `check`, `graph`, `spec`.
+//! Arguments of the commands that search: `explore`, `sweep`, `check`, `graph`, `spec`.
 
 use clap::{Args, ValueEnum};
 
@@ -21,6 +21,9 @@ a violation ends with `none found`, never with `holds`.
 
 Each seed is an exploration of many runs, which continue the rare states of earlier ones. With --runs, --shard or \
 --save, each seed is a single run of the sampler `swarm`, unless --sampler names another strategy.
+
+A seed that meets a known defect of Kafka runs again with its fix. The answer names and counts these defects, and shows \
+an unknown violation first.
 
 If the runs miss a bug of the catalogue, `explore` searches a smaller world of it. That takes up to a minute.
 
@@ -48,7 +51,7 @@ pub struct Explore {
     /// Check only this property; repeatable.
     #[arg(long, value_name = "NAME")]
     pub property: Vec<String>,
-    /// Continue after a violation, and count the seeds with one.
+    /// Continue after an unknown violation, too, and count the seeds with one.
     #[arg(long)]
     pub keep_going: bool,
     /// Folder for traces (default: out).
@@ -66,7 +69,7 @@ pub struct Explore {
     /// Expected outcome, instead of the scenario's own.
     #[arg(long, value_enum)]
     pub expect: Option<Expect>,
-    /// Keep the trace as found.
+    /// Keep the trace as found. Known defects are then not recognised.
     #[arg(long)]
     pub no_shrink: bool,
     /// Compare decisions with Kafka's own classes, such as kafka-4.4.0.
@@ -87,6 +90,43 @@ pub struct Explore {
 fn history_steps(text: &str) -> Result<u8, String> {
     let steps = text.parse().ok().filter(|steps| (1..=20).contains(steps));
     steps.ok_or_else(|| "a number from 1 to 20".to_owned())
+}
+
+/// `sim sweep`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+A cell is a cluster of two or three brokers with at most two commands of an operator, and one or two faults. The sweep \
+searches each of some thousand cells, and goes on past known defects. That takes some minutes.
+
+With --change, it searches each cell under both sets of rules. --preset and --set choose the rules before the change.
+
+Examples:
+  $ sim sweep refused-expansion --change hw_recheck=answered --events 500
+
+With the built-in clusters:
+  sim sweep --change min_isr_epoch=on
+  sim sweep --preset zk-3.9
+
+The exit code is 1 if the change breaks a property, or if a violation that it leaves is no known defect. It is 3 if no run reads a \
+changed switch.")]
+pub struct Sweep {
+    /// A scenario whose cluster, commands and kinds of faults replace the built-in ones.
+    pub scenario: Option<String>,
+    /// Switches to change, such as elr_assigned=on.
+    #[arg(long, value_name = "SWITCH=VALUE,..", value_delimiter = ',')]
+    pub change: Vec<String>,
+    /// Events of the explorer in each cell.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count, default_value = "10000")]
+    pub events: u64,
+    /// Seed of the first cell.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
+    pub seed: u64,
+    /// Number of threads (default: one per core).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::jobs)]
+    pub jobs: Option<usize>,
+    /// Folder for traces (default: out).
+    #[arg(long, value_name = "DIR")]
+    pub out: Option<String>,
 }
 
 /// `sim merge`

@@ -12,7 +12,8 @@ use crate::parse;
 It starts a cluster on 127.0.0.1, holds the messages between its nodes, and passes them in the order of the trace. It needs \
 a JDK, and Maven to fetch a version.
 
-The findings have these names: moved-elr, min-isr, missed-deposition, recreated-topic, replaced-target, moved-directory.
+It has the findings that were seen on Kafka 4.4.0, such as moved-elr, min-isr and missed-deposition. `sim list defects` \
+names their pages.
 
 The exit code is 0 if a run shows the violation, 1 if Kafka follows all steps without it, and 3 if a step is not forced.
 

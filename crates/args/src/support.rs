@@ -71,6 +71,8 @@ pub enum ListKind {
     Specs,
     /// Real bugs of the catalogue.
     Bugs,
+    /// Known defects of the newest releases, and accepted risks.
+    Defects,
 }
 
 /// `sim lab`

@@ -1,8 +1,7 @@
 //! Finds the first step that has another effect under other rules.
 
 use serde::Serialize;
-
-use crate::compare::{Row, Side, steps_apart};
+use sim_cluster::compare::{Row, Side, steps_apart};
 
 /// Maximum number of changes to list that only one side has.
 const CHANGES_MAX: usize = 3;

@@ -1,0 +1,220 @@
+//! `sim sweep`: searches all small combinations of commands and faults, and says what a changed switch cures and what it breaks.
+
+use serde_json::{Value, json};
+use sim_args::Sweep as Args;
+use sim_diagnosis::sweep::{self, Changes, Effect, Sweep, Swept};
+use sim_formats::scenario::changes::{changed, is_switch, switch_of};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Scenario;
+
+use super::Call;
+use super::explore::refuse_ignored_fields;
+use super::known::SavedViolation;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::output::{Output, Tone, counted, grouped};
+use crate::progress::Progress;
+use crate::report::{Report, each};
+use crate::{crash, input, interrupt, overrides, traces};
+
+/// Sweeps the built-in clusters, or a scenario.
+pub fn run(call: &mut Call<'_>, args: &Args) -> CommandResult {
+    call.settings.flag("jobs", args.jobs.map(|jobs| jobs.to_string()));
+    call.settings.flag("out", args.out.clone());
+    traces::check_folder(&call.settings)?;
+    let clusters = clusters(call, args)?;
+    let changes = changes(call, args, &clusters[0])?;
+    crash::working_on(format!("a sweep under {}", clusters[0].preset));
+    let sweep = Sweep {
+        clusters: &clusters,
+        changes: &changes,
+        events: args.events,
+        seed: args.seed,
+        jobs: call.settings.jobs(),
+    };
+    let mut progress = Progress::new(call.settings.verbosity);
+    let swept = sweep.run(&mut |searched, all| {
+        progress.tick(|_| format!("{} of {} cells", grouped(searched), grouped(all)));
+        interrupt::flow()
+    })?;
+    drop(progress);
+    let mut violations = Vec::new();
+    for row in &swept.rows {
+        let file = format!("sweep-{}-{}", word(row.effect), row.first.name());
+        violations.push(SavedViolation::save(
+            call,
+            (&row.first, &clusters[0]),
+            args.seed,
+            &file,
+        )?);
+    }
+    let report = SweepReport {
+        args,
+        rules: clusters[0].preset.clone() + &overrides::in_heading(&call.settings, &[], |_| false),
+        swept,
+        violations,
+    };
+    let mut saved = report.violations.iter().map(|violation| &violation.trace);
+    let exit = traces::exit_with(saved.find(|trace| trace.is_err()), report.verdict().exit());
+    call.answer(&report, exit)
+}
+
+/// Returns the scenario of the call, or else the built-in clusters.
+fn clusters(call: &mut Call<'_>, args: &Args) -> Result<Vec<Scenario>, CallError> {
+    if let Some(given) = &args.scenario {
+        let scenario = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
+        return refuse_ignored_fields(&scenario, given).map(|()| vec![scenario]);
+    }
+    let built_in = sweep::clusters(call.settings.preset().unwrap_or(models::rules::NEWEST));
+    let with_flags = |cluster| input::apply_overrides(cluster, "sweep", &call.settings, |_| Ok(()), call.out);
+    built_in.into_iter().map(with_flags).collect()
+}
+
+/// Returns the switches of `--change`. Each must be valid for the cluster, and differ from its value there.
+fn changes(call: &mut Call<'_>, args: &Args, cluster: &Scenario) -> Result<Changes, CallError> {
+    let mut changes = Changes::new();
+    for word in &args.change {
+        let (name, value) = word.split_once('=').unwrap_or_default();
+        let name = name.replace('-', "_");
+        if !is_switch(&name) {
+            let refusal = CallError::usage(format!("--change expects SWITCH=VALUE, got `{word}`"));
+            return Err(refusal.help("`sim list switches` lists them"));
+        }
+        if switch_of(cluster, &name).as_deref() == Some(value) {
+            return Err(CallError::usage(format!(
+                "{name} is {value} already, so nothing changes"
+            )));
+        }
+        changes.insert(name, ConfigValue::of_text(value));
+    }
+    let change = |scenario: &mut Scenario| {
+        *scenario = changed(scenario, &changes);
+        Ok(())
+    };
+    input::apply_overrides(cluster.clone(), "--change", &call.settings, change, call.out)?;
+    Ok(changes)
+}
+
+fn word(effect: Effect) -> &'static str {
+    match effect {
+        Effect::Breaks => "breaks",
+        Effect::Stays => "stays",
+        Effect::Cures => "cures",
+    }
+}
+
+/// The answer of a sweep, in the order of precedence.
+#[derive(Clone, Copy)]
+enum Verdict {
+    Breaks,
+    UnknownViolation,
+    Interrupted,
+    NotExercised,
+    NoneFound,
+}
+
+impl Verdict {
+    fn exit(self) -> Exit {
+        match self {
+            Self::Breaks | Self::UnknownViolation => Exit::Unexpected,
+            Self::Interrupted => Exit::Interrupted,
+            Self::NotExercised => Exit::Inconclusive,
+            Self::NoneFound => Exit::Expected,
+        }
+    }
+
+    /// Returns its name in JSON, its colour, and its headline.
+    fn words(self, has_change: bool) -> (&'static str, Tone, &'static str) {
+        match self {
+            Self::Breaks => ("breaks", Tone::Bad, "NOT SAFE: the change breaks a property"),
+            Self::UnknownViolation => ("violated", Tone::Bad, "VIOLATED: a violation is no known defect"),
+            Self::Interrupted => ("inconclusive", Tone::Open, "INCONCLUSIVE: interrupted"),
+            Self::NotExercised => (
+                "inconclusive",
+                Tone::Open,
+                "INCONCLUSIVE: no run has read a changed switch",
+            ),
+            Self::NoneFound if has_change => ("none-found", Tone::Good, "nothing found that the change breaks"),
+            Self::NoneFound => ("none-found", Tone::Good, "no unknown violation found"),
+        }
+    }
+}
+
+struct SweepReport<'a> {
+    args: &'a Args,
+    /// The preset, with the changes of `--set`.
+    rules: String,
+    swept: Swept,
+    /// One for each row of the sweep.
+    violations: Vec<SavedViolation>,
+}
+
+impl SweepReport<'_> {
+    fn has_change(&self) -> bool {
+        !self.args.change.is_empty()
+    }
+
+    fn verdict(&self) -> Verdict {
+        let mut rows = self.swept.rows.iter();
+        if rows.clone().any(|row| row.effect == Effect::Breaks) {
+            Verdict::Breaks
+        } else if rows.any(|row| row.effect == Effect::Stays && row.first.known.is_none()) {
+            Verdict::UnknownViolation
+        } else if self.swept.searched < self.swept.cells {
+            Verdict::Interrupted
+        } else if self.has_change() && self.swept.affected == 0 {
+            Verdict::NotExercised
+        } else {
+            Verdict::NoneFound
+        }
+    }
+}
+
+impl Report for SweepReport<'_> {
+    const SCHEMA: &'static str = "sim.sweep/1";
+
+    fn text(&self, out: &mut Output) {
+        let (swept, verdict) = (&self.swept, self.verdict());
+        let (_, tone, headline) = verdict.words(self.has_change());
+        let headline = out.paint(tone, headline);
+        let caveat = if verdict.exit() == Exit::Expected {
+            ". This is not a proof"
+        } else {
+            ""
+        };
+        writeln!(out, "verdict    {headline}{caveat}\nrules      {}", self.rules);
+        if self.has_change() {
+            let (change, cells) = (self.args.change.join(" "), counted(swept.affected, "cell"));
+            writeln!(out, "change     {change}, read in {cells}");
+        }
+        let (searched, cells) = (grouped(swept.searched), counted(swept.cells, "cell"));
+        let (decided, events) = (grouped(swept.decided), counted(self.args.events, "event"));
+        writeln!(
+            out,
+            "searched   {searched} of {cells}: all states of {decided}, and up to {events} of each other one"
+        );
+        for (row, violation) in swept.rows.iter().zip(&self.violations) {
+            let label = if self.has_change() {
+                word(row.effect)
+            } else {
+                violation.label()
+            };
+            violation.print(out, label, &format!(" in {}", counted(row.cells, "cell")));
+        }
+    }
+
+    fn json(&self) -> Value {
+        let swept = &self.swept;
+        json!({
+            "verdict": self.verdict().words(self.has_change()).0,
+            "rules": self.rules,
+            "change": self.args.change,
+            "cells": swept.cells,
+            "searched": swept.searched,
+            "decided": swept.decided,
+            "affected": swept.affected,
+            "violations": each(swept.rows.iter().zip(&self.violations), |(row, violation)| {
+                violation.json([("effect", word(row.effect).into()), ("cells", row.cells.into())])
+            }),
+        })
+    }
+}

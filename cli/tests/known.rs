@@ -1,0 +1,261 @@
+//! Tests that `explore`, `check`, `explain` and `sweep` name known defects, go on past them, and show unknown violations first.
+
+use serde_json::{Value, json};
+
+use crate::folder::{Folder, root};
+
+/// Returns a folder with a file of `cli/tests/verdicts` under its own name.
+fn folder_with(file: &str) -> Folder {
+    let folder = Folder::new();
+    folder.write(
+        file,
+        std::fs::read(root().join("cli/tests/verdicts").join(file)).unwrap(),
+    );
+    folder
+}
+
+#[track_caller]
+fn answer(folder: &Folder, line: &str, code: i32) -> Value {
+    let ran = folder.line(&format!("{line} --format json"));
+    assert_eq!(ran.code, code, "sim {line}\n{}{}", ran.stdout, ran.stderr);
+    serde_json::from_str(&ran.stdout).unwrap()
+}
+
+/// Returns the name of each known defect in a list, and the property of each unknown violation.
+fn names(violations: &Value) -> Vec<&str> {
+    let all = violations.as_array().unwrap().iter();
+    all.map(|one| one["known"]["name"].as_str().or(one["property"].as_str()).unwrap())
+        .collect()
+}
+
+#[test]
+fn seeds_are_grouped_by_their_defects_with_any_number_of_threads_and_shards() {
+    let folder = folder_with("mixed-operations.ron");
+    let line = "explore mixed-operations.ron --keep-going --runs 24";
+    let whole = folder.line(&format!("{line} --jobs 1"));
+    assert!(
+        whole.stdout.contains("known      moved-elr (known defect) in "),
+        "{}",
+        whole.stdout
+    );
+    assert!(
+        whole.stdout.contains("page   docs/findings/moved-elr.md"),
+        "{}",
+        whole.stdout
+    );
+    assert_eq!(
+        (whole.code, &whole.stdout),
+        (1, &folder.line(&format!("{line} --jobs 3")).stdout)
+    );
+    for part in 0..2 {
+        folder.line(&format!("{line} --shard {part}/2 --save part{part}"));
+    }
+    assert_eq!(folder.line("merge part0 part1").stdout, whole.stdout);
+    let explained = answer(&folder, "explain out/mixed-operations-0.trace.ron", 0);
+    assert_eq!(explained["known"]["name"], "moved-elr");
+    assert_eq!(explained["causes"][0]["rule"], "elr_assigned");
+}
+
+#[test]
+fn a_late_report_of_a_disk_is_named_and_the_search_goes_on() {
+    let folder = folder_with("wiped-disk.ron");
+    let line = "explore wiped-disk.ron --sampler explorer --runs 3";
+    let row = answer(&folder, line, 1)["results"][0].take();
+    assert_eq!(
+        (names(&row["violations"]), &row["explorations"]),
+        (vec!["late-directory"], &json!(3))
+    );
+    assert_eq!(row["known"]["kind"], "defect");
+    let expected = answer(&folder, &format!("{line} --expect violates"), 0)["results"][0].take();
+    assert_eq!(expected["known"]["name"], "late-directory");
+    answer(&folder, &format!("{line} --set report_elects=on"), 0);
+}
+
+/// A scenario in which a known defect hides an unknown violation. A cleared ELR needs fewer steps than a follower that enters the ISR too early.
+const HIDING: &str = r#"(
+    name: "hiding",
+    control: Kraft(controllers: [101]),
+    brokers: [1, 2],
+    topics: [(name: "t", assignment: [[1, 2]], config: {"min.insync.replicas": 2})],
+    clients: [Producer(id: "c1", topic: "t", records: 1, retries: 0)],
+    faults: (expiry: 2, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 1)]),
+    switches: {"isr_high_watermark": "off", "isr_epoch_start": "off"},
+    properties: ["partition-recovers", "isr-complete"],
+)"#;
+
+#[test]
+fn an_unknown_violation_behind_a_known_defect_comes_first() {
+    let folder = Folder::new();
+    folder.write("hiding.ron", HIDING);
+    let checked = answer(&folder, "check hiding.ron", 1);
+    assert_eq!(names(&checked["known"]["violations"]), ["isr-complete", "min-isr"]);
+    assert_eq!(checked["property"], "isr-complete");
+    let row = answer(
+        &folder,
+        "explore hiding.ron --sampler explorer --runs 4 --keep-going",
+        1,
+    )["results"][0]
+        .take();
+    assert_eq!(names(&row["violations"]), ["isr-complete", "min-isr"]);
+    assert_eq!(
+        (&row["property"], &row["known"]),
+        (&json!("isr-complete"), &Value::Null)
+    );
+    for trace in [&checked["trace"], &row["trace"]] {
+        let replayed = folder.line(&format!("replay {}", trace.as_str().unwrap()));
+        assert!(replayed.stdout.contains("VIOLATED isr-complete"), "{}", replayed.stdout);
+    }
+}
+
+#[test]
+fn a_rule_that_only_derails_the_trace_is_no_cause() {
+    let folder = Folder::new();
+    folder.write(
+        "t.trace.ron",
+        std::fs::read(root().join("real/findings/raised-min-isr.trace.ron")).unwrap(),
+    );
+    let explained = answer(&folder, "explain t.trace.ron", 0);
+    let causes = explained["causes"].as_array().unwrap();
+    assert_eq!(causes[0]["rule"], "min_isr_epoch");
+    assert!(causes.iter().any(|cause| cause["rule"] == "elr"), "{explained}");
+    assert!(
+        causes.iter().all(|cause| cause["rule"] != "follower_state"),
+        "{explained}"
+    );
+    let story = explained["sections"][0]["text"].as_str().unwrap();
+    assert!(story.contains("operator: t min.insync.replicas=2"), "{story}");
+}
+
+#[test]
+fn a_rule_that_splits_a_step_of_a_rare_violation_is_no_cause() {
+    let explained = answer(
+        &Folder::with_scenarios(),
+        "explain docs/findings/late-proposal.trace.ron",
+        0,
+    );
+    assert_eq!(explained["known"]["name"], "late-proposal");
+    let refuted = explained["refuted"].as_array().unwrap();
+    assert!(
+        refuted.iter().any(|rule| rule["rule"] == "follower_state"),
+        "{explained}"
+    );
+}
+
+#[test]
+fn a_rule_that_breaks_another_property_is_no_cause() {
+    let folder = folder_with("removed-leader.ron");
+    let row = answer(
+        &folder,
+        "explore removed-leader.ron --sampler pct --seed 2352 --runs 1",
+        1,
+    )["results"][0]
+        .take();
+    let reason = row["violations"][0]["reason"].as_str().unwrap();
+    assert!(reason.starts_with("client c1 still waits"), "{reason}");
+    let explained = answer(&folder, &format!("explain {}", row["trace"].as_str().unwrap()), 0);
+    assert_eq!(explained["known"]["name"], "removed-leader");
+    let causes = explained["causes"].as_array().unwrap();
+    assert_eq!(causes[0]["rule"], "removed_leader_stops");
+    assert!(
+        causes.iter().all(|cause| cause["rule"] != "isr_broker_epoch"),
+        "{explained}"
+    );
+}
+
+#[test]
+fn an_explanation_says_that_kafka_accepts_a_risk() {
+    let ran = Folder::with_scenarios().line("explain scenarios/bugs/acks-one/regression.trace.ron");
+    assert!(ran.stdout.contains("acks-one. Kafka accepts this"), "{}", ran.stdout);
+}
+
+#[test]
+fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_cures() {
+    let folder = folder_with("kept-elr.ron");
+    let scenario = folder.read("kept-elr.ron");
+    folder.write(
+        "case.ron",
+        &(scenario[..scenario.find("    switches:").unwrap()].to_owned() + ")"),
+    );
+    let effects = |answer: &Value| -> Vec<String> {
+        let rows = answer["violations"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .zip(names(&answer["violations"]));
+        rows.map(|(row, name)| format!("{} {name}", row["effect"].as_str().unwrap()))
+            .collect()
+    };
+    let line = "sweep case.ron --events 50000 --change elr_leaderless=on";
+    let half = answer(&folder, &format!("{line} --jobs 1"), 1);
+    assert_eq!(effects(&half), ["breaks quorum-superset", "cures min-isr"]);
+    assert_eq!(answer(&folder, &format!("{line} --jobs 3"), 1), half);
+    let whole = answer(&folder, &format!("{line},elr_cleared_by_election=on"), 0);
+    assert_eq!(
+        (effects(&whole), &whole["cells"]),
+        (vec!["cures min-isr".to_owned()], &json!(4))
+    );
+}
+
+#[test]
+fn a_sweep_says_nothing_about_a_switch_that_no_run_reads() {
+    let folder = folder_with("kept-elr.ron");
+    let line = "sweep kept-elr.ron --events 500 --change";
+    let unread = answer(
+        &folder,
+        &format!("{line} consumer_epoch=off --set elr_leaderless=off"),
+        3,
+    );
+    assert_eq!(
+        (&unread["verdict"], &unread["affected"]),
+        (&json!("inconclusive"), &json!(0))
+    );
+    for (change, code) in [("elr", 2), ("elk=on", 2), ("elr=on", 2), ("elr=maybe", 4)] {
+        assert_eq!(folder.line(&format!("{line} {change}")).code, code, "{change}");
+    }
+}
+
+#[test]
+fn an_exploration_that_exercises_nothing_is_inconclusive() {
+    let folder = folder_with("never-acknowledged.ron");
+    let row = answer(&folder, "explore never-acknowledged.ron --sampler explorer --runs 2", 3)["results"][0].take();
+    assert_eq!(row["hollow"], "no run reaches record-acked");
+    folder.write(
+        "idle.ron",
+        r#"(name: "idle", control: Kraft(controllers: [101]), brokers: [1])"#,
+    );
+    assert_eq!(
+        answer(&folder, "explore idle.ron", 3)["results"][0]["verdict"],
+        "inconclusive"
+    );
+    assert_eq!(answer(&folder, "check idle.ron", 3)["hollow"], true);
+}
+
+#[test]
+fn the_false_alarms_of_the_model_and_of_its_properties_are_gone() {
+    for name in [
+        "altered-old-topic",
+        "late-ack",
+        "zk-zombie-reader",
+        "doomed-reader",
+        "wiped-voter",
+    ] {
+        let file = format!("{name}.trace.ron");
+        let ran = folder_with(&file).line(&format!("replay {file}"));
+        assert!(ran.stderr.contains("no longer"), "{name}\n{}", ran.stdout);
+    }
+}
+
+#[test]
+fn a_plan_delivers_one_of_two_waiting_batches_of_metadata() {
+    let plan = folder_with("half-learned.trace.ron").line("confirm half-learned.trace.ron --plan");
+    assert!(plan.stdout.contains("LearnUpTo(1, "), "{}{}", plan.stdout, plan.stderr);
+}
+
+#[test]
+fn each_finding_of_real_kafka_has_the_same_name_in_the_list_of_defects() {
+    let listed = answer(&Folder::new(), "list defects", 0);
+    let items = listed["items"].as_array().unwrap();
+    for (name, _) in real::confirm::findings() {
+        assert!(items.iter().any(|item| item["name"] == name), "{name}");
+    }
+}

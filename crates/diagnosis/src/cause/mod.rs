@@ -1,0 +1,295 @@
+//! Finds the causes of a violation by experiment. It repeats the same steps with one rule changed at a time, and then searches the small
+//! scenario of the trace. A rule is a cause if the violation is gone from both.
+//!
+//! | module | job |
+//! |---|---|
+//! | `rules` | the rules of a scenario, each with alternative values to try |
+//! | `confirm`, `detour` | the searches that confirm or refute a cause |
+//! | `parting` | the first step with another effect |
+//! | `text` | the causes in words |
+
+mod confirm;
+mod detour;
+mod parting;
+mod rules;
+mod text;
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use checker::causality::{AlternativeRules, Explanation, Judge, under};
+use checker::narrate::ReplayedTrace;
+use models::config::TimeModel;
+use serde::Serialize;
+use sim_cluster::compare::{Side, follow};
+use sim_formats::build::build;
+use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::TraceFile;
+
+use crate::case::{Case, with_only};
+use crate::known::{Known, KnownKind, has_fix, identify, newest_preset};
+use crate::search::{Coverage, Effort};
+
+pub use confirm::Refutation;
+use confirm::SmallScenario;
+pub use parting::Parting;
+use rules::{Rule, change};
+
+/// A rule whose change alone removes the violation.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Cause {
+    /// Name of the switch or the topic setting.
+    pub rule: &'static str,
+    /// Its value in the trace.
+    pub value: String,
+    /// The value with which the violation is gone. If several released values qualify, it is the oldest.
+    pub instead: &'static str,
+    /// The value for a safe scenario: that of the newest release, or else the same as `instead`.
+    pub safe: &'static str,
+    /// Meaning of the rule.
+    pub about: &'static str,
+    /// Its KIP or ticket.
+    pub source: &'static str,
+    /// The first step with another effect. `None` if no step shows the difference.
+    pub parts: Option<Parting>,
+}
+
+impl Cause {
+    /// Returns the change that makes the scenario safe, in the form used on cards.
+    pub fn safeguard(&self) -> BTreeMap<String, ConfigValue> {
+        change(self.rule, self.safe)
+    }
+}
+
+/// Result of the experiments.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Causes {
+    /// Rules whose change alone removes the violation. The fix of a known defect comes first, then the rules that the scenario sets.
+    /// Within each group, the rule that takes effect last comes first, because it leaves most of the trace unchanged.
+    pub found: Vec<Cause>,
+    /// The preset with the newest rules for this cluster.
+    pub newest: &'static str,
+    /// Rules of the trace that are older than in this preset, with their newest values.
+    pub older: Vec<(&'static str, &'static str)>,
+    /// Whether all of these together remove the violation. Tested only if no single one does.
+    pub together: bool,
+}
+
+/// All that the experiments have shown about a trace.
+#[derive(Clone, Debug)]
+pub struct Diagnosis {
+    /// The known defect or accepted risk that the trace shows.
+    pub known: Option<&'static Known>,
+    pub causes: Causes,
+    /// By the rule of each cause: the coverage of the search that has confirmed it.
+    pub confirmed: BTreeMap<&'static str, Coverage>,
+    /// Whether the search also misses the violation under the rules of the trace. Its result is then weak evidence, unless it has seen
+    /// all states.
+    pub is_out_of_reach: bool,
+    /// Rules with which only the steps of the trace violate nothing. Each has the value that was tried.
+    pub refuted: Vec<(&'static str, &'static str, Refutation)>,
+}
+
+/// Finds the rules whose change removes the violation from a trace. Returns `None` if there is no cause and all rules are the
+/// newest ones, or if [`diagnose`] does.
+pub fn causes(trace: &TraceFile, replayed: &ReplayedTrace<'_>, explanation: &Explanation) -> Option<Causes> {
+    let causes = diagnose(trace, replayed, explanation, Effort::USUAL)?.causes;
+    (!causes.found.is_empty() || !causes.older.is_empty()).then_some(causes)
+}
+
+/// Looks for the known defect of a trace, and for its causes. Tries the newer values of all rules first. Without a cause among
+/// them, tries the values beyond the newest release and the earlier ones.
+///
+/// Returns `None` if the steps do not repeat the violation. Traces with a clock give `None` too: under other rules the same decisions
+/// begin in another state.
+pub fn diagnose(
+    trace: &TraceFile,
+    replayed: &ReplayedTrace<'_>,
+    explanation: &Explanation,
+    effort: Effort,
+) -> Option<Diagnosis> {
+    if trace.pace() == TimeModel::Clock {
+        return None;
+    }
+    let property = &explanation.finding.property;
+    let scenario = with_only(&trace.scenario, property);
+    let decisions = replayed.decisions().get(..explanation.unfolding.last)?;
+    let case = Case {
+        found: build(&scenario, Some(TimeModel::Free)).ok()?.violation_of(decisions)?,
+        scenario,
+    };
+    let mut shrunk = case.clone();
+    shrunk.shrink(crate::search::TRIES_MAX);
+    let known = identify(&shrunk);
+    let mut experiment = Experiment {
+        scenario: &case.scenario,
+        judge: Judge::named(property)?,
+        replayed,
+        explanation,
+        small: SmallScenario::of(&shrunk, known, effort),
+        confirmed: BTreeMap::new(),
+        refuted: Vec::new(),
+    };
+    // Without any change, the steps must reproduce the violation. Otherwise the experiments prove nothing.
+    if experiment.removes(&BTreeMap::new()) {
+        return None;
+    }
+    let causes = experiment.causes(known);
+    let is_sampled = |coverage: &Coverage| matches!(coverage, Coverage::Events(_));
+    Some(Diagnosis {
+        known,
+        causes,
+        is_out_of_reach: experiment.confirmed.values().any(is_sampled) && !experiment.small.is_within_reach(),
+        confirmed: experiment.confirmed,
+        refuted: experiment.refuted,
+    })
+}
+
+/// How well a search supports a cause.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Evidence {
+    /// It has seen all states.
+    AllStates,
+    /// It finds the violation under the rules of the trace, and none under the other ones.
+    Sampled,
+    /// It finds the violation under neither.
+    Weak,
+}
+
+impl Diagnosis {
+    /// Returns the evidence for one of its causes.
+    pub fn evidence(&self, cause: &Cause) -> Evidence {
+        match self.confirmed[cause.rule] {
+            Coverage::AllStates(_) => Evidence::AllStates,
+            Coverage::Events(_) if self.is_out_of_reach => Evidence::Weak,
+            Coverage::Events(_) => Evidence::Sampled,
+        }
+    }
+}
+
+impl Causes {
+    /// Returns all older rules with their values in the newest release.
+    pub fn all_newest(&self) -> BTreeMap<String, ConfigValue> {
+        let changes = self.older.iter().flat_map(|(name, newest)| change(name, newest));
+        changes.collect()
+    }
+}
+
+/// The steps of a trace, to be repeated under other rules.
+struct Experiment<'e> {
+    scenario: &'e Scenario,
+    judge: Judge,
+    replayed: &'e ReplayedTrace<'e>,
+    explanation: &'e Explanation,
+    small: SmallScenario,
+    confirmed: BTreeMap<&'static str, Coverage>,
+    refuted: Vec<(&'static str, &'static str, Refutation)>,
+}
+
+impl Experiment<'_> {
+    fn causes(&mut self, known: Option<&Known>) -> Causes {
+        let rules = rules::of(self.scenario, self.replayed.config());
+        let mut found: Vec<Cause> = rules.iter().filter_map(|rule| self.newer(rule)).collect();
+        // Kafka means to run such a risk, so a rule that it does not have is no cause.
+        let is_accepted = known.is_some_and(|known| known.kind == KnownKind::Accepted);
+        if found.is_empty() && !is_accepted {
+            found = rules.iter().filter_map(|rule| self.untried(rule)).collect();
+        }
+        let fix = known.map(Known::fix).unwrap_or_default();
+        found.sort_by_key(|cause| {
+            let is_own = self.scenario.switches.contains_key(cause.rule);
+            let step = cause.parts.as_ref().map(|parts| parts.step);
+            (!fix.contains_key(cause.rule), !is_own, Reverse(step))
+        });
+        let without_fixes = rules.iter().filter(|rule| !has_fix(self.scenario, rule.name));
+        let older = without_fixes.filter_map(|rule| Some((rule.name, rule.newest?)));
+        let mut causes = Causes {
+            found,
+            newest: newest_preset(self.replayed.config().control),
+            older: older.collect(),
+            together: false,
+        };
+        if causes.found.is_empty() && causes.older.len() > 1 {
+            let all_newest = causes.all_newest();
+            causes.together = self.removes(&all_newest) && self.small.confirm(&all_newest).is_ok();
+        }
+        causes
+    }
+
+    /// Whether the same steps, and the run that follows them, violate no property under these rules.
+    fn removes(&self, changes: &BTreeMap<String, ConfigValue>) -> bool {
+        let Ok(built) = build(&changed(self.scenario, changes), Some(TimeModel::Free)) else {
+            return false;
+        };
+        let rival = AlternativeRules::settled("otherwise", &built.config);
+        let row = under(self.replayed, self.explanation, &rival, &self.judge);
+        !row.outcome.is_failure()
+    }
+
+    /// Tries the newer values of a rule, and takes the oldest one that is confirmed.
+    fn newer(&mut self, rule: &Rule) -> Option<Cause> {
+        let newest = rule.newest?;
+        if !self.removes(&change(rule.name, newest)) {
+            return None;
+        }
+        let values = [&rule.between[..], &[newest]].concat();
+        let instead = self.first_confirmed(rule, &values, SmallScenario::confirm)?;
+        Some(self.cause(rule, instead, newest))
+    }
+
+    /// Tries the values of a rule beyond the newest release, and then the earlier ones.
+    fn untried(&mut self, rule: &Rule) -> Option<Cause> {
+        let values = [&rule.beyond[..], &rule.before].concat();
+        let instead = self.first_confirmed(rule, &values, SmallScenario::confirm_untried)?;
+        Some(self.cause(rule, instead, instead))
+    }
+
+    /// Returns the first of these values with which the violation is gone from the trace and from its small scenario.
+    fn first_confirmed(
+        &mut self,
+        rule: &Rule,
+        values: &[&'static str],
+        confirm: fn(&SmallScenario, &BTreeMap<String, ConfigValue>) -> Result<Coverage, Refutation>,
+    ) -> Option<&'static str> {
+        let mut refuted = None;
+        for value in values {
+            let changes = change(rule.name, value);
+            if !self.removes(&changes) {
+                continue;
+            }
+            match confirm(&self.small, &changes) {
+                Ok(coverage) => {
+                    self.confirmed.insert(rule.name, coverage);
+                    return Some(value);
+                }
+                Err(refutation) => refuted = Some((rule.name, *value, refutation)),
+            }
+        }
+        self.refuted.extend(refuted);
+        None
+    }
+
+    fn cause(&self, rule: &Rule, instead: &'static str, safe: &'static str) -> Cause {
+        let here = self.side(&BTreeMap::new());
+        let otherwise = self.side(&change(rule.name, instead));
+        Cause {
+            rule: rule.name,
+            value: rule.value.clone(),
+            instead,
+            safe,
+            about: rule.about,
+            source: rule.source,
+            parts: here
+                .zip(otherwise)
+                .and_then(|(here, otherwise)| Parting::of(here, otherwise)),
+        }
+    }
+
+    fn side(&self, changes: &BTreeMap<String, ConfigValue>) -> Option<Side> {
+        let scenario = changed(self.scenario, changes);
+        follow("", &scenario, TimeModel::Free, self.replayed.decisions()).ok()
+    }
+}

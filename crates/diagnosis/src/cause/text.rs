@@ -1,0 +1,136 @@
+//! Prints causes in words, in the columns of an explanation.
+
+use checker::causality::paragraph;
+use sim_text::input::numbers::{counted, grouped};
+
+use super::{Cause, Causes, Diagnosis, Evidence, Refutation};
+use crate::known::{Known, KnownKind};
+use crate::search::Coverage;
+
+/// Maximum number of rules to name.
+const NAMES_MAX: usize = 6;
+
+impl Diagnosis {
+    /// Returns the known defect, the causes with their searches, and the rules that only seem to be causes.
+    pub fn text(&self) -> String {
+        let mut text = self.known.map(known).unwrap_or_default();
+        let labels = std::iter::once("cause").chain(std::iter::repeat("also"));
+        for (cause, label) in self.causes.found.iter().zip(labels) {
+            let evidence = self.evidence(cause);
+            text += &cause.text(if evidence == Evidence::Weak { "maybe" } else { label });
+            text += &paragraph("searched", None, &searched(self.confirmed[cause.rule], evidence));
+        }
+        if self.causes.found.is_empty() && self.known.is_none() {
+            text += &self.causes.text();
+        }
+        let labels = std::iter::once("no cause").chain(std::iter::repeat(""));
+        for ((rule, value, refutation), label) in self.refuted.iter().zip(labels) {
+            let why = match refutation {
+                Refutation::FoundAgain(steps) => format!("a search finds the violation in {}", counted(*steps, "step")),
+                Refutation::Breaks(property) => format!("it violates {property} instead"),
+            };
+            text += &paragraph(
+                label,
+                None,
+                &format!("{rule}={value} prevents only these steps: {why}."),
+            );
+        }
+        text
+    }
+}
+
+fn known(known: &Known) -> String {
+    let Known { name, title, page, .. } = known;
+    match known.kind {
+        KnownKind::Defect => paragraph(
+            "known",
+            None,
+            &format!("{name}, a defect of Kafka: {title}. See {page}"),
+        ),
+        KnownKind::Accepted => paragraph(
+            "known",
+            None,
+            &format!("{name}. Kafka accepts this: {title}. See {page}"),
+        ),
+    }
+}
+
+/// Describes the search that has confirmed a cause.
+fn searched(coverage: Coverage, evidence: Evidence) -> String {
+    let result = match coverage {
+        Coverage::AllStates(states) => format!("the violation is then in none of all {} states", grouped(states)),
+        Coverage::Events(events) => format!("{} events then show no such violation", grouped(events)),
+    };
+    let caveat = match evidence {
+        Evidence::AllStates => "",
+        Evidence::Sampled => " That is no proof.",
+        Evidence::Weak => " That is weak evidence, because this search also misses it under the rules of the trace.",
+    };
+    format!("with the faults, commands and records of this trace, {result}.{caveat}")
+}
+
+impl Causes {
+    /// Returns all causes as text, or a statement that no single rule is one.
+    pub fn text(&self) -> String {
+        if self.found.is_empty() {
+            return paragraph("cause", None, &self.none());
+        }
+        let labels = std::iter::once("cause").chain(std::iter::repeat("also"));
+        self.found
+            .iter()
+            .zip(labels)
+            .map(|(cause, label)| cause.text(label))
+            .collect()
+    }
+
+    fn none(&self) -> String {
+        let Self { older, newest, .. } = self;
+        if older.is_empty() {
+            return format!("no rule. No rule is older than in {newest}, and no change of one removes the violation.");
+        }
+        let names = older.iter().take(NAMES_MAX).map(|(name, _)| *name);
+        let names = names.collect::<Vec<_>>().join(", ");
+        let more = if older.len() > NAMES_MAX { ", ..." } else { "" };
+        let together = match (older.len(), self.together) {
+            (1, _) => "",
+            (_, true) => "; all together do",
+            (_, false) => ", nor do all together",
+        };
+        let rules = if older.len() == 1 { "rule is" } else { "rules are" };
+        format!(
+            "no rule by itself. {} {rules} older than in {newest} ({names}{more}); none removes the violation when it alone is \
+             changed{together}.",
+            older.len()
+        )
+    }
+}
+
+impl Cause {
+    fn text(&self, label: &str) -> String {
+        let Self {
+            rule, value, instead, ..
+        } = self;
+        let source = self.source.replace("no release", "no release does so");
+        let about = sentence(self.about);
+        let words = match *instead {
+            "on" => format!("{rule} is {value}. With it on the same steps violate nothing: {about} ({source})."),
+            _ => {
+                format!("{rule} is {value}. With {instead} the same steps violate nothing. It says {about} ({source}).")
+            }
+        };
+        let mut text = paragraph(label, None, &words);
+        if let Some(parts) = &self.parts {
+            text += &paragraph("here", Some(parts.step), &parts.here);
+            text += &paragraph("otherwise", Some(parts.step), &parts.otherwise);
+        }
+        text
+    }
+}
+
+/// Adapts a sentence for use at the end of another one.
+fn sentence(text: &str) -> String {
+    let text = text.trim_end_matches('.');
+    let mut letters = text.chars();
+    let first = letters.next().map(|letter| letter.to_ascii_lowercase());
+    first.into_iter().chain(letters).collect()
+}

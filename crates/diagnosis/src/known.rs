@@ -1,0 +1,165 @@
+//! The known defects of Kafka and the risks that it accepts. `known.ron` has the data, and describes when a signature fits.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use models::config::Control;
+use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER};
+use models::terms::Fault;
+use serde::{Deserialize, Serialize};
+use sim_cluster::compare::under_preset;
+use sim_formats::scenario::changes::{changed, switch_of};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::names::switch_value;
+use sim_formats::scenario::schema::{Omission, Scenario};
+
+use crate::case::Case;
+use crate::mark::{Mark, marks};
+
+static KNOWN: LazyLock<Vec<Known>> =
+    LazyLock::new(|| ron::from_str(include_str!("../known.ron")).expect("a test reads the same file"));
+
+/// A known defect or an accepted risk. All commands use its name.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Known {
+    pub name: String,
+    #[serde(default)]
+    pub kind: KnownKind,
+    pub title: String,
+    /// The path of its description in the repository.
+    pub page: String,
+    #[serde(default, skip_serializing)]
+    pub signature: Option<Signature>,
+}
+
+/// Whether Kafka means to behave like this.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all(serialize = "lowercase"))]
+pub enum KnownKind {
+    #[default]
+    Defect,
+    Accepted,
+}
+
+/// The conditions by which a shrunk trace is recognised.
+#[derive(Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Signature {
+    /// Any property fits if the list is empty.
+    pub properties: Vec<String>,
+    pub marks: BTreeSet<Mark>,
+    /// The switches that cure the defect, with their values.
+    pub fix: BTreeMap<String, String>,
+    /// The faults that a search leaves out to go on, if there is no fix.
+    pub without: Vec<Fault>,
+}
+
+/// Returns all entries, in the order in which their signatures are tried.
+pub fn all() -> &'static [Known] {
+    &KNOWN
+}
+
+/// Returns the first entry whose signature fits a shrunk trace.
+pub fn identify(case: &Case) -> Option<&'static Known> {
+    let marks = marks(case);
+    all().iter().find(|known| known.fits(case, &marks))
+}
+
+impl KnownKind {
+    pub fn text(self) -> &'static str {
+        match self {
+            Self::Defect => "known defect",
+            Self::Accepted => "accepted risk",
+        }
+    }
+}
+
+impl Known {
+    /// Returns the switches of its fix. An accepted risk has none.
+    pub fn fix(&self) -> BTreeMap<String, ConfigValue> {
+        let fix = self.signature.iter().flat_map(|signature| &signature.fix);
+        fix.map(|(switch, value)| (switch.clone(), ConfigValue::Text(value.clone())))
+            .collect()
+    }
+
+    fn faults_to_avoid(&self) -> &[Fault] {
+        self.signature.as_ref().map_or(&[], |signature| &signature.without)
+    }
+
+    /// Returns the words of `--set` with which a search does not meet this entry. There are none if it has to leave out a property.
+    pub fn settings_to_avoid(&self) -> Vec<String> {
+        let switches = self
+            .fix()
+            .into_iter()
+            .map(|(switch, value)| format!("{switch}={value}"));
+        let faults = self.faults_to_avoid().iter().map(|fault| format!("faults.{fault}=0"));
+        switches.chain(faults).collect()
+    }
+
+    /// Returns the scenario in which a search does not meet this entry again.
+    pub fn avoided_in(&self, searched: &Scenario, property: &str) -> Scenario {
+        let mut scenario = changed(searched, &self.fix());
+        for fault in self.faults_to_avoid() {
+            *scenario
+                .faults
+                .number_mut(*fault)
+                .expect("no entry leaves out all commands") = 0;
+        }
+        if scenario == *searched {
+            // An empty list would select the default properties.
+            if scenario.properties.len() > 1 {
+                scenario.properties.retain(|name| name != property);
+            }
+            scenario.omit.push(Omission {
+                property: property.to_owned(),
+                reason: self.title.clone(),
+            });
+        }
+        scenario
+    }
+
+    fn fits(&self, case: &Case, marks: &BTreeSet<Mark>) -> bool {
+        let Some(signature) = &self.signature else { return false };
+        let is_about_property =
+            signature.properties.is_empty() || signature.properties.iter().any(|name| name == case.property());
+        if !is_about_property || !signature.marks.is_subset(marks) {
+            return false;
+        }
+        let is_set = |(switch, value): (&String, &String)| switch_of(&case.scenario, switch).as_ref() == Some(value);
+        let is_cured = || !signature.fix.iter().all(is_set) && case.is_cured_by(&self.fix());
+        let is_earlier_bug = || self.kind == KnownKind::Defect && is_fixed_in_newest_release(case, signature);
+        (signature.fix.is_empty() || is_cured()) && !is_earlier_bug()
+    }
+}
+
+/// Whether the trace needs an older value of a switch than the newest release has, so that it shows an earlier bug. Only the switches of
+/// the fix and those that the scenario sets count: all rules of an old preset together would change too many steps.
+fn is_fixed_in_newest_release(case: &Case, signature: &Signature) -> bool {
+    let newest = under_preset(&case.scenario, newest_preset(case.built().config.control));
+    let with_newest_values = |switches: Vec<&String>| -> BTreeMap<String, ConfigValue> {
+        let older = switches.into_iter().filter(|switch| !has_fix(&case.scenario, switch));
+        let value = |switch: &String| Some((switch.clone(), ConfigValue::Text(switch_of(&newest, switch)?)));
+        older.filter_map(value).collect()
+    };
+    let of_fix = with_newest_values(signature.fix.keys().collect());
+    let of_scenario = with_newest_values(case.scenario.switches.keys().collect());
+    // Another part of a newer protocol can have other steps, and the same defect.
+    case.is_cured_by(&of_fix) || (case.is_possible_with(&of_scenario) && case.is_cured_by(&of_scenario))
+}
+
+/// Whether a scenario sets this switch to the value that fixes a known defect.
+pub(crate) fn has_fix(scenario: &Scenario, switch: &str) -> bool {
+    let mut fixes = all()
+        .iter()
+        .filter_map(|known| known.signature.as_ref()?.fix.get(switch));
+    fixes.any(|fix| scenario.switches.get(switch).map(switch_value).as_ref() == Some(fix))
+}
+
+/// Returns the preset with the newest rules for this control plane.
+pub(crate) fn newest_preset(control: Control) -> &'static str {
+    match control {
+        Control::Kraft | Control::Quorum => NEWEST,
+        Control::ZooKeeper { .. } => NEWEST_WITH_ZOOKEEPER,
+    }
+}

@@ -1,0 +1,19 @@
+//! Judges violations: whether one is a known defect, which rule causes it, and what a changed rule cures or breaks.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`known`] | the known defects and accepted risks with their signatures, from `known.ron` |
+//! | [`case`], [`mark`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
+//! | [`search`] | a bounded search that goes on past known defects |
+//! | [`triage`] | the seeds of `sim explore`, which go on past them, too |
+//! | [`cause`] | the rules that cause a violation |
+//! | [`sweep`] | all small combinations of commands and faults, under two sets of rules |
+
+pub mod case;
+pub mod cause;
+pub mod known;
+pub mod mark;
+pub mod search;
+pub mod small;
+pub mod sweep;
+pub mod triage;

@@ -1,0 +1,152 @@
+//! The events of a trace by which signatures recognise it.
+
+use std::collections::BTreeSet;
+
+use models::client::{Client, Work};
+use models::coordinator::CoordinatorError;
+use models::coordinator::group::member::Stage;
+use models::fact::Fact;
+use models::message::{Command, Msg};
+use models::settle::settled;
+use models::state::ledger::Ledger;
+use models::state::slots::{Slot, Value};
+use models::terms::{Acks, BrokerId, Choice, Code, Event, Fault, Lane, Node};
+use models::{Kafka, World, authority};
+use serde::Deserialize;
+use sim_core::trace::perform;
+use sim_core::{Action, Op, Scratch};
+
+use crate::case::Case;
+
+/// A kind of event in a trace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+pub enum Mark {
+    /// An operator starts, changes or cancels a reassignment.
+    Reassignment,
+    /// An operator sets `min.insync.replicas` to any value.
+    MinIsrSet,
+    /// An operator sets `min.insync.replicas` to a higher value.
+    MinIsrRaised,
+    TopicCreated,
+    PartitionsAdded,
+    /// The disk of a broker is replaced.
+    Wipe,
+    /// A timeout of a running node expires.
+    Timeout,
+    /// A request of a client is handled after its connection has closed.
+    LateClientRequest,
+    /// An ISR proposal is handled after its connection has closed.
+    LateProposal,
+    /// The controller rejects an ISR proposal with `INELIGIBLE_REPLICA`.
+    IneligibleReplica,
+    /// With ZooKeeper, a request of the controller is handled after its connection has closed.
+    LateControllerRequest,
+    /// With ZooKeeper, the controller sees the restart of a broker that has lost records, and the broker is still in an ISR.
+    LossyMemberOfIsr,
+    UncleanElection,
+    /// A partition with an empty ISR gets a leader.
+    ElectionWithoutIsr,
+    /// A leader commits a record without a follower.
+    CommittedAlone,
+    /// A producer with `acks=1` gets its acknowledgement.
+    AckedByLeaderAlone,
+    /// As many disks have lost an acknowledged record as it had promised copies.
+    CopiesLost,
+    /// A member of a group has ended with `FENCED_INSTANCE_ID`.
+    InstanceFenced,
+}
+
+/// Returns the marks of a trace.
+pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
+    let built = case.built();
+    let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
+    let mut marks = BTreeSet::new();
+    for decision in &case.found.decisions {
+        marks.extend(of_action(&world, &decision.action));
+        let (empty_isrs, lossy) = (count_empty_isrs(&world), lossy_members_of_isrs(&world));
+        if perform(&mut world, decision, &mut scratch).is_err() {
+            break;
+        }
+        let has_registered = lossy.iter().any(|broker| !ledger(&world).is_lossy(*broker));
+        marks.extend((has_registered && built.config.has_zookeeper()).then_some(Mark::LossyMemberOfIsr));
+        marks.extend((count_empty_isrs(&world) < empty_isrs).then_some(Mark::ElectionWithoutIsr));
+        marks.extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
+    }
+    marks.extend(has_lost_copies(&world).then_some(Mark::CopiesLost));
+    marks.extend(has_fenced_instance(&world).then_some(Mark::InstanceFenced));
+    marks
+}
+
+/// Returns the marks of an action that is about to happen.
+fn of_action(world: &World<'_>, action: &Action<Kafka>) -> Vec<Mark> {
+    let setting = |values: &[_]| {
+        let is_raised =
+            |(topic, value): &(_, u8)| authority(world).topic(*topic).is_some_and(|now| now.min_isr < *value);
+        let raised = values.iter().any(is_raised).then_some(Mark::MinIsrRaised);
+        raised.into_iter().chain([Mark::MinIsrSet]).collect()
+    };
+    match action {
+        Action::Command(_, Command::Reassign(..) | Command::CancelReassignment(_)) => vec![Mark::Reassignment],
+        Action::Command(_, Command::SetMinIsr { values, .. }) => setting(values),
+        Action::Command(_, Command::AlterTopic(topic, settings)) => setting(&[(*topic, settings.min_isr)]),
+        Action::Command(_, Command::CreateTopic(_)) => vec![Mark::TopicCreated],
+        Action::Command(_, Command::AddPartitions(..)) => vec![Mark::PartitionsAdded],
+        Action::DeliverOverdue(Slot::Queue(_, _, Lane::Channel)) => vec![Mark::LateControllerRequest],
+        Action::DeliverOverdue(Slot::Queue(_, _, Lane::Alter(_))) => vec![Mark::LateProposal],
+        Action::DeliverOverdue(Slot::Queue(Node::Client(_), ..)) => vec![Mark::LateClientRequest],
+        Action::Environment(Event::Wipe(_)) => vec![Mark::Wipe],
+        _ => Vec::new(),
+    }
+}
+
+fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
+    match op {
+        Op::Push(Msg::Altered(altered)) if altered.result == Err(Code::IneligibleReplica) => {
+            Some(Mark::IneligibleReplica)
+        }
+        Op::Spend(Fault::Expiry) => Some(Mark::Timeout),
+        Op::Record(_, Fact::Decided { choice, .. }) if *choice == Choice::Unclean => Some(Mark::UncleanElection),
+        Op::Record(_, Fact::Committed { quorum, .. }) if quorum.len() == 1 => Some(Mark::CommittedAlone),
+        Op::Record(_, Fact::Acked { acks, .. }) if *acks == Acks::Leader => Some(Mark::AckedByLeaderAlone),
+        _ => None,
+    }
+}
+
+fn count_empty_isrs(world: &World<'_>) -> usize {
+    let partitions = authority(world).partitions();
+    partitions.filter(|(_, state)| state.isr.is_empty()).count()
+}
+
+/// Returns the members of ISRs that have lost data, and have not registered since.
+fn lossy_members_of_isrs(world: &World<'_>) -> Vec<BrokerId> {
+    let members = authority(world)
+        .partitions()
+        .flat_map(|(_, state)| state.isr.iter().copied());
+    members.filter(|broker| ledger(world).is_lossy(*broker)).collect()
+}
+
+fn ledger<'w>(world: &'w World<'_>) -> &'w Ledger {
+    match world.get(Slot::Ledger) {
+        Value::Ledger(ledger) => ledger,
+        other => panic!("the slot of the ledger holds {other:?}"),
+    }
+}
+
+fn has_lost_copies(world: &World<'_>) -> bool {
+    let partitions = world.config().all_partitions();
+    let mut promises = partitions.flat_map(|partition| ledger(world).promises(partition).acked.values());
+    promises.any(|promise| !promise.holds())
+}
+
+fn has_fenced_instance(world: &World<'_>) -> bool {
+    world.values().iter().any(|value| match value {
+        Value::Client(Client {
+            work: Work::Application(application),
+            ..
+        }) => {
+            let stage = application.job.subscriber().map(|subscriber| &subscriber.member.stage);
+            stage == Some(&Stage::Failed(CoordinatorError::FencedInstanceId))
+        }
+        _ => false,
+    })
+}

@@ -1,0 +1,92 @@
+//! Searches one cell under two sets of rules, and decides under which of them each violation happens.
+
+use std::collections::BTreeMap;
+
+use models::rules::Features;
+use sim_formats::build::Refusal;
+use sim_formats::scenario::changes::{changed, switch_of};
+use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::schema::Scenario;
+
+use crate::search::{Coverage, Effort, Judged, Searched, search};
+use crate::small::small_scenario;
+
+/// The changed switches with their new values.
+pub type Changes = BTreeMap<String, ConfigValue>;
+
+/// The effect of a change on a violation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Effect {
+    /// It was found only with the change.
+    Breaks,
+    /// It was found with and without the change.
+    Stays,
+    /// It was found only without the change.
+    Cures,
+}
+
+/// The result of one cell.
+pub struct Compared {
+    pub violations: Vec<(Effect, Judged)>,
+    /// Whether the searches have seen all states.
+    pub is_decided: bool,
+    /// Whether a run has read a changed switch. Otherwise the runs are the same under both sets of rules.
+    pub is_affected: bool,
+}
+
+/// Searches a scenario without and with these changes.
+pub fn compare(scenario: &Scenario, changes: &Changes, effort: Effort) -> Result<Compared, Refusal> {
+    let is_decided = |searched: &Searched| matches!(searched.coverage, Some(Coverage::AllStates(_)));
+    let before = search(scenario, effort)?;
+    if !changes.keys().any(|switch| may_have_read(before.reads, switch)) {
+        return Ok(Compared {
+            is_decided: is_decided(&before),
+            violations: before
+                .violations
+                .into_iter()
+                .map(|judged| (Effect::Stays, judged))
+                .collect(),
+            is_affected: false,
+        });
+    }
+    let after = search(&changed(scenario, changes), effort)?;
+    let earlier_value = |switch: &String| Some((switch.clone(), ConfigValue::Text(switch_of(scenario, switch)?)));
+    let undone: Changes = changes.keys().filter_map(earlier_value).collect();
+    let is_in =
+        |searched: &Searched, judged: &Judged| searched.violations.iter().any(|own| own.name() == judged.name());
+    let mut violations = Vec::new();
+    for judged in &before.violations {
+        let stays = is_in(&after, judged) || happens_with(judged, changes, effort)?;
+        violations.push((if stays { Effect::Stays } else { Effect::Cures }, judged.clone()));
+    }
+    for judged in after.violations.iter().filter(|judged| !is_in(&before, judged)) {
+        let is_old = happens_with(judged, &undone, effort)?;
+        violations.push((if is_old { Effect::Stays } else { Effect::Breaks }, judged.clone()));
+    }
+    Ok(Compared {
+        violations,
+        is_decided: is_decided(&before) && is_decided(&after),
+        is_affected: true,
+    })
+}
+
+/// Only the reads of the switches of nodes are recorded.
+fn may_have_read(reads: u128, switch: &str) -> bool {
+    let position = Features::TABLE.iter().position(|(name, ..)| *name == switch);
+    position.is_none_or(|position| reads & (1 << position) != 0)
+}
+
+/// Whether a violation that one search has missed happens under its rules, too. Tries the same steps, and then a longer search of
+/// their small scenario.
+fn happens_with(judged: &Judged, rules: &Changes, effort: Effort) -> Result<bool, Refusal> {
+    let case = &judged.case;
+    if case.repeated_in(&changed(&case.scenario, rules)).is_some() {
+        return Ok(true);
+    }
+    let longer = Effort {
+        events: 3 * effort.events,
+        ..effort
+    };
+    let searched = search(&changed(&small_scenario(case), rules), longer)?;
+    Ok(searched.violations.iter().any(|other| other.name() == judged.name()))
+}

@@ -1,0 +1,118 @@
+//! Checks the list of known defects: each signature fits the trace of its defect, and no trace of another bug.
+
+use std::path::{Path, PathBuf};
+
+use scenarios::bugs::Catalogue;
+use sim_diagnosis::case::Case;
+use sim_diagnosis::known::{self, identify};
+use sim_diagnosis::search::{Effort, search};
+use sim_diagnosis::small::small_scenario;
+use sim_diagnosis::sweep::clusters;
+use sim_formats::build::names;
+use sim_formats::scenario::changes::changed;
+use sim_formats::scenario::load;
+use sim_formats::trace::TraceFile;
+use sim_text::input::diagnostic::Severity;
+
+/// The defects that the catalogue does not have under their names, each with a trace.
+const TRACES: [(&str, &str); 14] = [
+    ("late-offset-commit", "docs/findings/late-offset-commit.trace.ron"),
+    ("late-proposal", "docs/findings/late-proposal.trace.ron"),
+    ("lossy-restart", "docs/findings/lossy-restart.trace.ron"),
+    ("late-stop-replica", "docs/findings/late-stop-replica.trace.ron"),
+    ("unfinished-removal", "real/findings/unfinished-removal.trace.ron"),
+    ("unchecked-minimum", "docs/findings/unchecked-minimum.trace.ron"),
+    ("kafka-13407", "docs/findings/kafka-13407.trace.ron"),
+    ("min-isr", "scenarios/bugs/cleared-elr/regression.trace.ron"),
+    ("raised-min-isr", "real/findings/raised-min-isr.trace.ron"),
+    ("late-directory", "docs/findings/late-directory.trace.ron"),
+    ("removed-leader", "docs/findings/removed-leader.trace.ron"),
+    ("stranded-isr", "docs/findings/stranded-isr.trace.ron"),
+    ("half-commit", "docs/findings/unreplicated-load.trace.ron"),
+    ("fenced-static-member", "docs/findings/fenced-static-member.trace.ron"),
+];
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
+}
+
+fn case_of(trace: &TraceFile) -> Case {
+    Case {
+        found: trace.built().unwrap().violation_of(&trace.decisions()).unwrap(),
+        scenario: trace.scenario.clone(),
+    }
+}
+
+fn stored(name: &str) -> Case {
+    let path = TRACES
+        .iter()
+        .find(|(own, _)| *own == name)
+        .map(|(_, path)| (*path).to_owned());
+    let path = path.unwrap_or_else(|| format!("scenarios/bugs/{name}/regression.trace.ron"));
+    let text = std::fs::read_to_string(root().join(&path)).unwrap_or_else(|why| panic!("{path}: {why}"));
+    case_of(&TraceFile::parse(&path, &text).unwrap())
+}
+
+#[test]
+fn each_signature_fits_the_trace_of_its_defect_and_its_fix_leaves_nothing_to_find() {
+    for known in known::all().iter().filter(|known| known.signature.is_some()) {
+        let case = stored(&known.name);
+        assert_eq!(identify(&case).map(|found| &found.name), Some(&known.name));
+        if !known.fix().is_empty() {
+            let effort = Effort {
+                events: 20_000,
+                work: 0,
+                seed: 0,
+            };
+            let searched = search(&changed(&small_scenario(&case), &known.fix()), effort).unwrap();
+            assert_eq!(searched.unknown().map(|judged| judged.name()), None, "{}", known.name);
+        }
+    }
+}
+
+#[test]
+fn no_signature_fits_the_trace_of_another_bug() {
+    let mut misnamed = Vec::new();
+    for bug in Catalogue::embedded().unwrap().bugs {
+        let known = identify(&case_of(bug.regression.as_ref().unwrap()));
+        let is_own = |name: &str| name == bug.name || (name, bug.name.as_str()) == ("min-isr", "cleared-elr");
+        misnamed.extend(
+            known
+                .filter(|known| !is_own(&known.name))
+                .map(|known| (bug.name.clone(), &known.name)),
+        );
+    }
+    assert_eq!(misnamed, []);
+}
+
+#[test]
+fn each_entry_names_a_page_and_properties_that_exist() {
+    for known in known::all() {
+        let (file, anchor) = known.page.split_once('#').unwrap_or((&known.page, ""));
+        let page = std::fs::read_to_string(root().join(file)).unwrap_or_else(|why| panic!("{file}: {why}"));
+        let anchor_of = |heading: &str| {
+            heading
+                .trim_start_matches(['#', ' '])
+                .to_lowercase()
+                .replace(['(', ')'], "")
+                .replace(' ', "-")
+        };
+        assert!(
+            anchor.is_empty() || page.lines().any(|line| anchor_of(line) == anchor),
+            "{}",
+            known.page
+        );
+        for property in known.signature.iter().flat_map(|signature| &signature.properties) {
+            assert!(names().properties.contains(&property.as_str()), "{property}");
+        }
+    }
+}
+
+#[test]
+fn the_clusters_of_a_sweep_are_valid_with_each_control_plane() {
+    for cluster in ["kraft-4.4", "zk-3.9"].into_iter().flat_map(clusters) {
+        let mut problems = load::check(&cluster, &names());
+        problems.retain(|problem| problem.severity == Severity::Error);
+        assert!(problems.is_empty(), "{}: {}", cluster.name, problems[0]);
+    }
+}
