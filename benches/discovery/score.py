@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 """Counts the bugs that each strategy of `sim explore` finds without a hint, within 1 and within 5 seconds of one thread.
 
-The three scenarios beside this file are general: no fault or property is chosen for a bug.
+The scenarios beside this file are general: no fault or property is chosen for a bug.
 Each line of a table turns one bug on in one of them:
 
   world, switches   the scenario, and the rules of the bug
   fix               the rules that cure it
-  command           an operator's command that it needs. A defect without a switch would hide all others if the scenario had that command
   omit              properties that fail with the fix, too
 
 A bug counts if a violation is found and its trace replays. Times are processor times. The script needs Linux.
@@ -25,6 +24,13 @@ from typing import TypedDict
 
 HERE = Path(__file__).resolve().parent
 LIMITS = (1, 5)
+# The known defects that no switch of these scenarios fixes, each with words of its replay. They count for no bug.
+UNFIXED = {
+    "late-proposal": "INELIGIBLE_REPLICA",
+    "late-stop-replica": "StopReplica",
+    "unchecked-minimum": "VIOLATED write-answered",
+    "unfinished-removal": "VIOLATED reassignment-completes",
+}
 
 
 class Bug(TypedDict, total=False):
@@ -34,7 +40,6 @@ class Bug(TypedDict, total=False):
     world: str
     switches: dict[str, str]
     fix: dict[str, str]
-    command: str
     omit: list[str]
 
 
@@ -44,11 +49,16 @@ def scenario(bug: Bug, is_fixed: bool) -> str:
     own = re.findall(r"switches: (\{.*\})", text)[0]
     switches = json.loads(own) | bug.get("switches", {}) | (bug.get("fix", {}) if is_fixed else {})
     text = text.replace(own, json.dumps(switches))
-    if "command" in bug and (not is_fixed or "fix" in bug):
-        text = text.replace("admin: [", f"admin: [{bug['command']},")
     for name in bug.get("omit", []):
         text = text.replace(f'"{name}",', "").replace("omit: [", f'omit: [(property: "{name}", reason: "fails with the fix, too"), ')
     return text
+
+
+def known_defect(sim: Path, trace: Path) -> str | None:
+    """Returns the name of the known defect that a trace shows."""
+    explained = subprocess.run([sim, "explain", trace, "--no-config", "--format", "json"], capture_output=True, check=True)
+    known = json.loads(explained.stdout).get("known")
+    return str(known["name"]) if known else None
 
 
 def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
@@ -67,6 +77,8 @@ def seconds_to_find(sim: Path, text: str, flags: list[str]) -> float | None:
         replay = subprocess.run([sim, "replay", traces[0], "--no-config"], capture_output=True, text=True, check=False)
         if "VIOLATED" not in replay.stdout:
             sys.exit(f"the trace does not replay:\n{traces[0].read_text()}")
+        if any(words in replay.stdout for words in UNFIXED.values()) and known_defect(sim, traces[0]) in UNFIXED:
+            return None
         return used.ru_utime + used.ru_stime
 
 
