@@ -71,6 +71,13 @@ fn each_signature_fits_the_trace_of_its_defect_and_its_fix_leaves_nothing_to_fin
 }
 
 #[test]
+fn an_election_from_the_elr_is_recognised_if_the_same_step_empties_the_isr() {
+    let text = include_str!("known/emptied-and-elected.trace.ron");
+    let case = case_of(&TraceFile::parse("emptied-and-elected", text).unwrap());
+    assert_eq!(identify(&case).unwrap().name, "unfinished-removal");
+}
+
+#[test]
 fn no_signature_fits_the_trace_of_another_bug() {
     let mut misnamed = Vec::new();
     for bug in Catalogue::embedded().unwrap().bugs {

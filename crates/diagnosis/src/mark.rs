@@ -10,7 +10,7 @@ use models::message::{Command, Msg};
 use models::settle::settled;
 use models::state::ledger::Ledger;
 use models::state::slots::{Slot, Value};
-use models::terms::{Acks, BrokerId, Choice, Code, Event, Fault, Lane, Node};
+use models::terms::{Acks, BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
 use sim_core::trace::perform;
@@ -44,8 +44,8 @@ pub enum Mark {
     /// With ZooKeeper, the controller sees the restart of a broker that has lost records, and the broker is still in an ISR.
     LossyMemberOfIsr,
     UncleanElection,
-    /// A partition with an empty ISR gets a leader.
-    ElectionWithoutIsr,
+    /// A broker that is not in the ISR is elected.
+    ElectionOutsideIsr,
     /// A leader commits a record without a follower.
     CommittedAlone,
     /// A producer with `acks=1` gets its acknowledgement.
@@ -63,13 +63,13 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
     let mut marks = BTreeSet::new();
     for decision in &case.found.decisions {
         marks.extend(of_action(&world, &decision.action));
-        let (empty_isrs, lossy) = (count_empty_isrs(&world), lossy_members_of_isrs(&world));
+        let (outsiders, lossy) = (replicas_outside_isrs(&world), lossy_members_of_isrs(&world));
         if perform(&mut world, decision, &mut scratch).is_err() {
             break;
         }
         let has_registered = lossy.iter().any(|broker| !ledger(&world).is_lossy(*broker));
         marks.extend((has_registered && built.config.has_zookeeper()).then_some(Mark::LossyMemberOfIsr));
-        marks.extend((count_empty_isrs(&world) < empty_isrs).then_some(Mark::ElectionWithoutIsr));
+        marks.extend(is_any_leader(&world, &outsiders).then_some(Mark::ElectionOutsideIsr));
         marks.extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
     }
     marks.extend(has_lost_copies(&world).then_some(Mark::CopiesLost));
@@ -112,9 +112,22 @@ fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
     }
 }
 
-fn count_empty_isrs(world: &World<'_>) -> usize {
-    let partitions = authority(world).partitions();
-    partitions.filter(|(_, state)| state.isr.is_empty()).count()
+fn replicas_outside_isrs(world: &World<'_>) -> Vec<(Partition, BrokerId)> {
+    let mut outsiders = Vec::new();
+    for (partition, state) in authority(world).partitions() {
+        let outside = state.replicas.iter().filter(|replica| !state.isr.contains(replica));
+        outsiders.extend(outside.map(|replica| (partition, *replica)));
+    }
+    outsiders
+}
+
+fn is_any_leader(world: &World<'_>, replicas: &[(Partition, BrokerId)]) -> bool {
+    let mut partitions = authority(world).partitions();
+    partitions.any(|(partition, state)| {
+        state
+            .leader
+            .is_some_and(|leader| replicas.contains(&(partition, leader)))
+    })
 }
 
 /// Returns the members of ISRs that have lost data, and have not registered since.
