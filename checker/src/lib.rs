@@ -14,16 +14,18 @@
 //! | [`quiescence`] | runs a world without new faults until it is quiescent |
 //! | [`settling`] | detects that a cluster with a clock has settled |
 //! | [`shrink`] | smaller traces with the same violation |
+//! | [`steps`] | the changes of a step to processes, replicas and logs, as values |
 //! | [`narrate`] | a trace in words, step by step |
 //! | [`history`] | anomalies in what clients saw |
 //! | [`causality`] | causes of each step, and of the loss of a record |
-//! | [`losses`] | all acknowledged records that are gone, with the reason |
+//! | [`losses`], `copies` | all acknowledged records that are gone, with the reason and the fate of each copy |
 //!
 //! The exhaustive search is the crate `sim-search`. This crate re-exports it: [`system`], [`search`], [`engine`] and [`interned`].
 
 pub mod causality;
 pub mod clients;
 pub mod cluster;
+mod copies;
 pub mod exact;
 pub mod history;
 pub mod losses;
@@ -36,6 +38,7 @@ pub mod sample;
 pub mod settling;
 pub mod shrink;
 pub mod spec;
+pub mod steps;
 pub mod watch;
 pub mod witness;
 

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::broker::Stage;
 use models::decisions::partition_change::Choice;
-use models::fact::Fact;
+use models::fact::{Fact, Stored};
 use models::message::Acks;
 use models::replication::Role;
 use models::state::ledger::Ledger;
@@ -18,6 +18,8 @@ use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition
 use models::{Kafka, World, authority};
 use sim_core::{Action, Op, Scratch};
 
+use crate::copies::Copies;
+pub use crate::copies::{CopyLossCause, Exclusion, LostCopy};
 use crate::properties::shared::ledger;
 
 /// The way in which a disk lost records.
@@ -72,6 +74,37 @@ pub struct Missing {
     pub fate: Fate,
 }
 
+/// Records that a step has removed from the end of a log.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Removal<'f> {
+    pub broker: BrokerId,
+    pub partition: Partition,
+    pub records: &'f [Stored],
+    pub cause: CopyLossCause,
+}
+
+impl<'f> Removal<'f> {
+    /// Returns the removal that a fact of this action announces. `world` is the state after the action.
+    pub fn of(world: &World<'_>, node: Node, fact: &'f Fact, action: &Action<Kafka>) -> Option<Self> {
+        let Node::Broker(broker) = node else { return None };
+        let (partition, records, truncated_to) = match fact {
+            Fact::Truncated {
+                partition, to, records, ..
+            } => (*partition, records, Some(*to)),
+            Fact::Lost { partition, records, .. } => (*partition, records, None),
+            _ => return None,
+        };
+        let leader = authority(world).partition(partition).and_then(|state| state.leader);
+        let cause = CopyLossCause::of(action, truncated_to, leader.filter(|leader| *leader != broker));
+        (!records.is_empty()).then_some(Self {
+            broker,
+            partition,
+            records,
+            cause,
+        })
+    }
+}
+
 /// An acknowledged record.
 #[derive(Clone, Debug)]
 struct Acked {
@@ -89,6 +122,7 @@ pub struct Acknowledged {
     elections: BTreeMap<Partition, (LeaderEpoch, Choice)>,
     /// The last loss of each replica.
     disks: Disks,
+    copies: Copies,
 }
 
 /// The last loss of each replica: its way, and whether no other replica was in sync.
@@ -134,7 +168,34 @@ impl Acknowledged {
     pub fn note(&mut self, world: &World<'_>, scratch: &Scratch<Kafka>, action: &Action<Kafka>) {
         for (_, op) in &scratch.ops {
             if let Op::Record(node, fact) = op {
+                self.note_copies(world, *node, fact, action);
                 self.fact(world, *node, fact, action);
+            }
+        }
+    }
+
+    /// Returns the fate of each copy of a missing record, by broker.
+    pub fn copies(&self, world: &World<'_>, missing: &Missing) -> Vec<LostCopy> {
+        let holders = holders(world, missing.partition, missing.offset, missing.record);
+        self.copies.of(world, (missing.partition, missing.record), &holders)
+    }
+
+    /// Notes the replicas that may be elected, and the copies of acknowledged records that a broker has removed.
+    fn note_copies(&mut self, world: &World<'_>, node: Node, fact: &Fact, action: &Action<Kafka>) {
+        if let Fact::Decided {
+            partition, electable, ..
+        } = fact
+        {
+            self.copies.note_electable(world, *partition, electable);
+        }
+        let Some(removal) = Removal::of(world, node, fact, action) else {
+            return;
+        };
+        let acked = self.records.get(&removal.partition);
+        for stored in removal.records {
+            if acked.is_some_and(|acked| acked.contains_key(&stored.record)) {
+                let record = (removal.partition, stored.record);
+                self.copies.note_removal(record, removal.broker, removal.cause.clone());
             }
         }
     }
@@ -217,6 +278,8 @@ impl Acknowledged {
             } else if acked.lost.is_none() {
                 let at = (partition, acked.offset, *record);
                 acked.lost = Some(reason(ledger, disks, at, acked.acks, (Some(leader), choice)));
+                let holders = holders(world, partition, acked.offset, *record);
+                self.copies.note_holders(world, (partition, *record), &holders);
             }
         }
     }
@@ -312,6 +375,13 @@ fn reason(
 /// Returns true if this record is at its offset in the log.
 fn has(log: &Log, offset: Offset, record: RecordId) -> bool {
     log.at(offset).is_some_and(|(found, _)| found == record)
+}
+
+/// Returns the brokers that have this record at its offset.
+fn holders(world: &World<'_>, partition: Partition, offset: Offset, record: RecordId) -> Vec<BrokerId> {
+    let hosts = world.config().placed(partition).hosts.iter().copied();
+    let is_holder = |id: &BrokerId| log(world, *id, partition).is_some_and(|log| has(log, offset, record));
+    hosts.filter(is_holder).collect()
 }
 
 /// Returns the records of a log. A retry without idempotence can give a record another offset than the acknowledged one.

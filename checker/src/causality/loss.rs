@@ -5,11 +5,10 @@ use models::decisions::partition_change::Choice;
 use models::fact::Fact;
 use models::message::{Acks, FetchResult, Lane, Msg};
 use models::state::slots::Slot;
-use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
-use sim_core::Action;
 
 use super::{Causality, LostMessage};
+pub use crate::copies::CopyLossCause;
 use crate::narrate::{ReplayedTrace, Step, holders, is_up, log_of, partition_state, promises};
 
 /// The commit of a record: a leader's high watermark passed it.
@@ -32,30 +31,6 @@ pub struct LaggingFollower {
     pub high_watermark: Offset,
     /// The lost response with the new high watermark, if there was one.
     pub lost_answer: Option<LostMessage>,
-}
-
-/// Cause for the loss of a copy.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum CopyLossCause {
-    /// The follower truncated its log to its own high watermark when it began to follow.
-    OwnHighWatermark {
-        /// Truncation offset.
-        to: Offset,
-        /// The new leader.
-        leader: Option<BrokerId>,
-    },
-    /// The follower truncated its log as the leader's response required.
-    Divergence {
-        /// Truncation offset.
-        to: Offset,
-        leader: BrokerId,
-    },
-    /// The record was not flushed before a power failure.
-    Power,
-    /// The disk was wiped.
-    Wipe,
-    /// Any other cause.
-    Otherwise,
 }
 
 /// Copies that were lost in the same step.
@@ -341,32 +316,14 @@ fn gone(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordI
 }
 
 fn vanished(replayed: &ReplayedTrace<'_>, step: &Step, broker: BrokerId, partition: Partition) -> CopyLossCause {
-    match step.action {
-        Action::Environment(Event::Power(_) | Event::PowerAll) => return CopyLossCause::Power,
-        Action::Environment(Event::Wipe(_)) => return CopyLossCause::Wipe,
-        Action::Environment(_)
-        | Action::Deliver(_)
-        | Action::DeliverOverdue(_)
-        | Action::Fire(..)
-        | Action::Command(..) => {}
-    }
     let cut = step.facts().find_map(|(node, fact)| {
         let Fact::Truncated { partition: of, to, .. } = fact else {
             return None;
         };
         ((node, *of) == (Node::Broker(broker), partition)).then_some(*to)
     });
-    match (cut, step.received()) {
-        (Some(to), Some((_, Node::Broker(leader), _))) => CopyLossCause::Divergence { to, leader },
-        (Some(to), Some(_) | None) => {
-            let leader = partition_state(replayed, partition, step.number).and_then(|state| state.leader);
-            CopyLossCause::OwnHighWatermark {
-                to,
-                leader: leader.filter(|leader| *leader != broker),
-            }
-        }
-        (None, _) => CopyLossCause::Otherwise,
-    }
+    let leader = partition_state(replayed, partition, step.number).and_then(|state| state.leader);
+    CopyLossCause::of(&step.action, cut, leader.filter(|leader| *leader != broker))
 }
 
 /// Returns the brokers with the record that are electable after `after` steps.

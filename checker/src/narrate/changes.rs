@@ -1,16 +1,15 @@
 //! Lists the visible changes of a step, one per line: logs, high watermarks, roles, controller decisions, processes.
 
-use models::broker::{Disk, Life, Stage};
+use models::broker::{Disk, Life};
 use models::client::{Client, Work};
 use models::config::Config;
 use models::consensus::zab::member::Role as ServerRole;
 use models::control::zookeeper::ZooKeeper;
 use models::control::zookeeper::ensemble::ZkServer;
+use models::fact::Stored;
 use models::metadata::{BrokerState, Cluster, PartitionState};
-use models::replication::{Leading, Replica, Role};
-use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, RecordId, ServerId};
+use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, ServerId};
 use models::{Kafka, authority_of, authority_slot};
 use sim_core::words::joined;
 use sim_core::{Model, Op};
@@ -18,6 +17,7 @@ use sim_core::{Model, Op};
 use super::coordination::{application, of_coordinator};
 use super::names::{Names, broker, listed, or_none};
 use super::replayed::{ReplayedTrace, Step};
+use crate::steps::{Change, LeaderState, LogState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
 
 /// Subject of a line, so that a note can be placed beside it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -76,16 +76,10 @@ pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
             (Slot::ZooKeeper, Value::ZooKeeper(before), Value::ZooKeeper(after)) => {
                 of_zookeeper(replayed, before, after, &mut lines);
             }
-            (Slot::Life(id), Value::Life(before), Value::Life(after)) => of_life(*id, before, after, &mut lines),
-            (Slot::Replica(id, partition), Value::Replica(before), Value::Replica(after)) => {
-                let subject = Subject::Replica(*id, *partition);
-                // The line of the broker process already says that it is down.
-                if after.role != Role::Offline {
-                    of_replica(subject, before, after, &mut lines);
+            (Slot::Life(_) | Slot::Replica(..) | Slot::Log(..), _, _) => {
+                if let Some(change) = Change::of(slot, before, after) {
+                    of_change(&change, &mut lines);
                 }
-            }
-            (Slot::Log(id, partition), Value::Log(before), Value::Log(after)) => {
-                of_log(Subject::Replica(*id, *partition), before, after, &mut lines);
             }
             (Slot::Client(id), Value::Client(before), Value::Client(after)) => {
                 of_client(replayed.config(), *id, before, after, &mut lines)
@@ -119,6 +113,26 @@ pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
         }
     }
     lines
+}
+
+fn of_change(change: &Change, lines: &mut Vec<Line>) {
+    match change {
+        Change::Process { broker, before, after } => of_process(*broker, before, after, lines),
+        // The line of the broker process already says that it is down.
+        Change::Replica { after, .. } if after.role == ReplicaRole::Offline => {}
+        Change::Replica {
+            broker,
+            partition,
+            before,
+            after,
+        } => of_replica(Subject::Replica(*broker, *partition), before, after, lines),
+        Change::Log {
+            broker,
+            partition,
+            before,
+            after,
+        } => of_log(Subject::Replica(*broker, *partition), before, after, lines),
+    }
 }
 
 /// Returns the role of a ZooKeeper server in words.
@@ -245,8 +259,8 @@ fn of_partitions(
     }
 }
 
-fn of_life(id: BrokerId, before: &Life, after: &Life, lines: &mut Vec<Line>) {
-    let (old, new) = (stage(before), stage(after));
+fn of_process(id: BrokerId, before: &ProcessState, after: &ProcessState, lines: &mut Vec<Line>) {
+    let (old, new) = (before.stage.name(), after.stage.name());
     let mut parts = Vec::new();
     if old != new {
         parts.push(format!("{old} -> {new}"));
@@ -268,16 +282,7 @@ fn of_life(id: BrokerId, before: &Life, after: &Life, lines: &mut Vec<Line>) {
 
 /// Returns the stage of a broker's process in words: `serving`, `down`.
 pub fn stage(life: &Life) -> &'static str {
-    if life.timers.is_frozen() {
-        return "paused";
-    }
-    match life.stage {
-        Stage::Down => "down",
-        Stage::Registering(_) => "registering",
-        Stage::Loaded => "fenced",
-        Stage::Serving => "serving",
-        Stage::Stopping | Stage::Leaving(_) => "stopping",
-    }
+    ProcessStage::of(life).name()
 }
 
 fn disk(disk: Disk) -> &'static str {
@@ -288,7 +293,7 @@ fn disk(disk: Disk) -> &'static str {
     }
 }
 
-fn of_replica(subject: Subject, before: &Replica, after: &Replica, lines: &mut Vec<Line>) {
+fn of_replica(subject: Subject, before: &ReplicaState, after: &ReplicaState, lines: &mut Vec<Line>) {
     let mut push = |what: String, detail: String| lines.push(Line { subject, what, detail });
     let (old, new) = (role(&before.role), role(&after.role));
     let epoch = |epoch: LeaderEpoch| epoch.0;
@@ -301,38 +306,30 @@ fn of_replica(subject: Subject, before: &Replica, after: &Replica, lines: &mut V
     } else if !detail.is_empty() {
         push(detail, String::new());
     }
-    if let (Role::Leader(old), Role::Leader(new)) = (&before.role, &after.role) {
+    if let (ReplicaRole::Leader(old), ReplicaRole::Leader(new)) = (&before.role, &after.role) {
         of_leading(old, new, push);
     }
 }
 
-fn of_leading(before: &Leading, after: &Leading, mut push: impl FnMut(String, String)) {
+fn of_leading(before: &LeaderState, after: &LeaderState, mut push: impl FnMut(String, String)) {
     if before.isr != after.isr {
         push(
             format!("ISR {} -> {}", Listed(&before.isr), Listed(&after.isr)),
             String::new(),
         );
     }
-    if before.pending != after.pending {
-        match &after.pending {
-            Some(proposal) => {
-                let isr: Vec<BrokerId> = proposal.brokers().collect();
-                push(format!("requests ISR {}", Listed(&isr)), String::new());
-            }
+    if before.proposed_isr != after.proposed_isr {
+        match &after.proposed_isr {
+            Some(isr) => push(format!("requests ISR {}", Listed(isr)), String::new()),
             None => push("has no pending ISR request".into(), String::new()),
         }
     }
-    for (id, peer) in &after.peers {
-        let old = before.peer(*id).and_then(|peer| peer.end);
-        if old != peer.end {
-            push(
-                format!(
-                    "sees broker {id} at LEO {} -> {}",
-                    or_unknown(old),
-                    or_unknown(peer.end)
-                ),
-                String::new(),
-            );
+    for (id, end) in &after.followers {
+        let old = before.followers.iter().find(|(other, _)| other == id);
+        let old = old.and_then(|(_, end)| *end);
+        if old != *end {
+            let (old, new) = (or_unknown(old), or_unknown(*end));
+            push(format!("sees broker {id} at LEO {old} -> {new}"), String::new());
         }
     }
 }
@@ -341,30 +338,28 @@ fn or_unknown(end: Option<Offset>) -> String {
     end.map_or_else(|| "?".into(), |end| end.to_string())
 }
 
-fn role(role: &Role) -> String {
+fn role(role: &ReplicaRole) -> String {
     match role {
-        Role::Offline => "offline".into(),
-        Role::Leader(_) => "leader".into(),
-        Role::Follower(following) => match following.leader {
-            Some(leader) => format!("follower of {leader}"),
-            None => "follower without leader".into(),
-        },
+        ReplicaRole::Offline => "offline".into(),
+        ReplicaRole::Leader(_) => "leader".into(),
+        ReplicaRole::Follower { leader: Some(leader) } => format!("follower of {leader}"),
+        ReplicaRole::Follower { leader: None } => "follower without leader".into(),
     }
 }
 
-fn of_log(subject: Subject, before: &Log, after: &Log, lines: &mut Vec<Line>) {
+fn of_log(subject: Subject, before: &LogState, after: &LogState, lines: &mut Vec<Line>) {
     let numbers = [
-        ("log start", before.start(), after.start()),
-        ("LEO", before.end(), after.end()),
-        ("HW", before.high_watermark(), after.high_watermark()),
-        ("HW on disk", before.checkpoint(), after.checkpoint()),
+        ("log start", before.start, after.start),
+        ("LEO", before.end, after.end),
+        ("HW", before.high_watermark, after.high_watermark),
+        ("HW on disk", before.checkpoint, after.checkpoint),
     ];
     let changed = numbers.iter().filter(|(_, old, new)| old != new);
     let mut changed: Vec<String> = changed
         .map(|(what, old, new)| format!("{what} {old} -> {new}"))
         .collect();
-    if before.batches() != after.batches() {
-        let what = in_both(before, after);
+    if before.records != after.records {
+        let what = in_both(&before.records, &after.records);
         lines.push(Line {
             subject,
             what,
@@ -381,26 +376,14 @@ fn of_log(subject: Subject, before: &Log, after: &Log, lines: &mut Vec<Line>) {
 }
 
 /// Returns both logs without their common prefix, except its last record.
-fn in_both(before: &Log, after: &Log) -> String {
-    let equal = before.batches().iter().zip(after.batches());
-    let equal = equal.take_while(|(old, new)| old == new).count();
-    // Two equal batches are enough to show that earlier records are left out.
-    let from = equal
-        .checked_sub(2)
-        .map_or(Offset::ZERO, |at| before.batches()[at].base);
-    let records = |log: &Log| -> Vec<_> { log.records(from, log.end()).collect() };
-    let (old, new) = (records(before), records(after));
-    let shared = old
-        .iter()
-        .zip(&new)
-        .take_while(|(a, b)| a == b)
-        .count()
-        .saturating_sub(1);
-    format!("log  {} -> {}", log_text(&old, shared), log_text(&new, shared))
+fn in_both(old: &[Stored], new: &[Stored]) -> String {
+    let equal = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+    let shared = equal.saturating_sub(1);
+    format!("log  {} -> {}", log_text(old, shared), log_text(new, shared))
 }
 
-fn log_text(records: &[(Offset, RecordId, LeaderEpoch)], skip: usize) -> String {
-    let text = |(offset, record, epoch): &(Offset, RecordId, LeaderEpoch)| format!("{record}@{offset} {epoch}");
+fn log_text(records: &[Stored], skip: usize) -> String {
+    let text = |Stored { offset, record, epoch }: &Stored| format!("{record}@{offset} {epoch}");
     let dots = (skip > 0).then(|| "..".to_string());
     let shown = records[skip.min(records.len())..].iter().map(text);
     format!("[{}]", joined(dots.into_iter().chain(shown), ", "))
