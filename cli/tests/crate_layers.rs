@@ -8,7 +8,7 @@ const LAYERS: &[&[&str]] = &[
     &["crates/search", "crates/http"],
     &["models", "crates/text", "crates/specs"],
     &["checker", "crates/tools"],
-    &["crates/formats", "crates/explorer"],
+    &["crates/formats", "crates/explorer", "crates/stream"],
     &["crates/cluster"],
     &["crates/advisor", "crates/diagnosis"],
     &["crates/conform", "crates/args"],

@@ -1,0 +1,28 @@
+//! A run as a stream of steps: what each one has changed, sent and announced, as values with Kafka's names.
+//!
+//! Clusters under virtual time and replayed traces give the same stream. The viewer draws it, and `sim replay` prints it as JSON.
+//! The tests are those of the viewer, in `page`.
+//!
+//! | module | job |
+//! |---|---|
+//! | `recorder` | follows the actions of a world |
+//! | `states`, `flights`, `facts` | find the changes, the messages and the facts of an action |
+//! | `api_names` | the name and the main fields of a message in a release |
+//! | `scope` | the recorded partitions, and the names of nodes and records |
+//! | `step` | the values of a stream |
+//! | [`availability`] | whether a partition takes writes, and whether the control plane has a majority |
+
+mod api_names;
+pub mod availability;
+mod facts;
+mod flights;
+mod recorder;
+mod scope;
+mod states;
+mod step;
+
+pub use recorder::{Clock, Recorder, Selection};
+pub use step::{
+    Cause, Change, ControlPlane, Decision, Fact, Field, Log, Member, Message, MessageId, Party, Record, State, Step,
+    Stream, Timer, TimerKind,
+};

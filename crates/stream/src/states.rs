@@ -1,0 +1,183 @@
+//! Finds the parts of the state that an action has changed.
+
+use std::collections::BTreeMap;
+
+use checker::steps::{self, LogState, SlotState};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, Partition};
+use models::{World, authority};
+
+use crate::availability::{self, Writes};
+use crate::scope::Scope;
+use crate::step::{Change, ControlPlane, Decision, Log, Member, Party, RECORDS_MAX, State};
+
+/// The states that the stream has reported so far.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct States {
+    slots: BTreeMap<Slot, SlotState>,
+    partitions: BTreeMap<Partition, (Option<Decision>, Writes)>,
+    control: Option<ControlPlane>,
+    cuts: BTreeMap<Party, Vec<Party>>,
+}
+
+impl States {
+    /// Returns the changes since the last call. Only these slots have been written.
+    pub(crate) fn changes(&mut self, scope: Scope<'_, '_>, written: &[Slot]) -> Vec<Change> {
+        let mut changes = Vec::new();
+        for slot in written {
+            match slot {
+                Slot::Replica(_, partition) | Slot::Log(_, partition) if !scope.has(*partition) => {}
+                Slot::Life(broker) | Slot::Replica(broker, _) | Slot::Log(broker, _) => {
+                    changes.extend(self.of_slot(scope, *broker, *slot));
+                }
+                Slot::Links => self.of_links(scope, &mut changes),
+                _ => {}
+            }
+        }
+        let may_have_decided = |slot: &Slot| {
+            let is_metadata = matches!(slot, Slot::Controller | Slot::ZooKeeper | Slot::Committed);
+            is_metadata || matches!(slot, Slot::RaftManager(_) | Slot::ZkServer(_) | Slot::Links)
+        };
+        if !changes.is_empty() || written.iter().any(may_have_decided) {
+            self.of_control_plane(scope, &mut changes);
+        }
+        changes
+    }
+
+    fn of_slot(&mut self, scope: Scope<'_, '_>, broker: BrokerId, slot: Slot) -> Option<Change> {
+        let after = SlotState::of(scope.world.get(slot), RECORDS_MAX as u32)?;
+        let (partition, state) = match (self.slots.insert(slot, after.clone()), after) {
+            (None, SlotState::Process(process)) => (None, State::Process(process)),
+            (None, SlotState::Replica(replica)) => (partition_of(slot), State::Replica(replica)),
+            (None, SlotState::Log(log)) => (partition_of(slot), log_state(scope, &LogState::default(), &log)),
+            (Some(before), after) => match steps::Change::between(slot, before, after)? {
+                steps::Change::Process { after, .. } => (None, State::Process(after)),
+                steps::Change::Replica { partition, after, .. } => (Some(partition), State::Replica(after)),
+                steps::Change::Log {
+                    partition,
+                    mut before,
+                    after,
+                    ..
+                } => {
+                    // The stream does not report the checkpoint file.
+                    before.checkpoint = after.checkpoint;
+                    (
+                        Some(partition),
+                        (before != after).then(|| log_state(scope, &before, &after))?,
+                    )
+                }
+            },
+        };
+        Some(Change {
+            node: Party::Broker(broker),
+            partition: partition.map(|partition| scope.name(partition)),
+            state,
+        })
+    }
+
+    fn of_links(&mut self, scope: Scope<'_, '_>, changes: &mut Vec<Change>) {
+        let Value::Links(links) = scope.world.get(Slot::Links) else {
+            return;
+        };
+        let mut cuts: BTreeMap<Party, Vec<Party>> = self.cuts.keys().map(|from| (from.clone(), Vec::new())).collect();
+        for (from, to) in links.cut() {
+            let (others, to) = (cuts.entry(scope.party(*from)).or_default(), scope.party(*to));
+            if !others.contains(&to) {
+                others.push(to);
+            }
+        }
+        let changed = cuts.iter().filter(|(from, others)| self.cuts.get(from) != Some(others));
+        changes.extend(changed.map(|(from, others)| Change {
+            node: from.clone(),
+            partition: None,
+            state: State::CutFrom(others.clone()),
+        }));
+        self.cuts = cuts;
+    }
+
+    fn of_control_plane(&mut self, scope: Scope<'_, '_>, changes: &mut Vec<Change>) {
+        let mut report = |partition: Option<Partition>, state: State| {
+            changes.push(Change {
+                node: Party::Controller,
+                partition: partition.map(|partition| scope.name(partition)),
+                state,
+            });
+        };
+        let control = control_plane(scope.world);
+        if self.control.as_ref() != Some(&control) {
+            self.control = Some(control.clone());
+            report(None, State::Control(control));
+        }
+        for partition in scope.partitions {
+            let decision = decision(scope.world, *partition);
+            let writes = availability::writes(scope.world, *partition);
+            let before = self.partitions.insert(*partition, (decision.clone(), writes));
+            if before.as_ref().is_none_or(|(before, _)| *before != decision) {
+                report(Some(*partition), State::Decision(decision));
+            }
+            if before.is_none_or(|(_, before)| before != writes) {
+                report(Some(*partition), State::Writes(writes));
+            }
+        }
+    }
+}
+
+fn partition_of(slot: Slot) -> Option<Partition> {
+    match slot {
+        Slot::Replica(_, partition) | Slot::Log(_, partition) => Some(partition),
+        _ => None,
+    }
+}
+
+fn log_state(scope: Scope<'_, '_>, before: &LogState, after: &LogState) -> State {
+    let appended = after.records_since(before).iter();
+    State::Log(Log {
+        start: after.start,
+        end: after.end,
+        high_watermark: after.high_watermark,
+        flushed: after.flushed,
+        appended: appended.map(|stored| scope.record(stored)).collect(),
+    })
+}
+
+fn decision(world: &World<'_>, partition: Partition) -> Option<Decision> {
+    let (config, metadata) = (world.config(), authority(world));
+    let state = metadata.partition(partition)?;
+    Some(Decision {
+        leader: state.leader,
+        leader_epoch: state.leader_epoch,
+        replicas: state.replicas.to_vec(),
+        isr: state.isr.to_vec(),
+        elr: state.elr.to_vec(),
+        min_isr: metadata.min_isr(config, config.controller_rules(), partition, Some(state.replicas.len())),
+    })
+}
+
+fn control_plane(world: &World<'_>) -> ControlPlane {
+    let config = world.config();
+    let mut active = match config.has_zookeeper().then(|| world.get(Slot::ZooKeeper)) {
+        Some(Value::ZooKeeper(tree)) => tree.controller.map(|id| id.0),
+        Some(_) | None => None,
+    };
+    let mut members = Vec::new();
+    let mut newest_epoch = None;
+    for (member, id) in config.quorum.iter().flat_map(|roster| roster.controllers()) {
+        let is_up = availability::is_working(world, member);
+        members.push(Member { id: id.0, is_up });
+        // A leader that was cut off may not have learned of its successor yet.
+        if let Value::RaftManager(manager) = world.get(Slot::RaftManager(member))
+            && is_up
+            && manager.member.leads()
+            && Some(manager.member.epoch()) > newest_epoch
+        {
+            (active, newest_epoch) = (Some(id.0), Some(manager.member.epoch()));
+        }
+    }
+    ControlPlane {
+        has_zookeeper: config.has_zookeeper(),
+        active,
+        has_majority: availability::has_majority(world),
+        members,
+        live: config.broker_ids().filter(|id| authority(world).is_live(*id)).collect(),
+    }
+}
