@@ -42,6 +42,7 @@ mod same_bytes;
 mod saved_files;
 mod serve;
 mod shell;
+mod stalls;
 mod suggestions;
 mod tidy;
 mod typed_commands;

@@ -187,7 +187,7 @@ fn kill_finds_the_broker_in_the_search_for_its_process() {
             $ kafka-topics --create --topic a --replica-assignment 1:2:3
             Created topic a.
             $ kill -9 $(pgrep -f server-2.properties)
-            # no partition was without a leader
+            # a-0 stalled writes with acks=all for 17.4 s: broker 2 was down, but still in the ISR
             $ kill $(ps ax | grep 'server-3.properties' | grep -v grep | awk '{print $1}')
             # no partition was without a leader
             $ kafka-topics --describe --topic a | grep Isr

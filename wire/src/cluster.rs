@@ -106,6 +106,16 @@ impl Cluster {
         self.control.call(crate::timeline::of)
     }
 
+    /// Returns the last steps of a partition. The recording begins with the first call for this partition, and replaces any other one.
+    ///
+    /// # Errors
+    /// If the cluster has ended.
+    pub fn stream(&self, partition: &str) -> Result<sim_stream::Stream, Error> {
+        let partition = partition.to_owned();
+        self.control
+            .call(move |server| crate::timeline::stream(server, &partition))
+    }
+
     /// Replaces the cluster by a new one at the same ports, and closes all connections.
     ///
     /// # Errors

@@ -316,6 +316,11 @@ impl Server {
         self.components.simulation.timeline()
     }
 
+    /// Returns the last steps of a partition.
+    pub(crate) fn stream(&mut self, partition: &str) -> &mut sim_stream::Stream {
+        self.components.simulation.stream(partition)
+    }
+
     /// Returns the virtual time since the server has started.
     pub(crate) fn time(&self) -> Span {
         self.earlier + self.components.simulation.time()

@@ -18,6 +18,7 @@ use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry};
 use sim_core::{Instant, Span};
 use sim_formats::scenario::schema::Scenario;
+use sim_stream::Stream;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::java_hash::string_hash;
 use uuid::Uuid;
@@ -25,6 +26,9 @@ use uuid::Uuid;
 use crate::input::{self, Input};
 use crate::pending::Pending;
 use crate::recorder::Recorder;
+
+/// The number of steps that the stream of a live cluster keeps at least.
+const STREAM_STEPS: usize = 2_000;
 
 /// The upper half of the topic ids of the first cluster.
 const TOPIC_IDS: u64 = 0x4a29_a6ba_5ab5_e700;
@@ -60,6 +64,8 @@ pub(crate) struct Simulation {
     indexed: usize,
     /// The time at which the cluster stops recording its timeline, unless a page asks for it again.
     timeline_ends: Instant,
+    /// The partition whose steps are recorded.
+    streamed: Option<String>,
 }
 
 impl Simulation {
@@ -81,6 +87,7 @@ impl Simulation {
             topics: BTreeMap::new(),
             indexed: 0,
             timeline_ends: Instant::ZERO,
+            streamed: None,
         };
         simulation.refresh();
         Ok(simulation)
@@ -91,6 +98,14 @@ impl Simulation {
         self.cluster.wait(to.saturating_since(self.cluster.now()));
         if to > self.timeline_ends {
             self.cluster.stop_film();
+            self.streamed = None;
+        }
+        // A page may ask for the stream only once, so its length is bounded here.
+        if let Some(partition) = &self.streamed {
+            let stream = self.cluster.stream(Some(partition));
+            if stream.steps.len() > 2 * STREAM_STEPS {
+                stream.keep_last(STREAM_STEPS);
+            }
         }
         self.refresh();
     }
@@ -99,6 +114,13 @@ impl Simulation {
     pub(crate) fn timeline(&mut self) -> &mut Timeline {
         self.timeline_ends = self.cluster.now() + Span::from_s(600);
         self.cluster.film()
+    }
+
+    /// Returns the steps of a partition, and records them as long as the timeline.
+    pub(crate) fn stream(&mut self, partition: &str) -> &mut Stream {
+        self.timeline_ends = self.cluster.now() + Span::from_s(600);
+        self.streamed = Some(partition.to_owned());
+        self.cluster.stream(Some(partition))
     }
 
     /// Passes a request to a broker. There is no response if the broker ends before.

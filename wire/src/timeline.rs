@@ -1,6 +1,7 @@
 //! The last minutes of a cluster as a timeline, with the records and groups of real clients.
 
 use sim_cluster::timeline::{Group, Timeline, shortened};
+use sim_stream::Stream;
 
 use crate::server::Server;
 use crate::status::Status;
@@ -34,9 +35,7 @@ pub(crate) fn of(server: &mut Server) -> Timeline {
         .flatten()
         .flat_map(|gone| &mut gone.records);
     for (_, text) in kept.chain(lost) {
-        if let Some(value) = record_id(text).and_then(|id| server.store().value(id)) {
-            *text = shortened(&String::from_utf8_lossy(&value[..value.len().min(100)]));
-        }
+        name_by_value(server, text);
     }
 
     let progress = |name: String, committed: i64| {
@@ -55,4 +54,18 @@ pub(crate) fn of(server: &mut Server) -> Timeline {
     });
     timeline.groups.set(timeline.end, groups.collect());
     timeline
+}
+
+/// Returns the last steps of a partition.
+pub(crate) fn stream(server: &mut Server, partition: &str) -> Stream {
+    let mut stream = server.stream(partition).clone();
+    stream.rename_records(&mut |name| name_by_value(server, name));
+    stream
+}
+
+/// Replaces the id of a record by the beginning of the value that a client has sent.
+fn name_by_value(server: &Server, name: &mut String) {
+    if let Some(value) = record_id(name).and_then(|id| server.store().value(id)) {
+        *name = shortened(&String::from_utf8_lossy(&value[..value.len().min(100)]));
+    }
 }

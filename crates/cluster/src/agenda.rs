@@ -7,6 +7,7 @@ use sim_formats::scenario::event::Event;
 use sim_tools::command::tools::ToolCall;
 use sim_tools::ids::NodeId;
 
+use crate::intervention::Intervention;
 use crate::replies::{Reply, Ticket};
 
 /// The request of a tool that runs.
@@ -25,6 +26,7 @@ pub struct ToolRequest {
 #[derive(Clone, Debug)]
 pub(crate) enum Task {
     Perform(Action<Kafka>),
+    Intervene(Intervention),
     /// Executes a tool whose request has reached the cluster.
     Tool(ToolRequest),
     /// Ends a request with this response.
@@ -69,7 +71,11 @@ impl Agenda {
 
     /// Returns true if only events are scheduled whose time has not come.
     pub(crate) fn has_only_planned_events(&self) -> bool {
-        let is_planned = |(at, task): &(Instant, Task)| matches!(task, Task::Event { time, .. } if time == at);
+        let is_planned = |(at, task): &(Instant, Task)| match task {
+            Task::Event { time, .. } => time == at,
+            Task::Intervene(_) => true,
+            Task::Perform(_) | Task::Tool(_) | Task::Reply(..) | Task::Write(_) => false,
+        };
         self.tasks.iter().all(is_planned)
     }
 }

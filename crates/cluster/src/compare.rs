@@ -157,9 +157,12 @@ pub fn follow(
         rows: rows.collect(),
         impossible,
         violation,
-        losses: losses(&built.config, acknowledged.missing(&world), |record| {
-            built.record(record)
-        }),
+        losses: losses(
+            &built.config,
+            acknowledged.missing(&world),
+            |record| built.record(record),
+            |missing| acknowledged.copies(&world, missing),
+        ),
         settled: true,
         account: None,
     })

@@ -26,7 +26,7 @@
 //! | `agenda`, `replies`, `records`, `settings`, `notes` | scheduled tasks, responses, contents of records, settings, notes for a shell |
 //! | [`view`] | the state as Kafka's tools show it |
 //! | `metadata`, `state` | read the world |
-//! | `execution`, `exchanges` | plain types of the others |
+//! | `execution`, `exchanges`, `intervention` | plain types of the others |
 
 pub mod admin;
 mod agenda;
@@ -43,6 +43,7 @@ pub mod external;
 mod files;
 mod growth;
 mod guide;
+mod intervention;
 mod journal;
 pub mod losses;
 mod lost_records;
@@ -67,8 +68,9 @@ pub use applications as groups;
 pub use cluster::{Cluster, ClusterTemplate, Saved};
 pub use exchanges::{Exchange, Moment, RequestKind, Responded};
 pub use execution::NotModelled;
+pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
-    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, Outage, Watched, sentences,
+    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, Watched, sentences,
 };
 pub use operator::timed_out;
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use checker::losses::{DiskLoss, Fate, Missing, Reason};
+use checker::losses::{CopyLossCause, DiskLoss, Exclusion, Fate, LostCopy, Missing, Reason};
 use models::config::Config;
 use models::terms::ids::{BrokerId, RecordId};
-use serde::Serialize;
-use sim_core::words::labelled_list;
+use serde::{Serialize, Serializer};
+use sim_core::words::{labelled_list, plural};
 
 /// Maximum number of records that a sentence names.
 const NAMES_MAX: usize = 10;
@@ -40,19 +40,35 @@ pub struct Loss {
     pub reason: String,
     /// The records, by partition and offset.
     pub records: Vec<LostRecord>,
+    /// The reason as a value, if the records are gone.
+    #[serde(skip)]
+    pub cause: Option<Reason>,
+    /// The fate of each copy of the last record that is gone. The JSON has clauses.
+    #[serde(serialize_with = "as_clauses")]
+    pub copies: Vec<LostCopy>,
+}
+
+fn as_clauses<S: Serializer>(copies: &[LostCopy], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(copy_clauses(copies))
 }
 
 /// Groups missing records by their reason. `value` returns the value of a record.
-pub(crate) fn losses(config: &Config, missing: Vec<Missing>, value: impl Fn(RecordId) -> String) -> Vec<Loss> {
-    let mut groups: BTreeMap<Fate, Vec<LostRecord>> = BTreeMap::new();
+pub(crate) fn losses(
+    config: &Config,
+    missing: Vec<Missing>,
+    value: impl Fn(RecordId) -> String,
+    copies: impl Fn(&Missing) -> Vec<LostCopy>,
+) -> Vec<Loss> {
+    let mut groups: BTreeMap<Fate, Vec<Missing>> = BTreeMap::new();
     for one in missing {
-        groups.entry(one.fate).or_default().push(LostRecord {
-            partition: config.partition_name(one.partition),
-            offset: one.offset.0,
-            value: value(one.record),
-        });
+        groups.entry(one.fate.clone()).or_default().push(one);
     }
-    let loss = |(fate, records): (Fate, Vec<LostRecord>)| {
+    let named = |one: &Missing| LostRecord {
+        partition: config.partition_name(one.partition),
+        offset: one.offset.0,
+        value: value(one.record),
+    };
+    let loss = |(fate, records): (Fate, Vec<Missing>)| {
         let (state, promised, reason) = match &fate {
             Fate::Gone { reason, promised } => (State::Gone, *promised, words(reason)),
             Fate::Unreadable(holders) => {
@@ -61,11 +77,21 @@ pub(crate) fn losses(config: &Config, missing: Vec<Missing>, value: impl Fn(Reco
                 (State::Unreadable, true, reason)
             }
         };
+        let cause = match fate {
+            Fate::Gone { reason, .. } => Some(reason),
+            Fate::Unreadable(_) => None,
+        };
         Loss {
             state,
             promised,
             reason,
-            records,
+            copies: records
+                .last()
+                .filter(|_| cause.is_some())
+                .map(&copies)
+                .unwrap_or_default(),
+            records: records.iter().map(named).collect(),
+            cause,
         }
     };
     groups.into_iter().map(loss).collect()
@@ -80,7 +106,7 @@ fn brokers(ids: &[BrokerId]) -> String {
 }
 
 /// Describes the reason of a loss.
-fn words(reason: &Reason) -> String {
+pub fn words(reason: &Reason) -> String {
     match reason {
         Reason::LeaderOnly => "the producer used acks=1, and the leader failed before a follower had a copy".to_owned(),
         Reason::Unclean(leader) => format!("the election of broker {leader} was unclean"),
@@ -104,6 +130,45 @@ fn words(reason: &Reason) -> String {
     }
 }
 
+/// Groups the brokers whose copies had the same fate. Leaves out copies that a disk has lost, because the reason names them.
+pub fn copies_by_fate(copies: &[LostCopy]) -> Vec<(Vec<BrokerId>, &LostCopy)> {
+    let mut groups: Vec<(Vec<BrokerId>, &LostCopy)> = Vec::new();
+    let is_of_disk = |copy: &LostCopy| matches!(copy.removal, Some(CopyLossCause::Power | CopyLossCause::Wipe));
+    for copy in copies.iter().filter(|copy| !is_of_disk(copy)) {
+        let has_same_fate = |first: &LostCopy| (first.exclusion, &first.removal) == (copy.exclusion, &copy.removal);
+        match groups.iter_mut().find(|(_, first)| has_same_fate(first)) {
+            Some((ids, _)) => ids.push(copy.broker),
+            None => groups.push((vec![copy.broker], copy)),
+        }
+    }
+    // A copy that was deleted before the election is the cause of the loss, so it comes first.
+    groups.sort_by_key(|(_, copy)| copy.exclusion.is_some());
+    groups
+}
+
+/// Says why these brokers were not elected with their copy, and by which rule they have deleted it.
+pub fn copy_clause(ids: &[BrokerId], copy: &LostCopy) -> String {
+    let (was, its) = (plural(ids.len(), "was", "were"), plural(ids.len(), "its", "their"));
+    let exclusion = copy.exclusion.map(|exclusion| match exclusion {
+        Exclusion::Down => format!("{was} down at the election"),
+        Exclusion::OutOfSync => "had left the ISR".to_owned(),
+        Exclusion::UncleanShutdown => format!("{was} not eligible after {its} unclean shutdown"),
+        Exclusion::NotChosen => format!("{was} not elected"),
+    });
+    let removal = copy.removal.as_ref().map(|removal| match removal {
+        CopyLossCause::OwnHighWatermark { .. } => format!("truncated it to {its} own high watermark"),
+        CopyLossCause::Divergence { leader, .. } => format!("truncated it to match the log of leader {leader}"),
+        CopyLossCause::Power | CopyLossCause::Wipe | CopyLossCause::Otherwise => "lost it".to_owned(),
+    });
+    let fate: Vec<String> = exclusion.into_iter().chain(removal).collect();
+    format!("{} had a copy, but {}", brokers(ids), fate.join(", and "))
+}
+
+fn copy_clauses(copies: &[LostCopy]) -> impl Iterator<Item = String> {
+    let groups = copies_by_fate(copies).into_iter();
+    groups.map(|(ids, copy)| copy_clause(&ids, copy))
+}
+
 /// Returns the number of records that are gone.
 pub fn gone(losses: &[Loss]) -> usize {
     let gone = losses.iter().filter(|loss| loss.state == State::Gone);
@@ -111,7 +176,7 @@ pub fn gone(losses: &[Loss]) -> usize {
 }
 
 impl Loss {
-    /// Describes the records, then the reason.
+    /// Describes the records, then the reason and the fate of their copies.
     pub fn sentences(&self) -> [String; 2] {
         let records = match self.records.len() {
             1 => "1 acknowledged record",
@@ -127,7 +192,11 @@ impl Loss {
             (State::Gone, true) => format!("the settings promise to keep such records, but {}", self.reason),
             (State::Gone, false) => format!("Kafka does not promise to keep such records: {}", self.reason),
         };
-        [format!("{records} {fate}: {}", names(&self.records)), reason]
+        let clauses: Vec<String> = [reason].into_iter().chain(copy_clauses(&self.copies)).collect();
+        [
+            format!("{records} {fate}: {}", names(&self.records)),
+            clauses.join("; "),
+        ]
     }
 }
 

@@ -24,7 +24,8 @@ pub(crate) fn lost_records(context: &dyn Context<'_>) -> Vec<Loss> {
         let replaced = replaced(context.core(), acknowledged, partition);
         missing.retain(|one| one.partition != partition || !replaced.contains(&one.record));
     }
-    losses(config, missing, |record| context.record_value(record))
+    let copies = |one: &Missing| acknowledged.copies(context.world(), one);
+    losses(config, missing, |record| context.record_value(record), copies)
 }
 
 /// Returns the acknowledged records that a compaction may remove, because their key has a newer one.

@@ -38,7 +38,7 @@ fn a_record_with_acks_1_is_gone_with_its_leader() {
            Stop(broker: 1, how: Kill), Resume(broker: 2), Resume(broker: 3), Settle(), Start(broker: 1)"#,
         expect![[r#"
             1 acknowledged record is gone: a (t-0, offset 0)
-            Kafka does not promise to keep such records: the producer used acks=1, and the leader failed before a follower had a copy"#]],
+            Kafka does not promise to keep such records: the producer used acks=1, and the leader failed before a follower had a copy; broker 1 had a copy, but was down at the election, and truncated it to match the log of leader 2"#]],
     );
 }
 
@@ -51,7 +51,7 @@ fn an_unclean_election_loses_what_the_new_leader_does_not_have() {
            Stop(broker: 1, how: Kill), Settle(), Start(broker: 2), Wait("60s"), Start(broker: 1)"#,
         expect![[r#"
             1 acknowledged record is gone: b (t-0, offset 1)
-            Kafka does not promise to keep such records: the election of broker 2 was unclean"#]],
+            Kafka does not promise to keep such records: the election of broker 2 was unclean; broker 1 had a copy, but was down at the election, and truncated it to match the log of leader 2"#]],
     );
 }
 
@@ -77,7 +77,7 @@ fn records_that_new_ones_replaced_are_gone() {
            Produce(topic: "t", partition: 0, value: "c")"#,
         expect![[r#"
             2 acknowledged records are gone: a, b (t-0, offsets 0 to 1)
-            Kafka does not promise to keep such records: broker 2 lost unflushed records in a power loss"#]],
+            Kafka does not promise to keep such records: broker 2 lost unflushed records in a power loss; brokers 1 and 3 had a copy, but were not eligible after their unclean shutdown, and truncated it to match the log of leader 2"#]],
     );
 }
 
@@ -91,7 +91,7 @@ fn the_last_replica_in_sync_after_a_planned_stop_is_named() {
         script,
         expect![[r#"
             3 acknowledged records are gone: paid1, paid2, paid3 (t-0, offsets 0 to 2)
-            Kafka does not promise to keep such records: broker 1 was the only replica in sync, and lost unflushed records in a power loss"#]],
+            Kafka does not promise to keep such records: broker 1 was the only replica in sync, and lost unflushed records in a power loss; brokers 2 and 3 had a copy, but were down at the election, and truncated it to match the log of leader 1"#]],
     );
     check(r#""min.insync.replicas": 2"#, script, expect![""]);
 }
@@ -170,7 +170,8 @@ fn an_outage_belongs_to_the_fault_before_it() {
         r#"Stop(broker: 3, how: Kill, at: "5s"), Stop(broker: 1, how: Kill, at: "30s"), Start(broker: 1, at: "60s"),
            Start(broker: 3)"#,
         expect![[r#"
-            outages     30.000s  kill broker 1: t-0 had no leader for 10.1 s, and accepted no writes with acks=all for 32.0 s
+            outages      5.000s  kill broker 3: t-0 stalled writes with acks=all for 8.5 s: broker 3 was down, but still in the ISR
+                        30.000s  kill broker 1: t-0 had no leader for 10.1 s, and accepted no writes with acks=all for 32.0 s
         "#]],
     );
 }

@@ -29,6 +29,7 @@ pub(super) fn json(audited: &AuditReport<'_>) -> Value {
         "preset": audited.layout.base.preset,
         "summary": single.sentences(),
         "single_failures": failures,
+        "stalled_us": single.stalled_us,
         "warnings": audited.warnings,
         "groups": each(&audited.answered, |answered| group(audited, answered)),
     })

@@ -33,7 +33,7 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         answered,
         ..
     } = audited;
-    for sentence in single.sentences() {
+    for sentence in single.sentences().into_iter().chain(single.stall_sentence()) {
         out.line(sentence);
     }
     let (topics, partitions) = (layout.topics.len() as u64, single.names.len() as u64);

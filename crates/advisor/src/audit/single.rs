@@ -71,6 +71,8 @@ pub struct SingleFailures {
     pub already: BTreeMap<Impact, Vec<usize>>,
     /// All failures that cause a problem.
     pub failures: Vec<Failure>,
+    /// The longest time for which a failed follower stalled writes with `acks=all`, in microseconds.
+    pub stalled_us: u64,
 }
 
 /// How a single broker or rack can fail. The loss of a disk is a question of its own.
@@ -93,6 +95,7 @@ pub fn single_failures(
         base,
         release: Release::of(base)?,
         known: BTreeMap::new(),
+        stalled_us: 0,
     };
     let mut found = SingleFailures {
         names: Vec::new(),
@@ -101,6 +104,7 @@ pub fn single_failures(
         racks: BTreeSet::new(),
         already: BTreeMap::new(),
         failures: Vec::new(),
+        stalled_us: 0,
     };
     let mut failures: BTreeMap<(FailureDomain, FaultKind, Impact), Vec<usize>> = BTreeMap::new();
     for topic in topics {
@@ -122,6 +126,7 @@ pub fn single_failures(
             }
         }
     }
+    found.stalled_us = tries.stalled_us;
     let known = found.serving.iter().filter_map(|id| racks.get(id));
     found.racks = known.cloned().collect();
     let failures = failures.into_iter();
@@ -166,6 +171,8 @@ struct FailureSimulator<'t> {
     base: &'t Scenario,
     release: Release,
     known: BTreeMap<Case, Vec<Impact>>,
+    /// The longest stall of all trials so far.
+    stalled_us: u64,
 }
 
 impl FailureSimulator<'_> {
@@ -182,7 +189,7 @@ impl FailureSimulator<'_> {
         Ok(harms)
     }
 
-    fn simulate(&self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Impact>, Refusal> {
+    fn simulate(&mut self, condition: &Condition, failed: &[usize], kind: FaultKind) -> Result<Vec<Impact>, Refusal> {
         let trial = Trial {
             base: self.base,
             release: self.release,
@@ -210,6 +217,7 @@ impl FailureSimulator<'_> {
                 returning,
             };
             let tried = trial.run(&plan)?;
+            self.stalled_us = self.stalled_us.max(tried.stalled_us);
             let last = tried.stages.last();
             if last.is_some_and(|stage| !stage.has_leader) {
                 harms.insert(Impact::Leader);

@@ -64,6 +64,8 @@ pub(super) struct TrialResult {
     pub(super) stages: Vec<Availability>,
     /// Whether an acknowledged record is in no log at the end.
     pub(super) is_record_lost: bool,
+    /// The longest time for which writes waited for a member of the ISR, in microseconds.
+    pub(super) stalled_us: u64,
 }
 
 impl Trial<'_> {
@@ -74,7 +76,9 @@ impl Trial<'_> {
             Entry::Label { values, .. } => Some(self.stage(&played, values)),
             Entry::Line { .. } => None,
         });
+        let effects = played.faults.iter().flat_map(|fault| &fault.effects);
         Ok(TrialResult {
+            stalled_us: effects.map(|effect| effect.stalled_us).max().unwrap_or(0),
             stages: stages.collect(),
             is_record_lost: played.violation.is_some() || !has_all_records(&played),
         })

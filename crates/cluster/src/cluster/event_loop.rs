@@ -185,6 +185,11 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                     self.disturb();
                 }
             }
+            Task::Intervene(intervention) => {
+                if intervention.event(self.world()).is_some_and(|event| self.inject(event)) {
+                    self.disturb();
+                }
+            }
             Task::Event { event, time } => self.run_planned_event(event, time),
             Task::Tool(request) => self.handle_tool_request(&request),
             Task::Reply(ticket, reply) => self.simulation.replies.complete(ticket, reply),

@@ -7,12 +7,14 @@ use models::terms::ids::{Node, Partition, RecordId, TopicIndex};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
-use sim_formats::build::{ClusterSetup, Refusal, SETTLE_MAX, SettleDetector, build_session};
+use sim_formats::build::{ClusterSetup, NEVER, Refusal, SETTLE_MAX, SettleDetector, build_session};
 use sim_formats::scenario::schema::{Control, Scenario, Start, Topic};
 use sim_formats::scenario::settings::node_setting;
 use sim_formats::trace::what;
+use sim_stream::{Selection, Stream};
 use sim_tools::command::ProduceResult;
 use sim_tools::tools::configs::{ClusterConfigs, Entity};
+use sim_tools::tools::release::KafkaRelease;
 use sim_tools::tools::{BrokerId, Offset, TopicPartition};
 
 use super::simulation::Simulation;
@@ -25,6 +27,8 @@ use crate::driver::{Driver, Goal};
 use crate::execution::NotModelled;
 use crate::external::{RECORDS_END, RELAY, TransactionRules};
 
+use crate::agenda::Task;
+use crate::intervention::Intervention;
 use crate::journal::{After, AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, RunResult, Watched};
 use crate::losses::Loss;
 use crate::operator::{SettingsWait, Timeouts};
@@ -32,7 +36,7 @@ use crate::quiescence::Quiescence;
 use crate::records::Records;
 use crate::settings::ClusterSettings;
 use crate::state::client_named;
-use crate::timeline::{Recorder, Timeline};
+use crate::timeline::{Recorder, Timeline, record_name};
 use crate::view::{Seen, View, edition};
 use crate::{admin, applications, clients, lost_records, state};
 
@@ -191,9 +195,44 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         self.simulation.recorder.insert(recorder).timeline_mut()
     }
 
-    /// Ends the recording, and drops the timeline.
+    /// Ends the recordings, and drops the timeline and the stream.
     pub fn stop_film(&mut self) {
-        self.simulation.recorder = None;
+        (self.simulation.recorder, self.simulation.stream) = (None, None);
+    }
+
+    /// Returns the steps of one partition, or of all. The first call with this argument begins a new recording.
+    pub fn stream(&mut self, partition: Option<&str>) -> &mut Stream {
+        let simulation = &mut self.simulation;
+        let selection = Selection {
+            partition: partition.map(str::to_owned),
+            release: KafkaRelease::version_of_preset(&simulation.guide.built().preset),
+        };
+        let recorder = simulation
+            .stream
+            .take()
+            .filter(|recorder| *recorder.selection() == selection);
+        let recorder = recorder.unwrap_or_else(|| {
+            let (actions, name) = (simulation.guide.decisions().len(), |record| {
+                record_name(simulation, record)
+            });
+            let clock = Some(simulation.clock());
+            Box::new(sim_stream::Recorder::new(
+                selection,
+                simulation.core.world(),
+                clock,
+                actions,
+                &name,
+            ))
+        });
+        &mut simulation.stream.insert(recorder).stream
+    }
+
+    /// Schedules orders about messages in flight. They change nothing before their times.
+    pub fn plan_interventions(&mut self, interventions: &[Intervention]) {
+        for intervention in interventions {
+            let time = self.simulation.core.begin() + Span::from_us(intervention.at_us).min(NEVER);
+            self.simulation.agenda.schedule(time, Task::Intervene(*intervention));
+        }
     }
 }
 

@@ -5,6 +5,7 @@
 use models::Kafka;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Span};
+use sim_stream::{Clock, Recorder as StreamRecorder};
 
 use crate::agenda::{Agenda, Task};
 use crate::clients::Producers;
@@ -18,7 +19,7 @@ use crate::processes::Processes;
 use crate::quiescence::Quiescence;
 use crate::replies::Replies;
 use crate::state::client_state;
-use crate::timeline::Recorder;
+use crate::timeline::{Recorder, record_name};
 
 #[derive(Clone)]
 pub(super) struct Simulation<'c, G> {
@@ -35,6 +36,8 @@ pub(super) struct Simulation<'c, G> {
     pub(super) relay: Relay,
     /// `None` unless a caller has asked for the timeline.
     pub(super) recorder: Option<Box<Recorder>>,
+    /// `None` unless a caller has asked for the stream of steps.
+    pub(super) stream: Option<Box<StreamRecorder>>,
 }
 
 impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
@@ -51,6 +54,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             producers: Producers::default(),
             relay: Relay::default(),
             recorder: None,
+            stream: None,
         }
     }
 
@@ -90,10 +94,22 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         self.producers.on_step(&mut self.core, &mut self.replies);
         self.guide.on_step(&self.core.timed, action);
         self.schedule_queued_batches();
-        // The recorder comes last, because it reads the other parts.
+        // The recorders come last, because they read the other parts.
         if let Some(mut recorder) = self.recorder.take() {
             recorder.on_step(self, coordinators, action);
             self.recorder = Some(recorder);
+        }
+        if let Some(mut stream) = self.stream.take() {
+            let (timed, name) = (&self.core.timed, |record| record_name(self, record));
+            stream.record(&timed.world, &timed.scratch, action, Some(self.clock()), &name);
+            self.stream = Some(stream);
+        }
+    }
+
+    pub(super) fn clock(&self) -> Clock<'_, 'c> {
+        Clock {
+            timed: &self.core.timed,
+            begin: self.core.begin(),
         }
     }
 

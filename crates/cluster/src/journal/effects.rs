@@ -1,5 +1,6 @@
-//! The effects of a fault on clients: how long partitions had no leader, and refused writes.
+//! The effects of a fault on clients: how long partitions had no leader, and refused or stalled writes.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::Config;
@@ -9,6 +10,7 @@ use sim_core::Span;
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 
 use super::outages::{Outage, Outages};
+use super::stalls::Stalls;
 use crate::losses::LostRecord;
 
 /// Clients do not notice a shorter time without a leader, because they retry.
@@ -32,6 +34,68 @@ pub struct Effect {
     pub is_led: bool,
     /// Whether it accepts writes with `acks=all` now.
     pub is_writable: bool,
+    /// How long its leader accepted writes with `acks=all`, but could not commit them.
+    pub stalled_us: u64,
+    /// Whether such writes stall now.
+    pub is_stalled: bool,
+    /// The cause of the first stall.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stall_cause: Option<String>,
+}
+
+impl Effect {
+    fn none(partition: String) -> Self {
+        Self {
+            partition,
+            leaderless_us: 0,
+            refused_us: 0,
+            is_led: true,
+            is_writable: true,
+            stalled_us: 0,
+            is_stalled: false,
+            stall_cause: None,
+        }
+    }
+
+    /// Returns true if clients notice that the partition had no leader, or refused writes.
+    fn has_refused(&self) -> bool {
+        self.leaderless_us.max(self.refused_us) >= NOTICED.as_us() || !self.is_led || !self.is_writable
+    }
+}
+
+/// A time in which no leader and no ISR could change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct LostMajority {
+    /// `the controller quorum` or `the ZooKeeper ensemble`.
+    pub of: &'static str,
+    pub lasted_us: u64,
+    pub is_over: bool,
+}
+
+impl LostMajority {
+    /// Returns the times without a majority in a window, if clients notice them.
+    pub(super) fn in_window(config: &Config, stalls: &Stalls, window: Window, now: Span) -> Option<Self> {
+        let periods = stalls.without_majority().iter();
+        let periods: Vec<_> = periods.filter(|(from, to)| window.has(*from, *to)).collect();
+        let lengths = periods
+            .iter()
+            .map(|(from, to)| to.unwrap_or(now).saturating_sub(*from).as_us());
+        let lost = Self {
+            of: match config.has_zookeeper() {
+                true => "the ZooKeeper ensemble",
+                false => "the controller quorum",
+            },
+            lasted_us: lengths.sum(),
+            is_over: periods.iter().all(|(_, to)| to.is_some()),
+        };
+        (lost.lasted_us >= NOTICED.as_us() || !lost.is_over).then_some(lost)
+    }
+
+    pub(super) fn sentence(&self) -> String {
+        let (of, time) = (self.of, seconds(tenths(self.lasted_us)));
+        let so_far = if self.is_over { "" } else { " so far" };
+        format!("{of} had no majority for {time}{so_far}, so no leader and no ISR could change")
+    }
 }
 
 /// A fault, and the outages that begin before the next one.
@@ -43,6 +107,8 @@ pub struct AfterFault {
     pub time_us: u64,
     /// The partitions with outages that clients notice.
     pub effects: Vec<Effect>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_majority: Option<LostMajority>,
     /// The number of writes that failed, by error.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub failed_writes: BTreeMap<String, u64>,
@@ -51,7 +117,8 @@ pub struct AfterFault {
 impl AfterFault {
     /// Describes the effects. Returns nothing if clients noticed nothing.
     pub fn sentences(&self) -> Vec<String> {
-        let mut all = sentences(&self.effects);
+        let mut all: Vec<String> = self.lost_majority.iter().map(LostMajority::sentence).collect();
+        all.extend(sentences(&self.effects));
         let failed: u64 = self.failed_writes.values().sum();
         if failed > 0 {
             let errors: Vec<&str> = self.failed_writes.keys().map(String::as_str).collect();
@@ -81,44 +148,50 @@ pub(crate) enum Window {
 }
 
 impl Window {
-    fn has(self, outage: &Outage) -> bool {
+    fn has(self, begin: Span, end: Option<Span>) -> bool {
         match self {
-            Self::Begun(from, to) => outage.from >= from && to.is_none_or(|to| outage.from < to),
-            Self::Changed(from) => outage.from >= from || outage.to.is_some_and(|to| to > from),
+            Self::Begun(from, to) => begin >= from && to.is_none_or(|to| begin < to),
+            Self::Changed(from) => begin >= from || end.is_some_and(|end| end > from),
         }
     }
 }
 
 /// Returns the partitions with outages that clients notice.
-pub(super) fn effects(config: &Config, outages: &Outages, window: Window, now: Span) -> Vec<Effect> {
-    let mut found: BTreeMap<Partition, [(Span, bool); 2]> = BTreeMap::new();
-    for (kind, periods) in [&outages.leaderless, &outages.refused].into_iter().enumerate() {
-        for outage in periods.all().iter().filter(|outage| window.has(outage)) {
-            let known = found.entry(outage.partition).or_insert([(Span::ZERO, true); 2]);
-            let (lasted, is_over) = &mut known[kind];
-            *lasted += outage.lasted(now);
-            *is_over &= outage.to.is_some();
+pub(super) fn effects(config: &Config, outages: &Outages, stalls: &Stalls, window: Window, now: Span) -> Vec<Effect> {
+    let mut found: BTreeMap<Partition, Effect> = BTreeMap::new();
+    let mut add = |outage: &Outage, change: &dyn Fn(&mut Effect, u64, bool)| {
+        let is_internal = [GROUP_OFFSETS, TRANSACTION_STATE].contains(&config.topic_of(outage.partition).name.as_str());
+        if window.has(outage.from, outage.to) && !is_internal {
+            let none = || Effect::none(config.partition_name(outage.partition));
+            let effect = found.entry(outage.partition).or_insert_with(none);
+            change(effect, outage.lasted(now).as_us(), outage.to.is_some());
         }
+    };
+    for outage in outages.leaderless.all() {
+        add(outage, &|effect, lasted_us, is_over| {
+            effect.leaderless_us += lasted_us;
+            effect.is_led &= is_over;
+        });
     }
-    let is_internal = |partition: &Partition| {
-        let topic = config.topic_of(*partition).name.as_str();
-        [GROUP_OFFSETS, TRANSACTION_STATE].contains(&topic)
-    };
-    let noticed = |[leaderless, refused]: &[(Span, bool); 2]| {
-        [leaderless, refused]
-            .into_iter()
-            .any(|(lasted, is_over)| *lasted >= NOTICED || !is_over)
-    };
-    let found = found.into_iter();
-    let found = found.filter(|(partition, known)| !is_internal(partition) && noticed(known));
-    let effect = |(partition, [leaderless, refused]): (Partition, [(Span, bool); 2])| Effect {
-        partition: config.partition_name(partition),
-        leaderless_us: leaderless.0.as_us(),
-        refused_us: refused.0.as_us(),
-        is_led: leaderless.1,
-        is_writable: refused.1,
-    };
-    found.map(effect).collect()
+    for outage in outages.refused.all() {
+        add(outage, &|effect, lasted_us, is_over| {
+            effect.refused_us += lasted_us;
+            effect.is_writable &= is_over;
+        });
+    }
+    // Each election stalls writes for a moment, until the followers have learned of it.
+    let is_noticed = |outage: &Outage| outage.lasted(now) >= NOTICED || outage.to.is_none();
+    for (outage, stall) in stalls.all().filter(|(outage, _)| is_noticed(outage)) {
+        add(outage, &|effect, lasted_us, is_over| {
+            effect.stalled_us += lasted_us;
+            effect.is_stalled |= !is_over;
+            effect.stall_cause.get_or_insert_with(|| stall.cause());
+        });
+    }
+    let noticed = found.into_values();
+    noticed
+        .filter(|effect| effect.has_refused() || effect.stall_cause.is_some())
+        .collect()
 }
 
 /// Rounds a time to tenths of a second.
@@ -133,13 +206,20 @@ pub(super) fn seconds(tenths: u64) -> String {
 
 /// Describes effects, in one sentence for all partitions with the same fate.
 pub fn sentences(effects: &[Effect]) -> Vec<String> {
-    let mut groups: Vec<(String, Vec<&str>)> = Vec::new();
-    let mut longest: Vec<&Effect> = effects.iter().collect();
-    longest.sort_by_key(|effect| {
+    let mut refusing: Vec<&Effect> = effects.iter().filter(|effect| effect.has_refused()).collect();
+    refusing.sort_by_key(|effect| {
         let time = tenths(effect.refused_us.max(effect.leaderless_us));
-        (effect.is_led, effect.is_writable, std::cmp::Reverse(time))
+        (effect.is_led, effect.is_writable, Reverse(time))
     });
-    for effect in longest {
+    let mut stalling: Vec<&Effect> = effects.iter().filter(|effect| effect.stall_cause.is_some()).collect();
+    stalling.sort_by_key(|effect| (!effect.is_stalled, Reverse(tenths(effect.stalled_us))));
+    [grouped(&refusing, fate), grouped(&stalling, stall)].concat()
+}
+
+/// Describes the first fates of partitions, which are sorted from the worst one on.
+fn grouped(effects: &[&Effect], fate: fn(&Effect) -> String) -> Vec<String> {
+    let mut groups: Vec<(String, Vec<&str>)> = Vec::new();
+    for effect in effects {
         let fate = fate(effect);
         match groups.iter_mut().find(|(known, _)| *known == fate) {
             Some((_, partitions)) => partitions.push(&effect.partition),
@@ -183,6 +263,14 @@ fn fate(effect: &Effect) -> String {
         (false, _, false) => format!("{none_with_all} for {} so far: {too_few}", seconds(refused)),
         (false, _, true) => format!("{none_with_all} for {}: {too_few}", seconds(refused)),
     }
+}
+
+/// Describes stalled writes: `stalled writes with acks=all for 8.0 s: broker 3 was down, but still in the ISR`.
+fn stall(effect: &Effect) -> String {
+    let time = seconds(tenths(effect.stalled_us));
+    let so_far = if effect.is_stalled { " so far" } else { "" };
+    let cause = effect.stall_cause.as_deref().unwrap_or_default();
+    format!("stalled writes with acks=all for {time}{so_far}: {cause}")
 }
 
 /// Lists partitions: `t-0, t-1 and 7 more partitions`.

@@ -10,11 +10,12 @@ mod reports;
 mod run;
 mod script;
 mod sessions;
+mod stalls;
 
 pub(crate) use entries::{Bounds, ClientActivity, PowerLoss};
 
 pub(crate) use contents::RunResult;
-pub use effects::{After, AfterFault, Effect, sentences};
+pub use effects::{After, AfterFault, Effect, LostMajority, sentences};
 pub use entries::{About, AfterViolation, Ended, Entry, Watched};
 pub use outages::Outage;
 pub use run::Journal;

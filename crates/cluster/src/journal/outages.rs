@@ -39,7 +39,7 @@ pub(crate) struct Periods {
 }
 
 impl Periods {
-    fn judge(&mut self, partition: Partition, works: bool, now: Span) {
+    pub(super) fn judge(&mut self, partition: Partition, works: bool, now: Span) {
         match (works, self.open.get(&partition)) {
             (true, Some(place)) => {
                 self.all[*place].to = Some(now);
@@ -55,6 +55,11 @@ impl Periods {
             }
             (true, None) | (false, Some(_)) => {}
         }
+    }
+
+    /// Returns the partitions whose outage lasts.
+    pub(super) fn open(&self) -> impl Iterator<Item = Partition> + '_ {
+        self.open.keys().copied()
     }
 
     /// Returns the outages so far, in order.

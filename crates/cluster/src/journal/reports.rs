@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::config::Config;
 use sim_core::{Instant, Span};
 
-use super::effects::{After, AfterFault, ReportCursor, Window, effects, seconds, sentences, tenths};
+use super::effects::{After, AfterFault, LostMajority, ReportCursor, Window, effects, seconds, sentences, tenths};
 use super::outages::Outage;
 use super::run::Journal;
 use crate::losses::{Loss, State};
@@ -25,10 +25,12 @@ impl Journal<'_, '_> {
             for (_, error) in failed.filter(|(time, _)| time >= from && to.is_none_or(|to| *time < to)) {
                 *failed_writes.entry(error.clone()).or_default() += 1;
             }
+            let (config, window) = (&self.built.config, Window::Begun(*from, to));
             AfterFault {
                 event: event.clone(),
                 time_us: from.as_us(),
-                effects: effects(&self.built.config, &self.outages, Window::Begun(*from, to), now),
+                effects: effects(config, &self.outages, &self.stalls, window, now),
+                lost_majority: LostMajority::in_window(config, &self.stalls, window, now),
                 failed_writes,
             }
         };
@@ -39,8 +41,10 @@ impl Journal<'_, '_> {
     pub(crate) fn report_outages(&mut self, config: &Config, now: Instant, after: After) -> (Vec<String>, bool) {
         let now = now.saturating_since(self.begin);
         let ReportCursor { until, outages, .. } = self.reported;
-        let found = effects(config, &self.outages, Window::Changed(until), now);
-        let mut lines = sentences(&found);
+        let window = Window::Changed(until);
+        let lost_majority = LostMajority::in_window(config, &self.stalls, window, now);
+        let mut lines: Vec<String> = lost_majority.iter().map(LostMajority::sentence).collect();
+        lines.extend(sentences(&effects(config, &self.outages, &self.stalls, window, now)));
         if after == After::Fault && lines.is_empty() && config.all_partitions().next().is_some() {
             lines.push("no partition was without a leader".to_owned());
         }

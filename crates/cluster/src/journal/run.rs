@@ -24,6 +24,7 @@ use super::effects::ReportCursor;
 use super::entries::{About, AfterViolation, Bounds, ClientActivity, Ended, Entry, PowerLoss, Values, Watched};
 use super::outages::Outages;
 use super::sessions::SessionOrder;
+use super::stalls::Stalls;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
 use crate::guide::{Choices, Observer};
@@ -76,6 +77,7 @@ pub struct Journal<'c, 'w> {
     pub(super) reasons: Vec<String>,
     pub(super) reached: Reached,
     pub(super) outages: Outages,
+    pub(super) stalls: Stalls,
     /// All acknowledged records.
     pub(super) acknowledged: Acknowledged,
     /// All faults and starts, with their times.
@@ -142,6 +144,7 @@ impl<'c, 'w> Journal<'c, 'w> {
             reasons: Vec::new(),
             reached: Reached::default(),
             outages: Outages::default(),
+            stalls: Stalls::default(),
             acknowledged: Acknowledged::default(),
             faults: Vec::new(),
             failed_writes: Vec::new(),
@@ -281,6 +284,7 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
         self.acknowledged.note(world, scratch, action);
         let (step, time) = self.moment(now);
         self.outages.note(world, &scratch.written, time);
+        self.stalls.note(world, action, &scratch.written, time);
         self.note_fault(action, time);
         let failed = failed_writes(&self.built, scratch, action);
         self.failed_writes.extend(failed.map(|error| (time, error)));

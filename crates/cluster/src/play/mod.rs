@@ -27,6 +27,7 @@ use sim_formats::names::name;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_formats::trace::{Run, TraceFile};
+use sim_stream::Stream;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::groups::GroupView;
 
@@ -35,6 +36,7 @@ use crate::applications::ApplicationContext;
 use crate::context::Context;
 use crate::driver::Goal;
 use crate::guide::Observer;
+use crate::intervention::Intervention;
 use crate::journal::{Bounds, Journal, PowerLoss};
 use crate::losses::Loss;
 use crate::metadata::lacks_a_leader;
@@ -214,6 +216,35 @@ fn played(
     let mut player = Player::new(cluster, options.until);
     player.play();
     Ok(player.played(options.seed))
+}
+
+/// Plays a scenario as [`play_and`] does, with seed 0 and with these interventions. Also returns the steps of one partition, or of all.
+///
+/// # Errors
+/// If the scenario cannot be simulated.
+pub fn play_recorded(
+    after_violation: AfterViolation,
+    scenario: &Scenario,
+    interventions: &[Intervention],
+    partition: Option<&str>,
+) -> Result<(Played, Stream), Refusal> {
+    let options = Options {
+        seed: 0,
+        until: Until::Quiet,
+    };
+    let scenario = &*applications::scripted(scenario);
+    let built = build(scenario, Some(TimeModel::Clock))?;
+    let bounds = Bounds {
+        after_violation,
+        ..bounds(&built, scenario, &options)
+    };
+    let mut cluster = Cluster::of_scenario(&built, scenario, options.seed, &bounds, None);
+    cluster.stream(partition);
+    cluster.plan_interventions(interventions);
+    let mut player = Player::new(cluster, options.until);
+    player.play();
+    let stream = std::mem::take(player.cluster.stream(partition));
+    Ok((player.played(options.seed), stream))
 }
 
 /// A script that is played on a cluster.

@@ -5,9 +5,11 @@ mod track;
 
 use std::collections::BTreeMap;
 
+use checker::losses::{LostCopy, Reason};
 use serde::Serialize;
+use sim_stream::availability::Stall;
 
-pub(crate) use record::Recorder;
+pub(crate) use record::{Recorder, record_name};
 pub use track::Track;
 // Names of earlier releases.
 #[doc(hidden)]
@@ -30,6 +32,9 @@ pub struct Timeline {
     pub nodes: BTreeMap<u32, Track<NodeState>>,
     /// The links that drop packets in at least one direction.
     pub cuts: Track<Vec<Link>>,
+    pub has_zookeeper: bool,
+    /// Whether the controller quorum, or the ZooKeeper ensemble, has a majority.
+    pub has_majority: Track<bool>,
     /// The partitions, in the order of their creation.
     pub partitions: Vec<PartitionFilm>,
     /// The acknowledged records that are gone.
@@ -116,6 +121,8 @@ pub struct PartitionState {
     pub min_isr: usize,
     /// Whether it accepts writes with `acks=all`.
     pub is_writable: bool,
+    /// The member of the ISR that such writes wait for, if it cannot fetch.
+    pub stall: Option<Stall>,
 }
 
 /// The kind of an election.
@@ -153,6 +160,11 @@ pub struct Gone {
     pub is_promised: bool,
     /// Offsets and shortened values of the last ones.
     pub records: Vec<(u32, String)>,
+    #[serde(skip)]
+    pub reason: Option<Reason>,
+    /// The fate of each copy of the last one.
+    #[serde(skip)]
+    pub copies: Vec<LostCopy>,
 }
 
 /// A consumer group.
@@ -188,6 +200,7 @@ impl Timeline {
             partition.logs.values_mut().for_each(|log| log.forget_before(time));
         }
         self.cuts.forget_before(time);
+        self.has_majority.forget_before(time);
         self.losses.forget_before(time);
         self.groups.forget_before(time);
         self.transactions.forget_before(time);

@@ -13,6 +13,7 @@ use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_stream::availability::{self, Obstacle, Writes};
 use sim_tools::tools::transactions::TxnResult;
 
 use super::{
@@ -52,6 +53,7 @@ impl Recorder {
     pub(crate) fn new(core: &Core<'_>) -> Self {
         let mut recorder = Self::default();
         recorder.timeline.begin = elapsed_ms(core);
+        recorder.timeline.has_zookeeper = core.world().config().has_zookeeper();
         recorder.is_loss_due = true;
         recorder
     }
@@ -90,7 +92,8 @@ impl Recorder {
                     self.elections.insert(*partition, election(*choice));
                 }
                 Fact::Led { partition, .. } => has_changed |= self.record_partition(context, *partition),
-                Fact::Acked { .. } | Fact::Truncated { .. } => self.is_loss_due |= !is_whole(&self.timeline),
+                Fact::Truncated { records, .. } => self.is_loss_due |= !records.is_empty(),
+                Fact::Acked { .. } => self.is_loss_due |= !is_whole(&self.timeline),
                 _ => {}
             }
         }
@@ -98,6 +101,10 @@ impl Recorder {
         for place in &scratch.touched {
             match world.slots()[*place] {
                 Slot::Log(id, partition) => self.record_log(context, id, partition),
+                // A stall ends when the leader has a smaller ISR, or when the follower has a role again.
+                Slot::Replica(_, partition) if self.is_stalled(partition) => {
+                    self.record_partition(context, partition);
+                }
                 Slot::Life(_) => {
                     has_changed |= self.record_nodes(context.world()) && self.record_partitions(context);
                 }
@@ -114,6 +121,12 @@ impl Recorder {
         } else if has_changed && self.places.len() <= LOGS_MAX {
             self.record_losses(context);
         }
+    }
+
+    fn is_stalled(&self, partition: Partition) -> bool {
+        let place = self.places.get(&partition);
+        let state = place.and_then(|place| self.timeline.partitions[*place].state.last()?.as_ref());
+        state.is_some_and(|state| state.stall.is_some())
     }
 
     fn note_event(&mut self, event: Event) {
@@ -157,6 +170,9 @@ impl Recorder {
         let cut = links(context.world()).cut().iter();
         let cuts: BTreeSet<Link> = cut.filter_map(|(from, to)| link(*from, *to)).collect();
         self.timeline.cuts.set(now, cuts.into_iter().collect());
+        self.timeline
+            .has_majority
+            .set(now, availability::has_majority(context.world()));
         let groups = coordinators
             .all_groups(context, context.files())
             .into_iter()
@@ -267,7 +283,15 @@ impl Recorder {
         let rules = config.rules(leader.or(config.broker_ids().next())?);
         let min_isr = metadata.min_isr(config, rules, partition, Some(state.replicas.len()));
         let ids = |brokers: &[BrokerId]| brokers.iter().map(|id| id.0).collect();
+        // Each election stalls writes for a moment, until the followers have learned of it. This is no outage.
+        let stall = match availability::writes(world, partition) {
+            Writes::Stalled(stall) if !is_whole(&self.timeline) || stall.obstacle != Obstacle::OtherLeader => {
+                Some(stall)
+            }
+            Writes::Stalled(_) | Writes::Ok | Writes::Refused | Writes::NoLeader => None,
+        };
         Some(PartitionState {
+            stall,
             leader: leader.map(|id| id.0),
             elected: state.leader.map(|id| id.0),
             election: self.elections.get(&partition).copied().unwrap_or_default(),
@@ -291,11 +315,7 @@ impl Recorder {
             return;
         }
         let records = log.records(before_end(RECORDS_MAX), log.end());
-        let records = records.map(|(offset, record, _)| match context.records().marked(record) {
-            Some(Mark::Ended(_, TxnResult::Commit, ..)) => (offset.0, "COMMIT".to_owned()),
-            Some(Mark::Ended(..)) => (offset.0, "ABORT".to_owned()),
-            Some(Mark::Written(..)) | None => (offset.0, shortened(&context.record_value(record))),
-        });
+        let records = records.map(|(offset, record, _)| (offset.0, record_name(context, record)));
         let end = LogEnd {
             start: log.start().0,
             committed: log.high_watermark().0,
@@ -322,6 +342,8 @@ impl Recorder {
                     count: records.len(),
                     is_promised: loss.promised,
                     records: last.map(|one| (one.offset, shortened(&one.value))).collect(),
+                    reason: loss.cause.clone(),
+                    copies: loss.copies.clone(),
                 });
             }
         }
@@ -330,12 +352,21 @@ impl Recorder {
     }
 }
 
+/// Returns the shortened value of a record, or the word of a transaction's marker.
+pub(crate) fn record_name(context: &dyn Context<'_>, record: RecordId) -> String {
+    match context.records().marked(record) {
+        Some(Mark::Ended(_, TxnResult::Commit, ..)) => "COMMIT".to_owned(),
+        Some(Mark::Ended(..)) => "ABORT".to_owned(),
+        Some(Mark::Written(..)) | None => shortened(&context.record_value(record)),
+    }
+}
+
 /// Returns the milliseconds since the start of the run.
 fn elapsed_ms(core: &Core<'_>) -> u64 {
     core.now().saturating_since(core.begin()).as_us() / 1_000
 }
 
-/// Returns true if all nodes serve and reach each other. A response or a truncation loses no record then.
+/// Returns true if all nodes serve and reach each other. No acknowledged record is lost from the start then.
 fn is_whole(timeline: &Timeline) -> bool {
     let serves = |state: &NodeState| state.process == Process::Up && state.is_live;
     timeline.cuts.last().is_none_or(Vec::is_empty) && timeline.nodes.values().all(|node| node.last().is_none_or(serves))
