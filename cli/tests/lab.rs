@@ -13,7 +13,7 @@ fn check(answers: &str, expected: Expect) {
     let folder = Folder::new();
     folder.write("answers.txt", answers);
     let ran = folder.line("lab play 1 --answers answers.txt");
-    let told = ["   ?", "   >", "   right", "   not quite"];
+    let told = ["   ?", "   >", "   right", "   You chose", "   The answer"];
     let mut text = String::new();
     for line in ran.stdout.lines() {
         if told.iter().any(|start| line.starts_with(start)) || line.contains("predictions") {
@@ -28,15 +28,15 @@ fn right_answers_end_with_exit_code_0() {
     check(
         RIGHT,
         expect![[r#"
-            ? Who leads orders-2?
+            ? Which broker is the leader of partition 2 (orders-2)?
             > 3
             right
-            ? One broker fails, any one. Does every partition of events still have a
+            ? If any one broker fails, can every partition of events still have a leader?
             > 2
-            right. Every row has two different brokers, and the other one takes over.
-            ? You ask for replication factor 3 on two brokers. What happens?
+            right: Each partition has in-sync replicas on two different brokers, so one
+            ? What happens if you create a topic with replication factor 3 on a cluster
             > 1
-            right. Two copies on one broker protect nothing.
+            right: Each replica of a partition must be on a different broker, so three
             ? How many of the first five partitions does broker 3 lead?
             > 1
             right
@@ -51,18 +51,21 @@ fn a_wrong_answer_is_corrected() {
     check(
         "1\n1\n1\n5\n",
         expect![[r#"
-            ? Who leads orders-2?
+            ? Which broker is the leader of partition 2 (orders-2)?
             > 1
-            not quite; the answer is: 3
-            ? One broker fails, any one. Does every partition of events still have a
+            You chose “1”
+            The answer is “3”
+            ? If any one broker fails, can every partition of events still have a leader?
             > 1
-            not quite; the answer is: 2 Yes. A leader is replaced by another in-sync
-            ? You ask for replication factor 3 on two brokers. What happens?
+            You chose “Only if the broker leads nothing”: The failed broker may be a
+            The answer is “Yes”: Each partition has in-sync replicas on two different
+            ? What happens if you create a topic with replication factor 3 on a cluster
             > 1
-            right. Two copies on one broker protect nothing.
+            right: Each replica of a partition must be on a different broker, so three
             ? How many of the first five partitions does broker 3 lead?
             > 5
-            not quite; the answer is: 1
+            You chose “5”
+            The answer is “1”
             1 of 4 predictions were right.
             exit 1
         "#]],
@@ -174,16 +177,16 @@ fn the_list_shows_the_stored_progress() {
             .collect::<String>()
     };
     expect![[r#"
-        lab  title                                          level        minutes
-        1    Make a topic and read its table                first steps  5
-        2    Reading does not remove                        first steps  5
+        lab  title                                           level        minutes
+        1    Make a topic and read its table                 first steps  5
+        2    Reading does not remove                         first steps  5
     "#]]
     .assert_eq(&first(&folder));
     folder.write("state/kafka-replication-sim/labs.txt", "1 2 3\nnot a line\n");
     expect![[r#"
-        lab  title                                          level        minutes  progress
-        1    Make a topic and read its table                first steps  5        2/3
-        2    Reading does not remove                        first steps  5        -
+        lab  title                                           level        minutes  progress
+        1    Make a topic and read its table                 first steps  5        2/3
+        2    Reading does not remove                         first steps  5        -
     "#]]
     .assert_eq(&first(&folder));
 }

@@ -65,6 +65,12 @@ pub struct Catalogue {
     pub bugs: Vec<Bug>,
 }
 
+/// Returns the card of one embedded bug. This is much quicker than loading the catalogue.
+pub fn embedded_card(name: &str) -> Option<card::Card> {
+    let text = FOLDERS.iter().find(|folder| folder.name == name)?.card?;
+    card(&FileText::given(format!("{FOLDER}/{name}/{CARD_FILE}"), text)).ok()
+}
+
 /// The files of one folder, not parsed yet.
 struct Folder {
     name: String,

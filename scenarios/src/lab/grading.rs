@@ -12,6 +12,10 @@ pub struct Grade {
     pub right: String,
     /// Why the chosen option is right or wrong.
     pub because: Option<String>,
+    /// The text of the chosen option.
+    pub chosen: Option<String>,
+    /// Why the right option is right.
+    pub right_because: Option<String>,
 }
 
 /// Columns with members of a set, whose order has no meaning.
@@ -73,7 +77,13 @@ fn number(text: &str) -> Option<i64> {
 
 /// Returns the option with this number or this text. The first words of its text are enough, if no other option has them.
 fn chosen_option<'o>(options: &'o [Choosable], given: &str) -> Option<&'o Choosable> {
-    if let Ok(number) = given.trim().parse::<usize>() {
+    // A greater number can be the text of an option.
+    if let Some(number) = given
+        .trim()
+        .parse::<usize>()
+        .ok()
+        .filter(|number| *number <= options.len())
+    {
         return options.get(number.checked_sub(1)?);
     }
     let plain = |text: &str| {
@@ -105,6 +115,8 @@ pub fn grade(question: &Question, given: &str, language: Language) -> Grade {
         is_right,
         right,
         because: None,
+        chosen: None,
+        right_because: None,
     };
     match question {
         Question::Cell { answer, found, .. } => {
@@ -131,6 +143,8 @@ pub fn grade(question: &Question, given: &str, language: Language) -> Grade {
                 is_right: chosen_option.is_some_and(|option| option.right),
                 right: format!("{}  {}", right + 1, options[right].text.in_language(language)),
                 because: chosen_option.map(|option| option.because.in_language(language).to_owned()),
+                chosen: chosen_option.map(|option| option.text.in_language(language).to_owned()),
+                right_because: Some(options[right].because.in_language(language).to_owned()),
             }
         }
         Question::Order { answer, .. } => {

@@ -4,6 +4,7 @@
 //! answer with the table that contains it.
 
 mod check;
+mod commands;
 mod embedded;
 mod folder;
 mod grading;
@@ -13,6 +14,7 @@ mod schema;
 mod views;
 
 pub use check::{LabReport, check};
+pub use commands::{Passage, script_lines};
 pub use embedded::{ALL, LabFiles, find};
 pub use folder::begin;
 pub use grading::{Grade, grade, items_as_shown};

@@ -84,7 +84,7 @@ pub struct Step {
     /// Action of the step.
     #[serde(rename = "do")]
     pub action: Words,
-    /// Commands that perform the action on a real cluster.
+    /// Commands that perform the action on a real cluster. By default, these are the events of the script.
     #[serde(default)]
     pub commands: Vec<String>,
     /// Tables to show before the questions.

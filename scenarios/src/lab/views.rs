@@ -5,12 +5,14 @@ use std::fmt;
 use std::fmt::Write;
 use std::path::Path;
 
+use checker::losses::Acknowledged;
 use models::World;
-use models::state::ledger::Ledger;
-use models::state::slots::{Slot, Value};
+use models::state::slots::Value;
 use models::terms::ids::{BrokerId, Listed};
 use sim_cluster::play::{AfterViolation, Entry, Options, Played, Table, Until, play_and, table};
 use sim_cluster::view::{Seen, View, controlled, dialect, edition, log, name, quorum_status};
+use sim_core::Scratch;
+use sim_core::trace::perform;
 use sim_formats::expect::{ExpectationResult, Verdict, meets};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Diagnostic;
@@ -90,6 +92,16 @@ impl Plays {
         shelf.lab().plays.iter().map(one).collect()
     }
 
+    /// Returns the virtual time of a label of a play, or of its `end`.
+    pub fn time(&self, play: &str, label: &str) -> Option<sim_core::Span> {
+        let played = self.played.get(play)?;
+        let time = played.entries.iter().find_map(|entry| match entry {
+            Entry::Label { name, time, .. } if name == label => Some(*time),
+            Entry::Label { .. } | Entry::Line { .. } => None,
+        });
+        time.or((label == "end").then_some(played.time))
+    }
+
     /// Renders a table.
     ///
     /// # Errors
@@ -124,10 +136,23 @@ impl Plays {
                 let edition = edition(&played.built);
                 sim_tools::tools::groups::describe(edition, group, view, GroupTable::Offsets).stdout_text()
             }
-            See::Missing { at, .. } => missing(played, moment(at)?),
+            See::Missing { at, .. } => {
+                moment(at)?;
+                missing(played, played.labels.get(at).copied().unwrap_or(played.decisions.len()))
+            }
             See::Commits { .. } => unreachable!("it needs no play"),
             See::Events { from, to, .. } => events(played, from, to).ok_or_else(|| no_moment(see, from))?,
         })
+    }
+}
+
+impl Playing {
+    /// Returns its embedded scenario with its changes.
+    ///
+    /// # Errors
+    /// If there is no such scenario.
+    pub fn scenario(&self) -> Result<Scenario, LabError> {
+        scenario(self, None)
     }
 }
 
@@ -261,32 +286,34 @@ fn commits(offsets: &[i64], lags: &[i64], silent: i64) -> String {
 }
 
 /// `t-0  acknowledged 30  missing 20  first m11  last m30`
-fn missing(played: &Played, values: &[Value]) -> String {
-    let world = world(played, values);
-    let ledger: &Ledger = match world.get(Slot::Ledger) {
-        Value::Ledger(ledger) => ledger,
-        other => panic!("the slot of the ledger holds {other:?}"),
-    };
+fn missing(played: &Played, step: usize) -> String {
+    // The ledger keeps one record for each offset, so only a replay has all acknowledgements.
+    let (mut world, mut scratch) = (played.built.initial(), Scratch::default());
+    let mut acknowledged = Acknowledged::of(&world);
+    for decision in &played.decisions[..step] {
+        perform(&mut world, decision, &mut scratch).expect("the play has performed it before");
+        acknowledged.note(&world, &scratch, &decision.action);
+    }
+    let all_missing = acknowledged.missing(&world);
     let mut out = String::new();
     for (partition, state) in controlled(&world).partitions() {
-        let acked = &ledger.promises(partition).acked;
-        let kept = |offset: models::terms::ids::Offset, record| {
-            state.leader.is_some_and(|leader| {
-                let log = log(&world, leader, partition);
+        // A play can stop before the elected broker has begun to lead. Its log counts all the same.
+        let log = state.leader.map(|leader| log(&world, leader, partition));
+        let is_kept = |wanted| {
+            log.is_some_and(|log| {
                 log.records(log.start(), log.end())
-                    .any(|(at, other, _)| at == offset && other == record)
+                    .any(|(_, record, _)| record == wanted)
             })
         };
-        let missing: Vec<String> = acked
+        let missing = all_missing
             .iter()
-            .filter(|(offset, promise)| !kept(**offset, promise.record))
-            .map(|(_, promise)| played.built.record(promise.record))
-            .collect();
+            .filter(|missing| missing.partition == partition && !is_kept(missing.record));
+        let missing: Vec<String> = missing.map(|missing| played.built.record(missing.record)).collect();
         let _ = write!(
             out,
             "{}  acknowledged {}  missing {}",
             name(&played.built, partition),
-            acked.len(),
+            acknowledged.records(partition).count(),
             missing.len()
         );
         if let (Some(first), Some(last)) = (missing.first(), missing.last()) {

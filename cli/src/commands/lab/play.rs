@@ -1,7 +1,7 @@
 //! `sim lab play`: shows a lab step by step, and asks for a prediction before each result.
 
 use std::io::{self, BufRead, IsTerminal};
-use std::{iter, vec};
+use std::vec;
 
 use scenarios::lab::{Grade, Lab, LabError, Plays, Question, grade, items_as_shown};
 use sim_args::Lang;
@@ -17,7 +17,8 @@ use crate::output::Tone;
 struct Labels {
     step: fn(usize, usize) -> String,
     right: &'static str,
-    wrong: &'static str,
+    chosen: &'static str,
+    answer: &'static str,
     next: &'static str,
     score: fn(usize, usize) -> String,
     missing: fn(usize) -> String,
@@ -26,7 +27,8 @@ struct Labels {
 const ENGLISH: Labels = Labels {
     step: |at, of| format!("Step {at} of {of}"),
     right: "right",
-    wrong: "not quite; the answer is",
+    chosen: "You chose",
+    answer: "The answer is",
     next: "Enter: next step   b: one step back   q: quit, and keep the progress",
     score: |right, of| format!("{right} of {of} predictions were right."),
     missing: |count| format!("Without an answer: {count}."),
@@ -35,7 +37,8 @@ const ENGLISH: Labels = Labels {
 const KOREAN: Labels = Labels {
     step: |at, of| format!("{of}단계 중 {at}단계"),
     right: "맞았습니다",
-    wrong: "아쉽네요. 정답은",
+    chosen: "고른 답",
+    answer: "정답",
     next: "Enter: 다음 단계   b: 이전 단계   q: 그만두기 (진도는 남습니다)",
     score: |right, of| format!("예측 {of}개 중 {right}개를 맞혔습니다."),
     missing: |count| format!("답이 없는 질문: {count}개."),
@@ -80,7 +83,12 @@ pub fn play(call: &mut Call<'_>, lab: &Lab, plays: &Plays, answers: Answers, kee
             };
             asked += 1;
             missing += usize::from(given.trim().is_empty());
-            right += usize::from(print_grade(call, labels, &grade(question, &given, language(lang))));
+            right += usize::from(print_grade(
+                call,
+                labels,
+                given.trim(),
+                &grade(question, &given, language(lang)),
+            ));
         }
         call.out.text(put_results(step, plays, lang)?);
         at += 1;
@@ -119,14 +127,24 @@ fn next_answer(call: &mut Call<'_>, sheet: Option<&mut vec::IntoIter<String>>) -
 }
 
 /// Prints whether an answer is right, and why. Returns whether it is.
-fn print_grade(call: &mut Call<'_>, labels: &Labels, grade: &Grade) -> bool {
-    let verdict = match grade.is_right {
-        true => labels.right.to_owned(),
-        false => format!("{}: {}", labels.wrong, grade.right),
+fn print_grade(call: &mut Call<'_>, labels: &Labels, given: &str, grade: &Grade) -> bool {
+    let with_reason = |verdict: String, reason: &Option<String>| match reason {
+        Some(reason) => format!("{verdict}: {reason}"),
+        None => verdict,
     };
-    let sentences: Vec<&str> = iter::once(verdict.as_str()).chain(grade.because.as_deref()).collect();
     let mut text = String::new();
-    prose(&mut text, "   ", &sentences.join(". "));
+    if grade.is_right {
+        prose(&mut text, "   ", &with_reason(labels.right.to_owned(), &grade.because));
+    } else {
+        if !given.is_empty() {
+            let chosen = format!("{} “{}”", labels.chosen, grade.chosen.as_deref().unwrap_or(given));
+            prose(&mut text, "   ", &with_reason(chosen, &grade.because));
+        }
+        // The right option comes with its number.
+        let option = grade.right.split_once("  ").filter(|_| grade.right_because.is_some());
+        let answer = format!("{} “{}”", labels.answer, option.map_or(&*grade.right, |(_, text)| text));
+        prose(&mut text, "   ", &with_reason(answer, &grade.right_because));
+    }
     let tone = if grade.is_right { Tone::Good } else { Tone::Bad };
     let text = call.out.paint(tone, text.trim_end());
     call.out.line(text);
