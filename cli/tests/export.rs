@@ -81,3 +81,12 @@ fn a_branch_lists_and_performs_other_actions() {
     let unknown = folder.line(&format!("branch {TRACE} --at 4 fly"));
     assert_eq!(unknown.code, 2);
 }
+
+#[test]
+fn a_trace_becomes_an_animation_without_a_script() {
+    let svg = exported(&folder(), "svg");
+    assert!(svg.starts_with("<svg ") && svg.contains("@keyframes") && !svg.contains("<script"));
+    for text in ["Broker 3", "cut at its own watermark", "m1 is lost"] {
+        assert!(svg.contains(text), "{text}");
+    }
+}

@@ -238,6 +238,13 @@ fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
         film.contains(r#""process":"paused""#) && film.contains("orders-0"),
         "{film}"
     );
+    let pictures = served.ask_at("POST", "/excerpt", &host, r#"{"partition":"orders-0","size":"wide"}"#);
+    assert!(pictures.contains("broker 1: down"), "{pictures}");
+    assert!(
+        served
+            .ask_at("POST", "/excerpt", &host, "{")
+            .starts_with("HTTP/1.1 422")
+    );
     assert!(served.ask("GET", &host, "").contains(r#""live":"127.0.0.1:"#));
     assert!(
         served

@@ -8,6 +8,8 @@ import { delimiter, join } from "node:path";
 const require = createRequire(import.meta.url);
 const NAMES = ["chromium", "chromium-browser", "google-chrome"];
 const FLAGS = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+/** A desktop and a phone, light and dark, English and Korean. */
+export const LOOKS = [1280, 390].flatMap((width) => ["light", "dark"].flatMap((scheme) => ["en", "ko"].map((lang) => `${width}-${scheme}-${lang}`)));
 
 /** Calls `test` with a function that opens a tab, and with the address of the file. Fails after an error in any tab. */
 export async function withBrowser(file, test) {

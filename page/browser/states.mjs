@@ -4,10 +4,9 @@
 //     node states.mjs PAGE FOLDER [LOOK...]      a look is such as 390-dark-ko; default: all eight
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { problems, type, withBrowser } from "./open.mjs";
+import { LOOKS, problems, type, withBrowser } from "./open.mjs";
 
 const [file, folder, ...given] = process.argv.slice(2);
-const LOOKS = [1280, 390].flatMap((width) => ["light", "dark"].flatMap((scheme) => ["en", "ko"].map((lang) => `${width}-${scheme}-${lang}`)));
 const TABLE = "Topic: pay\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: 2\nTopic: pay\tPartition: 1\tLeader: 3\tReplicas: 3,4,1\tIsr: 3,4";
 
 const tool = (tab, at) => tab.locator("#toolbar button").nth(at).click();
@@ -20,8 +19,17 @@ const wait = (tab, seconds) => tab.locator("#scrub").evaluate(async (scrub, ms) 
 
 /** Each state begins where the one before it ends. */
 const STATES = {
-  well: (tab) => level(tab, "well"),
+  async well(tab) {
+    await tab.click("#free");
+    await level(tab, "well");
+  },
+  async protocol(tab) {
+    await tab.locator("#focus button").nth(1).click();
+    await tab.click("#protocol-text .next");
+    await tab.locator("#protocol-text .flights").waitFor();
+  },
   async offline(tab) {
+    await tab.locator("#focus button").first().click();
     await tab.locator("[data-node='1'] .actions button").nth(1).click();
     await level(tab, "offline");
     await wait(tab, 8);
@@ -32,7 +40,7 @@ const STATES = {
     await type(tab, ".transaction p init payments; .transaction p write orders-0 paid");
     await type(tab, ".cut kafka2 kafka3");
     await type(tab, "kafka-topics --describe --topic orders");
-    await level(tab, "degraded");
+    await level(tab, "stalled");
   },
   async lost(tab) {
     await tab.locator(".time-foot button").last().click();
@@ -73,10 +81,10 @@ const STATES = {
   },
   async lessons(tab) {
     await tool(tab, 2);
-    await tab.locator(".labs").waitFor();
+    await tab.locator(".labs.operations").waitFor();
   },
   async lesson(tab) {
-    await tab.locator(".labs button").nth(6).click();
+    await tab.locator(".labs.operations button").nth(6).click();
     await tab.locator("#lab section").first().waitFor();
     while ((await tab.locator("#lab form").count()) > 0) {
       const field = tab.locator("#lab form input").first();
@@ -85,7 +93,15 @@ const STATES = {
     }
     await tab.click("#lab .reveal");
     await tab.locator("#lab .result figcaption button").last().click();
+    await tab.locator("#lab-stage:not([data-passages='']) .picture").first().waitFor();
+  },
+  async moment(tab) {
+    await tab.click("#lab-text .link");
     await tab.locator(".marks > div").first().waitFor();
+  },
+  async bug(tab) {
+    await tab.goto(`${tab.url().split("#")[0]}#bug=kip-101`);
+    await tab.click("#path-text .next:enabled");
   },
 };
 

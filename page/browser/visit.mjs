@@ -30,12 +30,14 @@ async function drag(tab) {
   return pictures / 2;
 }
 
-assert.ok(statSync(file).size <= 4_000_000, "the page has more than 4 MB");
+assert.ok(statSync(file).size <= 5_000_000, "the page has more than 5 MB");
 await withBrowser(file, async (open, start) => {
   const tab = await open();
-  await sentence(tab, "All is well");
+  await tab.locator("#path-stage .picture").waitFor();
   const first = await tab.evaluate(() => performance.now());
   measured("first picture, ms", first, first <= 1_000);
+  await press(tab, "Break a cluster");
+  await sentence(tab, "All is well");
 
   // The seed decides how much a power loss takes, so the clicks happen at a fixed time.
   await tab.goto(`${start}#t=20000`);

@@ -3,13 +3,16 @@
 use scenarios::lab::find;
 use serde::{Deserialize, Serialize};
 
+use crate::excerpts::{self, ExcerptRequest, Excerpts, LabRequest};
 use crate::lesson::{self, Course};
 use crate::paste::paste;
+use crate::path::{self, PathLesson};
 use crate::player::Player;
 use crate::remedies::remedies;
 use crate::search::search;
 use crate::session::Session;
 use crate::show::Show;
+use crate::viewer::Size;
 use crate::words::{Words, say, verbatim};
 
 /// A request, such as `{"play": SESSION}`.
@@ -25,6 +28,14 @@ enum Request {
     Brokers(u32),
     Labs(()),
     Lab(u16),
+    /// Returns the titles of the lessons of the path.
+    Path(()),
+    Lesson(usize, Size),
+    Bugs(()),
+    /// Returns pictures of the moments around a time.
+    Excerpt(ExcerptRequest),
+    /// Returns pictures of one step of a lab.
+    LabExcerpt(LabRequest),
 }
 
 /// `{"ok": ...}`, or `{"error": {"en": ..., "ko": ...}}`.
@@ -39,6 +50,7 @@ enum Response<T> {
 #[derive(Default)]
 pub struct Simulator {
     player: Player,
+    excerpts: Excerpts,
 }
 
 impl Simulator {
@@ -55,6 +67,11 @@ impl Simulator {
                 Some(shelf) => Course::of(shelf).map_err(verbatim),
                 None => Err(say!("There is no lab {number}.", "{number}번 실습은 없습니다.")),
             }),
+            Ok(Request::Path(())) => json(Ok(path::titles())),
+            Ok(Request::Lesson(number, size)) => json(PathLesson::of(number, size)),
+            Ok(Request::Bugs(())) => json(Ok(self.excerpts.bugs())),
+            Ok(Request::Excerpt(request)) => json(self.excerpts.around(request)),
+            Ok(Request::LabExcerpt(request)) => json(excerpts::of_lab(&request)),
             Err(why) => json::<()>(Err(say!(
                 "The simulator cannot read this session: {why}",
                 "시뮬레이터가 이 세션을 읽을 수 없습니다: {why}"

@@ -3,7 +3,9 @@
 use models::rules::PRESETS;
 use serde::Serialize;
 
+pub use crate::html::escaped;
 use crate::lesson::Course;
+use crate::path::PathLesson;
 use crate::session::Session;
 use crate::show::Show;
 use crate::words::release;
@@ -31,6 +33,13 @@ pub const CARDS: [&str; 2] = [
 pub const LAB: [&str; 2] = [
     include_str!("../assets/shared/lab.css"),
     include_str!("../assets/shared/lab.js"),
+];
+
+/// The styles and the module that show the pictures of the viewer.
+pub(crate) const VIEWER: [&str; 3] = [
+    include_str!("../assets/viewer/picture.css"),
+    include_str!("../assets/viewer/stage.css"),
+    include_str!("../assets/viewer/stage.js"),
 ];
 
 macro_rules! assets {
@@ -89,6 +98,8 @@ pub struct Page<'p> {
     pub session: Option<&'p Session>,
     /// Its run, so that the first picture needs no simulator.
     pub show: Option<&'p Show>,
+    /// The first lesson in both sizes, if the page opens on its picture.
+    pub lesson: Option<&'p [PathLesson; 2]>,
     /// The lab that the page opens with.
     pub course: Option<&'p Course>,
     /// `bootstrap.servers` of a live cluster, which the page shows in place of a session.
@@ -133,19 +144,28 @@ impl Page<'_> {
             "marks.js",
             "timeline.js",
             "verdict.js",
+            "browser.js",
+            "protocol.js",
+            "path.js",
             "terminal.js",
             "clients.js",
+            "lab-viewer.js",
             "lessons.js",
             "dialogs.js",
             "toolbar.js",
             "main.js"
         ];
         let document = Document {
-            title: "Break Kafka · sim",
+            title: "How Kafka keeps a record: a simulator of its replication",
             policy,
-            styles: &[&[THEME, CARDS[0], LAB[0]][..], &assets!["page.css", "timeline.css"]].concat(),
+            styles: &[
+                &[THEME, CARDS[0], LAB[0]][..],
+                &VIEWER[..2],
+                &assets!["page.css", "timeline.css", "path.css"],
+            ]
+            .concat(),
             body: &format!("<noscript>{}</noscript>\n{body}{module}", self.plain),
-            modules: &[&[DOM, CARDS[1], LAB[1]][..], &modules].concat(),
+            modules: &[&[DOM, CARDS[1], LAB[1], VIEWER[2]][..], &modules].concat(),
         };
         let presets = PRESETS.iter().rev().map(|preset| (preset.name, release(preset.name)));
         document.html(&Data {
@@ -178,21 +198,6 @@ fn program(modules: &[&str]) -> String {
         };
     }
     program
-}
-
-/// Escapes a text for HTML.
-pub fn escaped(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            letter => out.push(letter),
-        }
-    }
-    out
 }
 
 /// Replaces the characters with which JSON could end its `script` element or begin a comment.

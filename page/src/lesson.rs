@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::lab::{ALL, Claim, Lab, LabError, LabFiles, Level, Plays, Question, See, Step};
+use scenarios::lab::{ALL, Claim, Lab, LabError, LabFiles, Level, Passage, Playing, Plays, Question, See, Step};
 use serde::Serialize;
+use sim_core::words::joined;
+use sim_formats::scenario::schema::Scenario;
 
 use crate::session::Session;
+use crate::viewer::captions::duration;
 use crate::words::{Words, release, say, verbatim};
 
 /// A lab with the tables of the model.
@@ -35,6 +38,8 @@ struct LessonStep {
     given: Vec<Table>,
     /// For each question the order in which its options are shown, as indexes into its options.
     order: Vec<Vec<usize>>,
+    /// The plays that the viewer shows, each with its labels before the questions and after them.
+    passages: Vec<[String; 3]>,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -55,6 +60,8 @@ pub struct Course {
     plays: BTreeMap<String, Session>,
     /// The play that the lab begins with.
     first: Option<String>,
+    /// A description of each play for learners.
+    captions: BTreeMap<String, Words>,
 }
 
 /// A row of the list of labs.
@@ -93,24 +100,29 @@ impl Lesson {
     /// If a play fails, or if the lab names a table that its plays do not have.
     pub fn of(shelf: &LabFiles) -> Result<Self, LabError> {
         let (lab, plays, scenarios) = (shelf.lab(), Plays::of_shelf(shelf)?, Plays::scenarios(shelf)?);
+        let lab = lab.with_script_commands(&scenarios);
+        let (passages, captions) = (lab.passages(&scenarios), captions(&lab, &scenarios));
         let mut orders = lab.option_orders();
         if !ALL.contains(shelf) {
             orders.iter_mut().flatten().for_each(|order| order.sort_unstable());
         }
         let table = |see: &See| {
             let place = scenarios.get(see.play()).map(|scenario| match scenarios.len() {
-                1 => release(&scenario.preset),
-                _ => format!("{}, {}", see.play(), release(&scenario.preset)),
+                1 => vec![verbatim(release(&scenario.preset))],
+                _ => vec![verbatim(release(&scenario.preset)), captions[see.play()].clone()],
             });
             Ok(Table {
                 title: see.to_string(),
                 text: plays.show(see)?,
-                heading: heading(see, place),
-                moment: label(see).map(|label| (see.play().to_owned(), label.to_owned())),
+                heading: heading(see, &plays, place.unwrap_or_default()),
+                moment: see.label().map(|label| (see.play().to_owned(), label.to_owned())),
             })
         };
         let tables = |tables: &[See]| tables.iter().map(table).collect::<Result<Vec<_>, LabError>>();
-        let step = |(step, order): (Step, Vec<Vec<usize>>)| {
+        let step = |((step, order), passages): ((Step, Vec<Vec<usize>>), Vec<Passage>)| {
+            let passages = passages
+                .into_iter()
+                .map(|passage| [passage.play, passage.given, passage.to]);
             Ok(LessonStep {
                 see: tables(&step.see)?,
                 given: tables(&step.given)?,
@@ -119,6 +131,7 @@ impl Lesson {
                 predict: step.predict,
                 why: step.why,
                 order,
+                passages: passages.collect(),
             })
         };
         Ok(Self {
@@ -132,6 +145,7 @@ impl Lesson {
                 .steps
                 .into_iter()
                 .zip(orders)
+                .zip(passages)
                 .map(step)
                 .collect::<Result<_, LabError>>()?,
             what_if: lab.what_if,
@@ -147,8 +161,11 @@ impl Course {
     /// # Errors
     /// As [`Lesson::of`].
     pub fn of(shelf: &LabFiles) -> Result<Self, LabError> {
-        let plays = Plays::scenarios(shelf)?.into_iter();
+        let scenarios = Plays::scenarios(shelf)?;
+        let captions = captions(&shelf.lab(), &scenarios);
+        let plays = scenarios.into_iter();
         Ok(Self {
+            captions,
             lab: Lesson::of(shelf)?,
             plays: plays.map(|(id, scenario)| (id, Session::new(&scenario, 0))).collect(),
             first: shelf.lab().plays.first().map(|playing| playing.id.clone()),
@@ -156,21 +173,21 @@ impl Course {
     }
 }
 
-/// Returns the label of the moment that a table shows.
-fn label(see: &See) -> Option<&str> {
-    match see {
-        See::Describe { at, .. } | See::Broker { at, .. } | See::Partitions { at, .. } | See::Logs { at, .. } => {
-            Some(at)
-        }
-        See::Quorum { at, .. } | See::Group { at, .. } | See::Missing { at, .. } | See::Events { to: at, .. } => {
-            Some(at)
-        }
-        See::Commits { .. } => None,
-    }
+/// Describes each play by its scenario, and by the changes that the lab makes to it.
+fn captions(lab: &Lab, scenarios: &BTreeMap<String, Scenario>) -> BTreeMap<String, Words> {
+    let caption = |playing: &Playing| {
+        let about = scenarios.get(&playing.id).and_then(|scenario| scenario.about.as_ref());
+        let en = about.map_or(&playing.id, |about| &about.en);
+        let ko = about.and_then(|about| about.ko.as_ref()).unwrap_or(en);
+        let settings = playing.config.iter().map(|(name, value)| format!(", {name}={value}"));
+        let settings = joined(settings, "");
+        (playing.id.clone(), say!("{en}{settings}", "{ko}{settings}"))
+    };
+    lab.plays.iter().map(caption).collect()
 }
 
-/// Returns `Topics · moment “after-stop” · Kafka 3.9`.
-fn heading(see: &See, place: Option<String>) -> Words {
+/// Returns `Topics · at 12.4 s · Kafka 3.9`.
+fn heading(see: &See, plays: &Plays, place: Vec<Words>) -> Words {
     let content = match see {
         See::Describe { topic: Some(topic), .. } => say!("Topic {topic}", "토픽 {topic}"),
         See::Describe { .. } => say!("Topics", "토픽"),
@@ -186,12 +203,14 @@ fn heading(see: &See, place: Option<String>) -> Words {
         ),
         See::Commits { name, .. } => say!("Commits: {name}", "커밋: {name}"),
     };
-    let moment = label(see).map(|at| match (see, at) {
-        (See::Events { from, .. }, _) => say!("from “{from}” to “{at}”", "“{from}”부터 “{at}”까지"),
-        (_, "end") => say!("in the end", "마지막 시점"),
-        _ => say!("at “{at}”", "“{at}” 시점"),
+    let moment = see.label().and_then(|at| plays.time(see.play(), at)).map(|time| {
+        let Words { en, ko } = duration(time.as_us());
+        match see {
+            See::Events { .. } => say!("up to {en}", "{ko}까지"),
+            _ => say!("at {en}", "{ko} 시점"),
+        }
     });
-    let parts = [content].into_iter().chain(moment).chain(place.map(verbatim));
+    let parts = [content].into_iter().chain(moment).chain(place);
     let (en, ko): (Vec<String>, Vec<String>) = parts.map(|part| (part.en, part.ko)).unzip();
     Words {
         en: en.join(" · "),

@@ -11,19 +11,25 @@
 //! | `search` | finds the fewest faults that lose a record |
 //! | `remedies` | tries changes that may save the lost records |
 //! | `paste` | makes a session from a table, a scenario or an autopsy |
+//! | `viewer` | draws a stream of steps as pictures |
+//! | `excerpts` | plays a session, a lab or a bug for the viewer |
+//! | `path` | the first seven lessons |
 //! | [`lesson`] | labs with their tables |
 //! | `words` | sentences in English and Korean |
-//! | [`document`] | puts HTML files together |
-//! | `report` | the pages of `sim report`: traces with their diagrams, and labs |
+//! | [`document`], `html` | puts HTML files together |
+//! | `report` | the pages of `sim report`: traces with their pictures, and labs |
 
 mod api;
 pub mod document;
+mod excerpts;
 mod history;
+mod html;
 pub mod lesson;
 mod loss;
 mod marks;
 mod orders;
 mod paste;
+mod path;
 mod player;
 mod remedies;
 // The simulator in a browser writes no reports, and its module must stay small.
@@ -34,11 +40,15 @@ mod search;
 mod session;
 mod show;
 mod verdict;
+mod viewer;
 #[cfg(target_arch = "wasm32")]
 mod wasm;
 mod words;
 
 pub use api::Simulator;
+pub use excerpts::live_excerpt;
+pub use path::PathLesson;
 pub use run::StepResult;
 pub use session::{Session, Step, orders_topic};
 pub use show::Show;
+pub use viewer::{Film, Size};

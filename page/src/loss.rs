@@ -1,5 +1,7 @@
-//! Describes in at most four sentences how records were lost.
+//! Describes how records were lost, and what has become of each copy.
 
+use checker::losses::{CopyLossCause, Exclusion, LostCopy, Reason};
+use sim_cluster::losses::{copies_by_fate, copy_clause, words};
 use sim_cluster::timeline::{Election, Gone, LogEnd, PartitionFilm, Process, Timeline, Track};
 
 use crate::history::{self, Cause};
@@ -66,7 +68,55 @@ pub fn causes(film: &Timeline, gone: &Gone, time: u64) -> Vec<Cause> {
     .flatten()
     .collect();
     causes.sort_by_key(|cause| cause.at);
+    for (ids, copy) in copies_by_fate(&gone.copies) {
+        let numbers: Vec<u32> = ids.iter().map(|id| id.0).collect();
+        let (en, ko) = (copy_clause(&ids, copy), korean_copy_clause(&numbers, copy));
+        let removal = partition
+            .logs
+            .get(&numbers[0])
+            .and_then(|log| RecordLifetime::of(numbers[0], log, record, film.end)?.to);
+        let at = removal.filter(|_| copy.removal.is_some()).unwrap_or(time);
+        causes.push(Cause::new(at, Words { en, ko }));
+    }
     causes
+}
+
+fn korean_copy_clause(ids: &[u32], copy: &LostCopy) -> String {
+    let exclusion = copy.exclusion.map(|exclusion| match exclusion {
+        Exclusion::Down => "선출 때 꺼져 있었습니다",
+        Exclusion::OutOfSync => "ISR에서 빠져 있었습니다",
+        Exclusion::UncleanShutdown => "비정상 종료 뒤 선출 자격을 잃었습니다",
+        Exclusion::NotChosen => "선출되지 않았습니다",
+    });
+    let removal = copy.removal.as_ref().map(|removal| match removal {
+        CopyLossCause::OwnHighWatermark { .. } => "자기 하이워터마크에서 로그를 잘라 사본을 지웠습니다",
+        CopyLossCause::Divergence { .. } => "리더의 로그에 맞춰 사본을 지웠습니다",
+        CopyLossCause::Power | CopyLossCause::Wipe | CopyLossCause::Otherwise => "사본을 잃었습니다",
+    });
+    let fate: Vec<&str> = exclusion.into_iter().chain(removal).collect();
+    format!("{}에 사본이 있었지만 {}", brokers(ids).ko, fate.join(". 그 뒤 "))
+}
+
+/// Says whether the settings promised to keep these records, and if not, why Kafka allows their loss.
+pub fn promise(all: &[Gone]) -> Words {
+    let reason = all.iter().find_map(|gone| gone.reason.as_ref());
+    let Some(reason) = reason.filter(|_| all.iter().all(|gone| !gone.is_promised)) else {
+        return say!(
+            "The settings promised to keep them.",
+            "설정대로라면 보존되어야 했습니다."
+        );
+    };
+    let en = words(reason);
+    let ko = match reason {
+        Reason::LeaderOnly => "프로듀서가 acks=1을 썼고, 팔로워가 복제하기 전에 리더가 바뀌었습니다",
+        Reason::Unclean(_) => "언클린 선출이 있었습니다",
+        Reason::Disks { .. } => "정전이나 디스크 교체로 믿을 수 있는 사본이 모두 사라졌습니다",
+        Reason::Protocol => "디스크 장애 없이 브로커가 레코드를 지웠습니다",
+    };
+    say!(
+        "Kafka allows this loss, because {en}.",
+        "Kafka가 허용하는 유실입니다. {ko}."
+    )
 }
 
 fn describe_copies(stays: &[RecordLifetime], partition: &PartitionFilm, value: &str) -> Words {

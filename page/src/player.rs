@@ -17,9 +17,19 @@ pub struct Player {
     session: Session,
     /// In the order of time. The first one has no steps.
     kept: Vec<Run>,
+    /// The partition whose steps a run records.
+    recorded: Option<String>,
 }
 
 impl Player {
+    /// Returns a player whose runs have the stream of a partition. It keeps no later states, because each would copy the stream.
+    pub fn recording(partition: &str) -> Self {
+        Self {
+            recorded: Some(partition.to_owned()),
+            ..Self::default()
+        }
+    }
+
     /// Plays a session to its end.
     pub fn play(&mut self, session: &Session) -> Result<Run, Words> {
         let mut run = self.play_steps(session, session.until)?;
@@ -44,7 +54,7 @@ impl Player {
     /// Returns the latest kept state from which this session continues, and drops the later ones.
     fn latest(&mut self, session: &Session, limit: u64) -> Result<Run, Words> {
         if self.kept.is_empty() || !self.session.begins_like(session) {
-            self.kept = vec![Run::open(session)?];
+            self.kept = vec![Run::open(session, self.recorded.as_deref())?];
             self.session = session.clone();
         }
         let fits = |run: &Run| {
@@ -67,7 +77,9 @@ impl Player {
             if self.kept.len() == KEPT_MAX {
                 self.kept.remove(1);
             }
-            self.kept.push(run.clone());
+            if self.recorded.is_none() {
+                self.kept.push(run.clone());
+            }
         }
         run.stage.advance(to);
     }

@@ -61,8 +61,8 @@ pub struct Stage {
 }
 
 impl Run {
-    /// Opens the cluster of a session, and plays the script of its scenario.
-    pub fn open(session: &Session) -> Result<Self, Words> {
+    /// Opens the cluster of a session, and plays the script of its scenario. It records the steps of a partition, if one is given.
+    pub fn open(session: &Session, recorded: Option<&str>) -> Result<Self, Words> {
         let scenario = session.changed_scenario()?;
         let mut built = build_session(&scenario).map_err(|problem| verbatim(&problem.message))?;
         built.properties.clear();
@@ -71,6 +71,10 @@ impl Run {
         let shell = Shell::new(&scenario, |_| None);
         let mut cluster = Cluster::owning_built(built, scenario, session.seed()?);
         cluster.film();
+        if recorded.is_some() {
+            cluster.stream(recorded);
+        }
+        cluster.plan_interventions(&session.interventions);
         let stage = Stage {
             begin: cluster.now(),
             terminal: Terminal::of(cluster.after_script(events), Pause::No),

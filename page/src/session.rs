@@ -2,6 +2,7 @@
 
 use models::rules::plane;
 use serde::{Deserialize, Serialize};
+use sim_cluster::Intervention;
 use sim_cluster::compare::{Plane, under_preset};
 use sim_formats::build::names;
 use sim_formats::scenario::config_value::ConfigValue;
@@ -43,6 +44,9 @@ pub struct Session {
     pub orders: Option<u64>,
     /// The commands, in the order of their times.
     pub steps: Vec<Step>,
+    /// The messages that a learner has held or dropped.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub interventions: Vec<Intervention>,
     /// The earliest end of the run.
     pub until: u64,
     /// The question of a teacher.
@@ -127,7 +131,7 @@ impl Session {
             .map(|step| step.at)
             .chain([self.until])
             .chain(self.orders);
-        match self.steps.len() > STEPS_MAX || times.any(|time| time > TIME_MAX) {
+        match self.steps.len() + self.interventions.len() > STEPS_MAX || times.any(|time| time > TIME_MAX) {
             true => Err(say!(
                 "A session has at most {STEPS_MAX} commands and ten years.",
                 "세션은 명령 {STEPS_MAX}개와 10년을 넘을 수 없습니다."

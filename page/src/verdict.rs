@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 use sim_cluster::timeline::{Gone, NodeState, PartitionState, Process, Timeline, Track};
 
+use sim_stream::availability::{Obstacle, Stall};
+
 use crate::history::{self, Cause, link_name, node_name};
 use crate::loss;
 use crate::words::{Words, brokers, listed, plural, say, subject};
@@ -19,6 +21,8 @@ pub enum Level {
     Well,
     /// A node, a link or a replica is missing, and all partitions accept writes.
     Degraded,
+    /// The leader of a partition accepts writes with `acks=all`, but cannot commit them.
+    Stalled,
     /// A partition refuses writes with `acks=all`.
     Refused,
     /// A partition has no working leader.
@@ -43,6 +47,7 @@ pub fn verdicts(film: &Timeline) -> Track<Verdict> {
         track.changes().iter().map(|(at, _)| *at)
     }
     let mut all: BTreeSet<u64> = times(&film.cuts).chain(times(&film.losses)).collect();
+    all.extend(times(&film.has_majority));
     all.extend(film.nodes.values().flat_map(times));
     all.extend(film.partitions.iter().flat_map(|partition| times(&partition.state)));
     let of_nodes = film.nodes.keys().flat_map(|id| history::of_node(film, *id));
@@ -81,7 +86,11 @@ struct Moment<'f> {
 
 impl<'f> Moment<'f> {
     fn verdict(&self) -> Verdict {
-        let outage = self.offline().or_else(|| self.refused());
+        let outage = self.offline().or_else(|| self.refused()).or_else(|| self.stalled());
+        let outage = match self.film.has_majority.at(self.time) {
+            Some(false) => Some(self.without_majority(outage)),
+            Some(true) | None => outage,
+        };
         match self.film.losses.at(self.time).map(Vec::as_slice) {
             Some(all @ [_, ..]) => self.lost(all, outage.map(|outage| outage.level)),
             _ => outage.or_else(|| self.degraded()).unwrap_or_else(|| self.healthy()),
@@ -147,19 +156,15 @@ impl<'f> Moment<'f> {
             .iter()
             .map(|gone| format!("{} ({})", loss::values(gone), gone.partition));
         let Words { en, ko } = listed(&parts.collect::<Vec<_>>());
-        let promise = match all.iter().any(|gone| gone.is_promised) {
-            true => say!(
-                "The settings promised to keep them.",
-                "설정대로라면 보존되어야 했습니다."
-            ),
-            false => say!("Kafka allows this loss.", "Kafka가 허용하는 유실입니다."),
-        };
+        let promise = loss::promise(all);
         let now = match outage {
             Some(Level::Offline) => say!(
                 " A partition has no leader now.",
                 " 지금 리더가 없는 파티션이 있습니다."
             ),
-            Some(_) => say!(
+            Some(Level::Stalled) => say!(" Writes stall now.", " 지금 쓰기가 멈춰 있습니다."),
+            Some(Level::Well | Level::Degraded | Level::Lost) => say!("", ""),
+            Some(Level::Refused) => say!(
                 " A partition refuses writes now.",
                 " 지금 쓰기를 거부하는 파티션이 있습니다."
             ),
@@ -264,6 +269,64 @@ impl<'f> Moment<'f> {
         })
     }
 
+    fn stalled(&self) -> Option<Verdict> {
+        let (bad, since) = self.unhealthy_partitions(|state| state.stall.is_some())?;
+        let (Words { en, ko }, Stall { broker, obstacle }) = (self.names(&bad), bad[0].1.stall?);
+        let ko_broker = subject(format!("브로커 {broker}"));
+        let Words {
+            en: state,
+            ko: ko_state,
+        } = match obstacle {
+            Obstacle::Down => say!("is down", "꺼져 있지만"),
+            Obstacle::Paused => say!("is paused", "일시 정지되었지만"),
+            Obstacle::StalledDisk => say!("has a stalled disk", "디스크가 멈췄지만"),
+            Obstacle::Cut => say!("is cut off from the leader", "리더와 끊겼지만"),
+            Obstacle::OtherLeader => say!("does not follow the leader", "리더를 따르지 않지만"),
+        };
+        Some(Verdict {
+            level: Level::Stalled,
+            headline: say!(
+                "Writes with acks=all to {en} have stalled for {{time}}.",
+                "{ko}의 acks=all 쓰기가 {{time}}째 멈춰 있습니다."
+            ),
+            since: Some(since),
+            detail: say!(
+                "Broker {broker} {state}, but is still in the ISR, so the leader waits for it.",
+                "{ko_broker} {ko_state} 아직 ISR에 있어서 리더가 기다립니다."
+            ),
+            why: self.causes(Some(bad[0].0), None),
+        })
+    }
+
+    /// Names the lost majority, which is the reason why an outage does not end.
+    fn without_majority(&self, outage: Option<Verdict>) -> Verdict {
+        let Words { en, ko } = match self.film.has_zookeeper {
+            true => say!("ZooKeeper ensemble", "ZooKeeper 앙상블"),
+            false => say!("controller quorum", "컨트롤러 쿼럼"),
+        };
+        let stuck = self.unhealthy_partitions(|state| !state.is_writable || state.stall.is_some());
+        let detail = match stuck.map(|(bad, _)| self.names(&bad)) {
+            Some(Words { en, ko }) => say!(
+                "Writes with acks=all to {en} cannot succeed.",
+                "{ko}의 acks=all 쓰기는 성공할 수 없습니다."
+            ),
+            None => say!(
+                "The current leaders still take writes.",
+                "현재 리더들은 계속 쓰기를 받습니다."
+            ),
+        };
+        Verdict {
+            level: outage.map_or(Level::Degraded, |outage| outage.level),
+            headline: say!(
+                "The {en} has no majority, so no leader and no ISR can change.",
+                "{ko}에 과반수가 없어 리더도 ISR도 바뀔 수 없습니다."
+            ),
+            since: None,
+            detail,
+            why: self.causes(None, None),
+        }
+    }
+
     /// Describes a node that does not serve.
     fn missing_node(&self, id: u32) -> Option<Words> {
         let (node, Words { en, ko }) = (self.node(id)?, node_name(self.film, id));
@@ -283,9 +346,9 @@ impl<'f> Moment<'f> {
         let behind: Vec<IndexedPartition<'f>> = (self.partitions())
             .filter(|(_, state)| state.isr.len() < state.replicas.len())
             .collect();
-        let (Words { en, ko }, lack) = (self.names(&behind), plural(behind.len(), "lacks", "lack"));
+        let (Words { en, ko }, are) = (self.names(&behind), plural(behind.len(), "is", "are"));
         let lacking = say!(
-            "{en} {lack} a replica in sync.",
+            "{en} {are} under-replicated.",
             "{ko}에 동기화되지 않은 복제본이 있습니다."
         );
         let cut = self.film.cuts.at(self.time).and_then(|cuts| cuts.first()).map(|link| {

@@ -62,3 +62,26 @@ pub fn release(preset: &str) -> String {
         _ => preset.to_owned(),
     }
 }
+
+/// Begins the English text with a capital letter.
+pub fn capitalized(words: Words) -> Words {
+    let mut letters = words.en.chars();
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    Words {
+        en: first.chain(letters).collect(),
+        ko: words.ko,
+    }
+}
+
+/// Makes a sentence of each clause, and joins them.
+pub fn sentences(clauses: Vec<Words>) -> Words {
+    let whole = clauses
+        .into_iter()
+        .map(capitalized)
+        .map(|Words { en, ko }| (en + ".", ko + "."));
+    let (en, ko): (Vec<String>, Vec<String>) = whole.unzip();
+    Words {
+        en: en.join(" "),
+        ko: ko.join(" "),
+    }
+}

@@ -82,7 +82,7 @@ fn the_search_finds_fewer_faults_under_weaker_rules_and_its_session_loses_record
         let show = ask(json!({"play": found["session"]}));
         let last = verdict(&show, u64::MAX);
         assert_eq!(last["level"], "lost");
-        assert!((2..=4).contains(&last["why"].as_array().unwrap().len()), "{last}");
+        assert!((2..=6).contains(&last["why"].as_array().unwrap().len()), "{last}");
         let remedies = ask(json!({"remedies": found["session"]}));
         let first = remedies[0]["text"]["en"].as_str().unwrap();
         assert_eq!(first, format!("{remedy}: nothing is lost"));
@@ -173,7 +173,7 @@ fn a_lab_has_titles_on_its_tables_and_its_moments_in_the_cluster() {
         table["heading"]["en"]
             .as_str()
             .unwrap()
-            .ends_with("shop-4.3, Kafka 4.3"),
+            .contains("Kafka 4.3 · Broker 1 is restarted"),
         "{table}"
     );
     let show = ask(json!({"play": course["plays"]["college"]}));
@@ -182,4 +182,19 @@ fn a_lab_has_titles_on_its_tables_and_its_moments_in_the_cluster() {
         headline(&show, show["labels"][1][1].as_u64().unwrap()),
         "Broker 2 is down."
     );
+}
+
+#[test]
+fn a_silent_follower_stalls_writes() {
+    let show = ask(json!({"play": session(&[(3_000, ".cut kafka1 kafka2")])}));
+    assert_eq!(verdict(&show, 8_000)["level"], "stalled", "{}", verdict(&show, 8_000));
+}
+
+#[test]
+fn a_loss_names_the_deleted_copy_and_the_rule() {
+    let found = ask(json!({"break": [session(&[]), 6_000]}));
+    let last = verdict(&ask(json!({"play": found["session"]})), u64::MAX).to_string();
+    for text in ["unclean shutdown", "Kafka allows this loss, because"] {
+        assert!(last.contains(text), "{last}");
+    }
 }

@@ -1,4 +1,4 @@
-//! `sim report`: writes traces as one HTML page that opens from disk, with a space-time diagram of each.
+//! `sim report`: writes traces as one HTML page that opens from disk, with the pictures of each.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::Read;
@@ -6,8 +6,14 @@ use std::path::Path;
 
 use checker::causality::Causality;
 use checker::narrate::ReplayedTrace;
+use models::config::{Config, TimeModel};
 use page::report::{Analysis, CounterfactualInput, TraceInput, data, explained_trace, traces_html};
 use serde_json::{Value, json};
+use sim_core::words::joined;
+use sim_diagnosis::case::Case;
+use sim_diagnosis::known::identify;
+use sim_formats::build::build;
+use sim_formats::scenario::changes::changed;
 use sim_text::whole_file;
 
 use super::explain::alternative_rules;
@@ -92,6 +98,7 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     let counterfactuals = CounterfactualInput {
         skipped_steps: opened.extent.as_ref().map_or(0, |extent| extent.skipped),
         other_rules: &|| alternative_rules(opened),
+        fix: &|| fix(opened),
     };
     let analysis = Analysis {
         explanation: opened.explanation(&replayed, &causality),
@@ -100,6 +107,38 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
         client_requests: opened.requests(false),
     };
     Ok(explained_trace(&trace_input(opened, &replayed, &causality), analysis))
+}
+
+/// Returns the cluster of a trace with the fix of its bug: that of the catalogue, or that of a known defect.
+fn fix(opened: &LoadedTrace) -> Option<(String, Config)> {
+    let scenario = &opened.trace.scenario;
+    if opened.trace.pace() == TimeModel::Clock {
+        return None;
+    }
+    let of_known_defect = || {
+        let found = opened.built.violation_of(&opened.trace.decisions())?;
+        let scenario = scenario.clone();
+        Some(identify(&Case { scenario, found })?.fix())
+    };
+    let of_catalogue = scenarios::bugs::embedded_card(&scenario.name).map(|card| card.safeguard);
+    let changes = of_catalogue
+        .or_else(of_known_defect)
+        .filter(|changes| !changes.is_empty())?;
+    let fixed = build(&changed(scenario, &changes), Some(TimeModel::Free)).ok()?;
+    let words = changes.iter().map(|(name, value)| format!("{name}={value}"));
+    Some((format!("the fix ({})", joined(words, ", ")), fixed.config))
+}
+
+/// Returns a trace as an animated picture.
+pub fn animated_svg(opened: &LoadedTrace, language: &'static str) -> Result<String, CallError> {
+    let replayed = match opened.trace.header.violated.is_some() {
+        true => opened.replayed()?,
+        false => opened.outline()?,
+    };
+    let causality = Causality::of(&replayed);
+    let explanation = opened.explanation(&replayed, &causality);
+    let input = trace_input(opened, &replayed, &causality);
+    Ok(page::report::animated_svg(&input, explanation.as_ref(), language))
 }
 
 /// Returns the steps and messages of a trace, without states and explanation.

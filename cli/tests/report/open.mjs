@@ -8,7 +8,8 @@ import { readFileSync } from "node:fs";
 class Element {
   constructor(name) {
     Object.assign(this, { tagName: name.toUpperCase(), nodes: [], dataset: {}, listeners: {}, attributes: {} });
-    this.classList = { toggle() {} };
+    this.classList = { toggle() {}, add() {} };
+    this.style = { setProperty() {} };
   }
   setAttribute(name, value) {
     this.attributes[name] = String(value);
@@ -27,6 +28,15 @@ class Element {
     this.nodes = nodes;
   }
   scrollIntoView() {}
+  // Pictures need a real browser, so `cli/tests/browser.rs` checks them.
+  prepend() {}
+  after() {}
+  remove() {}
+  toggleAttribute() {}
+  compareDocumentPosition() {}
+  set textContent(text) {
+    this.nodes = [text];
+  }
   get textContent() {
     return this.nodes.map((node) => node.textContent ?? String(node)).join(" ");
   }
@@ -34,8 +44,8 @@ class Element {
     return this.nodes.flatMap((node) => (node instanceof Element ? [node, ...node.all()] : []));
   }
   querySelectorAll(selector) {
-    const attribute = selector.match(/\[(.+)\]/)[1];
-    return this.all().filter((node) => attribute in node.attributes);
+    const attribute = selector.match(/\[(.+)\]/)?.[1];
+    return this.all().filter((node) => (attribute ? attribute in node.attributes : node.tagName === selector.toUpperCase()));
   }
 }
 
@@ -58,6 +68,7 @@ const document = {
 };
 const location = { hash: "", replace: (hash) => (location.hash = hash) };
 const globals = { document, location, window: { addEventListener() {} }, navigator: { language: "en" } };
+Object.assign(globals, { Node: {}, innerWidth: 1280, matchMedia: () => ({ matches: true }), addEventListener() {} });
 for (const [name, value] of Object.entries(globals)) {
   Object.defineProperty(globalThis, name, { value, configurable: true });
 }

@@ -357,4 +357,6 @@ pub enum Target {
     Shiviz,
     /// Trace events for ui.perfetto.dev or chrome://tracing.
     Perfetto,
+    /// Animated picture for a README, a ticket or a slide.
+    Svg,
 }

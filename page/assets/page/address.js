@@ -1,4 +1,4 @@
-// The address of the page, such as `#s=SESSION&t=53500&lab=7`. The session is JSON, deflated, in base64url.
+// The address of the page, such as `#s=SESSION&t=53500&lab=7` or `#lesson=4&step=6`. The session is JSON, deflated, in base64url.
 
 /** Maximum size of a session in bytes. */
 const SESSION_BYTES_MAX = 4 << 20;
@@ -39,8 +39,8 @@ async function unpacked(text) {
 }
 
 /** Returns the fragment of a view. Parts without a value are left out. */
-export async function fragmentOf({ session, time, isPlaying, lab, lang }) {
-  const parts = { s: session && (await packed(session)), t: time, play: isPlaying ? 1 : undefined, lab, lang };
+export async function fragmentOf({ session, time, isPlaying, partition, lab, lesson, step, bug, lang }) {
+  const parts = { s: session && (await packed(session)), t: time, play: isPlaying ? 1 : undefined, p: partition && encodeURIComponent(partition), lab, lesson, step, bug, lang };
   const given = Object.entries(parts).filter(([, value]) => value !== undefined && value !== null);
   return `#${given.map(([name, value]) => `${name}=${value}`).join("&")}`;
 }
@@ -51,5 +51,6 @@ export async function viewOf(fragment) {
   const number = (name) => (/^\d{1,12}$/.test(given.get(name)) ? Number(given.get(name)) : undefined);
   const session = given.has("s") ? await unpacked(given.get("s")).catch(() => undefined) : undefined;
   const lang = ["en", "ko"].find((known) => known === given.get("lang"));
-  return { session, isDamaged: given.has("s") && !session, time: number("t"), isPlaying: given.has("play"), lab: number("lab"), lang };
+  const viewer = { partition: given.get("p"), lesson: number("lesson"), step: number("step"), bug: /^[\w-]+$/.exec(given.get("bug") ?? "")?.[0] };
+  return { session, isDamaged: given.has("s") && !session, time: number("t"), isPlaying: given.has("play"), lab: number("lab"), lang, ...viewer };
 }

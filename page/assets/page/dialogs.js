@@ -2,7 +2,8 @@
 import { element, show } from "../shared/dom.js";
 import { fragmentOf } from "./address.js";
 import { openLesson } from "./lessons.js";
-import { begin, currentView, fail } from "./session.js";
+import { openBug, visitLesson } from "./path.js";
+import { begin, currentView, fail, writeAddress } from "./session.js";
 import { simulator } from "./source.js";
 import { state } from "./state.js";
 import { label, worded } from "./texts.js";
@@ -69,13 +70,17 @@ export async function openShareDialog() {
 }
 
 export async function openLessonsDialog() {
-  const labs = await simulator.ask({ labs: null }).catch(fail);
-  const button = ({ number, title, level, minutes }) => {
-    const click = () => {
-      dialog.close();
-      openLesson(number);
-    };
-    return element("button", { click }, `${number} · ${worded(title)}`, element("small", {}, `${worded(level)} · ${label("minutes", minutes)}`));
-  };
-  if (labs) open(label("lessons"), element("div", { class: "labs" }, labs.map(button)));
+  const lists = await Promise.all(["path", "labs"].map((name) => simulator.ask({ [name]: null }))).catch(fail);
+  const choice = (action, ...content) => element("button", { click: () => (dialog.close(), action()) }, ...content);
+  const lesson = (title, at) => choice(() => visitLesson(at + 1), `${at + 1} · ${worded(title)}`);
+  const lab = ({ number, title, level, minutes }) =>
+    choice(() => openLesson(number), `${number} · ${worded(title)}`, element("small", {}, `${worded(level)} · ${label("minutes", minutes)}`));
+  const bug = ({ name, title }) => choice(() => openBug(name).then(() => writeAddress(true)), element("b", {}, name), element("span", { lang: "en" }, ` ${title}`));
+  const bugs = element("div", { class: "bugs" });
+  const toggle = () => simulator.ask({ bugs: null }).then((all) => bugs.replaceChildren(...all.map(bug)), fail);
+  if (!lists) return;
+  open(label("lessons"),
+    element("h3", {}, label("first-path")), element("div", { class: "labs path" }, lists[0].map(lesson)),
+    element("h3", {}, label("operations")), element("div", { class: "labs operations" }, lists[1].map(lab)),
+    element("details", { toggle }, element("summary", {}, label("bugs")), bugs));
 }

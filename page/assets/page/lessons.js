@@ -1,9 +1,10 @@
-// Shows a lab beside its cluster.
+// Shows a lab beside the run of its current step, or beside a cluster to break.
 import { openLab } from "../shared/lab.js";
-import { begin, change, fail, slowly, writeAddress } from "./session.js";
+import { drawLabViewer, showPassages } from "./lab-viewer.js";
+import { leavePath } from "./path.js";
+import { change, fail, slowly, writeAddress } from "./session.js";
 import { simulator } from "./source.js";
 import { data, state, update } from "./state.js";
-import { run } from "./terminal.js";
 import { label } from "./texts.js";
 
 /** The course and the language that the panel has. */
@@ -15,21 +16,32 @@ export function courseOf(number) {
   return data.course?.lab.number === number ? Promise.resolve(data.course) : slowly("computing", simulator.ask({ lab: number }));
 }
 
-/** Returns the cluster of a lab without its script, which would give the answers away. */
-export function firstSession({ plays, first }) {
-  return first === null ? undefined : { ...plays[first], events: 0 };
-}
-
 export async function openLesson(number) {
   const course = await courseOf(number).catch(fail);
   if (!course) return;
-  const session = firstSession(course);
-  if (session) await begin(session);
-  update({ course });
-  writeAddress(!session);
+  leavePath();
+  update({ course, showsLabRun: course.first !== null, isPlaying: false });
+  writeAddress(true);
 }
 
-/** Shows the moment of a table. Orders would change the tables, so there are none. */
+/** Shows the run of a step: up to its questions, or up to its results. A step without a play has that of an earlier one. */
+function follow(at, isRevealed) {
+  const { lab, first } = state.course;
+  const own = lab.steps[at].passages;
+  const earlier = lab.steps.slice(0, at).findLast(({ passages }) => passages.length > 0)?.passages.map(([play, , to]) => [play, to, to]);
+  const passages = own.length > 0 ? own.map(([play, from, to]) => [play, from, isRevealed ? to : from]) : earlier;
+  if (first !== null) showPassages((passages ?? [[first, "start", "start"]]).slice(0, 2), isRevealed && own.length > 0);
+}
+
+/** Shows the moment of a table in the viewer. */
+function showMoment(play, name) {
+  update({ showsLabRun: true, isPlaying: false });
+  writeAddress();
+  showPassages([[play, name, name]], false);
+  if (!matchMedia("(min-width: 1000px)").matches) scrollTo(0, 0);
+}
+
+/** Opens a moment of a play in the cluster. Orders would change the tables, so there are none. */
 function visit(play, name) {
   const view = ({ labels, events, scriptEnd }) => {
     const time = labels.find(([known]) => known === name)?.[1] ?? scriptEnd;
@@ -40,11 +52,6 @@ function visit(play, name) {
   if (!matchMedia("(min-width: 1000px)").matches) document.getElementById("main").scrollIntoView();
 }
 
-async function runCommands(lines) {
-  await run(lines);
-  document.getElementById("terminal").scrollIntoView({ block: "nearest" });
-}
-
 function close() {
   update({ course: null });
   writeAddress(true);
@@ -52,12 +59,13 @@ function close() {
 
 export function drawLesson() {
   const { course, lang } = state;
+  if (course && state.showsLabRun) drawLabViewer(visit);
   if (drawn[0] === course && drawn[1] === lang) return;
   drawn = [course, lang];
   const panel = document.getElementById("lab");
   panel.hidden = !course;
   panel.setAttribute("aria-label", label("lessons"));
-  if (course) openLab(course.lab, lang, { visit, run: runCommands, close });
+  if (course) openLab(course.lab, lang, { visit: showMoment, follow, close });
   // The width of the picture has changed.
   update();
 }

@@ -3,7 +3,9 @@ import { viewOf } from "./address.js";
 import { drawClients } from "./clients.js";
 import { seekEvent, startClock, togglePlay } from "./clock.js";
 import { drawCluster, operate } from "./cluster.js";
-import { courseOf, drawLesson, firstSession } from "./lessons.js";
+import { courseOf, drawLesson } from "./lessons.js";
+import { PATH_KEYS, drawPath, leavePath, openBug, openPath, redrawPath } from "./path.js";
+import { drawProtocol } from "./protocol.js";
 import { fill, tag } from "./patch.js";
 import { compute, fail } from "./session.js";
 import { simulator } from "./source.js";
@@ -21,15 +23,19 @@ function draw() {
   // Sizes are read before anything changes, so that the browser computes the layout only once.
   const places = [...document.querySelectorAll("#cluster .cards:first-child > .card")].map((card) => [card.offsetLeft, card.offsetTop]);
   const sizes = { places, axis: document.querySelector(".axis")?.clientWidth || 800, marks: document.querySelector(".marks")?.offsetHeight };
-  const title = `${label("title")} · sim`;
+  const title = `${label("title")}: ${label("what")}`;
   if (document.documentElement.lang !== state.lang) document.documentElement.lang = state.lang;
   if (document.title !== title) document.title = title;
   for (const id of ["picture", "lower"]) document.getElementById(id).hidden = !state.show;
+  const [isPath, isLabRun] = [Boolean(state.lesson || state.bug), Boolean(state.course && state.showsLabRun)];
+  const hidden = { path: !isPath, layout: isPath, "lab-viewer": !isLabRun, main: isLabRun };
+  for (const [id, isHidden] of Object.entries(hidden)) document.getElementById(id).hidden = isHidden;
   drawToolbar();
   drawNotices();
   drawLesson();
+  if (isPath || isLabRun) return isPath && drawPath();
   if (!state.show) return fill("verdict", tag("h1", {}, label("loading")));
-  return [drawVerdict, drawCluster, drawTimeline, drawTerminal, drawClients].forEach((part) => part(sizes));
+  return [drawVerdict, drawProtocol, drawCluster, drawTimeline, drawTerminal, drawClients].forEach((part) => part(sizes));
 }
 
 /** Shows the cluster that the page was made for. Its first run is part of the page. */
@@ -48,7 +54,16 @@ async function openFragment(fragment) {
   const lab = view.lab ?? (fragment === "" ? data.course?.lab.number : undefined);
   const course = lab === undefined ? null : ((await courseOf(lab).catch(fail)) ?? null);
   if (fragment !== location.hash) return;
-  const session = view.session ?? (course && firstSession(course));
+  const { session, bug } = view;
+  const isBare = !session && !course && !view.isDamaged && view.time === undefined && !view.partition;
+  const lesson = view.lesson ?? (isBare && !bug && data.lesson ? 1 : undefined);
+  leavePath();
+  update({ partition: view.partition, showsLabRun: Boolean(course?.first) && !session });
+  if (lesson || bug || state.showsLabRun) {
+    update({ course });
+    if (!state.show) openFirst(undefined, false);
+    return lesson ? openPath(lesson, view.step) : bug && openBug(bug);
+  }
   const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
   const isPlaying = view.time === undefined || view.isDamaged ? !isStill : view.isPlaying;
   update({ course, session: session ?? state.session });
@@ -71,14 +86,19 @@ const KEYS = {
 };
 
 addEventListener("keydown", (event) => {
-  const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+  const action = (state.lesson || state.bug ? PATH_KEYS : state.course && state.showsLabRun ? {} : KEYS)[event.key.length === 1 ? event.key.toLowerCase() : event.key];
   const isOwn = event.target.closest?.(event.key === " " ? "button, summary, select, textarea, dialog, #lab" : "input, select, textarea, dialog, #lab, .transcript");
   if (!action || isOwn || !state.show || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
   action();
 });
 addEventListener("popstate", openAddress);
-addEventListener("resize", () => update());
+let width = innerWidth;
+addEventListener("resize", () => {
+  update();
+  if (width !== innerWidth) redrawPath();
+  width = innerWidth;
+});
 onChange(draw);
 await openAddress();
 drawNow();
@@ -86,4 +106,4 @@ drawNow();
 update();
 startClock(Boolean(data.live));
 // The simulator of the file starts before the first click needs it.
-if (data.worker && state.session) simulator.ask({ play: state.session }).catch(fail);
+if (data.worker && state.session && !state.lesson) simulator.ask({ play: state.session }).catch(fail);

@@ -33,8 +33,10 @@ export async function slowly(busy, request) {
 
 /** Returns the view, as the address has it. */
 export function currentView() {
-  const { session, isPlaying, lang, course } = state;
-  return { session, time: session && Math.floor(state.time), isPlaying: session && isPlaying, lab: course?.lab.number, lang };
+  const { session, isPlaying, partition, lang, course, lesson, step, bug } = state;
+  if (lesson || bug) return { lesson, step: lesson && step, bug, lang };
+  if (course && state.showsLabRun) return { lab: course.lab.number, lang };
+  return { session, time: session && Math.floor(state.time), isPlaying: session && isPlaying, partition, lab: course?.lab.number, lang };
 }
 
 /** Writes the address. A new entry lets Back return to the one before. */
@@ -88,7 +90,7 @@ export function compute() {
 /** Replaces the session, as a new entry of the history. `view` changes other parts of the state after the run. */
 export async function change(session, view = () => ({})) {
   writeAddress();
-  update({ session, notice: null, searched: null, rushTo: null });
+  update({ session, notice: null, searched: null, rushTo: null, showsLabRun: false });
   if (!(await compute())) return false;
   update(view(state.show));
   writeAddress(true);
@@ -97,7 +99,7 @@ export async function change(session, view = () => ({})) {
 
 /** Opens another cluster at its beginning. */
 export function begin(session, texts = []) {
-  return change(session, () => ({ time: 0, isPlaying: true, showsAll: false, notice: texts.length > 0 ? { texts } : null }));
+  return change(session, () => ({ time: 0, isPlaying: true, showsAll: false, partition: null, notice: texts.length > 0 ? { texts } : null }));
 }
 
 /** Returns a session with another step, behind those of the same time. */

@@ -68,6 +68,7 @@ function connect() {
   return { ask, cancel };
 }
 
-/** The simulator for the picture, and one for work that must not delay it. */
+/** The simulator for the cluster, one for work that must not delay it, and one for the pictures of the viewer. */
 export const simulator = connect();
 export const helper = connect();
+export const viewer = connect();

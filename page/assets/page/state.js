@@ -3,6 +3,7 @@
 /** The data that the program has put into the page. */
 export const data = JSON.parse(document.getElementById("data").textContent);
 
+/** @type {Record<string, any>} */
 export const state = {
   lang: "en",
   /** The session that the user wants. It is `null` for a live cluster. */
@@ -33,6 +34,15 @@ export const state = {
   /** The commands that were sent to a live cluster, with their output. */
   sent: [],
   showsAll: false,
+  /** The partition that the viewer shows, and the preset of the run beside it. */
+  partition: null,
+  beside: null,
+  /** The lesson of the path with its step, or the bug, that the page shows in place of the cluster. */
+  lesson: null,
+  step: 1,
+  bug: null,
+  /** Whether the open lab has its own run beside it, and not the cluster of the session. */
+  showsLabRun: false,
 };
 
 const listeners = [];

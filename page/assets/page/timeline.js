@@ -44,7 +44,7 @@ function band(axis, ids, { name, state: track }) {
     const kind = one.value === null ? "none" : `color-${ids.indexOf(one.value) % 6}`;
     return tag("span", { class: `period ${kind}`, style: place(one), title: text(one) }, fitting);
   };
-  const refusals = periods((partition) => Boolean(partition) && partition.leader !== null && !partition.isWritable).filter(({ value }) => value);
+  const refusals = periods((partition) => Boolean(partition) && partition.leader !== null && (!partition.isWritable || Boolean(partition.stall))).filter(({ value }) => value);
   const count = (gone) => gone.reduce((sum, one) => sum + (one.partition === name ? one.count : 0), 0);
   const losses = state.show.film.losses.filter(([at, gone], index, all) => at <= axis.known && index > 0 && count(gone) > count(all[index - 1][1]));
   const spoken = leaders.filter(({ from, to }) => to - from >= 100).map((one) => `${duration(one.from)}: ${text(one)}`);
@@ -64,7 +64,7 @@ function footer() {
     session && tag("span", { class: "row" },
       tag("select", { "aria-label": label("speed"), chosen: state.speed, change: setSpeed }, speeds),
       tag("button", { disabled: !history.state?.depth, click: () => history.back() }, label("undo")),
-      tag("button", { click: () => begin({ ...session, steps: [], until: 60_000 }) }, label("again"))));
+      tag("button", { click: () => begin({ ...session, steps: [], interventions: undefined, until: 60_000 }) }, label("again"))));
 }
 
 export function drawTimeline(sizes) {

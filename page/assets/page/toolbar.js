@@ -1,15 +1,26 @@
 // Draws the bar on top, and the notices below it.
 import { openClusterDialog, openLessonsDialog, openShareDialog } from "./dialogs.js";
 import { nodeIds } from "./film.js";
+import { leavePath, redrawPath } from "./path.js";
+import { redrawProtocol } from "./protocol.js";
 import { fill, tag } from "./patch.js";
 import { breakIt, change, writeAddress } from "./session.js";
 import { simulator } from "./source.js";
-import { data, state, update } from "./state.js";
+import { data, drawNow, state, update } from "./state.js";
 import { label, worded } from "./texts.js";
 
 function switchLanguage() {
   update({ lang: state.lang === "ko" ? "en" : "ko" });
+  drawNow();
+  redrawPath();
+  redrawProtocol();
   writeAddress();
+}
+
+function openFreeCluster() {
+  leavePath();
+  update({ course: null, isPlaying: !matchMedia("(prefers-reduced-motion: reduce)").matches });
+  writeAddress(true);
 }
 
 /** Returns a list that sets a part of the session. Each option is a value with its text. */
@@ -32,6 +43,12 @@ function settings() {
 
 export function drawToolbar() {
   const { show, session, lang, busy } = state;
+  const language = tag("button", { id: "language", lang: lang === "ko" ? "en" : "ko", click: switchLanguage }, label("other"));
+  if (state.lesson || state.bug || (state.course && state.showsLabRun)) {
+    const cluster = tag("button", { id: "free", class: "primary", click: openFreeCluster }, label("free-cluster"));
+    fill("toolbar", tag("h1", {}, label("title")), tag("div", { class: "row" }, cluster, tag("button", { click: openLessonsDialog }, label("all-lessons")), language));
+    return;
+  }
   fill("toolbar",
     tag("div", { class: "row" },
       tag("b", { class: "logo" }, "sim"),
@@ -41,13 +58,14 @@ export function drawToolbar() {
       tag("button", { id: "break", class: "danger", disabled: !show, click: () => busy !== "searching" && breakIt() }, label("break")),
       tag("button", { click: openLessonsDialog }, label("lessons")),
       tag("button", { disabled: !session, click: openShareDialog }, label("share")),
-      tag("button", { id: "language", lang: lang === "ko" ? "en" : "ko", click: switchLanguage }, label("other"))));
+      language));
 }
 
 export function drawNotices() {
   const { notice, busy, session } = state;
   const box = (kind, text, action, click) =>
     tag("div", { class: `notice ${kind}`, role: kind === "error" ? "alert" : "status" }, tag("span", {}, text), action && tag("button", { click }, label(action)));
+  document.getElementById("notices").setAttribute("aria-label", label("notices"));
   fill("notices",
     data.live && (session ? box("", label("copied"), "to-live", () => (location.hash = `lang=${state.lang}`)) : box("", label("live", data.live))),
     session?.question ? box("question", label("question", session.question)) : false,

@@ -4,9 +4,9 @@ import { element, show } from "../../../page/assets/shared/dom.js";
 import { sentence, speak, spoken, told, word } from "./words.js";
 import { courseOf, rowsOf, stateAfter } from "./trace.js";
 import { readAddress, writeAddress } from "./address.js";
-import { diagram, highlight } from "./diagram.js";
+import { highlight, stepList } from "./steps.js";
 import { otherRules, panel, story } from "./panel.js";
-import { brokers } from "./brokers.js";
+import { showPictures } from "./pictures.js";
 import { table, tabsOf } from "./tables.js";
 
 /** Number of steps from which quiet steps are hidden at first. */
@@ -14,7 +14,7 @@ const MANY_STEPS = 30;
 /** Delay before the address changes, because browsers limit its changes per second. */
 const ADDRESS_MS = 200;
 /** The time for which a played step stays. */
-const STEP_MS = 900;
+const STEP_MS = 1_400;
 
 const data = JSON.parse(document.getElementById("data").textContent);
 let view;
@@ -170,8 +170,8 @@ function renderStep() {
   const [state, before] = [stateAfter(course, view.step), stateAfter(course, Math.max(view.step - 1, 0))];
   highlight(document.getElementById("course"), view.step);
   document.getElementById("scrub").value = view.step;
-  const isLost = course.fork < 0 && view.step >= trace.violated?.step;
-  show("brokers", !course.steps[view.step - 1]?.recorded && brokers(trace, state, isLost ? trace.lost : undefined));
+  const beside = view.beside === view.trace ? undefined : data.traces[view.beside - 1];
+  showPictures(trace, trace.branches[view.branch - 1], beside, view.step);
   show("step", panel(trace, course, view.step, go, openBranch));
   const tabs = tabsOf(state);
   const current = tabs.includes(view.tab) ? view.tab : tabs[0];
@@ -198,20 +198,17 @@ function nextTab() {
 function render() {
   speak(view.lang || (navigator.language ?? "").slice(0, 2));
   const trace = currentTrace();
-  const { lost, partitions } = trace;
   if (!filtersOf(trace).includes(view.only)) view.only = "";
   course = courseOf(trace, trace.branches[view.branch - 1]);
   const isHidden = (step) =>
     (quietHidden && step.quiet) || (view.only !== "" && !step.recorded && !(step.only ?? []).includes(view.only));
   rows = rowsOf(course.steps, isHidden);
-  const { names, drawing, list } = diagram(trace, course, rows, lost?.partition ?? partitions[0], go);
   renderHead();
   renderControls();
   renderNotices();
   renderPlayer();
   show("rules", otherRules(trace, openBranch));
-  show("lanes", names);
-  show("rows", drawing, list);
+  show("course", stepList(trace, course, rows, go));
   show("story", story(trace, go));
   show("help", word("keys-help"));
   renderStep();
@@ -241,5 +238,6 @@ window.addEventListener("hashchange", () => {
   view = readAddress(location.hash, data.traces);
   render();
 });
+window.addEventListener("resize", renderStep);
 view = readAddress(location.hash, data.traces);
 render();

@@ -33,41 +33,7 @@ export function linesOf(state, name) {
   return Array.from({ length: state[name] ?? 0 }, (_, at) => state[`${name}/${at}`]);
 }
 
-function roleOf(state, broker, partition) {
-  const life = state[`life/${broker}`];
-  const { leader, isr = [], replicas = [] } = state[`logs/${partition}`] ?? {};
-  if (life === "down") return "down";
-  if (life === "paused") return "paused";
-  if (leader === String(broker)) return "leader";
-  if (isr.includes(String(broker))) return "in-sync";
-  return replicas.includes(String(broker)) ? "behind" : "other";
-}
-
-/** Returns the roles of each broker for a partition, each with the steps after which it begins and ends. */
-export function rolesOf(trace, course, partition) {
-  const state = { ...course.begin };
-  const open = new Map();
-  const roles = [];
-  for (let at = 0; at <= course.steps.length; at += 1) {
-    advance(state, course, at);
-    trace.lanes.forEach(({ broker }, lane) => {
-      const isKnown = broker !== undefined && !course.steps[at - 1]?.recorded;
-      const role = isKnown ? roleOf(state, broker, partition) : "other";
-      const last = open.get(lane);
-      if (last?.role === role) {
-        last.to = at;
-        return;
-      }
-      if (last) last.to = at;
-      const next = { lane, role, from: at, to: at };
-      open.set(lane, next);
-      roles.push(next);
-    });
-  }
-  return roles;
-}
-
-/** Returns the rows of the diagram. Hidden steps between two visible ones share a row. */
+/** Returns the rows of the list. Hidden steps between two visible ones share a row. */
 export function rowsOf(steps, isHidden) {
   const rows = [];
   steps.forEach((step, at) => {

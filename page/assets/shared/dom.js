@@ -20,11 +20,6 @@ export function element(name, attributes = {}, ...children) {
   return filled(document.createElement(name), attributes, children);
 }
 
-/** Creates an SVG element. */
-export function shape(name, attributes = {}, ...children) {
-  return filled(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
-}
-
 /** Replaces the content of the element with this ID. */
 export function show(id, ...children) {
   const node = document.getElementById(id);

@@ -3,16 +3,18 @@ import { element, show } from "./dom.js";
 
 const TEXTS = {
   en: {
-    other: "한국어", step: "Step {n} of {all}", check: "Check", right: "Right.", wrong: "Not quite. The answer is {answer}.",
+    other: "한국어", step: "Step {n} of {all}", check: "Check", right: "Right: “{answer}”.",
+    chosen: "You chose “{answer}”:", wrong: "The answer is “{answer}”",
     reveal: "Show the result", see: "Result", why: "Why", whatIf: "What if", property: "Check it yourself", again: "Begin again",
     score: "{right} of {all} predictions were right.", numbers: "The numbers in the right order, such as 2 1 3", answer: "Your answer",
-    visit: "Show in the cluster", run: "Run in the cluster", close: "Close",
+    visit: "Show in the picture", asText: "As text", close: "Close",
   },
   ko: {
-    other: "English", step: "{all}단계 중 {n}단계", check: "확인", right: "맞았습니다.", wrong: "아쉽네요. 정답은 {answer}입니다.",
+    other: "English", step: "{all}단계 중 {n}단계", check: "확인", right: "맞았습니다: “{answer}”.",
+    chosen: "고른 답 “{answer}”:", wrong: "정답 “{answer}”",
     reveal: "결과 보기", see: "결과", why: "이유", whatIf: "만약에", property: "직접 확인하기", again: "처음부터",
     score: "예측 {all}개 중 {right}개를 맞혔습니다.", numbers: "올바른 순서의 번호, 예: 2 1 3", answer: "답",
-    visit: "클러스터에서 보기", run: "클러스터에서 실행", close: "닫기",
+    visit: "그림으로 보기", asText: "텍스트로 보기", close: "닫기",
   },
 };
 
@@ -21,6 +23,8 @@ let lab;
 let state;
 /** The options of `openLab`. */
 let host;
+/** The step whose beginning the picture has shown last. */
+let followed;
 
 function stored() {
   try {
@@ -94,7 +98,7 @@ function judge(kind, question, given) {
   if (kind === "Choice") {
     const chosen = question.options[Number(given)];
     const right = question.options.find((option) => option.right);
-    return { isRight: chosen.right === true, right: said(right.text), because: said(chosen.because) };
+    return { isRight: chosen.right === true, right: said(right.text), because: said(chosen.because), rightBecause: said(right.because) };
   }
   if (kind === "Number") return { isRight: numberOf(given) === question.answer, right: `${question.answer}` };
   if (kind === "Set") {
@@ -136,18 +140,25 @@ function prediction(entry, name, order) {
     return element("form", { submit }, element("fieldset", {}, ask, inputs(kind, question, name, order),
       element("button", {}, say("check"))));
   }
-  const { isRight, right, because } = judge(kind, question, given);
-  const verdict = isRight ? say("right") : say("wrong", { answer: right });
-  const shown = kind === "Choice" ? said(question.options[Number(given)].text) : given;
-  return element("fieldset", {}, ask, element("p", { class: "given" }, shown),
-    element("p", { id: `verdict-${name}`, tabindex: "-1", class: isRight ? "good" : "bad" }, verdict, because && ` ${because}`));
+  const { isRight, right, because, rightBecause } = judge(kind, question, given);
+  const answer = kind === "Choice" ? said(question.options[Number(given)].text) : given;
+  const line = (tone, verdict, reason) => element("p", {}, element("span", { class: tone }, verdict), reason && ` ${reason}`);
+  const lines = isRight
+    ? [line("good", say("right", { answer }), because)]
+    : [line("bad", say("chosen", { answer }).replace(/:$/, because ? ":" : "."), because),
+      line("good", say("wrong", { answer: right }) + (rightBecause ? ":" : "."), rightBecause)];
+  return element("fieldset", {}, ask, element("div", { id: `verdict-${name}`, class: "verdict", tabindex: "-1" }, lines));
 }
 
 function shown(tables) {
   const visit = ({ moment }) =>
     host.visit && moment && element("button", { class: "link", click: () => host.visit(...moment) }, say("visit"));
-  return tables.map((table) =>
-    element("figure", {}, element("figcaption", {}, said(table.heading), visit(table)), element("pre", { tabindex: "0" }, table.text)));
+  const content = ({ title, text }) => {
+    const lines = element("pre", { tabindex: "0" }, text);
+    // Beside the viewer, the picture has the logs.
+    return host.visit && title.startsWith("logs ") ? element("details", {}, element("summary", {}, say("asText")), lines) : lines;
+  };
+  return tables.map((table) => element("figure", {}, element("figcaption", {}, said(table.heading), visit(table)), content(table)));
 }
 
 function results(step, at) {
@@ -159,12 +170,16 @@ function section(step, at) {
   const names = step.predict.map((_, number) => `${at}-${number}`);
   const isOpen = at < state.done;
   const isReady = names.every((name) => state.answers[name] !== undefined);
-  const reveal = () => change({ done: at + 1 }, `result-${at}`);
-  return element("section", {},
+  const reveal = () => {
+    change({ done: at + 1 }, `result-${at}`);
+    host.follow?.(at, true);
+  };
+  // The picture stays at the results of the last step, until the learner turns to the questions of this one.
+  const focusin = ({ target }) => !isOpen && target.matches("input") && followed !== at && ((followed = at), host.follow?.(at, false));
+  return element("section", { focusin },
     element("h2", {}, say("step", { n: at + 1, all: lab.steps.length })),
     paragraphs(step.do),
     step.commands.length > 0 && element("pre", { class: "commands" }, step.commands.map((command) => `$ ${command}\n`).join("")),
-    step.commands.length > 0 && host.run && element("p", {}, element("button", { click: () => host.run(step.commands.join("\n")) }, say("run"))),
     shown(step.given),
     step.predict.map((entry, number) => prediction(entry, names[number], step.order[number])),
     isOpen && results(step, at),
@@ -178,6 +193,12 @@ function score() {
   return { right: right.length, all: all.length };
 }
 
+function beginAgain() {
+  change({ done: 0, answers: {} }, "title");
+  followed = 0;
+  host.follow?.(0, false);
+}
+
 function ending() {
   const { right, all } = score();
   return element("section", {},
@@ -185,7 +206,7 @@ function ending() {
     element("h2", {}, say("whatIf")), paragraphs(lab.what_if),
     element("h2", {}, say("property")), paragraphs(lab.property.text),
     element("pre", { tabindex: "0" }, lab.property.commands.map((command) => `$ ${command}\n`).join("")),
-    element("button", { click: () => change({ done: 0, answers: {} }, "title") }, say("again")));
+    element("button", { click: beginAgain }, say("again")));
 }
 
 /** Names a page that has only the lab, and returns its heading with the button for the language. */
@@ -212,11 +233,13 @@ function draw() {
 }
 
 /**
- * Shows a lab in the element `lab`. A page with a cluster passes `close`, `run` for commands, and `visit` for a moment of a play.
+ * Shows a lab in the element `lab`. A page with a viewer passes `close`, `visit` for a moment of a play, and `follow` for a step.
  * Such a page also decides the language.
  */
 export function openLab(opened, lang, options = {}) {
   [lab, host] = [opened, options];
   state = { lang, done: 0, answers: {}, ...stored(), ...(host.close && { lang }) };
   draw();
+  followed = Math.min(state.done, lab.steps.length - 1);
+  host.follow?.(followed, state.done >= lab.steps.length);
 }

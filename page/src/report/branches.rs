@@ -5,12 +5,14 @@ use checker::causality::{
 };
 use checker::narrate::ReplayedTrace;
 use models::config::Config;
-use models::state::slots::Value;
 
 use super::cells::CellTracker;
 use super::course::CourseBuilder;
 use super::data::{Branch, Course, LeftOut};
 use super::input::CounterfactualInput;
+use super::pictures::add_reel;
+use crate::viewer::footage::trace_footage;
+use crate::viewer::{Film, Size};
 
 /// Maximum length of a trace with counterfactuals. Each of them replays the whole trace.
 const TRACE_STEPS_MAX: usize = 400;
@@ -18,12 +20,16 @@ const TRACE_STEPS_MAX: usize = 400;
 const BRANCH_STEPS_MAX: usize = 20;
 /// Maximum size of all branches of a trace in bytes.
 const BYTES_MAX: usize = 200_000;
+/// Number of branches with pictures.
+const REELS_MAX: usize = 4;
 
-/// Returns all counterfactuals of a violation, with what a limit left out.
+/// Returns all counterfactuals of a violation, with what a limit left out. Adds the pictures of a partition in the first ones to the film.
 pub fn branches(
     builder: &CourseBuilder<'_, '_>,
     explanation: &Explanation,
     input: CounterfactualInput<'_>,
+    film: &mut Film,
+    partition: Option<&str>,
 ) -> (Vec<Branch>, Vec<LeftOut>) {
     let replayed = builder.replayed;
     let Some(judge) = Judge::named(&explanation.finding.property) else {
@@ -32,7 +38,9 @@ pub fn branches(
     if replayed.last() + input.skipped_steps > TRACE_STEPS_MAX {
         return (Vec::new(), vec![LeftOut::Counterfactuals]);
     }
-    let configs = (input.other_rules)();
+    let fix = (input.fix)();
+    let has_fix = fix.is_some();
+    let configs: Vec<(String, Config)> = fix.into_iter().chain((input.other_rules)()).collect();
     let others: Vec<AlternativeRules<'_>> = configs
         .iter()
         .map(|(name, config)| AlternativeRules::settled(name, config))
@@ -41,14 +49,23 @@ pub fn branches(
     // The rows under the rules of the trace come first, then one row for each other set of rules.
     let same_rules_rows = rows.len() - others.len();
     let mut branches: Vec<Branch> = rows.iter().map(|row| branch(replayed, explanation, row)).collect();
-    // Courses without a loss come first, those near the end of the trace before the others.
+    if has_fix {
+        branches[same_rules_rows].is_fix = true;
+    }
+    // The fix comes first, and then courses without a loss, those near the end of the trace before the others.
     let mut order: Vec<usize> = (0..rows.len())
-        .filter(|at| rows[*at].outcome != Outcome::NeverPromised)
+        .filter(|at| branches[*at].is_fix || rows[*at].outcome != Outcome::NeverPromised)
         .collect();
-    order.sort_by_key(|at| (rows[*at].outcome != Outcome::Holds, std::cmp::Reverse(branches[*at].at)));
+    order.sort_by_key(|at| {
+        (
+            !branches[*at].is_fix,
+            rows[*at].outcome != Outcome::Holds,
+            std::cmp::Reverse(branches[*at].at),
+        )
+    });
     let mut bytes = 0;
     let mut left_out = Vec::new();
-    for at in order {
+    for (rank, at) in order.into_iter().enumerate() {
         if bytes > BYTES_MAX {
             left_out = vec![LeftOut::BranchSteps];
             break;
@@ -57,9 +74,17 @@ pub fn branches(
             None => (replayed.config(), replayed.initial()),
             Some(at) => (others[at].config, others[at].initial.as_slice()),
         };
-        let course = course(builder, &rows[at], config, initial);
+        let Ok(rerun) = ReplayedTrace::outline(config, initial, &rows[at].decisions) else {
+            continue;
+        };
+        let course = course(builder, &rerun);
+        if rank < REELS_MAX {
+            let footage = trace_footage(builder.setup, &rerun, partition, None);
+            let actions = course.fork..course.fork + course.steps.len();
+            branches[at].reel = Some(add_reel(film, &branches[at].text, footage, actions, Size::Narrow));
+        }
         bytes += serde_json::to_string(&course).map_or(0, |text| text.len());
-        branches[at].course = course;
+        branches[at].course = Some(course);
     }
     (merge_equal_rules(branches), left_out)
 }
@@ -86,25 +111,21 @@ fn branch(replayed: &ReplayedTrace<'_>, explanation: &Explanation, row: &Counter
         text,
         outcome,
         says: row.outcome.text(explanation),
+        is_fix: false,
+        reel: None,
         course: None,
     }
 }
 
-/// Returns the steps of a counterfactual after its fork. Returns `None` if they do not replay.
-fn course(
-    original: &CourseBuilder<'_, '_>,
-    row: &Counterfactual,
-    config: &Config,
-    initial: &[Value],
-) -> Option<Course> {
-    let replayed = ReplayedTrace::outline(config, initial, &row.decisions).ok()?;
+/// Returns the steps of a counterfactual after its fork.
+fn course(original: &CourseBuilder<'_, '_>, replayed: &ReplayedTrace<'_>) -> Course {
     let pairs = original.replayed.steps().iter().zip(replayed.steps());
     let fork = pairs
         .take_while(|(old, new)| old.action == new.action && old.digest == new.digest)
         .count();
-    let causality = Causality::of(&replayed);
+    let causality = Causality::of(replayed);
     let builder = CourseBuilder {
-        replayed: &replayed,
+        replayed,
         causality: &causality,
         ..*original
     };
@@ -112,13 +133,13 @@ fn course(
     tracker.update(original.setup, &original.replayed.world_after(fork));
     let to = replayed.last().min(fork + BRANCH_STEPS_MAX);
     let (start, steps) = builder.steps(Some(tracker), fork, to);
-    Some(Course {
+    Course {
         fork,
         start,
         steps,
         arrows: builder.arrows(fork, to),
         more: replayed.last() - to,
-    })
+    }
 }
 
 /// Merges rule sets under which the same steps go the same way.
@@ -128,6 +149,7 @@ fn merge_equal_rules(branches: Vec<Branch>) -> Vec<Branch> {
         let same = |other: &&mut Branch| {
             branch.at.is_none()
                 && other.at.is_none()
+                && !other.is_fix
                 && other.outcome == branch.outcome
                 && other.course == branch.course
         };

@@ -15,7 +15,6 @@ use super::data::{self, Arrow, Cells};
 use super::event;
 use super::input::StepFilters;
 use super::lanes::Lanes;
-use super::marks::marks;
 
 /// Maximum length of a message in characters. Metadata of many partitions is longer.
 const MESSAGE_MAX: usize = 160;
@@ -48,7 +47,6 @@ impl CourseBuilder<'_, '_> {
 
     fn step(&self, replayed: &ReplayedTrace<'_>, step: &Step, set: Cells) -> data::Step {
         let entry = narrate::entry(replayed, step);
-        let marks = marks(replayed, step, self.lanes);
         let has_no_text = entry.changes.is_empty() && entry.notes.is_empty() && entry.decision.is_none();
         let config = self.replayed.config();
         let changes = entry
@@ -64,13 +62,12 @@ impl CourseBuilder<'_, '_> {
             event: event::words(config, step),
             lane: acting_node(step).and_then(|node| self.lanes.place(node)),
             decision: entry.decision,
-            quiet: has_no_text && marks.is_empty() && !step.is_fault(),
+            quiet: has_no_text && !step.is_fault(),
             fault: step.is_fault(),
             recorded: false,
             notes: entry.notes.into_iter().map(|note| note.text).collect(),
             changes: changes.collect(),
             causes: causes.collect(),
-            marks,
             only: (self.filters)(config, step),
             set,
         }

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::Value as Json;
 
+use crate::viewer::Film;
+
 /// Values of a state by name. A step has only those that changed.
 pub type Cells = BTreeMap<String, Json>;
 
@@ -42,6 +44,8 @@ pub struct Trace {
     pub steps: Vec<Step>,
     pub arrows: Vec<Arrow>,
     pub branches: Vec<Branch>,
+    /// The pictures. The first two reels are those of the trace, wide and narrow.
+    pub film: Film,
     /// The first difference between the trace and this build. Later steps have only their recorded text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub differs: Option<String>,
@@ -57,6 +61,8 @@ pub enum LeftOut {
     Counterfactuals,
     /// Some counterfactuals have an outcome but no steps.
     BranchSteps,
+    /// The trace is so long that only its last steps have pictures.
+    EarlyPictures,
     /// The cluster is too large for the metadata of each broker.
     Views,
 }
@@ -117,7 +123,7 @@ pub struct Step {
     pub lane: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub decision: Option<String>,
-    /// Whether it is no fault and has no decision, notes, changes or marks.
+    /// Whether it is no fault and has no decision, notes or changes.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub quiet: bool,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -133,22 +139,11 @@ pub struct Step {
     /// Earlier steps, each with its link in words.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub causes: Vec<(usize, String)>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub marks: Vec<Mark>,
     /// Brokers and partitions concerned, as `--only` selects them: `broker:1`, `partition:t-0`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<String>,
     #[serde(skip_serializing_if = "Cells::is_empty")]
     pub set: Cells,
-}
-
-/// A moment to see at a glance.
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-pub struct Mark {
-    pub kind: &'static str,
-    pub lane: usize,
-    /// Its record or its epoch.
-    pub what: String,
 }
 
 /// A message. `end` is the step in which it arrived or was lost.
@@ -175,6 +170,11 @@ pub struct Branch {
     pub outcome: &'static str,
     /// The outcome in words.
     pub says: String,
+    /// Whether it is the same steps with the fix of the trace's bug.
+    pub is_fix: bool,
+    /// The place of its pictures in the film, unless a limit kept them out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reel: Option<usize>,
     /// Its steps, unless a limit kept them out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub course: Option<Course>,

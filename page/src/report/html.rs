@@ -3,18 +3,18 @@
 use serde::Serialize;
 
 use super::data::{Report, Trace};
-use crate::document::{CARDS, DOM, Document, INERT, LAB, THEME};
+use crate::document::{DOM, Document, INERT, LAB, THEME, VIEWER};
 use crate::lesson::Lesson;
 
 /// The modules of the program. Each one imports only earlier ones.
 const MODULES: [&str; 10] = [
     DOM,
-    CARDS[1],
+    VIEWER[2],
     include_str!("../../assets/report/words.js"),
     include_str!("../../assets/report/trace.js"),
     include_str!("../../assets/report/address.js"),
-    include_str!("../../assets/report/diagram.js"),
-    include_str!("../../assets/report/brokers.js"),
+    include_str!("../../assets/report/steps.js"),
+    include_str!("../../assets/report/pictures.js"),
     include_str!("../../assets/report/panel.js"),
     include_str!("../../assets/report/tables.js"),
     include_str!("../../assets/report/main.js"),
@@ -30,7 +30,12 @@ pub fn traces_html(title: String, traces: Vec<Trace>) -> String {
     let document = Document {
         title: &report.title,
         policy: INERT,
-        styles: &[THEME, CARDS[0], include_str!("../../assets/report/style.css")],
+        styles: &[
+            THEME,
+            VIEWER[0],
+            VIEWER[1],
+            include_str!("../../assets/report/style.css"),
+        ],
         body: include_str!("../../assets/report/body.html"),
         modules: &MODULES,
     };

@@ -45,4 +45,6 @@ pub struct CounterfactualInput<'a> {
     pub skipped_steps: usize,
     /// Returns the cluster under other rules, each with a name. This is slow, so it is not called for a trace that is too long.
     pub other_rules: &'a dyn Fn() -> Vec<(String, Config)>,
+    /// Returns the cluster with the fix of the trace's bug, if that is known, and the changed rules in words.
+    pub fix: &'a dyn Fn() -> Option<(String, Config)>,
 }

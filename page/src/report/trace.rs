@@ -12,6 +12,9 @@ use super::course::CourseBuilder;
 use super::data::{LeftOut, Lost, Paragraph, Step, Story, Text, Trace, Violation};
 use super::input::{Analysis, TraceInput};
 use super::lanes::Lanes;
+use super::pictures::{SHOTS_MAX, add_reel};
+use crate::viewer::footage::{trace_footage, trace_partition};
+use crate::viewer::{Film, Size};
 
 /// Returns the data of a trace for a page, with the state after each step and with its explanations.
 pub fn explained_trace(input: &TraceInput<'_, '_>, analysis: Analysis<'_>) -> Trace {
@@ -44,6 +47,11 @@ fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &
         lanes: &lanes,
         filters: input.filters,
     };
+    let explanation = analysis.explanation.as_ref();
+    let (mut film, mut partition) = (Film::default(), None);
+    if tracker.is_some() {
+        partition = add_trace_reels(&mut film, input, explanation);
+    }
     let (start, mut steps) = builder.steps(tracker, 0, replayed.last());
     // This build does not repeat the later steps, so only their recorded text is available.
     steps.extend(file.steps.iter().skip(replayed.last()).map(|step| Step {
@@ -51,11 +59,15 @@ fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &
         recorded: true,
         ..Step::default()
     }));
-    let explanation = analysis.explanation.as_ref();
     let (branches, mut left_out) = match (explanation, analysis.counterfactuals) {
-        (Some(explanation), Some(counterfactuals)) => branches(&builder, explanation, counterfactuals),
+        (Some(explanation), Some(counterfactuals)) => {
+            branches(&builder, explanation, counterfactuals, &mut film, partition.as_deref())
+        }
         (None, _) | (_, None) => (Vec::new(), Vec::new()),
     };
+    if film.reels.first().is_some_and(|reel| reel.shots.len() > SHOTS_MAX) {
+        left_out.push(LeftOut::EarlyPictures);
+    }
     if !has_views(config) {
         left_out.push(LeftOut::Views);
     }
@@ -81,9 +93,25 @@ fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &
         steps,
         arrows: builder.arrows(0, replayed.last()),
         branches,
+        film,
         differs: input.difference.clone(),
         left_out,
     }
+}
+
+/// Adds the pictures of a trace in both sizes. Returns the partition that they show.
+fn add_trace_reels(
+    film: &mut Film,
+    input: &TraceInput<'_, '_>,
+    explanation: Option<&causality::Explanation>,
+) -> Option<String> {
+    let partition = trace_partition(input.setup, input.replayed, explanation);
+    let footage = trace_footage(input.setup, input.replayed, partition.as_deref(), explanation);
+    let title = sim_core::words::joined([input.name].into_iter().chain(partition.as_deref()), " · ");
+    for size in [Size::Wide, Size::Narrow] {
+        add_reel(film, &title, footage.clone(), 0..input.replayed.last(), size);
+    }
+    partition
 }
 
 /// Returns the record of a loss, if the trace has the step that makes the loss final.

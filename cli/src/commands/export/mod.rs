@@ -16,6 +16,7 @@ pub fn run(call: &mut Call<'_>, args: &Export) -> CommandResult {
     let text = match args.to {
         Target::KafkaCli => shell_script(&opened)?,
         Target::RustTest => rust_test::text(&opened),
+        Target::Svg => report::animated_svg(&opened, super::page::language(call).unwrap_or("en"))?,
         Target::Csv | Target::Mermaid | Target::Shiviz | Target::Perfetto => {
             let trace = report::diagram(&opened)?;
             match args.to {

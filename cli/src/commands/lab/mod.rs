@@ -76,7 +76,9 @@ impl Numbers {
 
 /// Returns the lab with its options in the order in which learners see them. Labs of the user keep the order of their file.
 fn as_shown(shelf: &LabFiles, numbers: Numbers) -> Lesson {
-    let lab = shelf.lab();
+    let lab = shelf
+        .lab()
+        .with_script_commands(&Plays::scenarios(shelf).unwrap_or_default());
     match numbers {
         Numbers::Shuffled if is_built_in(shelf) => lab.with_shuffled_options(),
         Numbers::Shuffled | Numbers::Old => lab,

@@ -11,7 +11,7 @@ use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use page::document::Page;
-use page::{Session, Simulator, orders_topic};
+use page::{PathLesson, Session, Simulator, Size, orders_topic};
 use sim_args::Lang;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::whole_file;
@@ -35,7 +35,9 @@ pub fn run(call: &mut Call<'_>, args: &sim_args::Page) -> CommandResult {
     let written = packed.write_all(&module::find(call.out, args.wasm.as_deref())?);
     let packed = written.and_then(|()| packed.finish()).expect("memory takes all bytes");
     let encoded = STANDARD.encode(packed);
+    let lesson = (args.scenario.is_none() && course.is_none()).then(first_lesson);
     let page = Page {
+        lesson: lesson.as_ref(),
         lang: language(call),
         session: Some(&session),
         show: Some(&show),
@@ -64,6 +66,11 @@ pub fn first_session(
         scenario = input::apply_overrides(scenario, "the cluster", &call.settings, |_| Ok(()), call.out)?;
     }
     Ok(Session::new(&scenario, seed))
+}
+
+/// Returns the lesson on whose picture a page opens, unless the user has given it a cluster.
+pub fn first_lesson() -> [PathLesson; 2] {
+    [Size::Wide, Size::Narrow].map(|size| PathLesson::of(1, size).expect("a test plays each lesson"))
 }
 
 /// Returns the language that the user has chosen. Without one, the browser decides.

@@ -87,11 +87,14 @@ impl Report for Steps<'_> {
         } = *self;
         let header = &opened.trace.header;
         let differs = opened.reach.parting.as_ref().map(Parting::difference);
+        let mut stream = page::report::trace_stream(&opened.built, replayed_trace, None);
+        stream.steps.retain(|step| step.step <= shown.to);
         let json = json!({
             "trace": opened.name,
             "scenario": opened.trace.scenario.name,
             "preset": header.preset,
             "steps": all(opened, replayed_trace, shown),
+            "stream": stream,
             "violated": header.violated.as_ref().filter(|violated| violated.step <= shown.to),
             "history": shown.history(replayed_trace).map(|history| history.json()),
             "differs": differs.map(|(step, recorded, now)| json!({ "step": step, "recorded": recorded, "now": now })),

@@ -35,6 +35,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve) -> CommandResult {
             ..Session::new(&scenario, args.seed)
         },
         first: first_session(call, scenario, args.scenario.is_none(), args.seed)?,
+        lesson: args.scenario.is_none().then(super::page::first_lesson),
         lang: language(call),
     };
     let refused = |why: std::io::Error| {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use page::document::Page;
-use page::{Session, Simulator, Step};
+use page::{PathLesson, Session, Simulator, Step};
 
 use super::form::Form;
 use super::http::{JSON, PendingRequest, Request, Response};
@@ -19,6 +19,8 @@ pub struct SimulatedPage {
     pub first: Session,
     /// The session that the commands of a form begin with. It has no orders.
     pub bare: Session,
+    /// The lesson that a new page opens with.
+    pub lesson: Option<[PathLesson; 2]>,
     pub lang: Option<&'static str>,
 }
 
@@ -50,6 +52,7 @@ impl SimulatedPage {
             lang: self.lang,
             session: Some(session),
             show: Some(&show),
+            lesson: self.lesson.as_ref().filter(|_| form.is_none()),
             plain: &plain,
             ..Page::default()
         };

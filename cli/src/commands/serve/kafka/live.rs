@@ -2,8 +2,9 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use page::Show;
 use page::document::Page;
+use page::{Show, Size};
+use serde::{Deserialize, Serialize};
 use sim_cluster::timeline::{Group, Track};
 use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Error};
@@ -33,6 +34,19 @@ impl LivePage {
             ..Page::default()
         };
         Ok(page.html())
+    }
+
+    /// Returns the viewer's pictures for a request such as `{"partition": "t-0", "at": null, "size": "wide"}`.
+    pub fn excerpt(&self, cluster: &Cluster, request: &str) -> Result<impl Serialize + use<>, Error> {
+        #[derive(Deserialize)]
+        struct Request {
+            partition: String,
+            at: Option<u64>,
+            size: Size,
+        }
+        let Request { partition, at, size } = serde_json::from_str(request).map_err(|why| Error(why.to_string()))?;
+        let stream = cluster.stream(&partition)?;
+        Ok(page::live_excerpt(stream, &partition, &self.scenario.preset, at, size))
     }
 
     /// Returns the last minutes of the cluster.

@@ -156,6 +156,7 @@ fn answer(cluster: &Cluster, live: &LivePage, waiting: PendingRequest, printer: 
         ("GET", "/status") => (JSON, cluster.status().map(json)),
         ("GET", "/lost") => (JSON, cluster.lost().map(json)),
         ("GET", "/") => (http::HTML, live.html(cluster)),
+        ("POST", "/excerpt") => (JSON, live.excerpt(cluster, body).map(json)),
         ("POST", "/live") => (JSON, live.show(cluster).map(json)),
         _ => {
             let body = "There are GET /, GET /status, GET /lost and POST /ctl.\n".to_owned();

@@ -1,0 +1,259 @@
+// Plays the lessons of the path, and the bugs of the catalogue. The picture is always the run that the text is about.
+import { Stage, prefersStill, viewsOf } from "../viewer/stage.js";
+import { Browser, flightList } from "./browser.js";
+import { fill, tag } from "./patch.js";
+import { fail, slowly, writeAddress } from "./session.js";
+import { viewer } from "./source.js";
+import { data, drawNow, state, update } from "./state.js";
+import { label, worded } from "./texts.js";
+
+/** @typedef {import("../viewer/stage.js").Words} Words */
+/** @typedef {{ text: Words, because: Words, isRight: boolean }} Choice */
+/** @typedef {{ plain?: string, term?: string, record?: [string, number | null] }} Piece */
+/**
+ * @typedef {object} Chapter
+ * @property {number} act
+ * @property {Words} headline
+ * @property {Record<string, Piece[]>} text
+ * @property {string[]} commands
+ * @property {import("./browser.js").Beat[]} beats
+ * @property {number} side
+ * @property {{ question: Words, options: Choice[] } | null} ask
+ */
+/** @typedef {{ number: number, titles: Words[], films: import("../viewer/stage.js").Film[], chapters: Chapter[] }} Lesson */
+
+/** The time for which a step stays after its motion, while the lesson plays by itself. */
+const READING_MS = 5_000;
+/** Number of the last moments of a step that are played. */
+const BEATS_MAX = 8;
+
+const stage = new Stage(/** @type {HTMLElement} */ (document.getElementById("path-stage")));
+const browser = new Browser(stage, () => Promise.reject(new Error("no source")));
+const seekInBrowser = stage.onSeek;
+stage.onSeek = (/** @type {number} */ position) => isBrowsing() && seekInBrowser?.(position);
+
+/** @type {Lesson | undefined} */
+let lesson;
+let size = "";
+/**
+ * The options that the learner has chosen, by step.
+ * @type {Map<number, Choice>}
+ */
+const chosen = new Map();
+/**
+ * The orders of the learner, while the lesson is left for single messages.
+ * @type {import("./browser.js").Intervention[] | undefined}
+ */
+let interventions;
+let isAutomatic = false;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let timer;
+
+function isBrowsing() {
+  return Boolean(state.bug) || interventions !== undefined;
+}
+
+/** Stops all motion, because the page shows something else. */
+export function leavePath() {
+  clearTimeout(timer);
+  browser.pause();
+  [isAutomatic, interventions] = [false, undefined];
+  update({ lesson: null, bug: null });
+}
+
+/**
+ * Opens a step of a lesson. Both count from 1.
+ * @param {number} number
+ */
+export async function openPath(number, step = 1) {
+  const wasShown = state.lesson !== null || state.bug !== null;
+  leavePath();
+  update({ lesson: number, course: null, isPlaying: false });
+  // The stage has a width only when it is visible.
+  if (!wasShown) drawNow();
+  size = stage.size();
+  const embedded = number === 1 && data.lesson?.[size === "wide" ? 0 : 1];
+  const opened = embedded || (await slowly("computing", viewer.ask({ lesson: [number, size] })).catch(fail));
+  if (state.lesson !== number) return;
+  if (!opened) return update({ lesson: lesson?.number ?? null });
+  if (opened.number !== lesson?.number) chosen.clear();
+  lesson = /** @type {Lesson} */ (opened);
+  return showStep(Math.min(Math.max(step, 1), lesson.chapters.length) - 1, false);
+}
+
+/** @param {string} name */
+export async function openBug(name) {
+  leavePath();
+  update({ bug: name, course: null, isPlaying: false });
+  drawNow();
+  [browser.excerpt, browser.load] = [undefined, (at, size) => viewer.ask({ excerpt: { source: { bug: name }, at, size } })];
+  if (!(await slowly("computing", browser.open(0))) && state.bug === name) update({ bug: null });
+}
+
+/**
+ * @param {number} at
+ * @param {boolean} isMoving
+ */
+function showStep(at, isMoving) {
+  if (!lesson) return;
+  clearTimeout(timer);
+  browser.pause();
+  interventions = undefined;
+  const { act, beats, side } = lesson.chapters[at];
+  const film = lesson.films[act];
+  const isContinued = isMoving && !prefersStill() && lesson.chapters[at - 1]?.act === act;
+  const played = isContinued ? beats.slice(-BEATS_MAX) : beats.slice(-1);
+  const next = (/** @type {number} */ beat) => {
+    const ms = stage.show(viewsOf(film, played[beat]), isContinued);
+    stage.root.dataset.still = String(beat + 1 === played.length);
+    if (beat + 1 < played.length) timer = setTimeout(() => next(beat + 1), ms);
+    else if (isAutomatic) timer = setTimeout(playOn, ms + READING_MS);
+  };
+  stage.side = side;
+  update({ step: at + 1 });
+  drawNow();
+  next(0);
+  if (isMoving && stage.root.getBoundingClientRect().top < 0) scrollTo(0, 0);
+  writeAddress();
+}
+
+/** Goes on by itself, up to a question or to the end. */
+function playOn() {
+  isAutomatic &&= state.step < (lesson?.chapters.length ?? 0) && !lesson?.chapters[state.step - 1].ask;
+  if (isAutomatic) showStep(state.step, true);
+  else update();
+}
+
+function togglePlaying() {
+  isAutomatic = !isAutomatic;
+  if (isAutomatic) showStep(state.step < (lesson?.chapters.length ?? 0) ? state.step : 0, true);
+  else showStep(state.step - 1, false);
+}
+
+/** @param {number} direction */
+function turn(direction) {
+  if (isBrowsing()) return browser.step(direction);
+  isAutomatic = false;
+  const at = state.step - 1 + direction;
+  if (direction > 0) chosen.delete(state.step - 1);
+  if (lesson?.chapters[at]) return showStep(at, direction > 0);
+  return at > 0 && state.lesson < (lesson?.titles.length ?? 0) && visitLesson(state.lesson + 1);
+}
+
+/** @param {number} number */
+export async function visitLesson(number) {
+  await openPath(number);
+  writeAddress(true);
+}
+
+/** @param {number} option */
+function answer(option) {
+  const choice = !isBrowsing() && lesson?.chapters[state.step - 1].ask?.options[option];
+  if (!choice) return;
+  chosen.set(state.step - 1, choice);
+  showStep(state.step, true);
+  document.querySelector("#path-text .next")?.closest("button")?.focus({ preventScroll: true });
+}
+
+/**
+ * Leaves the text, and goes through the run message by message.
+ * @param {import("./browser.js").Intervention} [intervention]
+ */
+async function browse(intervention) {
+  if (!lesson) return;
+  clearTimeout(timer);
+  const { act, beats } = lesson.chapters[state.step - 1];
+  const views = interventions ? browser.views() : viewsOf(lesson.films[act], beats[beats.length - 1]);
+  isAutomatic = false;
+  // A later order belongs to a future that no longer happens.
+  const earlier = (interventions ?? []).filter(({ atUs }) => !intervention || atUs <= intervention.atUs);
+  interventions = intervention ? [...earlier, intervention] : earlier;
+  const source = { lesson: { number: lesson.number, act, interventions } };
+  browser.load = (at, size) => viewer.ask({ excerpt: { source, at, size } });
+  await slowly("computing", browser.open(Math.max(intervention?.atUs ?? 0, views[stage.side].shot.position)));
+}
+
+/** @param {Piece} piece */
+function pieceOf({ plain, term, record }) {
+  if (record) return tag("span", { class: `chip ${record[1] === null ? "" : `epoch-${record[1]}`}` }, record[0]);
+  return term === undefined ? plain : tag("dfn", {}, term);
+}
+
+/**
+ * Returns `You chose X: why not. The answer is Y: why.`
+ * @param {Choice} choice
+ * @param {Choice[]} options
+ */
+function feedback(choice, options) {
+  const right = options.find(({ isRight }) => isRight) ?? choice;
+  const line = (/** @type {Choice} */ { text, because, isRight }, /** @type {string} */ key) => [
+    tag("b", { class: isRight ? "right" : "wrong", "aria-hidden": "true" }, isRight ? "✓" : "✕"),
+    tag("p", {}, tag("b", {}, label(key, worded(text))), " ", worded(because)),
+  ];
+  return tag("div", { class: "feedback" }, !choice.isRight && line(choice, "you-chose"), line(right, choice.isRight ? "is-right" : "the-answer"));
+}
+
+/** @param {Lesson} lesson */
+function stepText({ chapters, films, titles }) {
+  const at = Math.min(state.step, chapters.length) - 1;
+  const { headline, text, commands, ask, act, beats } = chapters[at];
+  const [choice, isLast] = [chosen.get(at - 1), at + 1 === chapters.length];
+  const option = (/** @type {Choice} */ { text }, /** @type {number} */ place) =>
+    tag("button", { click: () => answer(place) }, tag("b", {}, String(place + 1)), worded(text));
+  const next = isLast ? "next-lesson" : ask ? "skip" : "next";
+  return [
+    tag("div", { class: "dots" }, chapters.map((_, place) => tag("i", { class: place <= at ? "on" : undefined })), label("step-of", at + 1, chapters.length)),
+    tag("div", { "aria-live": "polite" },
+      tag("h2", {}, worded(headline)),
+      tag("p", { class: "lead" }, text[state.lang].map(pieceOf)),
+      choice && feedback(choice, chapters[at - 1].ask?.options ?? [])),
+    ask && tag("div", { class: "ask" }, tag("p", {}, worded(ask.question)), ask.options.map(option)),
+    flightList(viewsOf(films[act], beats[beats.length - 1])[stage.side], browse),
+    commands.length > 0 && tag("pre", { class: "script" }, commands.map((command) => `$ ${command}\n`).join("")),
+    !ask && tag("p", { class: "more" }, tag("button", { class: "link", click: () => browse() }, label("browse"))),
+    tag("div", { class: "go" },
+      tag("button", { disabled: at === 0, click: () => turn(-1) }, label("back")),
+      tag("button", { click: togglePlaying }, label(isAutomatic ? "stop-steps" : "play-steps")),
+      tag("button", { class: `next ${ask ? "quiet" : ""}`, disabled: isLast && state.lesson === titles.length, click: () => turn(1) }, label(next))),
+  ];
+}
+
+function browsingText() {
+  return [
+    tag("h2", {}, state.bug ?? label("message-by-message")),
+    tag("p", { class: "lead", "aria-live": "polite" }, browser.excerpt ? browser.caption() : label("computing")),
+    !state.bug && flightList(browser.views()[stage.side], browse),
+    !state.bug && tag("p", { class: "more" }, tag("button", { class: "link", click: () => showStep(state.step - 1, false) }, label("to-lesson"))),
+    browser.controls(),
+  ];
+}
+
+/** Draws the text beside the picture, and the lessons above it. */
+export function drawPath() {
+  const titles = lesson?.titles ?? data.lesson?.[0].titles ?? [];
+  const link = (/** @type {Words} */ title, /** @type {number} */ at) =>
+    tag("button", { "aria-current": at + 1 === state.lesson && "page", "aria-label": `${at + 1} · ${worded(title)}`, click: () => visitLesson(at + 1) },
+      String(at + 1), tag("span", {}, ` · ${worded(title)}`));
+  document.getElementById("path-lessons")?.setAttribute("aria-label", label("lessons"));
+  fill("path-lessons", titles.map(link));
+  fill("path-key", ["key-solid", "key-hollow"].map((key) => tag("span", {}, tag("i", { class: key }), label(key))), tag("span", {}, label("key-terms")));
+  if (isBrowsing()) fill("path-text", browsingText());
+  else fill("path-text", lesson && lesson.number === state.lesson ? stepText(lesson) : tag("h2", {}, label("computing")));
+}
+
+/** Draws the picture again, after a change of the language or of the width. */
+export function redrawPath() {
+  if (isBrowsing() && browser.excerpt) browser.open(browser.position());
+  else if (state.lesson && size !== stage.size()) openPath(state.lesson, state.step);
+  else if (stage.views.length > 0) stage.show(stage.views);
+}
+
+/** The keys of a lesson. */
+export const PATH_KEYS = {
+  ArrowRight: () => turn(1),
+  ArrowLeft: () => turn(-1),
+  " ": () => (isBrowsing() ? browser.play() : togglePlaying()),
+  1: () => answer(0),
+  2: () => answer(1),
+  3: () => answer(2),
+};

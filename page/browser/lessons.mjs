@@ -1,0 +1,149 @@
+// Plays the seven lessons and all labs to their ends, in both languages, and presses each of their buttons.
+//
+//     node lessons.mjs PAGE                      the test
+//     node lessons.mjs PAGE FOLDER [LOOK...]     a screenshot and a check with axe-core of each step of the seven lessons
+//
+// A look is such as 390-dark-ko. Without one, all eight are used.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { LOOKS, problems, withBrowser } from "./open.mjs";
+
+const [file, folder, ...looks] = process.argv.slice(2);
+const LESSONS = 7;
+/** The words of the feedback that introduce a wrong choice, and the right answer after it. */
+const FEEDBACK = { en: /You chose “.+”:.+The answer is “.+”:./s, ko: /고른 답 “.+”:.+정답 “.+”:./s };
+
+async function expectNoError(tab, where) {
+  assert.deepEqual(await tab.locator(".notice.error").allTextContents(), [], where);
+}
+
+/** Waits for the still picture of a step. */
+async function still(tab, lesson, step) {
+  await tab.locator(`#path-lessons button:nth-child(${lesson})[aria-current]`).waitFor();
+  await tab.locator(`.dots i.on:nth-of-type(${step}):not(:has(+ i.on))`).waitFor();
+  await tab.locator("#path-stage[data-still=true] .picture:visible").first().waitFor();
+}
+
+/** Chooses each option of a question. Exactly one is right, and the simulator has taken it from the run. */
+async function chooseAll(tab, lesson, step, lang) {
+  let rightCount = 0;
+  for (let option = 0; option < (await tab.locator(".ask button").count()); option += 1) {
+    await tab.locator(".ask button").nth(option).click();
+    await still(tab, lesson, step + 1);
+    if (await tab.locator(".feedback .wrong").count()) assert.match(await tab.textContent(".feedback"), FEEDBACK[lang]);
+    else rightCount += 1;
+    await tab.locator("#path-text .go button").first().click();
+    await still(tab, lesson, step);
+  }
+  assert.equal(rightCount, 1, `lesson ${lesson}, step ${step}`);
+}
+
+/** Presses Hold, Drop, and the link to single messages, and returns to the step after each. */
+async function leaveText(tab, lesson, step) {
+  const buttons = tab.locator("#path-text :is(.flights, .more) button");
+  for (let at = 0; at < (await buttons.count()); at += 1) {
+    await buttons.nth(at).click();
+    await tab.locator("#path-text:not(:has(.dots)) .go button:enabled").first().waitFor();
+    await expectNoError(tab, `lesson ${lesson}, step ${step}`);
+    await tab.locator("#path-text .more button").click();
+    await still(tab, lesson, step);
+  }
+}
+
+/** Calls a function at each step of the seven lessons. Only the button Next leads on. */
+async function walkPath(tab, visit) {
+  for (let lesson = 1; lesson <= LESSONS; lesson += 1) {
+    await still(tab, lesson, 1);
+    const count = await tab.locator(".dots i").count();
+    for (let step = 1; step <= count; step += 1) {
+      await still(tab, lesson, step);
+      await visit(lesson, step);
+      if (lesson < LESSONS || step < count) await tab.click("#path-text .next");
+    }
+  }
+}
+
+async function playPath(tab, lang) {
+  const asked = new Set();
+  await walkPath(tab, async (lesson, step) => {
+    await leaveText(tab, lesson, step);
+    if (await tab.locator(".ask").count()) await chooseAll(tab, lesson, step, lang).then(() => asked.add(lesson));
+  });
+  assert.equal(asked.size, LESSONS);
+}
+
+/** Answers all questions of the open lab, and presses each button that shows a picture. Returns the number of its steps. */
+function playLab(tab) {
+  return tab.evaluate(async () => {
+    const all = (selector) => [...document.querySelectorAll(selector)];
+    const stage = document.getElementById("lab-stage");
+    const drawn = async () => {
+      while (stage.dataset.passages === "" && all(".notice.error").length === 0) await new Promise((go) => setTimeout(go, 5));
+    };
+    while (all("#lab form, #lab .reveal").length > 0) {
+      await drawn();
+      const field = all("#lab form input")[0];
+      if (field) Object.assign(field, field.type === "radio" ? { checked: true } : { value: "1" });
+      all(field ? "#lab form button" : "#lab .reveal")[0].click();
+    }
+    for (const button of all("#lab figcaption button")) {
+      await drawn();
+      button.click();
+    }
+    await drawn();
+    return all("#lab .result").length;
+  });
+}
+
+async function playLabs(tab, address, lang) {
+  await tab.locator("#toolbar button").nth(1).click();
+  await tab.locator(".labs.operations button").first().waitFor();
+  const numbers = (await tab.locator(".labs.operations button").allTextContents()).map((title) => parseInt(title, 10));
+  await tab.keyboard.press("Escape");
+  for (const number of numbers) {
+    await tab.goto(`${address}#lab=${number}&lang=${lang}`);
+    await tab.locator("#lab #title", { hasText: new RegExp(`^${number} ·`) }).waitFor();
+    assert.ok((await playLab(tab)) > 0, `lab ${number}`);
+    await expectNoError(tab, `lab ${number}`);
+  }
+  return numbers.length;
+}
+
+/** A held fetch keeps the record from its commit. */
+async function holdFetch(tab, address) {
+  await tab.goto(`${address}#lesson=1&step=5&lang=en`);
+  await tab.getByRole("button", { name: /^Hold: Fetch/ }).click();
+  await tab.locator("#path-stage em", { hasText: "Writes stall" }).waitFor();
+  await tab.getByRole("button", { name: /^Release: Fetch/ }).click();
+  await tab.locator("#path-stage em", { hasText: "Writes work" }).waitFor();
+}
+
+async function takePictures(open, address, look) {
+  const [width, colorScheme, locale] = look.split("-");
+  const tab = await open(address, { viewport: { width: Number(width), height: 800 }, colorScheme, locale, reducedMotion: "reduce" });
+  const found = [];
+  await walkPath(tab, async (lesson, step) => {
+    const name = `lesson-${lesson}-${step}-${look}`;
+    await tab.screenshot({ path: join(folder, `${name}.png`), fullPage: true });
+    found.push(...(await problems(tab)).map((problem) => `${name}: ${problem}`));
+  });
+  await tab.close();
+  return found;
+}
+
+await withBrowser(file, async (open, address) => {
+  if (folder) {
+    const found = [];
+    for (const look of looks.length > 0 ? looks : LOOKS) found.push(...(await takePictures(open, address, look)));
+    assert.deepEqual(found, []);
+    return;
+  }
+  const play = async (locale) => {
+    const tab = await open(address, { locale, reducedMotion: "reduce" });
+    await playPath(tab, locale);
+    assert.deepEqual(await problems(tab), []);
+    console.log(`${locale}: ${LESSONS} lessons, ${await playLabs(tab, address, locale)} labs`);
+    await holdFetch(tab, address);
+  };
+  await Promise.all(["en", "ko"].map(play));
+});

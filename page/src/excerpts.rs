@@ -1,0 +1,239 @@
+//! Answers the viewer's requests: plays a session, a lesson, a lab or a bug with its stream, and returns some of its moments.
+
+use checker::causality::{AlternativeRules, Causality, Finding, Judge, explain, under};
+use checker::narrate::ReplayedTrace;
+use scenarios::bugs::{Catalogue, control};
+use serde::{Deserialize, Serialize};
+use sim_cluster::play::{Played, play_recorded};
+use sim_cluster::{AfterViolation, Intervention};
+use sim_core::words::joined;
+use sim_formats::build::build;
+use sim_stream::Stream;
+
+use crate::path::lesson_runs;
+use crate::player::Player;
+use crate::session::{Session, parse_scenario};
+use crate::show::Setup;
+use crate::viewer::Size;
+use crate::viewer::browse::{self, Excerpt, TitledRun};
+use crate::viewer::footage::{Footage, busiest_partition, trace_footage, trace_partition};
+use crate::words::{Words, release, say, verbatim};
+
+/// The runs to show.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum Source {
+    /// One partition of a session. Beside it, the same commands can run under another preset.
+    Session {
+        session: Box<Session>,
+        partition: String,
+        beside: Option<String>,
+    },
+    /// The runs of an act of a lesson, in which the learner holds or drops messages.
+    Lesson {
+        number: usize,
+        act: usize,
+        interventions: Vec<Intervention>,
+    },
+    /// The trace of a bug of the catalogue, beside the same steps with its fix.
+    Bug(String),
+}
+
+#[derive(Deserialize)]
+pub struct ExcerptRequest {
+    source: Source,
+    /// The position on the time axis that the learner looks at.
+    at: u64,
+    size: Size,
+}
+
+/// A part of a lab's play, between two labels of its script.
+#[derive(Deserialize)]
+struct PlayRange {
+    scenario: String,
+    caption: Words,
+    from: String,
+    to: String,
+}
+
+#[derive(Deserialize)]
+pub struct LabRequest {
+    plays: Vec<PlayRange>,
+    size: Size,
+}
+
+/// A row of the list of bugs.
+#[derive(Serialize)]
+pub struct BugSummary {
+    name: String,
+    title: String,
+    tickets: Vec<String>,
+}
+
+/// The runs of the last request. A learner asks for many moments of the same runs.
+#[derive(Default)]
+pub struct Excerpts {
+    last: Option<(Source, Vec<TitledRun>)>,
+    catalogue: Option<Catalogue>,
+}
+
+impl Excerpts {
+    pub fn around(&mut self, request: ExcerptRequest) -> Result<Excerpt, Words> {
+        let runs = match self.last.take() {
+            Some((source, runs)) if source == request.source => runs,
+            Some(_) | None => self.runs(&request.source)?,
+        };
+        let excerpt = browse::around(&runs, Some(request.at), size_for(&runs, request.size));
+        self.last = Some((request.source, runs));
+        Ok(excerpt)
+    }
+
+    pub fn bugs(&mut self) -> Vec<BugSummary> {
+        let bugs = self.catalogue().bugs.iter().filter(|bug| bug.regression.is_some());
+        let summaries = bugs.map(|bug| BugSummary {
+            name: bug.name.clone(),
+            title: bug.card.title.clone(),
+            tickets: bug.card.tickets.clone(),
+        });
+        summaries.collect()
+    }
+
+    fn catalogue(&mut self) -> &Catalogue {
+        self.catalogue
+            .get_or_insert_with(|| Catalogue::embedded().expect("a test checks the embedded catalogue"))
+    }
+
+    fn runs(&mut self, source: &Source) -> Result<Vec<TitledRun>, Words> {
+        match source {
+            Source::Session {
+                session,
+                partition,
+                beside,
+            } => {
+                let other = beside.clone().map(|preset| Session {
+                    preset: Some(preset),
+                    ..Session::clone(session)
+                });
+                [&**session]
+                    .into_iter()
+                    .chain(&other)
+                    .map(|session| session_run(session, partition))
+                    .collect()
+            }
+            Source::Lesson {
+                number,
+                act,
+                interventions,
+            } => lesson_runs(*number, *act, interventions),
+            Source::Bug(name) => bug_runs(self.catalogue(), name),
+        }
+    }
+}
+
+fn size_for(runs: &[TitledRun], wanted: Size) -> Size {
+    if runs.len() > 1 { Size::Narrow } else { wanted }
+}
+
+fn session_run(session: &Session, partition: &str) -> Result<TitledRun, Words> {
+    let mut run = Player::recording(partition).play(session)?;
+    let cluster = run.stage.cluster_mut();
+    Ok(TitledRun {
+        title: verbatim(release(&Setup::of(cluster.scenario()).preset)),
+        subtitle: verbatim(partition),
+        footage: Footage::new(std::mem::take(cluster.stream(Some(partition)))),
+    })
+}
+
+/// Returns the JSON of the moments of a live cluster around a time in microseconds, or else of the last ones.
+pub fn live_excerpt(
+    stream: Stream,
+    partition: &str,
+    preset: &str,
+    at: Option<u64>,
+    size: Size,
+) -> impl Serialize + use<> {
+    let run = TitledRun {
+        title: verbatim(release(preset)),
+        subtitle: verbatim(partition),
+        footage: Footage::new(stream),
+    };
+    browse::around(&[run], at, size)
+}
+
+fn bug_runs(catalogue: &Catalogue, name: &str) -> Result<Vec<TitledRun>, Words> {
+    let bug = catalogue
+        .find(name)
+        .and_then(|bug| Some((bug, bug.regression.as_ref()?)));
+    let (bug, trace) = bug.ok_or_else(|| say!("There is no bug `{name}`.", "`{name}` 버그는 없습니다."))?;
+    let built = trace.built().map_err(|refusal| verbatim(&refusal.message))?;
+    let replayed = ReplayedTrace::of(&built.config, built.initial().values(), &trace.decisions()).map_err(verbatim)?;
+    let violated = trace
+        .header
+        .violated
+        .as_ref()
+        .expect("the trace of a bug ends with its violation");
+    let finding = Finding {
+        property: violated.property.clone(),
+        about: violated.about.clone(),
+    };
+    let explanation = explain(&replayed, &Causality::of(&replayed), &finding, violated.step);
+    let partition = trace_partition(&built, &replayed, Some(&explanation));
+    let (property, reason) = (&violated.property, &violated.reason);
+    let mut runs = vec![TitledRun {
+        title: say!("With the bug", "버그가 있을 때"),
+        subtitle: say!("violates {property}: {reason}", "{property} 위반: {reason}"),
+        footage: trace_footage(&built, &replayed, partition.as_deref(), Some(&explanation)),
+    }];
+    let fixed = build(&control(bug), Some(trace.pace()))
+        .ok()
+        .filter(|_| !bug.card.safeguard.is_empty());
+    if let Some((fixed, judge)) = fixed.zip(Judge::named(property)) {
+        let rules = AlternativeRules::settled("the fix", &fixed.config);
+        let rerun = under(&replayed, &explanation, &rules, &judge);
+        let replayed = ReplayedTrace::outline(&fixed.config, &rules.initial, &rerun.decisions).map_err(verbatim)?;
+        let changes = joined(
+            bug.card.safeguard.iter().map(|(name, value)| format!("{name}={value}")),
+            ", ",
+        );
+        runs.push(TitledRun {
+            title: say!("With the fix", "수정한 뒤"),
+            subtitle: verbatim(format!("{changes}: {}", rerun.outcome.text(&explanation))),
+            footage: trace_footage(&fixed, &replayed, partition.as_deref(), None),
+        });
+    }
+    Ok(runs)
+}
+
+/// Returns the moments of one step of a lab. The plays are those of its tables, so they stop at a violation, too.
+pub fn of_lab(request: &LabRequest) -> Result<Excerpt, Words> {
+    let (mut runs, mut ranges) = (Vec::new(), Vec::new());
+    for play in request.plays.iter().take(2) {
+        let scenario = parse_scenario(&play.scenario)?;
+        let record = |partition| {
+            play_recorded(AfterViolation::Stop, &scenario, &[], partition).map_err(|refusal| verbatim(&refusal.message))
+        };
+        let (played, mut stream) = record(None)?;
+        let (from, to) = (action_at(&played, &play.from), action_at(&played, &play.to));
+        let partition = busiest_partition(&stream, from + 1..to + 1);
+        if played.built.config.partitions.len() > 1 {
+            stream = record(Some(partition.as_deref().unwrap_or_default()))?.1;
+        }
+        let footage = Footage::new(stream);
+        ranges.push(footage.index_after_action(from.min(to))..footage.index_after_action(to));
+        runs.push(TitledRun {
+            title: verbatim(joined([release(&scenario.preset)].into_iter().chain(partition), " · ")),
+            subtitle: play.caption.clone(),
+            footage,
+        });
+    }
+    Ok(browse::between(&runs, &ranges, size_for(&runs, request.size)))
+}
+
+/// Returns the number of the last action before a label. A play that has stopped earlier stays at its end.
+fn action_at(played: &Played, label: &str) -> usize {
+    match played.labels.get(label) {
+        Some(step) => *step,
+        None if label == "start" => 0,
+        None => played.decisions.len(),
+    }
+}

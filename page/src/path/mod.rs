@@ -1,0 +1,14 @@
+//! The first path of seven lessons. A lesson is a script that drives the viewer, so its picture is always its own run.
+//!
+//! | module | job |
+//! |---|---|
+//! | `chapters` | plays a lesson, and takes the pictures of each step |
+//! | `goal` | finds the fact at which a step stops, and checks the options of a question against the run |
+//! | `schema` | the files in `lessons/` |
+
+mod chapters;
+mod goal;
+mod schema;
+
+pub use chapters::PathLesson;
+pub(crate) use chapters::{lesson_runs, titles};

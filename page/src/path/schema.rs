@@ -1,0 +1,110 @@
+//! The file of a lesson: scenarios, and steps that each name the fact at which they stop.
+
+use std::collections::BTreeMap;
+
+use scenarios::lab::Playing;
+use serde::Deserialize;
+use sim_formats::scenario::syntax::ron_options;
+
+use super::goal::{Claim, Goal};
+use crate::viewer::draw::Layer;
+use crate::words::Words;
+
+const FILES: [&str; 7] = [
+    include_str!("../../lessons/1-one-write.ron"),
+    include_str!("../../lessons/2-the-isr.ron"),
+    include_str!("../../lessons/3-a-leader-dies.ron"),
+    include_str!("../../lessons/4-kip-101.ron"),
+    include_str!("../../lessons/5-two-histories.ron"),
+    include_str!("../../lessons/6-the-zombie.ron"),
+    include_str!("../../lessons/7-the-last-replica.ron"),
+];
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Script {
+    pub title: Words,
+    pub acts: Vec<Act>,
+}
+
+/// Steps that show the same one or two runs.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Act {
+    pub runs: Vec<Run>,
+    /// The label at which the pictures begin.
+    pub begin: String,
+    /// The milliseconds from there to the time that the strip calls 0.
+    pub zero_after_ms: u64,
+    /// The layers of the first picture.
+    pub layers: Vec<Layer>,
+    /// Times for the texts, by name: a run, and the facts at which the time begins and ends.
+    #[serde(default)]
+    pub durations: BTreeMap<String, (usize, Goal, Goal)>,
+    pub steps: Vec<ScriptStep>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Run {
+    pub play: Playing,
+    pub title: Words,
+    pub subtitle: Words,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ScriptStep {
+    pub headline: Words,
+    /// At most two sentences. `*term*` defines a term, `{m3}` is a record, and `{name}` one of the durations.
+    pub text: Words,
+    /// The fact at which each run stops. One goal stands for all runs.
+    pub until: Vec<Goal>,
+    /// The layers that appear with this step.
+    #[serde(default)]
+    pub adds: Vec<Layer>,
+    /// The record that the verdicts are about, from this step on.
+    #[serde(default)]
+    pub follow: Option<String>,
+    /// Whether the last picture has the causes of that record's fate.
+    #[serde(default)]
+    pub causes: bool,
+    /// Whether the last picture has the messages in flight, which the learner can hold or drop.
+    #[serde(default)]
+    pub flying: bool,
+    /// The run that a phone shows.
+    #[serde(default)]
+    pub side: usize,
+    /// The prediction before the next step.
+    #[serde(default)]
+    pub ask: Option<Prediction>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Prediction {
+    pub question: Words,
+    /// The run that decides it.
+    #[serde(default)]
+    pub run: usize,
+    pub options: Vec<Answer>,
+}
+
+/// An option. No file says which one is right: it is the one whose claim the run bears out.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Answer {
+    pub text: Words,
+    pub because: Words,
+    pub claims: Claim,
+}
+
+/// Returns the lesson with this number, from 1.
+pub fn script(number: usize) -> Option<Script> {
+    let text = FILES.get(number.checked_sub(1)?)?;
+    Some(
+        ron_options()
+            .from_str(text)
+            .unwrap_or_else(|why| panic!("lesson {number} is not valid: {why}")),
+    )
+}

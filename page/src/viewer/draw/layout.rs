@@ -1,0 +1,136 @@
+//! The places of rows and columns. They depend on the whole run, so that no row ever moves.
+
+use serde::Deserialize;
+use sim_stream::Party;
+
+use crate::viewer::footage::Footage;
+
+/// Number of followers for which a leader has bars.
+pub const BARS_MAX: usize = 4;
+pub const BAR_HEIGHT: i32 = 16;
+/// The height of one tier of the control plane.
+pub const TIER_HEIGHT: i32 = 42;
+
+/// The width for which a picture is drawn.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Size {
+    /// One run on a desktop.
+    #[default]
+    Wide,
+    /// One of two runs on a desktop, or one run on a phone.
+    Narrow,
+}
+
+/// A vertical range.
+#[derive(Clone, Copy, Debug)]
+pub struct Row {
+    pub top: i32,
+    pub height: i32,
+}
+
+impl Row {
+    pub fn middle(self) -> i32 {
+        self.top + self.height / 2
+    }
+
+    pub fn bottom(self) -> i32 {
+        self.top + self.height
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Layout {
+    pub size: Size,
+    pub width: i32,
+    pub height: i32,
+    /// The right edge of the rows. Messages fly beyond it.
+    pub lane_x: i32,
+    /// The left edge of the first column.
+    pub log_x: i32,
+    pub columns: usize,
+    pub column_width: i32,
+    pub tile_height: i32,
+    /// The room below a log, for bars or a note.
+    pub below_log: i32,
+    pub producer: Row,
+    pub brokers: Vec<Row>,
+    pub controller: Row,
+    /// The row of ZooKeeper, or the lower tier of a KRaft controller.
+    pub sessions: Option<Row>,
+    pub strip_top: i32,
+}
+
+impl Layout {
+    /// Lays out a run. `has_bars` reserves room for a leader's view of its followers.
+    pub fn new(size: Size, footage: &Footage, has_bars: bool, end_max: u32) -> Self {
+        let pick = |wide: i32, narrow: i32| if size == Size::Wide { wide } else { narrow };
+        let (lane_x, log_x) = (pick(534, 276), pick(138, 88));
+        let columns = end_max.clamp(4, pick(8, 5) as u32) as i32;
+        let tile_height = pick(44, 36);
+        let bars = footage.rows.len().saturating_sub(1).clamp(1, BARS_MAX) as i32;
+        let below_log = if has_bars { bars * BAR_HEIGHT + 2 } else { 18 };
+        let row_height = pick(26, 23) + tile_height + 8 + below_log;
+        let producer = Row { top: 1, height: 46 };
+        let first = producer.bottom() + 32;
+        let brokers = (0..footage.rows.len() as i32).map(|at| Row {
+            top: first + at * (row_height + 13),
+            height: row_height,
+        });
+        let controller = Row {
+            top: first + footage.rows.len() as i32 * (row_height + 13) + 2,
+            height: TIER_HEIGHT,
+        };
+        let control = footage.scene(0).control;
+        let has_sessions = control.has_zookeeper || !control.members.is_empty() || footage.has_faults;
+        let sessions = has_sessions.then_some(Row {
+            top: controller.bottom() + 6,
+            height: TIER_HEIGHT,
+        });
+        let strip_top = sessions.unwrap_or(controller).bottom() + 18;
+        Self {
+            size,
+            width: pick(812, 370),
+            height: strip_top + 60,
+            lane_x,
+            log_x,
+            columns: columns as usize,
+            column_width: ((lane_x - log_x - 12) / columns).min(96),
+            tile_height,
+            below_log,
+            producer,
+            brokers: brokers.collect(),
+            controller,
+            sessions,
+            strip_top,
+        }
+    }
+
+    /// Returns the first value for a wide picture, and the second one for a narrow one.
+    pub fn pick<T>(&self, wide: T, narrow: T) -> T {
+        if self.size == Size::Wide { wide } else { narrow }
+    }
+
+    /// Returns the left edge of a column.
+    pub fn column_x(&self, column: usize) -> i32 {
+        self.log_x + column as i32 * self.column_width
+    }
+
+    pub fn column_middle(&self, column: usize) -> i32 {
+        self.column_x(column) + self.column_width / 2
+    }
+
+    /// Returns the place of a party among the rows, from the top, and its row.
+    pub fn row_of(&self, footage: &Footage, party: &Party) -> Option<(usize, Row)> {
+        let count = self.brokers.len();
+        match party {
+            Party::Client(_) => Some((0, self.producer)),
+            Party::Broker(id) => {
+                let at = footage.rows.iter().position(|row| row == id)?;
+                Some((at + 1, self.brokers[at]))
+            }
+            Party::Controller => Some((count + 1, self.controller)),
+            Party::ZooKeeper => Some((count + 2, self.sessions?)),
+        }
+    }
+}

@@ -1,0 +1,330 @@
+//! Draws the log of each replica: its records, its holes, its high watermark, and a leader's bars for its followers.
+
+use std::ops::Range;
+
+use checker::losses::CopyLossCause;
+use checker::steps::LeaderState;
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
+use sim_stream::{Party, TimerKind};
+
+use super::control::time_left;
+use super::frame::{Frame, Layer};
+use super::layout::{BAR_HEIGHT, BARS_MAX};
+use super::shapes::{Font, Items, Rect, Svg, Tone};
+use crate::viewer::scene::Broker;
+use crate::words::{Words, say, verbatim};
+
+/// One replica in its row.
+struct Replica<'r> {
+    frame: &'r Frame<'r>,
+    id: BrokerId,
+    broker: &'r Broker,
+    /// The upper edge of its records.
+    top: i32,
+}
+
+/// The look of a tile.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fill {
+    /// The record is below the high watermark of this replica.
+    Solid,
+    Hollow,
+    Removed,
+}
+
+pub fn draw(frame: &Frame<'_>, items: &mut Items) {
+    let layout = frame.layout;
+    for (id, row) in frame.footage.rows.iter().zip(&layout.brokers) {
+        let Some(broker) = frame.scene.brokers.get(id) else {
+            continue;
+        };
+        let leading = broker.leading().filter(|_| frame.shows(Layer::Bars));
+        // The room for bars is empty in all other rows, so their logs move towards the middle.
+        let spare = if leading.is_some() {
+            0
+        } else {
+            (layout.below_log - 18) / 2
+        };
+        let replica = Replica {
+            frame,
+            id: *id,
+            broker,
+            top: row.top + layout.pick(26, 23) + spare,
+        };
+        replica.records(items);
+        replica.holes(items);
+        match leading {
+            Some(leader) => replica.bars(leader, items),
+            None => replica.note(items),
+        }
+        if broker.is_up() && frame.shows(Layer::Watermark) {
+            replica.watermark(leading.map_or(3, |_| layout.below_log + 4), items);
+        }
+    }
+}
+
+impl Replica<'_> {
+    fn middle(&self) -> i32 {
+        self.top + self.frame.layout.tile_height / 2
+    }
+
+    fn foot(&self) -> i32 {
+        self.top + self.frame.layout.tile_height
+    }
+
+    fn edge(&self, offset: Offset) -> i32 {
+        self.frame.layout.log_x + self.frame.columns.edge(offset, self.frame.layout.column_width)
+    }
+
+    fn records(&self, items: &mut Items) {
+        let (layout, log) = (self.frame.layout, &self.broker.log);
+        for (column, offsets) in self.frame.columns.0.iter().enumerate() {
+            let offsets = offsets.start.max(log.start.0)..offsets.end.min(log.end.0);
+            if offsets.is_empty() {
+                continue;
+            }
+            let (name, epochs) = self.content(&offsets);
+            let fill = if offsets.end <= log.high_watermark.0 {
+                Fill::Solid
+            } else {
+                Fill::Hollow
+            };
+            let mut shapes = tile(self.frame, &name, epochs, fill);
+            if self.frame.shows(Layer::Flush) {
+                let (half, y) = (layout.column_width / 2 - 7, layout.tile_height / 2 + 5);
+                let dots = if offsets.end <= log.flushed.0 {
+                    ""
+                } else {
+                    "stroke-dasharray='0 5'"
+                };
+                shapes.line(format_args!("M-{half} {y}H{half}"), Tone::Soft, 2, dots);
+            }
+            let key = format_args!("record{}:{}", self.id, offsets.start);
+            let opacity = if self.broker.is_up() { "1" } else { ".45" };
+            let item = items.add(key, layout.column_middle(column), self.middle());
+            item.group(format_args!("opacity='{opacity}'"), &shapes);
+        }
+    }
+
+    /// Returns the name of a record or the size of a fold, with its first and last epoch.
+    fn content(&self, offsets: &Range<u32>) -> (String, Option<(LeaderEpoch, LeaderEpoch)>) {
+        let records = self.broker.records.range(Offset(offsets.start)..Offset(offsets.end));
+        let records = records.map(|(_, record)| record);
+        let ends = records.clone().next().zip(records.clone().next_back());
+        let name = match (offsets.len(), ends) {
+            (1, Some((record, _))) => record.name.clone(),
+            (count @ ..1_000, _) => format!("×{count}"),
+            (count @ ..1_000_000, _) => format!("×{}k", count / 1_000),
+            (count, _) => format!("×{}M", count / 1_000_000),
+        };
+        (name, ends.map(|(first, last)| (first.epoch, last.epoch)))
+    }
+
+    fn holes(&self, items: &mut Items) {
+        let layout = self.frame.layout;
+        let shown = self
+            .broker
+            .holes()
+            .filter_map(|hole| Some((self.frame.columns.of(hole.record.offset)?, hole)));
+        let mut shown: Vec<_> = shown.collect();
+        shown.sort_by_key(|(column, hole)| (*column, std::cmp::Reverse(hole.at)));
+        shown.dedup_by_key(|(column, _)| *column);
+        for (column, hole) in &shown {
+            let key = format_args!("hole{}:{}", self.id, hole.record.offset);
+            let shapes = items.add(key, layout.column_middle(*column), self.middle());
+            let rect = Rect::centred(layout.column_width - 8, layout.tile_height - 2);
+            shapes.framed(
+                rect,
+                6,
+                Tone::BadSoft,
+                Tone::Bad,
+                "stroke-width='1.6' stroke-dasharray='4 3'",
+            );
+            let font = Font::new(11, Tone::Bad).centred();
+            shapes.cross(0, -6, 5, Tone::Bad);
+            shapes.text(
+                0,
+                layout.tile_height / 2 - 5,
+                font.fitted(&hole.record.name, rect.width - 2),
+                font,
+            );
+        }
+        // The last record tips out of the log, if there is room beside it.
+        if let Some((column, hole)) = shown.last().filter(|(column, _)| column + 1 < layout.columns) {
+            let epoch = hole.record.epoch;
+            let shapes = tile(self.frame, &hole.record.name, Some((epoch, epoch)), Fill::Removed);
+            let item = items.add(
+                format_args!("fallen{}", self.id),
+                layout.column_middle(column + 1) + 2,
+                self.middle(),
+            );
+            let angle = if layout.column_width > 60 { 10 } else { 20 };
+            let style = format_args!(
+                "class='tip' style='--from:-{}px;--angle:{angle}deg'",
+                layout.column_width
+            );
+            item.group(style, &shapes);
+        }
+    }
+
+    fn watermark(&self, overhang: i32, items: &mut Items) {
+        let (layout, offset) = (self.frame.layout, self.broker.log.high_watermark);
+        let x = self.edge(offset);
+        let font = Font::new(11, Tone::Card).bold().centred();
+        let name = layout.pick(
+            say!("high watermark {offset}", "하이워터마크 {offset}"),
+            verbatim(format!("HW {offset}")),
+        );
+        let width = font.width_of(&name) + 12;
+        let is_cause = |cause: &CopyLossCause| matches!(cause, CopyLossCause::OwnHighWatermark { .. });
+        let tone = if self.broker.holes().any(|hole| is_cause(&hole.cause)) {
+            Tone::Bad
+        } else {
+            Tone::Ink
+        };
+        let (top, height) = (layout.pick(-21, -19), 16);
+        let committed = items.add(format_args!("committed{}", self.id), layout.log_x + 3, self.top + top);
+        committed.rect(Rect::new(0, 0, x - layout.log_x - 3, height), 4, Tone::Track);
+        if x - layout.log_x > width + 76 {
+            committed.words(7, 12, &say!("committed", "커밋됨"), Font::new(11, Tone::Soft));
+        }
+        // The flag points to the committed records. Without room there, it points the other way.
+        let left = if x - layout.log_x >= width { 1 - width } else { -1 };
+        let shapes = items.add(format_args!("watermark{}", self.id), x, self.top);
+        shapes.line(
+            format_args!("M0 {}V{}", top + 2, layout.tile_height + overhang),
+            tone,
+            2,
+            "",
+        );
+        shapes.rect(Rect::new(left, top, width, height), 3, tone);
+        shapes.words(left + width / 2, top + 12, &name, font);
+    }
+
+    fn bars(&self, leader: &LeaderState, items: &mut Items) {
+        let (layout, scene) = (self.frame.layout, self.frame.scene);
+        for (at, (follower, end)) in (0..).zip(leader.followers.iter().take(BARS_MAX)) {
+            let y = self.foot() + 9 + at * BAR_HEIGHT;
+            let length = end.map_or(0, |end| self.edge(end) - layout.log_x - 3).max(0);
+            let is_in_sync = leader.isr.contains(follower);
+            let shapes = items.add(format_args!("bar{}:{follower}", self.id), layout.log_x + 3, y);
+            shapes.rect(
+                Rect::new(0, 0, length, 14),
+                3,
+                if is_in_sync { Tone::Isr } else { Tone::Track },
+            );
+            shapes.rect(
+                Rect::new(length - 2, 0, 3, 14),
+                0,
+                if is_in_sync { Tone::IsrTag } else { Tone::Edge },
+            );
+            let offset = end.map_or_else(|| "?".to_owned(), |end| end.to_string());
+            let wide = say!(
+                "sees broker {follower} at {offset}",
+                "브로커 {follower}: 오프셋 {offset}"
+            );
+            let name = layout.pick(wide, say!("broker {follower}", "브로커 {follower}"));
+            let font = Font::new(11, if is_in_sync { Tone::Ink } else { Tone::Soft });
+            // The name stands in the bar, or else behind it. It must not cross the line of the high watermark.
+            let (room, watermark) = (
+                font.width_of(&name) + 12,
+                self.edge(self.broker.log.high_watermark) - layout.log_x - 3,
+            );
+            let is_free = |left: i32| !(left + 6..left + room).contains(&watermark);
+            let x = 6 + match (room <= length && is_free(0), is_free(length)) {
+                (true, _) => 0,
+                (false, true) => length,
+                (false, false) => watermark,
+            };
+            shapes.words(x, 11, &name, font);
+            let (own, other) = (Party::Broker(self.id), Party::Broker(*follower));
+            let is_silent = scene.is_silent(*follower, &own) || scene.is_cut(&own, &other);
+            let timer = scene.timers.get(&(TimerKind::Lag, *follower));
+            if let Some(timer) = timer.filter(|timer| is_in_sync && is_silent && timer.owner == own) {
+                let (share, seconds) = time_left(timer, self.frame.framing.now);
+                let key = format_args!("lag{}:{follower}", self.id);
+                items
+                    .add_timer(key, layout.lane_x - 20, y + 7, share)
+                    .ring(6, Tone::Bad);
+                let left = layout.pick(
+                    say!("{seconds} s of lag left", "남은 시간 {seconds}초"),
+                    say!("{seconds} s", "{seconds}초"),
+                );
+                let shapes = items.add_early(
+                    format_args!("lag-left{}:{follower}", self.id),
+                    layout.lane_x - 31,
+                    y + 11,
+                );
+                shapes.words(0, 0, &left, Font::new(11, Tone::Bad).bold().ending());
+            }
+        }
+    }
+
+    fn note(&self, items: &mut Items) {
+        if let Some((note, tone)) = self.note_text() {
+            let layout = self.frame.layout;
+            let shapes = items.add(format_args!("note{}", self.id), layout.log_x + 3, self.foot() + 20);
+            shapes.words(0, 0, &note, Font::new(layout.pick(13, 11), tone).bold());
+        }
+    }
+
+    fn note_text(&self) -> Option<(Words, Tone)> {
+        let followed = self.frame.framing.followed.filter(|_| self.broker.leading().is_some());
+        if let Some(name) = followed.filter(|name| self.frame.scene.lost_record(name).is_some() && name.len() <= 8) {
+            return Some((say!("leads without {name}", "{name} 없이 리더가 됨"), Tone::Bad));
+        }
+        let note = match self.broker.holes().last()?.cause {
+            CopyLossCause::OwnHighWatermark { .. } => say!("cut at its own watermark", "자기 워터마크에서 자름"),
+            CopyLossCause::Divergence { .. } => say!("cut to match the leader", "리더에 맞춰 자름"),
+            CopyLossCause::Power => say!("not flushed, so lost", "플러시 전이라 사라짐"),
+            CopyLossCause::Wipe | CopyLossCause::Otherwise => say!("lost with the disk", "디스크와 함께 사라짐"),
+        };
+        Some((note, Tone::Bad))
+    }
+}
+
+/// Returns a record or a fold around the origin. Its colour is that of its last epoch.
+fn tile(frame: &Frame<'_>, name: &str, epochs: Option<(LeaderEpoch, LeaderEpoch)>, fill: Fill) -> Svg {
+    let layout = frame.layout;
+    let rect = Rect::centred(layout.column_width - 6, layout.tile_height);
+    let last = epochs.map(|(_, last)| frame.footage.hue(last));
+    let colour = last.map_or(Tone::Edge, Tone::Epoch);
+    let mut shapes = Svg::default();
+    let ink = match fill {
+        Fill::Solid => {
+            shapes.rect(rect, 7, last.map_or(Tone::Soft, Tone::Epoch));
+            last.map_or(Tone::Card, Tone::OnEpoch)
+        }
+        Fill::Hollow | Fill::Removed => {
+            let (tone, ink) = if fill == Fill::Hollow {
+                (colour, Tone::Ink)
+            } else {
+                (Tone::Bad, Tone::Bad)
+            };
+            shapes.rect(rect, 7, Tone::Card);
+            let inner = Rect::centred(rect.width - 2, rect.height - 2);
+            shapes.framed(inner, 6, tone, tone, "stroke-width='2' fill-opacity='.12'");
+            ink
+        }
+    };
+    let sizes = [layout.pick(19, 14), 14, Font::SIZE_MIN].map(|size| Font::new(size, ink).bold().centred());
+    let font = sizes
+        .into_iter()
+        .find(|font| font.width(name) <= rect.width - 4)
+        .unwrap_or(sizes[2]);
+    shapes.text(0, layout.pick(1, 0), font.fitted(name, rect.width - 2), font);
+    let epoch = epochs.map(|(LeaderEpoch(first), LeaderEpoch(last))| match rect.width {
+        _ if first != last => verbatim(format!("e{first}–{last}")),
+        60.. => say!("epoch {last}", "에포크 {last}"),
+        _ => verbatim(format!("e{last}")),
+    });
+    if let Some(epoch) = epoch {
+        shapes.words(
+            0,
+            rect.height / 2 - 6,
+            &epoch,
+            Font::new(layout.pick(12, 11), ink).centred(),
+        );
+    }
+    shapes
+}

@@ -1,0 +1,61 @@
+//! Draws one picture. Each node is a row, each offset a column, and the colour of a record or a leader is its leader epoch.
+//!
+//! | module | job |
+//! |---|---|
+//! | `brokers`, `logs` | the cards of brokers with the frame of the ISR; their records, watermarks and bars |
+//! | `producer`, `control` | the first row; the controller, ZooKeeper and the sessions |
+//! | `lane`, `causes` | messages and cut links; the causes of a loss, which take their place |
+//! | `strip` | the leaders and the fate of writes over time |
+//! | `frame`, `layout`, `columns` | the inputs of a picture, the places of its rows, and the offsets of its columns |
+//! | `shapes` | SVG |
+
+mod brokers;
+mod causes;
+mod columns;
+mod control;
+mod frame;
+mod lane;
+mod layout;
+mod logs;
+mod producer;
+mod shapes;
+mod strip;
+
+pub use frame::{Axis, Framing, Layer};
+pub use lane::flying;
+pub use layout::{Layout, Size};
+pub use shapes::Item;
+#[cfg(not(target_arch = "wasm32"))]
+pub use shapes::{Font, Svg, Tone};
+pub use strip::strip_edges;
+
+use columns::Columns;
+use frame::Frame;
+use shapes::Items;
+
+use super::footage::Footage;
+use super::scene::Scene;
+
+/// Returns the items of a picture, from the back to the front.
+pub fn picture(footage: &Footage, scene: &Scene, layout: &Layout, axis: &Axis, framing: Framing<'_>) -> Vec<Item> {
+    let rows: Vec<_> = footage.rows.iter().filter_map(|id| scene.brokers.get(id)).collect();
+    let frame = Frame {
+        footage,
+        scene,
+        layout,
+        axis,
+        framing,
+        columns: Columns::new(scene, &rows, layout.columns),
+    };
+    let mut items = Items::default();
+    brokers::draw(&frame, &mut items);
+    producer::draw(&frame, &mut items);
+    logs::draw(&frame, &mut items);
+    control::draw(&frame, &mut items);
+    strip::draw(&frame, &mut items);
+    match framing.followed.filter(|_| framing.shows_causes) {
+        Some(record) => causes::draw(&frame, record, &mut items),
+        None => lane::draw(&frame, &mut items),
+    }
+    items.0
+}

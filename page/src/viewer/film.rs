@@ -1,0 +1,203 @@
+//! The pictures of some runs, as a page gets them. Most items stay the same from one picture to the next, so each is stored once.
+
+use std::collections::BTreeMap;
+
+use models::message::Lane;
+use models::terms::ids::Node;
+use serde::Serialize;
+use sim_stream::Party;
+
+use super::captions::{self, Mood};
+use super::draw::{self, Axis, Framing, Layout, Size};
+use super::footage::Footage;
+use super::scene::{Position, Scene};
+use crate::words::Words;
+
+/// The distinct values of one kind. The JSON is their list, and a value is named by its place in it.
+#[derive(Clone, Debug, Serialize)]
+#[serde(transparent)]
+pub(crate) struct Table<T> {
+    pub(crate) values: Vec<T>,
+    #[serde(skip)]
+    places: BTreeMap<T, usize>,
+}
+
+impl<T> Default for Table<T> {
+    fn default() -> Self {
+        Self {
+            values: Vec::new(),
+            places: BTreeMap::new(),
+        }
+    }
+}
+
+impl<T: Clone + Ord> Table<T> {
+    fn place_of(&mut self, value: T) -> usize {
+        *self.places.entry(value).or_insert_with_key(|value| {
+            self.values.push(value.clone());
+            self.values.len() - 1
+        })
+    }
+}
+
+/// The key, the place of the markup, x, y, the share of its ring, and whether it moves early.
+pub(crate) type StoredItem = (String, usize, i32, i32, u8, bool);
+
+/// Pictures of one or more runs.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Film {
+    pub(crate) markup: Table<String>,
+    pub(crate) items: Table<StoredItem>,
+    /// Sentences in English and Korean.
+    pub(crate) texts: Table<(String, String)>,
+    pub(crate) reels: Vec<Reel>,
+}
+
+/// The pictures of one run in one size.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Reel {
+    pub(crate) title: Words,
+    subtitle: Words,
+    pub(crate) width: i32,
+    pub(crate) height: i32,
+    /// The top, the left end and the right end of the strip of time, and the positions at both ends.
+    strip: (i32, i32, i32, Position, Position),
+    pub(crate) shots: Vec<Shot>,
+}
+
+/// One picture. Its texts are places in [`Film::texts`].
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Shot {
+    pub(crate) items: Vec<usize>,
+    /// The number of the last action.
+    pub(crate) step: usize,
+    pub(crate) position: Position,
+    pub(crate) mood: Mood,
+    pub(crate) verdict: usize,
+    pub(crate) caption: usize,
+    pub(crate) description: usize,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) flying: Vec<FlyingMessage>,
+}
+
+/// A message that a learner can hold or drop.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct FlyingMessage {
+    name: usize,
+    connection: (Node, Node, Lane),
+    /// The time of an order about it. Several messages can arrive in one microsecond, so this precedes the picture if it can.
+    at_us: u64,
+    is_held: bool,
+    /// The model heals no link of a client.
+    can_release: bool,
+}
+
+/// Walks through a run, and adds pictures to one reel.
+pub(crate) struct Camera<'f> {
+    pub(crate) footage: &'f Footage,
+    pub(crate) scene: Scene,
+    layout: Layout,
+    axis: Axis,
+    reel: usize,
+}
+
+/// The heading and the look of a reel.
+pub(crate) struct ReelSetup {
+    pub(crate) title: Words,
+    pub(crate) subtitle: Words,
+    pub(crate) size: Size,
+    pub(crate) axis: Axis,
+    /// Whether any picture has the bars of a leader.
+    pub(crate) has_bars: bool,
+    /// The greatest log end offset of this run and of the one beside it, so that both have the same columns.
+    pub(crate) end_max: u32,
+}
+
+impl Film {
+    /// Adds an empty reel, and returns a camera before the first step.
+    pub(crate) fn begin_reel<'f>(&mut self, footage: &'f Footage, setup: ReelSetup) -> Camera<'f> {
+        let layout = Layout::new(setup.size, footage, setup.has_bars, setup.end_max);
+        let (left, right) = draw::strip_edges(&layout);
+        let range = &setup.axis.range;
+        self.reels.push(Reel {
+            title: setup.title,
+            subtitle: setup.subtitle,
+            width: layout.width,
+            height: layout.height,
+            strip: (layout.strip_top, left, right, *range.start(), *range.end()),
+            shots: Vec::new(),
+        });
+        Camera {
+            footage,
+            scene: footage.scene(0),
+            layout,
+            axis: setup.axis,
+            reel: self.reels.len() - 1,
+        }
+    }
+
+    fn text(&mut self, words: Words) -> usize {
+        self.texts.place_of((words.en, words.ko))
+    }
+}
+
+impl Camera<'_> {
+    /// Returns the place of its reel in the film.
+    pub(crate) fn reel(&self) -> usize {
+        self.reel
+    }
+
+    /// Lets the steps happen up to this index.
+    pub(crate) fn advance(&mut self, index: usize) {
+        self.footage.advance(&mut self.scene, index);
+    }
+
+    /// Adds a picture of the current scene, and returns its place in the reel.
+    pub(crate) fn shoot(&self, film: &mut Film, framing: Framing<'_>) -> usize {
+        let (footage, scene) = (self.footage, &self.scene);
+        let mut items = Vec::new();
+        for item in draw::picture(footage, scene, &self.layout, &self.axis, framing) {
+            let markup = film.markup.place_of(item.shapes.into_markup());
+            items.push(
+                film.items
+                    .place_of((item.key, markup, item.x, item.y, item.share, item.is_early)),
+            );
+        }
+        let mut flying = Vec::new();
+        // An order needs a time, and a message within one process has no link.
+        let can_intervene = framing.shows_flying && !framing.shows_causes && footage.has_clock();
+        for message in
+            draw::flying(footage, scene).filter(|message| can_intervene && message.connection.0 != message.connection.1)
+        {
+            flying.push(FlyingMessage {
+                name: film.text(captions::message(message)),
+                connection: message.connection,
+                at_us: framing
+                    .now
+                    .saturating_sub(1)
+                    .max(footage.flights[&message.id].sent_at + 1),
+                is_held: scene.is_cut(&message.from, &message.to),
+                can_release: ![&message.from, &message.to]
+                    .iter()
+                    .any(|party| matches!(party, Party::Client(_))),
+            });
+        }
+        let (mood, verdict) = captions::verdict(footage, scene, framing.followed, framing.shows_causes);
+        let shot = Shot {
+            items,
+            step: scene.step,
+            position: framing.now,
+            mood,
+            verdict: film.text(verdict),
+            caption: film.text(captions::step(footage, scene)),
+            description: film.text(captions::description(footage, scene)),
+            flying,
+        };
+        let shots = &mut film.reels[self.reel].shots;
+        shots.push(shot);
+        shots.len() - 1
+    }
+}

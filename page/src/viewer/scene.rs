@@ -1,0 +1,314 @@
+//! The state of one partition and of its cluster after some steps of a stream.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use checker::losses::{CopyLossCause, LostCopy};
+use checker::steps::{LeaderState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
+use models::decisions::partition_change::Choice;
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
+use sim_stream::availability::Writes;
+use sim_stream::{
+    Cause, Change, ControlPlane, Decision, Fact, Log, MessageId, Party, Record, State, Step, Timer, TimerKind,
+};
+
+/// Number of records of a log, and of acknowledgements, that a scene keeps.
+const RECORDS_MAX: usize = 256;
+
+/// A place on the time axis: microseconds, or the number of a step if the run has no clock.
+pub type Position = u64;
+
+pub fn position_of(step: &Step) -> Position {
+    step.time_us.unwrap_or(step.step as u64)
+}
+
+/// The way in which a process has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Crash,
+    PowerLoss,
+    /// A clean shutdown, a halt, or an end before the stream.
+    Other,
+}
+
+/// A record that a log no longer has.
+#[derive(Clone, Debug)]
+pub struct Hole {
+    pub record: Record,
+    pub cause: CopyLossCause,
+    pub at: Position,
+}
+
+/// A broker with its replica.
+#[derive(Clone, Debug, Default)]
+pub struct Broker {
+    pub process: ProcessState,
+    /// The last end of its process.
+    pub ended: Option<(Ending, Position)>,
+    pub replica: ReplicaState,
+    /// The offsets of its log. The records are in `records`.
+    pub log: Log,
+    pub records: BTreeMap<Offset, Record>,
+    /// The records that it has removed, and has not fetched again.
+    pub removed: Vec<Hole>,
+    /// The last time at which it left the ISR.
+    pub left_isr: Option<Position>,
+}
+
+impl Broker {
+    pub fn is_up(&self) -> bool {
+        self.process.stage != ProcessStage::Down
+    }
+
+    /// Returns its view of the partition, if it runs and considers itself the leader.
+    pub fn leading(&self) -> Option<&LeaderState> {
+        match &self.replica.role {
+            ReplicaRole::Leader(leader) if self.is_up() => Some(leader),
+            ReplicaRole::Leader(_) | ReplicaRole::Follower { .. } | ReplicaRole::Offline => None,
+        }
+    }
+
+    pub fn record(&self, name: &str) -> Option<&Record> {
+        self.records.values().rfind(|record| record.name == name)
+    }
+
+    /// Returns the removed records whose offsets are still empty.
+    pub fn holes(&self) -> impl Iterator<Item = &Hole> {
+        self.removed.iter().filter(|hole| hole.record.offset >= self.log.end)
+    }
+
+    fn apply_log(&mut self, log: &Log) {
+        let first_new = log.appended.first().map_or(log.end, |record| record.offset);
+        self.records.split_off(&first_new);
+        self.records = self.records.split_off(&log.start);
+        for record in &log.appended {
+            self.removed.retain(|hole| hole.record != *record);
+            self.records.insert(record.offset, record.clone());
+        }
+        while self.records.len() > RECORDS_MAX {
+            self.records.pop_first();
+        }
+        self.log = Log {
+            appended: Vec::new(),
+            ..*log
+        };
+    }
+}
+
+/// A successful response to a producer.
+#[derive(Clone, Debug)]
+pub struct Acknowledgement {
+    pub record: String,
+    pub offset: Offset,
+    pub at: Position,
+}
+
+/// An acknowledged record that is gone.
+#[derive(Clone, Debug)]
+pub struct LostRecord {
+    pub record: String,
+    pub offset: Offset,
+    pub copies: Vec<LostCopy>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Election {
+    pub leader: BrokerId,
+    pub choice: Choice,
+    pub at: Position,
+}
+
+/// Everything that a picture shows.
+#[derive(Clone, Debug, Default)]
+pub struct Scene {
+    /// The number of steps of the stream that have happened.
+    pub index: usize,
+    /// The number of the last action in its run.
+    pub step: usize,
+    pub position: Position,
+    pub brokers: BTreeMap<BrokerId, Broker>,
+    pub decision: Option<Decision>,
+    pub election: Option<Election>,
+    pub writes: Writes,
+    pub control: ControlPlane,
+    pub cuts: BTreeMap<Party, Vec<Party>>,
+    pub timers: BTreeMap<(TimerKind, BrokerId), Timer>,
+    pub flying: BTreeSet<MessageId>,
+    /// The `acks` of the last record that a producer had to send.
+    pub acks: Option<&'static str>,
+    pub waiting: Vec<String>,
+    /// The last record that a producer gave up, until the next one is offered.
+    pub failed: Option<String>,
+    pub acknowledged: Vec<Acknowledgement>,
+    lost: Vec<LostRecord>,
+}
+
+impl Scene {
+    pub fn at_start(start: &Step) -> Self {
+        let mut scene = Self::default();
+        scene.apply(start);
+        scene.index = 0;
+        scene
+    }
+
+    /// Lets the next step of the stream happen.
+    pub fn apply(&mut self, step: &Step) {
+        self.index += 1;
+        self.step = step.step;
+        self.position = position_of(step);
+        step.changes
+            .iter()
+            .for_each(|change| self.apply_change(change, &step.cause));
+        step.facts.iter().for_each(|fact| self.apply_fact(fact));
+        self.flying.extend(step.sent.iter().map(|message| message.id));
+        for id in step.delivered().chain(step.dropped.iter().copied()) {
+            self.flying.remove(&id);
+        }
+        for timer in &step.timers {
+            self.timers.insert((timer.kind, timer.subject), timer.clone());
+        }
+    }
+
+    fn apply_change(&mut self, change: &Change, cause: &Cause) {
+        let at = self.position;
+        match (&change.node, &change.state) {
+            (Party::Broker(id), State::Process(process)) => {
+                let broker = self.brokers.entry(*id).or_default();
+                if broker.is_up() && process.stage == ProcessStage::Down {
+                    broker.ended = Some((ending(cause), at));
+                }
+                broker.process = *process;
+            }
+            (Party::Broker(id), State::Replica(replica)) => {
+                self.brokers.entry(*id).or_default().replica = replica.clone()
+            }
+            (Party::Broker(id), State::Log(log)) => self.brokers.entry(*id).or_default().apply_log(log),
+            (_, State::Decision(decision)) => {
+                let isr_before = self.isr().to_vec();
+                self.decision.clone_from(decision);
+                for id in isr_before {
+                    if !self.isr().contains(&id) {
+                        self.brokers.entry(id).or_default().left_isr = Some(at);
+                    }
+                }
+            }
+            (_, State::Writes(writes)) => self.writes = *writes,
+            (_, State::Control(control)) => self.control = control.clone(),
+            (from, State::CutFrom(others)) => {
+                self.cuts.insert(from.clone(), others.clone());
+            }
+            (node, State::Process(_) | State::Replica(_) | State::Log(_)) => panic!("{node} is no broker"),
+        }
+    }
+
+    fn apply_fact(&mut self, fact: &Fact) {
+        let at = self.position;
+        match fact {
+            Fact::Offered { record, acks, .. } => {
+                (self.acks, self.failed) = (Some(*acks), None);
+                self.waiting.push(record.clone());
+                keep_last(&mut self.waiting);
+            }
+            Fact::Acknowledged { record, offset, .. } => {
+                self.waiting.retain(|waiting| waiting != record);
+                let (record, offset) = (record.clone(), *offset);
+                self.acknowledged.push(Acknowledgement { record, offset, at });
+                keep_last(&mut self.acknowledged);
+            }
+            Fact::Failed { record, .. } => {
+                self.waiting.retain(|waiting| waiting != record);
+                self.failed = Some(record.clone());
+            }
+            Fact::Removed {
+                broker, record, cause, ..
+            } => {
+                let removed = &mut self.brokers.entry(*broker).or_default().removed;
+                let (record, cause) = (record.clone(), cause.clone());
+                removed.push(Hole { record, cause, at });
+                keep_last(removed);
+            }
+            Fact::Elected { leader, choice, .. } => {
+                let (leader, choice) = (*leader, *choice);
+                self.election = Some(Election { leader, choice, at });
+            }
+            Fact::Lost {
+                record, offset, copies, ..
+            } => self.lost.push(LostRecord {
+                record: record.clone(),
+                offset: *offset,
+                copies: copies.clone(),
+            }),
+            Fact::Committed { .. } => {}
+        }
+    }
+
+    /// Returns the ISR in the controller's metadata.
+    pub fn isr(&self) -> &[BrokerId] {
+        self.decision.as_ref().map_or(&[], |decision| &decision.isr)
+    }
+
+    /// Returns the controller's leader with its epoch, if that broker works as the leader.
+    pub fn working_leader(&self) -> Option<(BrokerId, LeaderEpoch)> {
+        let leader = self
+            .decision
+            .as_ref()?
+            .leader
+            .filter(|_| self.writes != Writes::NoLeader)?;
+        Some((leader, self.brokers.get(&leader)?.replica.leader_epoch))
+    }
+
+    /// Returns true if packets from one party to the other are dropped.
+    pub fn is_cut(&self, from: &Party, to: &Party) -> bool {
+        self.cuts.get(from).is_some_and(|others| others.contains(to))
+    }
+
+    /// Returns true if a broker cannot send anything to this party.
+    pub fn is_silent(&self, id: BrokerId, to: &Party) -> bool {
+        let stage = self.brokers.get(&id).map(|broker| broker.process.stage);
+        let is_stopped = matches!(stage, Some(ProcessStage::Down | ProcessStage::Paused));
+        is_stopped || self.is_cut(&Party::Broker(id), to)
+    }
+
+    /// Returns the acknowledged records that a leader has lacked, unless the present leader has them.
+    pub fn lost(&self) -> impl Iterator<Item = &LostRecord> {
+        let leader = self
+            .decision
+            .as_ref()
+            .and_then(|decision| self.brokers.get(&decision.leader?));
+        let is_back = move |lost: &LostRecord| leader.is_some_and(|leader| leader.record(&lost.record).is_some());
+        self.lost.iter().filter(move |lost| !is_back(lost))
+    }
+
+    /// Returns true if two running replicas have different records below their high watermarks.
+    pub fn has_diverged(&self) -> bool {
+        let mut committed: BTreeMap<Offset, &Record> = BTreeMap::new();
+        let running = self.brokers.values().filter(|broker| broker.is_up());
+        let mut records = running.flat_map(|broker| broker.records.range(..broker.log.high_watermark));
+        records.any(|(offset, record)| committed.entry(*offset).or_insert(record).name != record.name)
+    }
+
+    pub fn lost_record(&self, name: &str) -> Option<&LostRecord> {
+        self.lost().find(|lost| lost.record == name)
+    }
+
+    /// Returns the leader epoch of a record that a log has, or had.
+    pub fn epoch_of(&self, name: &str) -> Option<LeaderEpoch> {
+        self.brokers.values().find_map(|broker| {
+            let removed = broker.removed.iter().map(|hole| &hole.record);
+            let mut all = broker.records.values().chain(removed);
+            all.find(|record| record.name == name).map(|record| record.epoch)
+        })
+    }
+}
+
+fn ending(cause: &Cause) -> Ending {
+    match cause {
+        Cause::Fault(Event::Kill(_)) => Ending::Crash,
+        Cause::Fault(Event::Power(_) | Event::PowerAll) => Ending::PowerLoss,
+        _ => Ending::Other,
+    }
+}
+
+fn keep_last<T>(items: &mut Vec<T>) {
+    items.drain(..items.len().saturating_sub(RECORDS_MAX));
+}

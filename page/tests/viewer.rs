@@ -1,0 +1,174 @@
+//! Tests the lessons and the pictures of the viewer through the requests of the page.
+
+use page::Simulator;
+use serde_json::{Value, json};
+
+fn ask(simulator: &mut Simulator, request: &Value) -> Value {
+    let mut response: Value = serde_json::from_str(&simulator.answer(&request.to_string())).unwrap();
+    assert!(response["error"].is_null(), "{request}: {}", response["error"]);
+    response["ok"].take()
+}
+
+fn lesson(number: usize) -> Value {
+    ask(&mut Simulator::default(), &json!({"lesson": [number, "wide"]}))
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().unwrap()
+}
+
+fn entry<'v>(table: &'v Value, place: &Value) -> &'v Value {
+    &table[usize::try_from(place.as_u64().unwrap()).unwrap()]
+}
+
+/// One picture of a film.
+struct Picture<'v> {
+    film: &'v Value,
+    shot: &'v Value,
+}
+
+impl<'v> Picture<'v> {
+    fn of(film: &'v Value, beat: &Value, run: usize) -> Self {
+        let shot = entry(&film["reels"][run]["shots"], &beat["shots"][run]);
+        Self { film, shot }
+    }
+
+    /// Returns the still picture of a step, which counts from 1.
+    fn of_step(lesson: &'v Value, step: usize, run: usize) -> Self {
+        let chapter = &lesson["chapters"][step - 1];
+        Self::of(
+            entry(&lesson["films"], &chapter["act"]),
+            list(&chapter["beats"]).last().unwrap(),
+            run,
+        )
+    }
+
+    fn last(excerpt: &'v Value, run: usize) -> Self {
+        Self::of(&excerpt["film"], list(&excerpt["beats"]).last().unwrap(), run)
+    }
+
+    fn text(&self, part: &str) -> &'v str {
+        entry(&self.film["texts"], &self.shot[part])[0].as_str().unwrap()
+    }
+
+    fn shapes(&self) -> impl Iterator<Item = &'v str> {
+        let items = list(&self.shot["items"])
+            .iter()
+            .map(|place| entry(&self.film["items"], place));
+        items.map(|item| entry(&self.film["markup"], &item[1]).as_str().unwrap())
+    }
+
+    fn has(&self, text: &str) -> bool {
+        self.shapes().any(|shapes| shapes.contains(text))
+    }
+}
+
+#[test]
+fn each_lesson_has_a_question_and_the_run_bears_out_one_option() {
+    let titles = ask(&mut Simulator::default(), &json!({"path": null}));
+    assert_eq!(list(&titles).len(), 7);
+    for number in 1..=7 {
+        let lesson = lesson(number);
+        let questions = list(&lesson["chapters"]).iter().map(|chapter| &chapter["ask"]);
+        let options: Vec<&[Value]> = questions
+            .filter_map(|ask| Some(&ask["options"].as_array()?[..]))
+            .collect();
+        assert_eq!(options.len(), 1, "lesson {number}");
+        assert_eq!(options[0].iter().filter(|option| option["isRight"] == true).count(), 1);
+    }
+}
+
+#[test]
+fn the_pictures_show_what_their_lessons_say() {
+    for (number, step, verdicts) in [
+        (2, 1, &["Writes work"][..]),
+        (2, 3, &["Writes stall"]),
+        (2, 6, &["Writes refused"]),
+        (3, 4, &["No leader", "Writes work"]),
+        (4, 6, &["m3 is lost", "m3 survives"]),
+        (5, 5, &["Logs differ", "m2 is lost"]),
+        (5, 9, &["Logs differ", "m3 is lost"]),
+        (6, 7, &["m4 is lost"]),
+        (7, 4, &["1 live copy", "m2 is lost"]),
+        (7, 6, &["m2 survives"]),
+    ] {
+        let lesson = lesson(number);
+        let verdict = |run| Picture::of_step(&lesson, step, run).text("verdict");
+        let shown: Vec<&str> = (0..verdicts.len()).map(verdict).collect();
+        assert_eq!(shown, verdicts, "lesson {number}, step {step}");
+    }
+}
+
+#[test]
+fn records_of_two_successive_leaders_have_two_colours() {
+    // The epochs are 0 and 3, because two decisions in between had no working leader.
+    let lesson = lesson(5);
+    let picture = Picture::of_step(&lesson, 5, 0);
+    let has_tile = |record: &str, colour: &str| {
+        let mut tiles = picture
+            .shapes()
+            .filter(|shapes| shapes.contains(&format!(">{record}<")));
+        tiles.any(|shapes| shapes.contains(colour))
+    };
+    assert!(has_tile("m2", "--v-e0") && has_tile("m3", "--v-e1"));
+}
+
+#[test]
+fn messages_have_the_names_of_their_control_plane() {
+    let lesson = lesson(3);
+    let zookeeper = Picture::of_step(&lesson, 6, 0);
+    assert!(zookeeper.has("LeaderAndIsr") && zookeeper.has("setData"));
+    assert!(Picture::of_step(&lesson, 3, 1).has("ChangeRecord"));
+}
+
+#[test]
+fn a_held_fetch_stalls_the_write_and_a_dropped_one_is_sent_again() {
+    let lesson = lesson(1);
+    let fetch = &Picture::of_step(&lesson, 5, 0).shot["flying"][0];
+    for (kind, is_acknowledged) in [("hold", false), ("drop", true)] {
+        let order = json!({"atUs": fetch["atUs"], "kind": kind, "connection": fetch["connection"]});
+        let source = json!({"lesson": {"number": 1, "act": 0, "interventions": [order]}});
+        let request = json!({"excerpt": {"source": source, "at": fetch["atUs"], "size": "wide"}});
+        let excerpt = ask(&mut Simulator::default(), &request);
+        let soon = fetch["atUs"].as_u64().unwrap() + 5_000_000;
+        let pictures = list(&excerpt["beats"])
+            .iter()
+            .map(|beat| Picture::of(&excerpt["film"], beat, 0));
+        let mut early = pictures.filter(|picture| picture.shot["position"].as_u64().unwrap() < soon);
+        assert_eq!(
+            early.any(|picture| picture.text("caption").contains("m3 is acknowledged")),
+            is_acknowledged,
+            "{kind}"
+        );
+    }
+}
+
+#[test]
+fn each_bug_opens_and_its_last_picture_is_no_good_one() {
+    let mut simulator = Simulator::default();
+    let bugs = ask(&mut simulator, &json!({"bugs": null}));
+    let mut with_fix = 0;
+    for name in list(&bugs).iter().map(|bug| &bug["name"]) {
+        let request = json!({"excerpt": {"source": {"bug": name}, "at": u32::MAX, "size": "wide"}});
+        let excerpt = ask(&mut simulator, &request);
+        assert_eq!(Picture::last(&excerpt, 0).shot["mood"], "bad", "{name}");
+        with_fix += list(&excerpt["film"]["reels"]).len() - 1;
+    }
+    // The others are risks that Kafka accepts, and have no fix.
+    assert_eq!((list(&bugs).len(), with_fix), (122, 115));
+}
+
+#[test]
+fn the_value_of_a_record_is_no_markup() {
+    let mut simulator = Simulator::default();
+    let mut session = ask(&mut simulator, &json!({"brokers": 3}));
+    session["orders"] = Value::Null;
+    session["steps"] = json!([{"at": 1_000, "line": ".produce orders-0 '<b>'"}]);
+    let source = json!({"session": {"session": session, "partition": "orders-0"}});
+    let excerpt = ask(
+        &mut simulator,
+        &json!({"excerpt": {"source": source, "at": 0, "size": "wide"}}),
+    );
+    let picture = Picture::last(&excerpt, 0);
+    assert!(picture.has("&lt;b&gt;") && !picture.has("<b>"));
+}
