@@ -239,7 +239,7 @@ fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
         "{film}"
     );
     let pictures = served.ask_at("POST", "/excerpt", &host, r#"{"partition":"orders-0","size":"wide"}"#);
-    assert!(pictures.contains("broker 1: down"), "{pictures}");
+    assert!(pictures.contains("Broker 1: down"), "{pictures}");
     assert!(
         served
             .ask_at("POST", "/excerpt", &host, "{")
