@@ -102,3 +102,17 @@ fn the_program_of_a_page_shows_every_step() {
         assert!(opened.stdout.contains(&heading), "{heading}\n{}", opened.stdout);
     }
 }
+
+#[test]
+fn a_bug_and_a_known_defect_have_a_run_with_their_fix() {
+    let folder = Folder::new();
+    for (trace, has_fix) in [
+        ("scenarios/bugs/kip-101/regression.trace.ron", true),
+        ("docs/findings/stranded-isr.trace.ron", true),
+        ("docs/findings/late-proposal.trace.ron", false),
+    ] {
+        let ran = folder.sim(&["report", &root().join(trace).to_string_lossy(), "--out", "a.html"]);
+        assert_eq!(ran.code, 0, "{}", ran.stderr);
+        assert_eq!(folder.read("a.html").contains("the fix ("), has_fix, "{trace}");
+    }
+}

@@ -198,3 +198,15 @@ fn a_loss_names_the_deleted_copy_and_the_rule() {
         assert!(last.contains(text), "{last}");
     }
 }
+
+#[test]
+fn a_lost_majority_is_named() {
+    let scenario = r#"(name: "c", control: KraftCombined(nodes: [1, 2, 3]), brokers: [1, 2, 3],
+        topics: [(name: "t", assignment: [[1, 2, 3]])])"#;
+    let mut session = ask(json!({"paste": scenario}))["session"].take();
+    session["steps"] = json!([{"at": 3_000, "line": "docker kill kafka2 kafka3"}]);
+    let show = ask(json!({"play": session}));
+    assert!(!verdict(&show, 2_000).to_string().contains("majority"));
+    let later = verdict(&show, 20_000).to_string();
+    assert!(later.contains("no majority"), "{later}");
+}

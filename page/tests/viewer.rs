@@ -172,3 +172,29 @@ fn the_value_of_a_record_is_no_markup() {
     let picture = Picture::last(&excerpt, 0);
     assert!(picture.has("&lt;b&gt;") && !picture.has("<b>"));
 }
+
+#[test]
+fn a_fetch_that_is_held_in_a_session_stalls_its_writes() {
+    let mut simulator = Simulator::default();
+    let mut session = ask(&mut simulator, &json!({"brokers": 3}));
+    session["until"] = json!(20_000);
+    let source = json!({"session": {"session": session, "partition": "orders-0"}});
+    let excerpt = ask(
+        &mut simulator,
+        &json!({"excerpt": {"source": source, "at": 0, "size": "wide"}}),
+    );
+    let shots = list(&excerpt["film"]["reels"][0]["shots"]).iter();
+    let name = |message: &Value| entry(&excerpt["film"]["texts"], &message["name"])[0].to_string();
+    let mut flying = shots.filter_map(|shot| shot["flying"].as_array()).flatten();
+    let fetch = flying.find(|message| name(message).contains("Fetch (")).unwrap();
+    // The same simulator plays both sessions, so it must not continue the run without the order.
+    let mut stalls = |session: &Value| {
+        let show = ask(&mut simulator, &json!({"play": session}));
+        list(&show["verdicts"])
+            .iter()
+            .any(|change| change[1]["level"] == "stalled")
+    };
+    assert!(!stalls(&session));
+    session["interventions"] = json!([{"atUs": fetch["atUs"], "kind": "hold", "connection": fetch["connection"]}]);
+    assert!(stalls(&session));
+}
