@@ -63,6 +63,7 @@ fn reason_to_ignore(verb: &Verb, flag: Rules<'_>) -> Option<&'static str> {
         (Verb::Ctl(_), _) => Some("the cluster keeps the rules that `sim serve` has given it"),
         (
             Verb::Run(_)
+            | Verb::Test(_)
             | Verb::Shell(_)
             | Verb::Serve(_)
             | Verb::Page(_)

@@ -3,13 +3,14 @@
 
 use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use crate::exit::Exit;
 use crate::output::to_stderr;
 
 static STOP_REQUESTED: AtomicBool = AtomicBool::new(false);
+static TERMINATED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 /// Whether the command has seen the request to stop.
 static SEEN: (Mutex<bool>, Condvar) = (Mutex::new(false), Condvar::new());
 /// Maximum time until the command must see the request. Commands that check less often have no partial results.
@@ -33,13 +34,20 @@ pub fn install_handler() {
     }
 }
 
+/// Lets SIGTERM stop the command as Ctrl-C does, because `kill` and `docker stop` end a server with it.
+pub fn also_on_termination() {
+    if let Err(why) = signal_hook::flag::register(signal_hook::consts::SIGTERM, Arc::clone(&TERMINATED)) {
+        to_stderr(format_args!("warning: SIGTERM will not stop cleanly: {why}\n"));
+    }
+}
+
 fn seen() -> MutexGuard<'static, bool> {
     SEEN.0.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Returns true if the command should stop.
 pub fn is_requested() -> bool {
-    let asked = STOP_REQUESTED.load(Ordering::Relaxed);
+    let asked = STOP_REQUESTED.load(Ordering::Relaxed) || TERMINATED.load(Ordering::Relaxed);
     if asked {
         *seen() = true;
         SEEN.1.notify_all();

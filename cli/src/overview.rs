@@ -16,7 +16,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
     (
         "Clusters and tables",
         &[
-            "run", "shell", "serve", "ctl", "autopsy", "audit", "plan", "lag", "whence", "describe", "graph",
+            "run", "shell", "serve", "ctl", "test", "autopsy", "audit", "plan", "lag", "whence", "describe", "graph",
         ],
     ),
     ("With real Kafka", &["confirm", "record"]),

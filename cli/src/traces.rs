@@ -64,6 +64,30 @@ pub fn session(given: &str) -> Result<Session, CallError> {
     Session::parse(&text).map_err(|why| of_session(given, &why))
 }
 
+/// Says first if a command reads a session that is cut short, or whose replay differs. Returns true then.
+pub fn report_doubts(verb: &sim_args::Verb, call: &mut Call<'_>) -> bool {
+    use sim_args::Verb::{Explain, Replay, Report, Shrink};
+    let given = match verb {
+        Replay(args) => std::slice::from_ref(&args.trace),
+        Explain(args) => std::slice::from_ref(&args.trace),
+        Shrink(args) => std::slice::from_ref(&args.trace),
+        Report(args) => &args.traces,
+        _ => &[],
+    };
+    let sessions = given
+        .iter()
+        .filter(|given| is_session(given))
+        .filter_map(|given| session(given).ok());
+    let doubts: Vec<String> = sessions.flat_map(|session| session.doubts()).collect();
+    for doubt in &doubts {
+        match call.settings.format() {
+            crate::output::Format::Human => call.out.line(format_args!("INCOMPLETE: {doubt}")),
+            _ => call.out.problems(&[Diagnostic::warning(Kind::Trace, doubt.clone())]),
+        }
+    }
+    !doubts.is_empty()
+}
+
 /// Returns the refusal for an error in a session.
 pub fn of_session(given: &str, why: &wire::Error) -> CallError {
     Diagnostic::error(Kind::Trace, format!("{given}: {why}")).into()

@@ -45,6 +45,7 @@ mod shell;
 mod stalls;
 mod suggestions;
 mod tidy;
+mod trials;
 mod typed_commands;
 mod verdicts;
 mod workers;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::repository::{contains_word, files, read};
 
-const CRATES: [&str; 11] = [
+const CRATES: [&str; 12] = [
     "crates",
     "autopsy",
     "sim-core",
@@ -12,6 +12,7 @@ const CRATES: [&str; 11] = [
     "checker",
     "scenarios",
     "wire",
+    "kafka-sim-test",
     "real",
     "page",
     "cli",

@@ -5,7 +5,7 @@ use crate::repository::{files, read};
 /// The folders of the crates, from the lowest layer to the highest. ARCHITECTURE.md shows the same layers.
 const LAYERS: &[&[&str]] = &[
     &["sim-core"],
-    &["crates/search", "crates/http"],
+    &["crates/search", "crates/http", "crates/judge"],
     &["models", "crates/text", "crates/specs"],
     &["checker", "crates/tools"],
     &["crates/formats", "crates/explorer", "crates/stream"],
@@ -14,8 +14,8 @@ const LAYERS: &[&[&str]] = &[
     &["crates/conform", "crates/args"],
     &["crates/shell"],
     &["wire", "autopsy"],
-    &["scenarios"],
-    &["page", "real"],
+    &["scenarios", "kafka-sim-test"],
+    &["page", "real", "crates/trial"],
     &["cli", "benches"],
 ];
 

@@ -8,16 +8,17 @@ use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEnc
 use models::coordinator::TxnResult;
 use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
-use sim_cluster::external::BATCH_RECORDS_MAX;
-use sim_core::Span;
+use models::message::Acks;
+use models::terms::ids::RecordId;
+use sim_cluster::external::{BATCH_RECORDS_MAX, BatchProducer, ExternalBatch, KeyDigest};
 
-use crate::clock::milliseconds;
-use crate::compression::decompress;
+use crate::compression::{compress, decompress};
 
 /// The bytes before the first record.
 const HEADER_BYTES: usize = 61;
 /// Bits of the attributes.
 const COMPRESSED: i16 = 0b111;
+const LOG_APPEND_TIME: i16 = 1 << 3;
 const TRANSACTIONAL: i16 = 1 << 4;
 const CONTROL: i16 = 1 << 5;
 
@@ -31,10 +32,6 @@ pub(crate) struct Batch {
     pub(crate) count: u32,
     /// The id and the numbers of an idempotent producer.
     pub(crate) producer: Option<(i64, Numbered)>,
-    /// The end of a transaction, with the epoch of its coordinator.
-    pub(crate) marker: Option<(TxnResult, i32)>,
-    /// The virtual time at which a leader has got it from a producer.
-    pub(crate) appended: Option<Span>,
 }
 
 /// A record of a batch without compression.
@@ -90,35 +87,31 @@ impl Batch {
             max_timestamp,
             count: count.unsigned_abs(),
             producer: (id >= 0).then_some((id, Numbered { epoch, first, last })),
-            marker: None,
-            appended: None,
         };
-        if !batch.is_compressed() {
-            let timestamps: Vec<i64> = batch.records().map(|record| record.timestamp).collect();
-            if timestamps.len() != batch.count as usize {
-                return Err(ResponseError::InvalidRecord);
-            }
-            // Some clients leave this field of the header empty.
-            batch.max_timestamp = timestamps.into_iter().fold(max_timestamp, i64::max);
+        // Kafka reads each record, also of a compressed batch. One that cannot be unpacked has none.
+        let timestamps: Vec<i64> = batch.decompressed().records().map(|record| record.timestamp).collect();
+        if timestamps.len() != batch.count as usize {
+            return Err(ResponseError::InvalidRecord);
         }
+        // Some clients leave this field of the header empty.
+        batch.max_timestamp = timestamps.into_iter().fold(max_timestamp, i64::max);
         Ok(batch)
     }
 
-    /// Returns a batch with these keys and values. They have no timestamps.
-    pub(crate) fn of_records(records: impl Iterator<Item = (Option<Bytes>, Option<Bytes>)>) -> Self {
+    /// Returns a batch with these keys and values, which all have one timestamp.
+    pub(crate) fn of_records(records: impl Iterator<Item = (Option<Bytes>, Option<Bytes>)>, timestamp: i64) -> Self {
         let records: Vec<Record> = (0..)
             .zip(records)
-            .map(|(at, (key, value))| record(at, key, value))
+            .map(|(at, (key, value))| Record {
+                timestamp,
+                ..record(at, key, value)
+            })
             .collect();
         Self::encoded(&records)
     }
 
     /// Returns the control batch that ends a transaction. Kafka: `EndTransactionMarker`.
-    pub(crate) fn of_marker(
-        Marker { producer, outcome }: Marker,
-        coordinator_epoch: i32,
-        time: sim_core::Instant,
-    ) -> Self {
+    pub(crate) fn of_marker(Marker { producer, outcome }: Marker, coordinator_epoch: i32, timestamp: i64) -> Self {
         // Key and value begin with version 0.
         let key = vec![0, 0, 0, u8::from(outcome == TxnResult::Commit)];
         let value = [&[0, 0][..], &coordinator_epoch.to_be_bytes()].concat();
@@ -127,13 +120,10 @@ impl Batch {
             control: true,
             producer_id: producer.id,
             producer_epoch: producer.epoch,
-            timestamp: milliseconds(time),
+            timestamp,
             ..record(0, Some(key.into()), Some(value.into()))
         };
-        Self {
-            marker: Some((outcome, coordinator_epoch)),
-            ..Self::encoded(&[record])
-        }
+        Self::encoded(&[record])
     }
 
     fn encoded(records: &[Record]) -> Self {
@@ -156,6 +146,53 @@ impl Batch {
 
     pub(crate) fn is_transactional(&self) -> bool {
         self.attributes & TRANSACTIONAL != 0
+    }
+
+    /// Returns the part of the batch that the simulated brokers read.
+    pub(crate) fn for_cluster(&self, first: RecordId, acks: Acks) -> ExternalBatch {
+        let opened = self.decompressed();
+        let mut keys = Vec::new();
+        if opened.records().any(|record| record.key.is_some()) {
+            keys.extend(opened.records().map(|record| KeyDigest::of(record.key, record.value)));
+        }
+        ExternalBatch {
+            first,
+            count: self.count,
+            acks,
+            bytes: self.size() as u32,
+            producer: self.producer.map(|(id, numbered)| BatchProducer {
+                id,
+                epoch: numbered.epoch,
+                sequence: numbered.first,
+                is_transactional: self.is_transactional(),
+                timestamp: self.max_timestamp,
+            }),
+            keys,
+        }
+    }
+
+    /// Returns the batch with another codec (`compression.type` of a topic).
+    pub(crate) fn with_codec(self, codec: i16) -> Self {
+        if self.attributes & COMPRESSED == codec {
+            return self;
+        }
+        let packed = compress(codec, &self.decompressed().bytes[HEADER_BYTES..]);
+        self.rewritten(self.attributes & !COMPRESSED | codec, &packed, self.count)
+    }
+
+    /// Returns the batch with the broker's time for all its records (`message.timestamp.type=LogAppendTime`).
+    pub(crate) fn with_append_time(mut self, timestamp: i64) -> Self {
+        self.max_timestamp = timestamp;
+        self.rewritten(
+            self.attributes | LOG_APPEND_TIME,
+            &self.bytes[HEADER_BYTES..],
+            self.count,
+        )
+    }
+
+    /// Returns the broker's time, if the records have that.
+    pub(crate) fn append_time(&self) -> Option<i64> {
+        (self.attributes & LOG_APPEND_TIME != 0).then_some(self.max_timestamp)
     }
 
     /// Appends the batch with its place in a log. The checksum does not cover these two fields.
@@ -188,11 +225,15 @@ impl Batch {
 
     /// Returns the batch with other records, which are not compressed. It keeps its last offset.
     fn with_records(&self, records: &[u8], count: u32) -> Self {
-        let attributes = self.attributes & !COMPRESSED;
+        self.rewritten(self.attributes & !COMPRESSED, records, count)
+    }
+
+    fn rewritten(&self, attributes: i16, records: &[u8], count: u32) -> Self {
         let mut bytes = [&self.bytes[..HEADER_BYTES], records].concat();
         let length = bytes.len() as u32 - 12;
         bytes[8..12].copy_from_slice(&length.to_be_bytes());
         bytes[21..23].copy_from_slice(&attributes.to_be_bytes());
+        bytes[35..43].copy_from_slice(&self.max_timestamp.to_be_bytes());
         bytes[57..HEADER_BYTES].copy_from_slice(&count.to_be_bytes());
         let crc = crc32c::crc32c(&bytes[21..]);
         bytes[17..21].copy_from_slice(&crc.to_be_bytes());
@@ -215,6 +256,7 @@ impl Batch {
             let whole = rest;
             let mut record = field(&mut rest)??.get(1..)?;
             let timestamp = self.first_timestamp.wrapping_add(varint(&mut record)?);
+            let timestamp = self.append_time().unwrap_or(timestamp);
             let _offset_delta = varint(&mut record)?;
             let (key, value) = (field(&mut record)?, field(&mut record)?);
             let bytes = &whole[..whole.len() - rest.len()];

@@ -43,8 +43,15 @@ impl Clock {
         self.anchor.0 + self.real(simulated.saturating_since(self.anchor.1))
     }
 
+    /// Changes the speed from now on.
+    pub(crate) fn set_speed(&mut self, now: Instant, simulated: sim_core::Instant, speed: u32) {
+        if speed.max(1) != self.speed {
+            *self = Self::new(now, simulated, speed);
+        }
+    }
+
     /// Returns the real length of a virtual span.
-    pub(crate) fn real(&self, span: Span) -> Duration {
+    fn real(&self, span: Span) -> Duration {
         Duration::from_micros(span.as_us().div_ceil(u64::from(self.speed)))
     }
 }

@@ -1,14 +1,19 @@
 //! A guard that starts a cluster, and ends it with a test.
 
+use std::net::Ipv4Addr;
 use std::sync::mpsc::channel;
 use std::sync::{Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 
 use sim_cluster::losses::Loss;
 use sim_cluster::timeline::Timeline;
+use sim_judge::evidence::Claims;
+use sim_judge::verdict::Verdict;
 
 use crate::Error;
-use crate::control::{Control, chaos};
+use crate::control::{Control, Source, chaos};
+use crate::network::{Aim, Release};
+use crate::observer::Traffic;
 use crate::options::Options;
 use crate::server::Server;
 use crate::status::{self, Status};
@@ -34,13 +39,21 @@ impl Cluster {
     ///
     /// # Errors
     /// If a port is in use, the session cannot be written, or the scenario cannot be simulated.
-    pub fn start_with(mut options: Options) -> Result<Self, Error> {
+    pub fn start_with(options: Options) -> Result<Self, Error> {
+        Self::start_on(Ipv4Addr::LOCALHOST, options)
+    }
+
+    /// Starts a cluster whose ports listen on this address. Any machine that reaches them can read and write all records.
+    ///
+    /// # Errors
+    /// As [`Cluster::start_with`].
+    pub fn start_on(address: Ipv4Addr, mut options: Options) -> Result<Self, Error> {
         let (events, inbox) = channel();
         let control = Control::new(events.clone(), &options.scenario);
         let plan = std::mem::take(&mut options.plan);
         let faults = options.chaos.map(|seed| chaos::faults(seed, &options.scenario));
         let (opened, has_opened) = channel();
-        let server = thread::spawn(move || match Server::open(options, events) {
+        let server = thread::spawn(move || match Server::open(options, address, events) {
             Ok(server) => {
                 let _ = opened.send(Ok(server.endpoints().bootstrap_servers()));
                 server.run(&inbox);
@@ -51,8 +64,8 @@ impl Cluster {
             .recv()
             .map_err(|_| Error("the cluster has not started".to_owned()))??;
         let mut threads = vec![server];
-        threads.extend((plan != Default::default()).then(|| control.schedule(plan.into_iter())));
-        threads.extend(faults.map(|faults| control.schedule(faults)));
+        threads.extend((plan != Default::default()).then(|| control.schedule(plan.into_iter(), Source::Plan)));
+        threads.extend(faults.map(|faults| control.schedule(faults, Source::Chaos)));
         Ok(Self {
             control,
             bootstrap,
@@ -137,6 +150,53 @@ impl Cluster {
             // A thread that has panicked has printed the reason.
             let _ = thread.join();
         }
+    }
+}
+
+/// Aimed faults and judges. They need [`Options::check`], and fail only if the cluster has ended.
+impl Cluster {
+    /// Judges the clients by their history and by the logs as they are now.
+    pub fn verdict(&self, claims: &Claims) -> Result<Verdict, Error> {
+        let claims = claims.clone();
+        self.control.call(move |server| server.verdict(&claims))
+    }
+
+    /// Returns the latest traffic of all clients.
+    pub fn traffic(&self) -> Result<Traffic, Error> {
+        self.control.call(|server| server.traffic())
+    }
+
+    /// Holds the next message of this kind until [`Cluster::release`].
+    pub fn aim_at(&self, aim: Aim) -> Result<(), Error> {
+        self.control.call(move |server| server.network.aim = Some(aim))
+    }
+
+    /// Returns the id of the broker of the held message, if there is one by now.
+    pub fn held(&self) -> Result<Option<u32>, Error> {
+        self.control.call(|server| server.held())
+    }
+
+    /// Ends the wait for a message, and lets the held one go on.
+    pub fn release(&self, release: Release) -> Result<(), Error> {
+        self.control.call(move |server| server.release(release))
+    }
+
+    /// Writes a record as an upstream service would. `choice` selects the partition. Returns false if that has no leader now.
+    pub fn feed(&self, topic: &str, choice: usize, key: String, value: String) -> Result<bool, Error> {
+        let topic = topic.to_owned();
+        self.control.call(move |server| server.feed(&topic, choice, key, value))
+    }
+
+    /// Notes that all later requests come from a new process, so that the judges take none of them for a retry.
+    pub fn note_restart(&self) -> Result<(), Error> {
+        self.control
+            .call(|server| *server.observer().restarts.get_or_insert(0) += 1)
+    }
+
+    /// Lets the speed also shorten the outages that clients see. This suits only clients without timeouts, such as those of our tests.
+    #[doc(hidden)]
+    pub fn ignore_clients(&self) -> Result<(), Error> {
+        self.control.call(|server| server.ignores_clients = true)
     }
 }
 

@@ -1,11 +1,9 @@
 //! The components of one cluster, which the server owns and lends to the request handlers.
 
-use crate::cleaner::LogCleaner;
-use crate::clock::SystemClock;
-use crate::coordinator::Coordinators;
+use crate::fetch_sessions::FetchSessions;
 use crate::listeners::Endpoints;
 use crate::log_queue::LogQueue;
-use crate::producers::ProducerStates;
+use crate::observer::Observer;
 use crate::simulation::Simulation;
 use crate::store::RecordStore;
 use crate::subscriptions::RegexSubscriptions;
@@ -17,25 +15,20 @@ use crate::subscriptions::RegexSubscriptions;
 pub(crate) struct Components {
     pub(crate) simulation: Simulation,
     pub(crate) store: RecordStore,
-    pub(crate) producers: ProducerStates,
-    pub(crate) coordinators: Coordinators,
     pub(crate) subscriptions: RegexSubscriptions,
-    pub(crate) cleaner: LogCleaner,
-    pub(crate) system_clock: SystemClock,
+    pub(crate) fetch_sessions: FetchSessions,
+    pub(crate) observer: Observer,
     pub(crate) endpoints: Endpoints,
     pub(crate) log: LogQueue,
 }
 
 impl Components {
-    pub(crate) fn new(simulation: Simulation, endpoints: Endpoints) -> Self {
-        let system_clock = SystemClock::new();
+    pub(crate) fn new(simulation: Simulation, endpoints: Endpoints, keeps_history: bool) -> Self {
         Self {
             store: RecordStore::new(simulation.first_record()),
-            producers: ProducerStates::default(),
-            coordinators: Coordinators::new(&simulation, system_clock),
             subscriptions: RegexSubscriptions::default(),
-            cleaner: LogCleaner::new(&simulation),
-            system_clock,
+            fetch_sessions: FetchSessions::default(),
+            observer: Observer::new(keeps_history),
             endpoints,
             log: LogQueue::default(),
             simulation,

@@ -1,6 +1,6 @@
-//! Unpacks the records of a compressed batch. Kafka: `Compression.wrapForInput`.
+//! Packs and unpacks the records of a compressed batch. Kafka: `Compression`.
 
-use std::io::Read;
+use std::io::{Read, Write};
 
 use bytes::Buf;
 
@@ -17,6 +17,36 @@ pub(crate) fn decompress(codec: i16, packed: &[u8]) -> Option<Vec<u8>> {
         3 => read(lz4_flex::frame::FrameDecoder::new(packed)),
         4 => read(ruzstd::decoding::StreamingDecoder::new(packed).ok()?),
         _ => None,
+    }
+}
+
+/// Returns the codec that a value of `compression.type` asks for. `producer` asks for none.
+pub(crate) fn codec_of(name: &str) -> Option<i16> {
+    let place = ["uncompressed", "gzip", "snappy", "lz4", "zstd"]
+        .iter()
+        .position(|known| *known == name)?;
+    Some(place as i16)
+}
+
+/// Compresses records with a codec.
+pub(crate) fn compress(codec: i16, records: &[u8]) -> Vec<u8> {
+    const IN_MEMORY: &str = "a buffer in memory takes all bytes";
+    match codec {
+        1 => {
+            let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+            encoder
+                .write_all(records)
+                .and_then(|()| encoder.finish())
+                .expect(IN_MEMORY)
+        }
+        2 => snap::raw::Encoder::new().compress_vec(records).expect(IN_MEMORY),
+        3 => {
+            let mut encoder = lz4_flex::frame::FrameEncoder::new(Vec::new());
+            encoder.write_all(records).expect(IN_MEMORY);
+            encoder.finish().expect(IN_MEMORY)
+        }
+        4 => ruzstd::encoding::compress_to_vec(records, ruzstd::encoding::CompressionLevel::Fastest),
+        _ => records.to_vec(),
     }
 }
 

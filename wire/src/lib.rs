@@ -22,13 +22,13 @@
 //! | `control`, `plan`, `arguments` | commands, conditions, plans and random faults |
 //! | `status`, `timeline` | the state in plain data |
 //! | `server`, `clock`, `memory`, `log_queue` | the thread that owns the simulation |
-//! | `net`, `listeners`, `connection` | ports, advertised addresses, and the progress of a request |
-//! | `api`, `decode` | one file for each family of requests, and a table with the components that each request uses |
+//! | `net`, `network`, `listeners`, `connection` | ports, faults of links, advertised addresses, and the progress of a request |
+//! | `api`, `decode`, `fetch_sessions` | one file for each family of requests, and a table with the components that each request uses |
 //! | `components` | lists the state of one cluster, which the modules below own |
-//! | `coordinator`, `subscriptions` | hosts the handlers of groups and transactions |
-//! | `cleaner` | retention and compaction |
+//! | `coordinators`, `subscriptions` | finds the coordinators, which the simulated cluster runs |
+//! | `observer`, `evidence` | the history of the clients, and the final logs for the judges |
 //! | `replicas`, `admin` | reads and appends batches; changes topics and settings |
-//! | `store`, `batch`, `compression`, `producers`, `offsets_topic` | the state beside the model, such as the bytes of records |
+//! | `store`, `batch`, `compression`, `validation`, `offsets_topic` | the state beside the model, such as the bytes of records |
 //! | `simulation`, `pending` | the simulated cluster, and the requests in flight to it |
 //! | `input`, `recorder`, `session` | the inputs of the simulated cluster, their file, and their replay |
 
@@ -36,25 +36,27 @@ mod admin;
 mod api;
 mod arguments;
 mod batch;
-mod cleaner;
 mod clock;
 mod cluster;
 mod components;
 mod compression;
 mod connection;
 mod control;
-mod coordinator;
+mod coordinators;
 mod decode;
+mod evidence;
+mod fetch_sessions;
 mod input;
 mod listeners;
 mod log_queue;
 mod memory;
 mod net;
+mod network;
+mod observer;
 mod offsets_topic;
 mod options;
 mod pending;
 mod plan;
-mod producers;
 mod recorder;
 mod replicas;
 mod server;
@@ -64,15 +66,20 @@ mod status;
 mod store;
 mod subscriptions;
 mod timeline;
+mod validation;
 
 use std::fmt;
 
 pub use cluster::Cluster;
 pub use listeners::Listener;
+pub use network::{Aim, Release};
+pub use observer::Traffic;
 pub use options::Options;
 pub use plan::Plan;
+pub use recorder::set_aside;
 pub use session::{Excerpt, Extent, Purpose, Session, SessionResult, Window};
 pub use sim_cluster::losses::{Loss, LostRecord};
+pub use sim_judge as judge;
 pub use status::{BrokerStatus, GroupStatus, PartitionStatus, Status};
 
 /// The reason why a cluster does not start, or a command fails.

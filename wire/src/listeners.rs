@@ -1,10 +1,11 @@
 //! The ports of the brokers, and the addresses that they advertise.
 
 use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
 
 use models::terms::ids::BrokerId;
 
-/// The address of all ports.
+/// The default address of all ports.
 pub(crate) const HOST: &str = "127.0.0.1";
 /// Names that reach it.
 const LOCAL: [&str; 2] = [HOST, "localhost"];
@@ -43,7 +44,9 @@ impl Listener {
             let (name, address) = split_listener_name(part, "PLAINTEXT://:9092")?;
             let (host, port) = host_and_port(address)?;
             if !(LOCAL.contains(&host) || ["", "0.0.0.0"].contains(&host)) {
-                return Err(format!("{name} cannot listen on {host}: all ports are on {HOST}"));
+                return Err(format!(
+                    "{name} cannot listen on {host}: --listen sets the address of all ports"
+                ));
             }
             if listeners.iter().any(|known| known.name == name) {
                 return Err(format!("there are two listeners {name}"));
@@ -111,6 +114,8 @@ pub(crate) struct Endpoint {
     pub(crate) port: u16,
     /// The host and the port in responses.
     pub(crate) advertised: (String, u16),
+    /// True if no host is given. A client then gets the address by which it has reached the cluster.
+    pub(crate) has_default_host: bool,
 }
 
 impl Endpoint {
@@ -123,6 +128,7 @@ impl Endpoint {
             broker,
             listener: listener.name.clone(),
             port,
+            has_default_host: host.is_empty(),
             advertised: (if host.is_empty() { HOST } else { host }.to_owned(), advertised),
         })
     }
@@ -162,11 +168,25 @@ impl Endpoint {
 
 /// The endpoints of all brokers, by listener and then by broker.
 #[derive(Clone)]
-pub(crate) struct Endpoints(Vec<Endpoint>);
+pub(crate) struct Endpoints(Vec<Endpoint>, Ipv4Addr);
 
 impl Endpoints {
-    pub(crate) fn new(endpoints: Vec<Endpoint>) -> Self {
-        Self(endpoints)
+    pub(crate) fn new(endpoints: Vec<Endpoint>, address: Ipv4Addr) -> Self {
+        Self(endpoints, address)
+    }
+
+    /// Returns the address on which the ports listen.
+    pub(crate) fn address(&self) -> Ipv4Addr {
+        self.1
+    }
+
+    /// Returns the address by which this machine reaches them.
+    pub(crate) fn host(&self) -> Ipv4Addr {
+        if self.1.is_unspecified() {
+            Ipv4Addr::LOCALHOST
+        } else {
+            self.1
+        }
     }
 
     pub(crate) fn get(&self, index: usize) -> &Endpoint {
@@ -180,14 +200,19 @@ impl Endpoints {
     /// Returns the addresses of all brokers on the first listener.
     pub(crate) fn bootstrap_servers(&self) -> String {
         let first = self.0.iter().filter(|endpoint| endpoint.listener == self.0[0].listener);
-        let addresses: Vec<String> = first.map(|endpoint| format!("{HOST}:{}", endpoint.port)).collect();
+        let addresses: Vec<String> = first
+            .map(|endpoint| format!("{}:{}", self.host(), endpoint.port))
+            .collect();
         addresses.join(",")
     }
 
     /// Explains each advertised address of a listener that will not work for a client.
     pub(crate) fn problems(&self, listener: &str) -> impl Iterator<Item = String> {
         let of_listener = self.0.iter().filter(move |endpoint| endpoint.listener == listener);
-        of_listener.filter_map(|endpoint| endpoint.problem(&self.0))
+        // Other machines may resolve names that this one cannot check.
+        of_listener
+            .filter(|_| self.1.is_loopback())
+            .filter_map(|endpoint| endpoint.problem(&self.0))
     }
 }
 

@@ -10,7 +10,7 @@ use sim_cluster::external::is_internal;
 
 use crate::log_queue::LogQueue;
 use crate::simulation::{PartitionReplica, Simulation};
-use crate::store::{BatchContent, RecordStore};
+use crate::store::{self, RecordStore};
 
 /// The weight of the store below which the values of lost records are kept, so that sentences can name them.
 const SMALL: usize = 16 << 20;
@@ -86,7 +86,8 @@ fn drop_deleted_records(simulation: &mut Simulation) -> bool {
 /// Drops the content of the batches that no log has.
 fn collect_garbage(simulation: &Simulation, store: &mut RecordStore) {
     let batches = simulation.logs().flat_map(Log::batches);
-    let kept: BTreeSet<RecordId> = batches.filter_map(|batch| batch.records.first().copied()).collect();
+    let mut kept: BTreeSet<RecordId> = batches.filter_map(|batch| batch.records.first().copied()).collect();
+    kept.extend(simulation.unverified_batches());
     store.retain(&kept);
 }
 
@@ -99,7 +100,7 @@ fn weights(simulation: &Simulation, store: &RecordStore) -> Vec<(BrokerId, Parti
             let leader = state.leader.filter(|id| simulation.is_serving(*id))?;
             let log = simulation.log(leader, partition)?;
             let readable = log.batches().iter().filter(|batch| batch.end() > log.start());
-            let weight = readable.filter_map(|batch| store.get(batch)).map(BatchContent::weight);
+            let weight = readable.filter_map(|batch| store.get(batch)).map(store::weight);
             (!is_internal(&simulation.config().topic_of(partition).name)).then(|| (leader, partition, weight.sum()))
         });
     weighed.collect()
@@ -118,7 +119,7 @@ fn newest_within(
     };
     let mut weight = 0;
     let too_old = log.batches().iter().rev().find(|batch| {
-        weight += store.get(batch).map_or(0, BatchContent::weight);
+        weight += store.get(batch).map_or(0, store::weight);
         weight > kept
     });
     too_old.map_or(log.start(), |batch| batch.end().min(log.high_watermark()))

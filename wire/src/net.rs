@@ -1,7 +1,7 @@
 //! Sockets: a thread for each open port, and one for each connection. They only read and write frames.
 
 use std::io::{self, Read, Write};
-use std::net::{Shutdown, TcpListener, TcpStream};
+use std::net::{IpAddr, Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
@@ -10,10 +10,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::listeners::HOST;
-
 /// Maximum size of a request in bytes (`socket.request.max.bytes`).
-const REQUEST_BYTES_MAX: u32 = 16 << 20;
+const REQUEST_BYTES_MAX: u32 = 100 << 20;
 /// The stack of a thread in bytes.
 const STACK_BYTES: usize = 128 << 10;
 /// The pause after a failure to accept a connection, such as for lack of file descriptors.
@@ -31,7 +29,7 @@ pub(crate) enum NetworkEvent {
 
 /// An open port. It refuses connections after this value is dropped.
 pub(crate) struct Port {
-    number: u16,
+    address: SocketAddr,
     is_closing: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
 }
@@ -39,12 +37,15 @@ pub(crate) struct Port {
 impl Port {
     /// Opens a port, or any free one for 0. Its connections are sent to `events` with the index of their endpoint.
     pub(crate) fn open(
-        number: u16,
+        address: SocketAddr,
         endpoint: usize,
         events: Sender<impl From<NetworkEvent> + Send + 'static>,
     ) -> io::Result<Self> {
-        let listener = TcpListener::bind((HOST, number))?;
-        let number = listener.local_addr()?.port();
+        let listener = TcpListener::bind(address)?;
+        let mut address = listener.local_addr()?;
+        if address.ip().is_unspecified() {
+            address.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
         let is_closing = Arc::new(AtomicBool::new(false));
         let is_over = Arc::clone(&is_closing);
         let thread = thread::Builder::new().stack_size(STACK_BYTES).spawn(move || {
@@ -57,14 +58,14 @@ impl Port {
             }
         })?;
         Ok(Self {
-            number,
+            address,
             is_closing,
             thread: Some(thread),
         })
     }
 
     pub(crate) fn number(&self) -> u16 {
-        self.number
+        self.address.port()
     }
 }
 
@@ -72,7 +73,7 @@ impl Drop for Port {
     fn drop(&mut self) {
         self.is_closing.store(true, Ordering::SeqCst);
         // A connection ends the blocking `accept`.
-        if TcpStream::connect((HOST, self.number)).is_ok()
+        if TcpStream::connect(self.address).is_ok()
             && let Some(thread) = self.thread.take()
         {
             let _ = thread.join();
@@ -85,6 +86,7 @@ impl Drop for Port {
 /// Like a broker, its thread reads the next request only after the response to the last one.
 pub(crate) struct Socket {
     stream: Arc<TcpStream>,
+    local_address: IpAddr,
     responses: Sender<Bytes>,
 }
 
@@ -96,6 +98,7 @@ impl Socket {
         events: Sender<impl From<NetworkEvent> + Send + 'static>,
     ) -> io::Result<Self> {
         stream.set_nodelay(true)?;
+        let local_address = stream.local_addr()?.ip();
         let stream = Arc::new(stream);
         let (responses, answered) = channel::<Bytes>();
         let shared = Arc::clone(&stream);
@@ -116,7 +119,25 @@ impl Socket {
             };
             let _ = events.send(NetworkEvent::Closed(id, problem).into());
         })?;
-        Ok(Self { stream, responses })
+        Ok(Self {
+            stream,
+            local_address,
+            responses,
+        })
+    }
+
+    pub(crate) fn local_address(&self) -> IpAddr {
+        self.local_address
+    }
+
+    /// Returns true if the client has closed the connection. Call it only while the thread waits for a response.
+    pub(crate) fn is_closed_by_client(&self) -> bool {
+        let peeked = self
+            .stream
+            .set_nonblocking(true)
+            .and_then(|()| self.stream.peek(&mut [0]));
+        let _ = self.stream.set_nonblocking(false);
+        peeked.map_or_else(|why| why.kind() != io::ErrorKind::WouldBlock, |count| count == 0)
     }
 
     /// Sends a response, which is empty for a request without one.

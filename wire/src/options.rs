@@ -16,11 +16,12 @@ pub struct Options {
     pub scenario: Scenario,
     /// The seed of the cluster's own choices, such as the placement of replicas and the extent of a power loss.
     pub seed: u64,
-    /// Virtual seconds per second. Timeouts of brokers are virtual; those that clients set are real. Default: 1.
+    /// Virtual seconds per second, while that affects no client. An outage that a client sees takes real time. Default: 1.
     pub speed: u32,
     /// The listeners of each broker. Default: one, at ports that the system chooses.
     pub listeners: Vec<Listener>,
-    /// Whether the properties of the scenario are checked after each step. Default: no.
+    /// Whether the properties of the scenario are checked after each step, and the clients have a history for
+    /// [`Cluster::verdict`](crate::Cluster::verdict). Default: no.
     pub check: bool,
     /// The file that gets the session. Each further cluster adds a number to its name.
     pub session: Option<PathBuf>,
@@ -52,6 +53,10 @@ impl Default for Options {
 }
 
 impl Options {
+    pub(crate) fn keeps_history(&self) -> bool {
+        self.check || self.session.is_some()
+    }
+
     /// Returns the scenario with a relay, and with the defaults that suit tests.
     pub(crate) fn scenario_with_defaults(&self) -> Scenario {
         let mut scenario = self.scenario.clone();

@@ -2,43 +2,42 @@
 
 use std::fs::File;
 use std::io::{BufWriter, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 use sim_core::Span;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::Scenario;
+use sim_formats::trace::{BUILD, RULES_REVISION};
 
 use crate::input::Input;
 
-/// The format that this build reads and writes.
-pub(crate) const FORMAT: u32 = 1;
+/// The format that this build writes. It also reads format 1, which has no groups, digests or end line.
+pub(crate) const FORMAT: u32 = 2;
 
 /// The first line of a session.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Header {
     pub(crate) session: u32,
+    /// The version of the program that has recorded it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) build: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) rules_revision: Option<u32>,
+    /// The number of earlier clusters at the same ports.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) generation: Option<u64>,
     pub(crate) seed: u64,
     /// The text of the scenario file.
     pub(crate) scenario: String,
-}
-
-impl Header {
-    pub(crate) fn new(scenario: &Scenario, seed: u64) -> Self {
-        Self {
-            session: FORMAT,
-            seed,
-            scenario: to_ron(scenario),
-        }
-    }
 }
 
 /// Writes a session while it runs.
 pub(crate) struct Recorder {
     file: BufWriter<File>,
     failure: Option<std::io::Error>,
-    /// The time of the last line.
-    written: Span,
+    /// The name that an earlier file has got.
+    pub(crate) renamed: Option<PathBuf>,
 }
 
 impl Recorder {
@@ -50,13 +49,22 @@ impl Recorder {
             let (stem, ending) = name.split_at(name.find('.').unwrap_or(name.len()));
             path = path.with_file_name(format!("{stem}-{}{ending}", generation + 1));
         }
-        let file = File::create(&path).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
+        let refused = |why| format!("cannot write {}: {why}", path.display());
+        let renamed = set_aside(&path).map_err(refused)?;
+        let file = File::create(&path).map_err(refused)?;
         let mut recorder = Self {
             file: BufWriter::new(file),
             failure: None,
-            written: Span::ZERO,
+            renamed,
         };
-        recorder.line(&Header::new(scenario, seed));
+        recorder.line(&Header {
+            session: FORMAT,
+            build: Some(BUILD.to_owned()),
+            rules_revision: Some(RULES_REVISION),
+            generation: Some(generation),
+            seed,
+            scenario: to_ron(scenario),
+        });
         Ok(recorder)
     }
 
@@ -68,18 +76,33 @@ impl Recorder {
     }
 
     pub(crate) fn write(&mut self, time: Span, input: &Input) {
-        self.written = time;
         self.line(&(time.as_us(), input));
     }
 
-    /// Completes the file up to this time.
-    pub(crate) fn flush(&mut self, time: Span) -> Result<(), String> {
-        if time > self.written {
-            self.write(time, &Input::Time);
-        }
+    pub(crate) fn flush(&mut self) -> Result<(), String> {
         self.failure
             .take()
             .map_or_else(|| self.file.flush(), Err)
             .map_err(|why| why.to_string())
     }
+}
+
+/// Renames a file with a content to the first free name of `NAME.1`, `NAME.2` and so on, and returns that name.
+///
+/// # Errors
+/// If the file cannot be renamed.
+pub fn set_aside(path: &Path) -> std::io::Result<Option<PathBuf>> {
+    // A link into `/dev`, such as `/dev/stdout`, may lead to a plain file.
+    if path.starts_with("/dev") || !path.metadata().is_ok_and(|file| file.is_file() && file.len() > 0) {
+        return Ok(None);
+    }
+    let numbered = |number: u32| {
+        let mut name = path.as_os_str().to_owned();
+        name.push(format!(".{number}"));
+        PathBuf::from(name)
+    };
+    let free = (1..).map(numbered).find(|name| name.symlink_metadata().is_err());
+    let free = free.expect("a folder has fewer files than there are numbers");
+    std::fs::rename(path, &free)?;
+    Ok(Some(free))
 }

@@ -1,71 +1,45 @@
 //! Reads and appends batches with their bytes. The simulated logs have only the ids of records, and the store has the rest.
 
 use std::borrow::Cow;
+use std::cell::RefMut;
+use std::rc::Rc;
 
-use models::coordinator::CoordinatorError;
-use models::coordinator::txn::Marker;
-use models::message::{Acks, Msg, Relayed, Sequence};
+use models::message::{Acks, Msg, Relayed};
 use models::state::log::{Batch as LogBatch, Log};
 use models::terms::ids::{Offset, RecordId};
-use sim_cluster::admin::{Admin, AdminError};
+use sim_cluster::external::{BatchTransaction, ExternalRequest, ProducerStateManager};
 
-use crate::admin::AdminManager;
 use crate::batch::Batch;
-use crate::log_queue::LogQueue;
 use crate::pending::Pending;
-use crate::producers::{ProducerStateManager, ProducerStates};
-use crate::simulation::{PartitionReplica, Simulation};
-use crate::store::{BatchContent, RecordStore};
+use crate::simulation::{Call, PartitionReplica, Simulation};
+use crate::store::RecordStore;
 
-/// Access to the logs of all replicas. It keeps a log, the bytes of its batches and the state of its producers consistent.
+/// Access to the logs of all replicas, with the bytes of their batches.
 pub(crate) struct ReplicaManager<'a> {
     simulation: &'a mut Simulation,
     store: &'a mut RecordStore,
-    producers: &'a mut ProducerStates,
-}
-
-/// A batch that a broker has received.
-pub(crate) struct InFlightAppend {
-    pub(crate) replica: PartitionReplica,
-    first: RecordId,
-    pub(crate) response: Pending<Msg>,
 }
 
 impl<'a> ReplicaManager<'a> {
-    pub(crate) fn new(
-        simulation: &'a mut Simulation,
-        store: &'a mut RecordStore,
-        producers: &'a mut ProducerStates,
-    ) -> Self {
-        Self {
-            simulation,
-            store,
-            producers,
-        }
-    }
-
-    /// Returns the same access for a shorter time, so that another value can hold it.
-    pub(crate) fn reborrow(&mut self) -> ReplicaManager<'_> {
-        ReplicaManager::new(self.simulation, self.store, self.producers)
+    pub(crate) fn new(simulation: &'a mut Simulation, store: &'a mut RecordStore) -> Self {
+        Self { simulation, store }
     }
 
     pub(crate) fn simulation(&self) -> &Simulation {
         self.simulation
     }
 
-    /// Lends the simulation to an [`AdminManager`], for a request that both writes to logs and changes topics.
-    pub(crate) fn admin<'b>(&'b mut self, log: &'b mut LogQueue) -> AdminManager<'b> {
-        AdminManager::new(self.simulation, log)
+    pub(crate) fn producers(&self, replica: PartitionReplica) -> RefMut<'_, ProducerStateManager> {
+        self.simulation
+            .cluster()
+            .producer_states(replica.broker, replica.partition)
     }
 
-    /// Returns the producers of a replica. A replica that does not lead has none.
-    pub(crate) fn producers(&mut self, replica: PartitionReplica) -> &mut ProducerStateManager {
-        self.producers.update(replica, self.simulation, self.store)
-    }
-
-    /// Returns the content with which a batch was appended. Returns `None` for a batch of a simulated client.
-    pub(crate) fn content(&self, batch: &LogBatch) -> Option<&BatchContent> {
-        self.store.get(batch)
+    /// Returns true if a compaction has removed this record.
+    pub(crate) fn is_compacted(&self, replica: PartitionReplica, offset: Offset) -> bool {
+        self.simulation
+            .cluster()
+            .is_compacted(replica.broker, replica.partition, offset)
     }
 
     /// Returns a batch of a log as a consumer gets it.
@@ -79,77 +53,28 @@ impl<'a> ReplicaManager<'a> {
         self.simulation.send_request(replica, request)
     }
 
-    /// Passes the batch of a producer to a broker, with the result of its sequence check. Returns `None` if the store is full.
-    pub(crate) fn append_from_client(
+    /// Returns the first of so many new ids of records, or `None` if all are used.
+    pub(crate) fn reserve(&mut self, count: u32) -> Option<RecordId> {
+        self.store.reserve(count)
+    }
+
+    /// Passes the batch of a producer to a broker. Its records get the [reserved](Self::reserve) ids from `first` on.
+    pub(crate) fn append(
         &mut self,
         replica: PartitionReplica,
-        mut batch: Batch,
+        first: RecordId,
+        batch: Batch,
         acks: Acks,
-    ) -> Option<InFlightAppend> {
-        batch.appended = Some(self.simulation.time());
-        let count = batch.count;
-        let (sequence, duplicate) = match batch.producer {
-            Some((producer_id, numbered)) => self.producers(replica).check_sequence(producer_id, numbered),
-            None => (Sequence::Next, None),
-        };
-        // A duplicate keeps the ids of the original, so that the broker responds with the original's offset.
-        let first = duplicate.or_else(|| self.store.add(BatchContent::Batch(batch)))?;
-        let request = Relayed::Produce {
-            first,
-            count,
-            acks,
-            sequence,
-        };
-        Some(InFlightAppend {
-            replica,
-            first,
-            response: self.simulation.send_request(replica, request),
-        })
+        transaction: Option<BatchTransaction>,
+    ) -> Rc<Call> {
+        let request = ExternalRequest::Produce(batch.for_cluster(first, acks), transaction);
+        self.store.insert(first, batch);
+        self.simulation.call(replica, request)
     }
 
     /// Ends the wait of a broker for the replication of a batch, because the timeout of its request has passed.
-    pub(crate) fn expire(&mut self, append: &InFlightAppend) {
-        self.simulation.relay(append.replica, Relayed::Expire(append.first));
-    }
-
-    /// Appends a batch that a coordinator has made. There is no response if the store is full.
-    pub(crate) fn append_from_coordinator(
-        &mut self,
-        replica: PartitionReplica,
-        content: BatchContent,
-        acks: Acks,
-    ) -> Pending<Msg> {
-        let count = content.count();
-        let Some(first) = self.store.add(content) else {
-            return Pending::default();
-        };
-        let request = Relayed::Produce {
-            first,
-            count,
-            acks,
-            sequence: Sequence::Next,
-        };
-        self.simulation.send_request(replica, request)
-    }
-
-    /// Passes a marker to a leader, unless its log has a later epoch of the producer or of the coordinator.
-    pub(crate) fn append_marker(
-        &mut self,
-        replica: PartitionReplica,
-        marker: Marker,
-        coordinator_epoch: i32,
-        timestamp: sim_core::Instant,
-    ) -> Result<Pending<Msg>, CoordinatorError> {
-        let entry = self.producers(replica).entry(marker.producer.id);
-        entry.check_marker(marker.producer.epoch, Some(coordinator_epoch))?;
-        let batch = Batch::of_marker(marker, coordinator_epoch, timestamp);
-        Ok(self.append_from_coordinator(replica, BatchContent::Batch(batch), Acks::All))
-    }
-
-    /// Moves the log start offset of a leader.
-    pub(crate) fn delete_records(&mut self, leader: PartitionReplica, below: Offset) -> Result<(), AdminError> {
-        let request = Admin::DeleteRecords(leader.broker, leader.partition, Some(below));
-        self.simulation.administer(request)
+    pub(crate) fn expire(&mut self, replica: PartitionReplica, first: RecordId) {
+        self.simulation.relay(replica, Relayed::Expire(first));
     }
 }
 

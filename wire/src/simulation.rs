@@ -1,5 +1,6 @@
 //! The simulated cluster. Each change to it is an [`Input`] of its session, so that the run can be repeated.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
@@ -11,13 +12,15 @@ use models::metadata::Cluster as Metadata;
 use models::replication::{Replica, Role};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicIndex};
+use models::terms::actions::Disk;
+use models::terms::ids::{BrokerId, LeaderEpoch, Partition, RecordId, TopicIndex};
 use sim_cluster::admin::{Admin, AdminError};
-use sim_cluster::external::{OFFSETS_TOPIC, RELAY};
+use sim_cluster::external::{ExternalRequest, OFFSETS_TOPIC, RELAY, Reply, RequestNumber};
 use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry};
 use sim_core::{Instant, Span};
 use sim_formats::scenario::schema::Scenario;
+use sim_judge::history::Event;
 use sim_stream::Stream;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::java_hash::string_hash;
@@ -29,6 +32,9 @@ use crate::recorder::Recorder;
 
 /// The number of steps that the stream of a live cluster keeps at least.
 const STREAM_STEPS: usize = 2_000;
+
+/// The step of the coordinators' clock. Each one is a line of the session.
+pub(crate) const CLOCK_STEP: Span = Span::from_ms(10);
 
 /// The upper half of the topic ids of the first cluster.
 const TOPIC_IDS: u64 = 0x4a29_a6ba_5ab5_e700;
@@ -49,6 +55,16 @@ enum ResponseKey {
     EpochEnd,
 }
 
+/// A write, or a request to a coordinator, that a broker has received.
+pub(crate) struct Call {
+    pub(crate) replica: PartitionReplica,
+    pub(crate) reply: OnceCell<Reply>,
+    /// The response of the leader to a batch whose reply is [`Reply::Relayed`].
+    pub(crate) produced: Pending<Msg>,
+    /// The first record and the `acks` of a batch.
+    batch: Option<(RecordId, Acks)>,
+}
+
 /// A cluster with the requests that wait for it.
 pub(crate) struct Simulation {
     cluster: Cluster<'static>,
@@ -58,6 +74,11 @@ pub(crate) struct Simulation {
     begin: Instant,
     recorder: Option<Recorder>,
     in_flight: BTreeMap<PartitionReplica, VecDeque<(ResponseKey, Pending<Msg>)>>,
+    calls: BTreeMap<RequestNumber, Rc<Call>>,
+    /// The time of day that the coordinators have.
+    client_clock: Instant,
+    /// The number of members of groups so far.
+    members: u64,
     /// The topics of the configuration by name, each with its partitions by number.
     topics: BTreeMap<String, (TopicIndex, BTreeMap<u32, Partition>)>,
     /// The number of partitions in the configuration when `topics` was made.
@@ -76,7 +97,8 @@ impl Simulation {
         generation: u64,
         recorder: Option<Recorder>,
     ) -> Result<Self, String> {
-        let (cluster, first_record) = input::open_cluster(scenario, seed)?;
+        let (mut cluster, first_record) = input::open_cluster(scenario, seed)?;
+        input::serve_clients(&mut cluster, generation);
         let mut simulation = Self {
             begin: cluster.now(),
             cluster,
@@ -84,6 +106,9 @@ impl Simulation {
             first_record,
             recorder,
             in_flight: BTreeMap::new(),
+            calls: BTreeMap::new(),
+            client_clock: Instant::ZERO,
+            members: 0,
             topics: BTreeMap::new(),
             indexed: 0,
             timeline_ends: Instant::ZERO,
@@ -127,8 +152,7 @@ impl Simulation {
     pub(crate) fn send_request(&mut self, to: PartitionReplica, request: Relayed) -> Pending<Msg> {
         let pending = Pending::default();
         let key = match request {
-            Relayed::Produce { acks: Acks::None, .. } | Relayed::Expire(_) | Relayed::Forget(_) => None,
-            Relayed::Produce { first, .. } => Some(ResponseKey::Produced(first)),
+            Relayed::Produce { .. } | Relayed::Expire(_) | Relayed::Forget(_) => None,
             Relayed::Read { .. } => Some(ResponseKey::Read),
             Relayed::EndOffset(_) => Some(ResponseKey::EndOffset),
             Relayed::EpochEnd { .. } => Some(ResponseKey::EpochEnd),
@@ -141,6 +165,60 @@ impl Simulation {
         pending
     }
 
+    /// Passes a write or a request for a coordinator to a broker that hosts the replica.
+    pub(crate) fn call(&mut self, to: PartitionReplica, request: ExternalRequest) -> Rc<Call> {
+        let call = Rc::new(Call {
+            replica: to,
+            reply: OnceCell::new(),
+            produced: Pending::default(),
+            batch: match &request {
+                ExternalRequest::Produce(batch, _) => Some((batch.first, batch.acks)),
+                _ => None,
+            },
+        });
+        if self.recorder.is_some() {
+            self.record(&Input::Request(to.broker, to.partition, Box::new(request.clone())));
+        }
+        let number = self.cluster.request(to.broker, to.partition, request);
+        self.calls
+            .insert(number.expect("the broker hosts the replica"), Rc::clone(&call));
+        self.refresh();
+        call
+    }
+
+    /// Returns the first records of the batches that wait for the coordinator of their transaction.
+    pub(crate) fn unverified_batches(&self) -> impl Iterator<Item = RecordId> {
+        self.calls.values().filter_map(|call| Some(call.batch?.0))
+    }
+
+    /// Gives the coordinators the time of day, if it has moved by a step.
+    pub(crate) fn set_client_clock(&mut self, time: Instant) {
+        if time >= self.client_clock + CLOCK_STEP {
+            self.client_clock = time;
+            self.record(&Input::Clock(time.as_us()));
+            input::set_clock(&mut self.cluster, time.as_us());
+            self.refresh();
+        }
+    }
+
+    /// Returns the time of day in milliseconds since 1970.
+    pub(crate) fn timestamp(&self) -> i64 {
+        crate::clock::milliseconds(self.client_clock)
+    }
+
+    /// Returns an id that no producer has had.
+    pub(crate) fn new_producer_id(&mut self, broker: BrokerId) -> i64 {
+        self.record(&Input::ProducerId(broker));
+        self.cluster.new_producer_id(broker)
+    }
+
+    /// Returns the random part of the id of a new member. Clients may outlive a cluster, so the next one gives out other ids.
+    pub(crate) fn new_member_uuid(&mut self) -> String {
+        self.members += 1;
+        let number = u128::from((self.generation << 32) + self.members);
+        Uuid::from_u128(number.wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)).to_string()
+    }
+
     /// Passes a request to a broker that has no response of its own.
     pub(crate) fn relay(&mut self, to: PartitionReplica, request: Relayed) {
         self.record(&Input::Relay(to.broker, to.partition, request));
@@ -151,6 +229,7 @@ impl Simulation {
     pub(crate) fn administer(&mut self, request: Admin) -> Result<(), AdminError> {
         self.record(&Input::Admin(request.clone()));
         let result = self.cluster.administer(&request);
+        input::finish_command(&mut self.cluster);
         self.refresh();
         result
     }
@@ -159,6 +238,7 @@ impl Simulation {
     pub(crate) fn execute(&mut self, command: &str) -> Result<ToolOutput, String> {
         self.record(&Input::Command(command.to_owned()));
         let result = input::execute(&mut self.cluster, command);
+        input::finish_command(&mut self.cluster);
         self.refresh();
         result
     }
@@ -170,10 +250,21 @@ impl Simulation {
         }
     }
 
+    /// Adds an event of a client to the session.
+    pub(crate) fn record_event(&mut self, event: &Event) {
+        if self.recorder.is_some() {
+            self.record(&Input::Client(Box::new(event.clone())));
+        }
+    }
+
     /// Writes the session up to now to its file. Returns the reason of the first failure.
-    pub(crate) fn save(&mut self) -> Option<String> {
-        let time = self.time();
-        let failure = self.recorder.as_mut()?.flush(time).err();
+    pub(crate) fn save(&mut self, is_last: bool) -> Option<String> {
+        self.recorder.as_ref()?;
+        self.record(&Input::Digest(input::digest(&self.cluster)));
+        if is_last {
+            self.record(&Input::End);
+        }
+        let failure = self.recorder.as_mut()?.flush().err();
         if failure.is_some() {
             self.recorder = None;
         }
@@ -182,6 +273,19 @@ impl Simulation {
 
     /// Hands out the responses that have arrived, and indexes new partitions.
     fn refresh(&mut self) {
+        // The replies come first, because they say which responses of leaders the batches wait for.
+        for (number, reply) in self.cluster.take_replies() {
+            let Some(call) = self.calls.remove(&number) else {
+                continue;
+            };
+            if let Reply::Relayed(first) = reply
+                && call.batch.is_some_and(|(_, acks)| acks != Acks::None)
+            {
+                let waiting = self.in_flight.entry(call.replica).or_default();
+                waiting.push_back((ResponseKey::Produced(first), Rc::clone(&call.produced)));
+            }
+            call.reply.get_or_init(|| reply);
+        }
         for (broker, response) in self.cluster.take_responses() {
             let Some((partition, key)) = response_key(&response) else {
                 continue;
@@ -273,10 +377,16 @@ impl Simulation {
         is_serving(self.life(id))
     }
 
-    /// Returns true if the link between two brokers is cut in some direction.
-    fn is_cut(&self, one: BrokerId, other: BrokerId) -> bool {
-        let (one, other) = (Node::Broker(one), Node::Broker(other));
-        matches!(self.slot(Slot::Links), Some(Value::Links(links)) if links.is_cut(one, other) || links.is_cut(other, one))
+    /// Returns true if all brokers serve, all links between them work, and all replicas are in sync.
+    pub(crate) fn is_healthy(&self) -> bool {
+        let metadata = self.controller_metadata();
+        let is_up = |id| self.is_serving(id) && metadata.is_active(id) && self.life(id).disk != Disk::Stalled;
+        let is_cut = matches!(self.slot(Slot::Links), Some(Value::Links(links)) if *links != Default::default());
+        let mut partitions = metadata.partitions();
+        self.config().broker_ids().all(is_up)
+            && !is_cut
+            && self.cluster.has_controller()
+            && partitions.all(|(_, state)| state.leader.is_some() && state.isr.len() == state.replicas.len())
     }
 
     /// Returns the metadata that a broker has applied.
@@ -334,10 +444,11 @@ impl Simulation {
         image.partition(partition)?.leader.filter(|id| image.is_live(*id))
     }
 
-    /// Returns the leader of a partition according to a broker, if it gets the requests of that broker.
-    pub(crate) fn reachable_leader(&self, broker: BrokerId, partition: Partition) -> Option<BrokerId> {
-        self.leader(broker, partition)
-            .filter(|leader| self.is_serving(*leader) && !self.is_cut(broker, *leader))
+    /// Returns the leader of a partition with its epoch, according to a broker.
+    pub(crate) fn known_leader(&self, broker: BrokerId, topic: &str, number: i32) -> Option<(BrokerId, LeaderEpoch)> {
+        let image = self.image(broker);
+        let state = image.partition(self.partition(image, topic, number).ok()?)?;
+        Some((state.leader?, state.leader_epoch))
     }
 
     /// Returns the partition of a coordinator's topic that stores a key, according to a broker. Kafka: `partitionFor`.

@@ -7,7 +7,8 @@ use models::terms::ids::{BrokerId, Listed};
 use serde::Serialize;
 use sim_cluster::losses::Loss;
 
-use crate::listeners::{Endpoints, HOST};
+use crate::coordinators::Coordinators;
+use crate::listeners::Endpoints;
 use crate::server::Server;
 use crate::simulation::Simulation;
 use crate::store::{RecordStore, record_id};
@@ -78,12 +79,14 @@ impl Status {
     pub(crate) fn of(server: &mut Server) -> Self {
         server.write_log();
         let simulation = server.simulation();
-        let groups = server.coordinators().groups().map(|(broker, name, group)| GroupStatus {
-            name: name.clone(),
-            coordinator: broker.0,
-            state: format!("{:?}", group.membership.phase().unwrap_or_default()),
-            members: group.membership.members().len(),
-        });
+        let groups = Coordinators(simulation)
+            .groups()
+            .map(|(broker, name, group)| GroupStatus {
+                name: name.clone(),
+                coordinator: broker.0,
+                state: format!("{:?}", group.membership.phase().unwrap_or_default()),
+                members: group.membership.members().len(),
+            });
         Self {
             time_ms: simulation.time().as_us() / 1_000,
             connections: server.connections(),
@@ -103,7 +106,6 @@ impl Status {
 
 fn broker(simulation: &Simulation, endpoints: &Endpoints, id: BrokerId) -> BrokerStatus {
     let life = simulation.life(id);
-    let endpoints = endpoints.of_broker(id);
     BrokerStatus {
         id: id.0,
         state: match life.stage {
@@ -113,7 +115,10 @@ fn broker(simulation: &Simulation, endpoints: &Endpoints, id: BrokerId) -> Broke
             Stage::Serving => "up",
             Stage::Stopping | Stage::Leaving(_) => "stopping",
         },
-        addresses: endpoints.map(|endpoint| format!("{HOST}:{}", endpoint.port)).collect(),
+        addresses: endpoints
+            .of_broker(id)
+            .map(|endpoint| format!("{}:{}", endpoints.host(), endpoint.port))
+            .collect(),
     }
 }
 

@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use models::coordinator::group::Entry;
-use models::coordinator::txn::{Marker, Metadata, Producer};
+use models::coordinator::txn::{Marker, Producer};
+use models::hosting::runtime::Record;
+use models::state::log::Batch as LogBatch;
 use models::terms::ids::RecordId;
-use sim_cluster::external::{BATCH_RECORDS_MAX, RECORDS_END};
+use sim_cluster::external::{BatchKind, RECORDS_END};
 
 use crate::batch::Batch;
 use crate::offsets_topic;
@@ -20,39 +22,14 @@ const BATCH_BYTES: usize = 400;
 /// Maximum length of the name of a record in characters.
 const NAME_MAX: usize = 24;
 
-/// The content of one batch of a log.
-pub(crate) enum BatchContent {
-    Batch(Batch),
-    /// The entries of groups in `__consumer_offsets`.
-    Entries(Vec<(String, Entry)>),
-    /// The states of transactions in `__transaction_state`. `None` deletes a `transactional.id`.
-    States(Vec<(String, Option<Metadata>)>),
-}
-
-impl BatchContent {
-    /// Returns the number of records. A batch has at least one.
-    pub(crate) fn count(&self) -> u32 {
-        match self {
-            Self::Batch(batch) => batch.count,
-            Self::Entries(entries) => (entries.len() as u32).clamp(1, BATCH_RECORDS_MAX),
-            Self::States(_) => 1,
-        }
-    }
-
-    /// Estimates the memory for the batch, here and in the model.
-    pub(crate) fn weight(&self) -> usize {
-        BATCH_BYTES
-            + match self {
-                Self::Batch(batch) => batch.size() + RECORD_BYTES * batch.count as usize,
-                Self::Entries(entries) => 2 * RECORD_BYTES * entries.len(),
-                Self::States(states) => 2 * RECORD_BYTES * states.len(),
-            }
-    }
+/// Estimates the memory for a batch, here and in the model.
+pub(crate) fn weight(batch: &Batch) -> usize {
+    BATCH_BYTES + batch.size() + RECORD_BYTES * batch.count as usize
 }
 
 /// Batches by the id of their first record.
 pub(crate) struct RecordStore {
-    batches: BTreeMap<RecordId, BatchContent>,
+    batches: BTreeMap<RecordId, Batch>,
     next: RecordId,
     weight: usize,
 }
@@ -67,44 +44,26 @@ impl RecordStore {
         }
     }
 
-    /// Adds a batch, and returns the id of its first record. Returns `None` if all ids are used.
-    pub(crate) fn add(&mut self, stored: BatchContent) -> Option<RecordId> {
-        let (first, next) = (self.next, RecordId(self.next.0 + stored.count()));
-        if next > RECORDS_END {
-            return None;
-        }
-        self.next = next;
-        self.weight += stored.weight();
-        self.batches.insert(first, stored);
-        Some(first)
+    /// Returns the first of so many new ids of records, or `None` if all are used.
+    pub(crate) fn reserve(&mut self, count: u32) -> Option<RecordId> {
+        let next = RecordId(self.next.0 + count);
+        (next <= RECORDS_END).then(|| std::mem::replace(&mut self.next, next))
     }
 
-    /// Returns the content of a batch of a log.
-    pub(crate) fn get(&self, batch: &models::state::log::Batch) -> Option<&BatchContent> {
+    pub(crate) fn insert(&mut self, first: RecordId, batch: Batch) {
+        self.weight += weight(&batch);
+        self.batches.insert(first, batch);
+    }
+
+    /// Returns a batch of a log, if a real client has written it.
+    pub(crate) fn get(&self, batch: &LogBatch) -> Option<&Batch> {
         self.batches.get(batch.records.first()?)
     }
 
     /// Returns a batch of a log as a consumer gets it.
-    pub(crate) fn bytes(&self, simulation: &Simulation, batch: &models::state::log::Batch) -> Cow<'_, Batch> {
-        match self.get(batch) {
-            Some(BatchContent::Batch(stored)) => Cow::Borrowed(stored),
-            Some(BatchContent::Entries(entries)) if !entries.is_empty() => Cow::Owned(match entries[..] {
-                [(_, Entry::Marker(id, outcome))] => {
-                    let producer = Producer { id, epoch: 0 };
-                    Batch::of_marker(Marker { producer, outcome }, 0, sim_core::Instant::ZERO)
-                }
-                _ => {
-                    let counted = entries.iter().take(batch.records.len());
-                    Batch::of_records(counted.map(|(group, entry)| offsets_topic::record(group, entry)))
-                }
-            }),
-            Some(BatchContent::Entries(_) | BatchContent::States(_)) | None => {
-                let texts = batch.records.iter().map(|record| simulation.cluster().content(*record));
-                Cow::Owned(Batch::of_records(
-                    texts.map(|(key, value)| (key.map(Into::into), Some(value.into()))),
-                ))
-            }
-        }
+    pub(crate) fn bytes(&self, simulation: &Simulation, batch: &LogBatch) -> Cow<'_, Batch> {
+        self.get(batch)
+            .map_or_else(|| Cow::Owned(of_cluster(simulation, batch)), Cow::Borrowed)
     }
 
     /// Estimates the memory for all batches.
@@ -115,17 +74,12 @@ impl RecordStore {
     /// Drops all batches but those with these first records.
     pub(crate) fn retain(&mut self, kept: &BTreeSet<RecordId>) {
         self.batches.retain(|first, _| kept.contains(first));
-        self.weight = self.batches.values().map(BatchContent::weight).sum();
+        self.weight = self.batches.values().map(weight).sum();
     }
 
     /// Returns the value of a record, if its batch is not compressed.
     pub(crate) fn value(&self, record: RecordId) -> Option<&[u8]> {
-        let (first, BatchContent::Batch(batch)) = self.batches.range(..=record).next_back()? else {
-            return None;
-        };
-        if let Some((outcome, _)) = batch.marker.filter(|_| *first == record) {
-            return Some(outcome.marker().as_bytes());
-        }
+        let (first, batch) = self.batches.range(..=record).next_back()?;
         batch.records().nth((record.0 - first.0) as usize)?.value
     }
 
@@ -143,6 +97,32 @@ impl RecordStore {
             named.push_str(&piece[word.len()..]);
         }
         named
+    }
+}
+
+/// Makes the bytes of a batch that a coordinator or a simulated client has written.
+fn of_cluster(simulation: &Simulation, batch: &LogBatch) -> Batch {
+    let cluster = simulation.cluster();
+    let first = batch.records[0];
+    if let Some(header) = cluster.producer_header(first)
+        && let BatchKind::Marker(outcome, coordinator_epoch) = header.kind
+    {
+        let producer = Producer {
+            id: header.id,
+            epoch: header.numbered.epoch,
+        };
+        return Batch::of_marker(Marker { producer, outcome }, coordinator_epoch, header.timestamp);
+    }
+    let Some(Record::Group(group, entries)) = cluster.coordinator_record(first) else {
+        let texts = batch.records.iter().map(|record| cluster.content(*record));
+        return Batch::of_records(texts.map(|(key, value)| (key.map(Into::into), Some(value.into()))), -1);
+    };
+    match entries[..] {
+        [Entry::Marker(id, outcome)] => {
+            let producer = Producer { id, epoch: 0 };
+            Batch::of_marker(Marker { producer, outcome }, 0, 0)
+        }
+        _ => Batch::of_records(entries.iter().map(|entry| offsets_topic::record(group, entry)), -1),
     }
 }
 

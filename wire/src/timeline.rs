@@ -3,6 +3,7 @@
 use sim_cluster::timeline::{Group, Timeline, shortened};
 use sim_stream::Stream;
 
+use crate::coordinators::Coordinators;
 use crate::server::Server;
 use crate::status::Status;
 use crate::store::record_id;
@@ -42,16 +43,18 @@ pub(crate) fn of(server: &mut Server) -> Timeline {
         let end = partitions.iter().find(|one| one.name == name).and_then(|one| one.end);
         (name, Some(committed), end.map(|end| i64::from(end) - committed))
     };
-    let groups = server.coordinators().groups().map(|(_, name, group)| Group {
-        name: name.clone(),
-        state: format!("{:?}", group.membership.phase().unwrap_or_default()),
-        members: (group.membership.members().into_iter())
-            .map(|(_, client, _)| client.id.clone())
-            .collect(),
-        partitions: (group.offsets.committed.iter())
-            .map(|(partition, committed)| progress(partition.to_string(), committed.offset))
-            .collect(),
-    });
+    let groups = Coordinators(server.simulation())
+        .groups()
+        .map(|(_, name, group)| Group {
+            name: name.clone(),
+            state: format!("{:?}", group.membership.phase().unwrap_or_default()),
+            members: (group.membership.members().into_iter())
+                .map(|(_, client, _)| client.id.clone())
+                .collect(),
+            partitions: (group.offsets.committed.iter())
+                .map(|(partition, committed)| progress(partition.to_string(), committed.offset))
+                .collect(),
+        });
     timeline.groups.set(timeline.end, groups.collect());
     timeline
 }

@@ -14,7 +14,11 @@ mod groups;
 mod protocol;
 #[path = "wire/records.rs"]
 mod records;
+#[path = "wire/responses.rs"]
+mod responses;
 #[path = "wire/sessions.rs"]
 mod sessions;
 #[path = "wire/transactions.rs"]
 mod transactions;
+#[path = "wire/verdicts.rs"]
+mod verdicts;

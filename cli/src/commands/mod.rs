@@ -39,6 +39,7 @@ pub mod shell;
 mod shrink;
 mod spec;
 mod sweep;
+mod test;
 pub mod validate;
 mod whence;
 mod witnesses;
@@ -49,16 +50,26 @@ pub use crate::call::Call;
 use crate::exit::{CommandResult, Exit};
 use crate::output::Output;
 use crate::settings::Settings;
-use crate::{evidence, ignored_flags, overview};
+use crate::{evidence, ignored_flags, overrides, overview, traces};
 
 /// Runs the command that the user typed.
 pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
     let mut call = Call { out, settings };
+    let mut is_in_doubt = false;
     if let Some(verb) = &verb {
+        overrides::check_timed(verb, &call.settings.overrides)?;
+        is_in_doubt = traces::report_doubts(verb, &mut call);
         ignored_flags::warn(verb, &mut call);
         ignored_flags::english_only(verb, &mut call);
         evidence::adopt_release(verb, &mut call.settings);
     }
+    match dispatch(call, verb)? {
+        Exit::Expected if is_in_doubt => Ok(Exit::Inconclusive),
+        exit => Ok(exit),
+    }
+}
+
+fn dispatch(mut call: Call<'_>, verb: Option<Verb>) -> CommandResult {
     match verb {
         None => {
             call.out.text(overview::text());
@@ -78,6 +89,7 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Command
         Some(Verb::Page(args)) => page::run(&mut call, &args),
         Some(Verb::Serve(args)) => serve::run(&mut call, &args),
         Some(Verb::Ctl(args)) => ctl::run(&mut call, &args),
+        Some(Verb::Test(args)) => test::run(&mut call, &args),
         Some(Verb::Replay(args)) => replay::run(&mut call, &args),
         Some(Verb::Shrink(args)) => shrink::run(&mut call, &args),
         Some(Verb::Explain(args)) => explain::run(&mut call, &args),

@@ -78,6 +78,36 @@ fn errors(problems: &[Diagnostic]) -> impl Iterator<Item = &Diagnostic> {
     problems.iter().filter(|problem| problem.severity == Severity::Error)
 }
 
+/// Returns the kind and the problems of a session, a plan or notes. Returns `None` for any other file.
+fn stored_run(file: &str, text: &str) -> Option<(&'static str, Vec<Diagnostic>)> {
+    if wire::Session::is_one(text) {
+        let doubt = |doubt: String| Diagnostic::warning(Kind::Trace, format!("{file}: {doubt}"));
+        let problems = match wire::Session::parse(text) {
+            Ok(session) => session.doubts().into_iter().map(doubt).collect(),
+            Err(why) => traces::of_session(file, &why).0,
+        };
+        return Some(("session", problems));
+    }
+    if let Some(session) = serde_json::from_str::<page::Session>(text)
+        .ok()
+        .filter(|session| !session.scenario.is_empty())
+    {
+        let refusal = page::Simulator::default().play(&session).err();
+        let problems = refusal.map(|why| Diagnostic::error(Kind::Io, format!("{file}: {why}")));
+        return Some(("session of the page", problems.into_iter().collect()));
+    }
+    if text
+        .parse::<wire::Plan>()
+        .is_ok_and(|plan| plan != wire::Plan::default())
+        && !text.trim_start().starts_with(['(', '['])
+    {
+        return Some(("plan", Vec::new()));
+    }
+    let is_notes = [".sh", ".md"].iter().any(|ending| file.ends_with(ending)) && File::of(text).is_none();
+    let unchecked = || Diagnostic::warning(Kind::Io, format!("{file}: only `sim run` checks the commands of notes"));
+    is_notes.then(|| ("notes", vec![unchecked()]))
+}
+
 /// Returns the kind of a file and its problems.
 fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     // Traces have the largest limit. The other kinds check their own limits.
@@ -90,6 +120,9 @@ fn validate_file(file: &str) -> (&'static str, Vec<Diagnostic>) {
     let text = decoded.map_or_else(|| String::from_utf8_lossy(&bytes), Cow::Owned);
     let start = text.trim_start();
     let path = Path::new(file);
+    if let Some(judged) = stored_run(file, &text) {
+        return judged;
+    }
     match File::of(&text).or_else(|| File::of_output(&text)) {
         Some(File::Recording) => return ("recording", recording(file, &bytes)),
         Some(File::Card) => return ("card of a bug", card_problems(path)),

@@ -14,12 +14,21 @@ pub struct Kafka {
     /// The advertised.listeners, such as PLAINTEXT://kafka{id}:{port}; with 2= before them only of broker 2. Repeatable.
     #[arg(long, value_name = "LIST", requires = "kafka")]
     pub advertise: Vec<String>,
-    /// Virtual seconds per second. Default: 1.
+    /// Virtual seconds per second, while that affects no client. Default: 1.
     #[arg(long, value_name = "N", requires = "kafka", value_parser = clap::value_parser!(u32).range(1..=1_000))]
     pub speed: Option<u32>,
-    /// Check the properties after each step, and print a violation when it happens.
+    /// Check the properties after each step, and judge the clients at the end.
     #[arg(long, requires = "kafka")]
     pub check: bool,
+    /// With --check: each record of IN must lead to one in OUT; with :once to exactly one. Repeatable.
+    #[arg(long, value_name = "IN:OUT", requires = "check")]
+    pub flow: Vec<String>,
+    /// With --check: a file with each value that the program has promised to store, one in each line.
+    #[arg(long, value_name = "FILE", requires = "check")]
+    pub confirmed: Option<String>,
+    /// Address of the Kafka ports, such as 0.0.0.0 for containers. They have no authentication. Default: 127.0.0.1.
+    #[arg(long, value_name = "ADDRESS", requires = "kafka")]
+    pub listen: Option<std::net::Ipv4Addr>,
     /// File with a virtual time and a command in each line: 10s docker kill kafka1.
     #[arg(long, value_name = "FILE", requires = "kafka")]
     pub plan: Option<String>,

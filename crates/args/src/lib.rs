@@ -13,6 +13,7 @@ mod search;
 mod serve;
 mod shell;
 mod support;
+mod test;
 mod trace;
 
 use clap::{ArgAction, Args, CommandFactory, Parser, Subcommand, ValueEnum};
@@ -30,6 +31,7 @@ pub use search::{Check, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduc
 pub use serve::Serve;
 pub use shell::Shell;
 pub use support::{Completions, Conform, Lab, LabVerb, List, ListKind, Man, Selfcheck, Validate};
+pub use test::Test;
 pub use trace::{
     Branch, Compare, Continuation, ControlPlane, Describe, Explain, Export, Replay, Report, Run, Shrink, Target,
     WindowFlags,
@@ -124,6 +126,8 @@ pub enum Verb {
     Serve(Serve),
     /// Cause a fault in a cluster with real clients, or wait.
     Ctl(Ctl),
+    /// Run your program under aimed faults, and judge it.
+    Test(Test),
     /// Replay a trace step by step.
     Replay(Replay),
     /// Explain the causes of a violation, a value or a step.

@@ -315,7 +315,10 @@ fn check_values(
         };
         return Err(AdminError::new(name, message));
     }
-    Ok(check_settings(entity, set)?)
+    // The server of external clients has the timestamps of their records, and follows this setting.
+    let mut for_model = set.to_vec();
+    for_model.retain(|(name, _)| name != "message.timestamp.type");
+    Ok(check_settings(entity, &for_model)?)
 }
 
 /// Returns the error code of a refusal.

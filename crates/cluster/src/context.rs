@@ -1,15 +1,20 @@
 //! The state that all parts of a cluster share, and the trait through which they reach it.
 
+use std::cell::RefMut;
+
 use checker::clients::Ledger;
-use models::terms::ids::{BrokerId, RecordId};
+use models::terms::ids::{BrokerId, Offset, RecordId};
 use models::{Kafka, World};
 use sim_core::{Instant, Span, Timed};
+use sim_formats::scenario::event::Isolation;
 use sim_tools::tools::dump_log::TIME;
 
 use crate::guide::{Choices, Observer};
 use crate::notes::Notes;
+use crate::producer_state::{ProducerStateManager, ProducerStates};
 use crate::records::Records;
 use crate::settings::ClusterSettings;
+use crate::state::{Place, replica_log};
 
 /// The world under its clock, and the data that describes it. Only the event loop changes the world.
 #[derive(Clone)]
@@ -20,6 +25,7 @@ pub(crate) struct Core<'c> {
     /// The promises to consumers and transactional producers, for the properties of clients.
     pub(crate) ledger: Ledger,
     pub(crate) notes: Notes,
+    producers: ProducerStates,
     begin: Instant,
 }
 
@@ -32,6 +38,7 @@ impl<'c> Core<'c> {
             records: Records::default(),
             ledger: Ledger::default(),
             notes: Notes::default(),
+            producers: ProducerStates::default(),
         }
     }
 
@@ -41,6 +48,19 @@ impl<'c> Core<'c> {
 
     pub(crate) fn now(&self) -> Instant {
         self.timed.now()
+    }
+
+    /// Returns the state of the producers of a replica. The caller must drop it before it asks again.
+    pub(crate) fn producers(&self, place: Place) -> RefMut<'_, ProducerStateManager> {
+        self.producers.of(self.world(), &self.records, place)
+    }
+
+    /// Returns the high watermark of a replica, or its last stable offset.
+    pub(crate) fn visible_end(&self, place: Place, isolation: Isolation) -> Offset {
+        if isolation == Isolation::ReadCommitted && self.settings.rules().last_stable_offset.is_on() {
+            return self.producers(place).last_stable_offset();
+        }
+        replica_log(self.world(), place.0, place.1).map_or(Offset::ZERO, |log| log.high_watermark())
     }
 
     /// Returns the virtual time at which the run began.

@@ -23,10 +23,11 @@
 //! | [`external`] | the relay for clients outside the simulation |
 //! | `context` | the state that all parts share: the world, the clock, the settings, the records |
 //! | `guide` | the traits through which the owner of a cluster makes its choices and observes it |
+//! | `producer_state` | the epochs, sequence numbers and open transactions in each log |
 //! | `agenda`, `replies`, `records`, `settings`, `notes` | scheduled tasks, responses, contents of records, settings, notes for a shell |
 //! | [`view`] | the state as Kafka's tools show it |
 //! | `metadata`, `state` | read the world |
-//! | `execution`, `exchanges`, `intervention` | plain types of the others |
+//! | `execution`, `exchanges`, `external_batch`, `intervention` | plain types of the others |
 
 pub mod admin;
 mod agenda;
@@ -40,6 +41,7 @@ mod driver;
 mod exchanges;
 mod execution;
 pub mod external;
+mod external_batch;
 mod files;
 mod growth;
 mod guide;
@@ -52,6 +54,7 @@ mod notes;
 mod operator;
 pub mod play;
 mod processes;
+mod producer_state;
 mod quiescence;
 mod records;
 mod replies;
@@ -83,7 +86,7 @@ pub use guide::{Choices, Observer};
 pub use operator::{CALL_TIMEOUT, SettingsWait, Timeouts};
 pub use processes::{events_of, link_end};
 pub use replies::{Reply, Ticket};
-pub use settings::ClusterSettings;
+pub use settings::{ClusterSettings, TIMED_SWITCHES};
 
 // Names of earlier releases.
 #[doc(hidden)]

@@ -1,24 +1,27 @@
 //! The keys and values of all records that the clients of a cluster have sent. The model has only their numbers.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use models::World;
 use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Producer};
-use models::decisions::producers::last_stable_offset;
+use models::decisions::sequence::Numbered;
 use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
 use models::state::log::Batch;
 use models::terms::ids::{LeaderEpoch, Offset, RecordId};
 use models::terms::{Header, Stamp};
 use sim_core::Instant;
-use sim_formats::scenario::event::Isolation;
 
+use crate::external_batch::{BatchKind, ExternalBatch, ProducerHeader};
 use crate::state::{Place, replica_log};
 
 /// The content of each record, by its number.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Records {
-    /// The number of the first record.
-    first: u32,
-    contents: Vec<Content>,
+    next: u32,
+    contents: BTreeMap<RecordId, Content>,
+    /// The batches of external clients, by their first records.
+    external: BTreeMap<RecordId, ExternalBatch>,
     bytes: u64,
 }
 
@@ -50,6 +53,25 @@ pub(crate) enum Mark {
 }
 
 impl Mark {
+    fn producer_header(self) -> ProducerHeader {
+        let (producer, sequence, kind, time) = match self {
+            Self::Written(producer, sequence, time) => {
+                (producer, sequence.cast_signed(), BatchKind::Transactional, time)
+            }
+            Self::Ended(producer, outcome, epoch, time) => (producer, -1, BatchKind::Marker(outcome, epoch), time),
+        };
+        ProducerHeader {
+            id: producer.id,
+            numbered: Numbered {
+                epoch: producer.epoch,
+                first: sequence,
+                last: sequence,
+            },
+            kind,
+            timestamp: (time.as_us() / 1_000).cast_signed(),
+        }
+    }
+
     fn header(self) -> Header {
         match self {
             Self::Written(producer, sequence, _) => Header::Data(Stamp {
@@ -68,34 +90,64 @@ impl Records {
     /// Returns an empty store that numbers its records from here on.
     pub(crate) fn numbered_from(first: RecordId) -> Self {
         Self {
-            first: first.0,
+            next: first.0,
             ..Self::default()
         }
     }
 
     /// Adds a record, and returns its number.
     pub(crate) fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
-        let sent = u32::try_from(self.contents.len()).expect("a run has fewer records than a number can count");
+        let id = RecordId(self.next);
+        self.next += 1;
         self.bytes += BATCH_BYTES + record_bytes(0, key.as_deref(), value.as_deref());
-        self.contents.push(Content {
+        let content = Content {
             key,
             value,
             mark: None,
             numbered: None,
-        });
-        RecordId(self.first + sent)
+        };
+        self.contents.insert(id, content);
+        id
+    }
+
+    pub(crate) fn add_external(&mut self, batch: ExternalBatch) {
+        self.bytes += u64::from(batch.bytes);
+        self.external.insert(batch.first, batch);
+    }
+
+    /// Returns the batch of an external client that begins with this record.
+    pub(crate) fn external(&self, first: RecordId) -> Option<&ExternalBatch> {
+        self.external.get(&first)
+    }
+
+    /// Returns the header of the batch that begins with this record, if a transaction or an idempotent external client has written it.
+    pub(crate) fn producer_header(&self, first: RecordId) -> Option<ProducerHeader> {
+        match self.external.get(&first) {
+            Some(batch) => batch.producer_header(),
+            None => self.marked(first).map(Mark::producer_header),
+        }
+    }
+
+    /// Returns the number of entries, which [`Self::retain`] can reduce.
+    pub(crate) fn len(&self) -> usize {
+        self.contents.len() + self.external.len()
+    }
+
+    /// Drops all records and external batches but these.
+    pub(crate) fn retain(&mut self, kept: &BTreeSet<RecordId>) {
+        self.contents.retain(|record, _| kept.contains(record));
+        self.external.retain(|first, _| kept.contains(first));
     }
 
     /// Returns the content of a record, if a client of the cluster sent it.
     fn content(&self, record: RecordId) -> Option<&Content> {
-        self.contents.get(record.0.checked_sub(self.first)? as usize)
+        self.contents.get(&record)
     }
 
     /// Notes the numbers of records that an idempotent producer sends. They keep the time of their first attempt.
     pub(crate) fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
         for (record, sequence) in records.iter().zip(first.sequence..) {
-            let place = record.0.checked_sub(self.first);
-            if let Some(content) = place.and_then(|place| self.contents.get_mut(place as usize)) {
+            if let Some(content) = self.contents.get_mut(record) {
                 let time = content.numbered.map_or(now, |sequenced| sequenced.time);
                 content.numbered = Some(SequencedRecord {
                     stamp: Stamp { sequence, ..first },
@@ -111,7 +163,7 @@ impl Records {
 
     /// Notes that a record belongs to a transaction.
     pub(crate) fn mark(&mut self, record: RecordId, mark: Mark) {
-        self.contents[(record.0 - self.first) as usize].mark = Some(mark);
+        self.contents.get_mut(&record).expect("the record has a content").mark = Some(mark);
     }
 
     /// Returns true if a record is the end of a transaction. Consumers skip it.
@@ -143,6 +195,9 @@ impl Records {
     /// Converts a batch to the form in which files have it. `time` is in milliseconds.
     pub(crate) fn stored(&self, batch: &Batch, time: i64) -> StoredBatch {
         let first = batch.offsets().next().map(|(_, record)| record);
+        if let Some(external) = first.and_then(|first| self.external(first)) {
+            return external.stored(batch, time);
+        }
         let mark = first.and_then(|record| self.marked(record));
         let record = |(offset, record): (Offset, RecordId)| {
             let content = self.content(record);
@@ -195,14 +250,5 @@ impl Records {
             })
         };
         kept.filter_map(with_header).collect()
-    }
-
-    /// Returns the high watermark of a replica, or its last stable offset.
-    pub(crate) fn visible_end(&self, world: &World<'_>, place: Place, isolation: Isolation) -> Offset {
-        let high_watermark = replica_log(world, place.0, place.1).map_or(Offset::ZERO, |log| log.high_watermark());
-        match isolation {
-            Isolation::ReadUncommitted => high_watermark,
-            Isolation::ReadCommitted => last_stable_offset(&self.transactional_batches(world, place), high_watermark),
-        }
     }
 }

@@ -1,16 +1,40 @@
 //! The settings of a cluster: those of its topics and brokers, and the defaults of its release.
 
 use models::World;
-use models::coordinator::group::{Expiry, Migration, Release};
+use models::config::coordination::Coordination;
+use models::coordinator::group::{Migration, Release};
 use models::coordinator::{group, txn};
 use models::replication::segments::{BATCH_BYTES, Intervals, LogSettings, record_bytes};
+use models::rules::Switch;
+use models::rules::coordination::{OffsetExpiry, Rules};
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Span;
-use sim_formats::build::NEVER;
+use sim_formats::build::{NEVER, with_switches};
+use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::configs::ClusterConfigs;
 
 use crate::execution::NotModelled;
+
+/// The switches of [`Rules`] that act under a clock. The others concern the clients and the orders of steps of a search.
+pub const TIMED_SWITCHES: [&str; 16] = [
+    "commit_fencing",
+    "commit_replicated",
+    "coordinator_epoch",
+    "failed_expiry_ends",
+    "failed_fence_keeps_epoch",
+    "fence_bumps_once",
+    "last_stable_offset",
+    "marker_storage_retry",
+    "new_member_session",
+    "offset_expiry",
+    "pending_keeps_group",
+    "revoke_first",
+    "static_rebalance",
+    "timeout_fences",
+    "txn_epoch_bump",
+    "txn_verification",
+];
 
 /// The static and the dynamic settings of brokers and topics, and the release that gives them their defaults.
 #[derive(Clone)]
@@ -18,7 +42,40 @@ pub struct ClusterSettings {
     configs: ClusterConfigs,
     release: KafkaRelease,
     version: (u32, u32),
+    /// Has only the rules, from which it derives the settings of coordinators.
+    coordination: Coordination,
+    has_external_clients: bool,
     log_directories: fn(BrokerId) -> String,
+}
+
+/// Returns the rules of the coordinators of a release.
+fn rules_of((major, minor): (u32, u32)) -> Rules {
+    Rules {
+        // KIP-211. The defects of later releases need a switch, because stored traces were played without them.
+        offset_expiry: match (major, minor) >= (2, 1) {
+            true => OffsetExpiry::Unused,
+            false => OffsetExpiry::SinceCommit,
+        },
+        // KAFKA-19367
+        fence_bumps_once: if (major, minor) == (4, 0) {
+            Switch::Off
+        } else {
+            Switch::On
+        },
+        ..Rules::of_preset(&format!("kraft-{major}.{minor}"))
+    }
+}
+
+fn coordination(rules: Rules) -> Coordination {
+    Coordination {
+        rules,
+        groups: Vec::new(),
+        transactions: Vec::new(),
+        members: Default::default(),
+        producers: Default::default(),
+        first_epochs: Default::default(),
+        ids_expire: Default::default(),
+    }
 }
 
 impl ClusterSettings {
@@ -28,14 +85,40 @@ impl ClusterSettings {
             configs,
             release,
             version: release.release().version(),
+            coordination: coordination(rules_of(release.release().version())),
+            has_external_clients: false,
             log_directories,
         }
     }
 
-    /// Gives the brokers the version of a preset, if that is named after a release.
-    pub(crate) fn with_preset(self, preset: &str) -> Self {
+    /// Gives the brokers the version of a preset, if that is named after a release, and the switches of a scenario.
+    pub(crate) fn with_rules_of(self, preset: &str, scenario: &Scenario) -> Self {
         let version = KafkaRelease::version_of_preset(preset).unwrap_or(self.version);
-        Self { version, ..self }
+        let rules = with_switches(rules_of(version), scenario).unwrap_or_else(|_| rules_of(version));
+        Self {
+            version,
+            coordination: coordination(rules),
+            ..self
+        }
+    }
+
+    /// Returns the rules of coordinators, and of the leaders' checks of producers.
+    pub(crate) fn rules(&self) -> &Rules {
+        &self.coordination.rules
+    }
+
+    /// Returns the feature `transaction.version`.
+    pub fn transaction_version(&self) -> txn::Version {
+        self.coordination.version()
+    }
+
+    /// Returns true if real clients send their requests to the coordinators and leaders of this cluster.
+    pub(crate) fn has_external_clients(&self) -> bool {
+        self.has_external_clients
+    }
+
+    pub(crate) fn admit_external_clients(&mut self) {
+        self.has_external_clients = true;
     }
 
     /// Returns the values that files and operators have set.
@@ -90,6 +173,7 @@ impl ClusterSettings {
     pub(crate) fn group_config(&self) -> group::Config {
         let version = self.version();
         let today = group::Config::default();
+        let of_rules = self.coordination.of_groups();
         let since = |first, new: Span, old: u64| if version >= first { new } else { Span::from_s(old) };
         let minutes = self.configs().of_file("offsets.retention.minutes");
         let minutes = minutes.and_then(|minutes| minutes.parse::<u64>().ok());
@@ -117,8 +201,8 @@ impl ClusterSettings {
             release: Release::of(version),
             // KIP-186
             retention: retention.unwrap_or(since((2, 0), today.retention, 86_400)),
-            expiry: if version >= (2, 1) { Expiry::Unused } else { Expiry::All },
-            safeguards: today.safeguards,
+            expiry: of_rules.expiry,
+            safeguards: of_rules.safeguards,
         }
     }
 
@@ -130,15 +214,10 @@ impl ClusterSettings {
 
     /// Returns the settings of all transaction coordinators.
     pub(crate) fn transaction_config(&self) -> txn::Config {
-        let today = txn::Config::default();
+        let today = self.coordination.of_transactions();
         txn::Config {
             timeout_max: self.millis("transaction.max.timeout.ms", today.timeout_max),
             expiration: self.millis("transactional.id.expiration.ms", today.expiration),
-            fence_epochs: if self.version() == (4, 0) {
-                2
-            } else {
-                today.fence_epochs
-            },
             keeps_start: self.version() < (4, 0),
             ..today
         }

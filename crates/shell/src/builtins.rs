@@ -85,7 +85,7 @@ impl Script<'_> {
                 "`{word}` begins with a dash of a word processor: write `{meant}`"
             )));
         }
-        let words = self.service(&words)?.unwrap_or(words);
+        let mut words = self.service(&words)?.unwrap_or(words);
         let args = &words[1..];
         if self.call_function(&words[0], args)? {
             return Ok(());
@@ -108,6 +108,11 @@ impl Script<'_> {
         if is_local? {
             return Ok(());
         }
+        if let Some(output) = self.machine.prepare(&mut words).map_err(refused)? {
+            self.show(output);
+            return Ok(());
+        }
+        let args = &words[1..];
         let output = match &self.container {
             _ if is_simulator_command(&name) && !is_for_cluster(&name) => self.machine.own(&words),
             Some(Place {
@@ -408,10 +413,15 @@ impl Script<'_> {
                         ));
                     }
                 };
+                if width > WIDTH_MAX {
+                    return Err(refused(format!("a field of printf has at most {WIDTH_MAX} characters")));
+                }
+                // `format!` panics at a width above 65,535.
+                let padding = |fill: &str| fill.repeat(width.saturating_sub(value.chars().count()));
                 text += &match (spec.starts_with('-'), spec.starts_with('0')) {
-                    (true, _) => format!("{value:<width$}"),
-                    (false, true) => format!("{value:0>width$}"),
-                    (false, false) => format!("{value:>width$}"),
+                    (true, _) => value.to_owned() + &padding(" "),
+                    (false, true) => padding("0") + value,
+                    (false, false) => padding(" ") + value,
                 };
             }
             if rest.is_empty() || rest.len() == before {
@@ -515,6 +525,8 @@ impl Script<'_> {
 
 /// Maximum number of lines that `seq` prints.
 const NUMBERS_MAX: i64 = 100_000;
+/// Maximum width of a field of `printf`.
+const WIDTH_MAX: usize = 1 << 20;
 
 /// Returns the output of `seq`: `seq LAST`, `seq FIRST LAST` or `seq FIRST STEP LAST`.
 fn sequence(args: &[String]) -> Result<Vec<String>, String> {

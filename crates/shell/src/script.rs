@@ -87,7 +87,29 @@ pub(super) struct Script<'s> {
 }
 
 pub(super) fn parse_script(text: &str) -> Result<Program, ParseError> {
+    // The parser is recursive, so it never sees such a text. It counts as complete, and its run refuses it.
+    let text = if is_nested_too_deeply(text) { "" } else { text };
     Parser::new(text.as_bytes(), &ParserOptions::default()).parse_program()
+}
+
+/// Returns true if more than [`DEPTH_MAX`] compound commands are open at some point of a text.
+fn is_nested_too_deeply(text: &str) -> bool {
+    let mut depth = 0_usize;
+    for command in text.split([';', '\n', '&', '|']) {
+        for word in command.split_whitespace() {
+            match word {
+                "if" | "while" | "until" | "for" | "case" | "{" => depth += 1,
+                "fi" | "done" | "esac" | "}" => depth = depth.saturating_sub(1),
+                "then" | "do" | "else" | "elif" | "!" => {}
+                // A keyword counts only at the beginning of a command.
+                _ => break,
+            }
+            if depth > DEPTH_MAX {
+                return true;
+            }
+        }
+    }
+    false
 }
 
 /// Returns the comment of each line, without the sign.
@@ -161,6 +183,9 @@ impl<'s> Script<'s> {
 
     /// Executes the commands of a text.
     pub(super) fn run(&mut self, text: &str) -> Flow<()> {
+        if is_nested_too_deeply(text) {
+            return Err(refused(format!("more than {DEPTH_MAX} commands are nested")));
+        }
         let program = parse_script(text).map_err(|why| refused(syntax_error(text, &why)))?;
         let outer = std::mem::replace(&mut self.comments, comments(text));
         let result = program.complete_commands.iter().try_for_each(|list| self.list(list));

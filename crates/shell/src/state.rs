@@ -38,6 +38,14 @@ pub trait Machine {
     /// If there is no such command.
     fn own(&mut self, words: &[String]) -> Result<ToolOutput, String>;
 
+    /// Sees the words of each command for the cluster first. It may replace some, or return the output of a command that it has run.
+    ///
+    /// # Errors
+    /// If it refuses the command.
+    fn prepare(&mut self, _words: &mut Vec<String>) -> Result<Option<ToolOutput>, String> {
+        Ok(None)
+    }
+
     /// Returns true if the process of a node runs.
     fn runs(&self, node: NodeId) -> bool;
 

@@ -38,9 +38,12 @@ async function unpacked(text) {
   return session;
 }
 
+/** The version of links with a session. One without a version has the first. */
+const VERSION = 1;
+
 /** Returns the fragment of a view. Parts without a value are left out. */
 export async function fragmentOf({ session, time, isPlaying, partition, lab, lesson, step, bug, lang }) {
-  const parts = { s: session && (await packed(session)), t: time, play: isPlaying ? 1 : undefined, p: partition && encodeURIComponent(partition), lab, lesson, step, bug, lang };
+  const parts = { s: session && (await packed(session)), t: time, play: isPlaying ? 1 : undefined, p: partition && encodeURIComponent(partition), lab, lesson, step, bug, lang, v: session && VERSION };
   const given = Object.entries(parts).filter(([, value]) => value !== undefined && value !== null);
   return `#${given.map(([name, value]) => `${name}=${value}`).join("&")}`;
 }
@@ -49,7 +52,7 @@ export async function fragmentOf({ session, time, isPlaying, partition, lab, les
 export async function viewOf(fragment) {
   const given = new URLSearchParams(fragment.slice(1));
   const number = (name) => (/^\d{1,12}$/.test(given.get(name)) ? Number(given.get(name)) : undefined);
-  const session = given.has("s") ? await unpacked(given.get("s")).catch(() => undefined) : undefined;
+  const session = given.has("s") && (number("v") ?? 1) <= VERSION ? await unpacked(given.get("s")).catch(() => undefined) : undefined;
   const lang = ["en", "ko"].find((known) => known === given.get("lang"));
   const viewer = { partition: given.get("p"), lesson: number("lesson"), step: number("step"), bug: /^[\w-]+$/.exec(given.get("bug") ?? "")?.[0] };
   return { session, isDamaged: given.has("s") && !session, time: number("t"), isPlaying: given.has("play"), lab: number("lab"), lang, ...viewer };

@@ -15,9 +15,8 @@ use super::context::{Reply, RequestContext};
 use super::convert::{by_topic, span, text, topic_partitions};
 use super::group_admin::state_name;
 use super::groups::{client, forward_to_group};
-use crate::coordinator::Coordinators;
+use crate::coordinators::Coordinators;
 use crate::log_queue::LogQueue;
-use crate::replicas::ReplicaManager;
 use crate::simulation::Simulation;
 use crate::subscriptions::RegexSubscriptions;
 
@@ -40,18 +39,16 @@ fn with_ids<'p>(
 pub(super) fn heartbeat(
     context: &RequestContext,
     request: ConsumerGroupHeartbeatRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
     subscriptions: &mut RegexSubscriptions,
     log: &mut LogQueue,
 ) -> Reply<ConsumerGroupHeartbeatResponse> {
-    if !coordinators.has_consumer_groups() {
+    if !Coordinators(simulation).has_consumer_groups() {
         let why = "a client uses group.protocol=consumer, which needs the rules of 4.0 or later";
         log.warn(why.to_owned());
         let refused = ConsumerGroupHeartbeatResponse::default().with_error_message(Some(text(why)));
         return Reply::Now(refused.with_error_code(ResponseError::UnsupportedVersion.code()));
     }
-    let simulation = replicas.simulation();
     let image = simulation.image(context.broker);
     let owned = request.topic_partitions.as_ref().map(|topics| {
         let mut owned = Partitions::new();
@@ -64,13 +61,15 @@ pub(super) fn heartbeat(
     });
     let needs_id = context.version == 0 && request.member_id.is_empty() && request.member_epoch == 0;
     let member = match needs_id {
-        true => coordinators.new_member_uuid(),
+        true => simulation.new_member_uuid(),
         false => request.member_id.to_string(),
     };
-    let Ok(topics) = subscriptions.resolve(&request, &member, simulation.topic_names(image)) else {
+    let existing = simulation.topic_names(simulation.image(context.broker));
+    let Ok(topics) = subscriptions.resolve(&request, &member, existing) else {
         let refused = ConsumerGroupHeartbeatResponse::default();
         return Reply::Now(refused.with_error_code(ResponseError::InvalidRegularExpression.code()));
     };
+    context.note_heartbeat(&request.group_id, &member);
     let heartbeat = ConsumerHeartbeat {
         member,
         epoch: request.member_epoch,
@@ -82,8 +81,7 @@ pub(super) fn heartbeat(
     };
     forward_to_group(
         context,
-        replicas,
-        coordinators,
+        simulation,
         &request.group_id,
         Request::ConsumerHeartbeat(heartbeat),
         |context, simulation, result| match result {
@@ -114,13 +112,12 @@ fn response(
 pub(super) fn describe(
     context: &RequestContext,
     request: ConsumerGroupDescribeRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<ConsumerGroupDescribeResponse> {
     let groups = request.group_ids.into_iter().map(|id| {
-        let found = coordinators.describe_group(replicas, context.broker, &id, context.now);
+        let found = Coordinators(simulation).describe_group(context.broker, &id);
         let row = match found.map(|group| group.map(|group| group.membership.clone())) {
-            Ok(Some(Membership::Consumer(group))) => described(context, replicas.simulation(), &group),
+            Ok(Some(Membership::Consumer(group))) => described(context, simulation, &group),
             Ok(_) => DescribedGroup::default()
                 .with_error_code(ResponseError::GroupIdNotFound.code())
                 .with_error_message(Some(text(&format!("Group {} is not a consumer group.", id.as_str())))),

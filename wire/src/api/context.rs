@@ -1,16 +1,33 @@
 //! The context that a handler gets with a request, and the replies that it can give.
 
+use std::net::IpAddr;
 use std::time::{Duration, Instant};
 
+use kafka_protocol::ResponseError;
 use kafka_protocol::protocol::StrBytes;
+use models::coordinator::TopicPartition;
+use models::coordinator::group::Committed;
 use models::terms::ids::{BrokerId, Partition};
+use sim_judge::history::Action;
 
-use super::convert::text;
-use crate::listeners::Endpoints;
+use super::convert::{error_name, text};
+use crate::listeners::{Endpoint, Endpoints};
+use crate::observer::{Notes, partition_name};
 use crate::simulation::{PartitionReplica, Simulation};
 
 /// Maximum time for which a request waits.
 const WAIT_MAX: Duration = Duration::from_secs(600);
+
+/// The connection of a request.
+pub(crate) struct Origin {
+    pub(crate) endpoint: Endpoint,
+    /// The address of this machine that the client has connected to.
+    pub(crate) local_address: IpAddr,
+    /// `None` if the server keeps no history.
+    pub(crate) notes: Option<Notes>,
+    /// A fault lets the broker refuse this write with a retriable error.
+    pub(crate) is_refused: bool,
+}
 
 /// The header of a request, and the endpoint that has received it. It gives no access to the cluster.
 pub(super) struct RequestContext {
@@ -18,6 +35,7 @@ pub(super) struct RequestContext {
     pub(super) client_id: String,
     pub(super) broker: BrokerId,
     pub(super) listener: String,
+    pub(super) origin: Origin,
     /// The current time, also while the response is delayed.
     pub(super) now: Instant,
 }
@@ -35,8 +53,50 @@ impl RequestContext {
     pub(super) fn address_of(&self, endpoints: &Endpoints, broker: BrokerId) -> (StrBytes, i32) {
         let mut of_broker = endpoints.of_broker(broker);
         match of_broker.find(|endpoint| endpoint.listener == self.listener) {
+            Some(endpoint) if endpoint.has_default_host => (
+                text(&self.origin.local_address.to_string()),
+                endpoint.advertised.1.into(),
+            ),
             Some(endpoint) => (text(&endpoint.advertised.0), endpoint.advertised.1.into()),
             None => (StrBytes::default(), -1),
+        }
+    }
+
+    /// Adds an action to the history of the client now.
+    pub(super) fn note_arrival(&self, action: impl FnOnce() -> Action) {
+        if let Some(notes) = &self.origin.notes {
+            notes.borrow_mut().arrived.push(action());
+        }
+    }
+
+    /// Adds an action to the history of the client, if the response reaches it.
+    pub(super) fn note_response(&self, action: impl FnOnce() -> Action) {
+        if let Some(notes) = &self.origin.notes {
+            notes.borrow_mut().responded.push(action());
+        }
+    }
+
+    pub(super) fn note_heartbeat(&self, group: &str, member: &str) {
+        if let Some(notes) = &self.origin.notes {
+            notes.borrow_mut().heartbeat = Some((group.to_owned(), member.to_owned()));
+        }
+    }
+
+    /// Notes the result of a commit of offsets. It counts also if its response is lost.
+    pub(super) fn note_commit(
+        &self,
+        simulation: &Simulation,
+        group: &str,
+        offsets: &[(TopicPartition, Committed)],
+        code: i16,
+    ) {
+        for (partition, committed) in offsets {
+            self.note_arrival(|| Action::Commit {
+                group: group.to_owned(),
+                partition: partition_name(simulation, &partition.topic, partition.partition),
+                offset: committed.offset,
+                error: ResponseError::try_from_code(code).map(error_name),
+            });
         }
     }
 

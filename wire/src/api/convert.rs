@@ -6,10 +6,12 @@ use std::sync::LazyLock;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::TopicName;
 use kafka_protocol::protocol::StrBytes;
+use models::coordinator::group::Response;
 use models::coordinator::{Partitions, TopicPartition};
 use models::message::Code;
 use models::terms::ids::{BrokerId, LeaderEpoch};
 use sim_cluster::admin::AdminError;
+use sim_cluster::external::Reply;
 use sim_core::Span;
 use uuid::Uuid;
 
@@ -37,6 +39,17 @@ pub(super) fn error_code(code: Code) -> i16 {
     error_code_of_name(code.name())
 }
 
+/// Returns the error code of the reply of a coordinator or a leader, or 0.
+pub(super) fn reply_code(reply: &Reply) -> i16 {
+    match reply {
+        Reply::Group(Response::Refused(error)) | Reply::Transaction(Err(error)) => error.number(),
+        Reply::Appended(Err(code)) => error_code(*code),
+        Reply::Loading => ResponseError::CoordinatorLoadInProgress.code(),
+        Reply::Missing => ResponseError::NetworkException.code(),
+        Reply::Group(_) | Reply::Transaction(Ok(_)) | Reply::Appended(Ok(_)) | Reply::Read(_) | Reply::Relayed(_) => 0,
+    }
+}
+
 /// Returns the number of the error with this name, such as `NOT_CONTROLLER`.
 pub(super) fn error_code_of_name(name: &str) -> i16 {
     static NUMBERS: LazyLock<BTreeMap<String, i16>> = LazyLock::new(|| {
@@ -47,6 +60,18 @@ pub(super) fn error_code_of_name(name: &str) -> i16 {
     });
     let known = NUMBERS.get(&name.replace('_', "")).copied();
     known.unwrap_or(ResponseError::UnknownServerError.code())
+}
+
+/// Returns Kafka's name of an error, such as `NOT_COORDINATOR`.
+pub(super) fn error_name(error: ResponseError) -> String {
+    let mut name = String::new();
+    for letter in format!("{error:?}").chars() {
+        if letter.is_ascii_uppercase() && !name.is_empty() {
+            name.push('_');
+        }
+        name.push(letter.to_ascii_uppercase());
+    }
+    name
 }
 
 /// Returns the error code and the message for the result of an admin request.

@@ -12,13 +12,16 @@ use kafka_protocol::messages::fetch_response::{
 use kafka_protocol::messages::{FetchRequest, FetchResponse};
 use models::message::{Code, Msg, Relayed};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
+use sim_cluster::external::CompletedTxn;
+use sim_formats::scenario::settings::SELECTOR;
+use sim_judge::history::{Action, Delivery};
 
 use super::context::{Reply, RequestContext};
 use super::convert::{error_code, fill_topic_name, leader_epoch, node};
-use crate::cleaner::LogCleaner;
+use crate::fetch_sessions::FetchSessions;
 use crate::listeners::Endpoints;
+use crate::observer::partition_name;
 use crate::pending::Pending;
-use crate::producers::CompletedTxn;
 use crate::replicas::{ReplicaManager, committed_batches};
 use crate::simulation::{PartitionReplica, Simulation};
 
@@ -27,6 +30,11 @@ const RESPONSE_BYTES_MAX: usize = 16 << 20;
 
 /// The `isolation_level` of a consumer that reads only up to the last stable offset.
 pub(super) const READ_COMMITTED: i8 = 1;
+
+/// From this version on, a consumer may read from a follower (KIP-392).
+const READS_FOLLOWERS: i16 = 11;
+/// From this version on, an error names the leader (KIP-951).
+const NAMES_LEADERS: i16 = 16;
 
 /// The state of a replica that the response to a read depends on.
 #[derive(PartialEq, Eq)]
@@ -64,6 +72,11 @@ struct Read {
     snapshot: ReplicaSnapshot,
     /// The batches that the broker returns if it accepts the read.
     records: Bytes,
+    /// The base offset and the first record of each whole batch in `records`, and the end of the last one.
+    batches: Vec<(u32, u32)>,
+    until: Offset,
+    /// A follower in the rack of the consumer, to which the leader sends it.
+    preferred: Option<BrokerId>,
     last_stable: Offset,
     /// `None` for a consumer that also reads aborted records.
     aborted: Option<Vec<AbortedTransaction>>,
@@ -74,17 +87,16 @@ pub(super) fn fetch(
     context: &RequestContext,
     mut request: FetchRequest,
     replicas: &mut ReplicaManager<'_>,
-    cleaner: &LogCleaner,
+    sessions: &mut FetchSessions,
 ) -> Reply<FetchResponse, DelayedFetch> {
-    // After session 0 in a response, a client sends full requests (KIP-227).
-    if request.session_id != 0 && request.session_epoch > 0 {
-        return Reply::Now(FetchResponse::default().with_error_code(ResponseError::FetchSessionIdNotFound.code()));
+    if let Err(error) = sessions.expand(context.broker, &mut request) {
+        return Reply::Now(FetchResponse::default().with_error_code(error.code()));
     }
     for topic in &mut request.topics {
         fill_topic_name(replicas.simulation(), context.broker, &mut topic.topic, topic.topic_id);
     }
     let deadline = context.deadline(request.max_wait_ms);
-    let reads = read_all(context, replicas, cleaner, &request);
+    let reads = read_all(context, replicas, &request);
     Reply::Later(
         Some(deadline),
         DelayedFetch {
@@ -108,7 +120,7 @@ impl DelayedFetch {
         &mut self,
         context: &RequestContext,
         replicas: &mut ReplicaManager<'_>,
-        cleaner: &LogCleaner,
+        sessions: &mut FetchSessions,
         endpoints: &Endpoints,
     ) -> Option<FetchResponse> {
         let mut bytes = 0;
@@ -116,18 +128,21 @@ impl DelayedFetch {
         for read in &self.reads {
             match read {
                 Ok(read) if matches!(read.response.get()?, Msg::ReadAnswer { result: Ok(_), .. }) => {
-                    bytes += read.records.len()
+                    bytes += read.records.len();
+                    has_error |= read.preferred.is_some();
                 }
                 Ok(_) | Err(_) => has_error = true,
             }
         }
         if has_error || bytes >= usize::try_from(self.request.min_bytes).unwrap_or(0) || context.now >= self.deadline {
-            return Some(response(context, endpoints, &self.request, &self.reads));
+            let mut response = response(context, replicas.simulation(), endpoints, &self.request, &self.reads);
+            sessions.reduce(context.broker, &self.request, &mut response);
+            return Some(response);
         }
         // Each read is an input of the session, so it is repeated only if its result can differ.
         let is_stale = |read: &Read| read.snapshot != ReplicaSnapshot::of(replicas.simulation(), read.replica);
         if self.reads.iter().flatten().any(is_stale) {
-            self.reads = read_all(context, replicas, cleaner, &self.request);
+            self.reads = read_all(context, replicas, &self.request);
         }
         None
     }
@@ -137,7 +152,6 @@ impl DelayedFetch {
 fn read_all(
     context: &RequestContext,
     replicas: &mut ReplicaManager<'_>,
-    cleaner: &LogCleaner,
     request: &FetchRequest,
 ) -> Vec<Result<Read, Code>> {
     let mut size = ResponseSize {
@@ -155,14 +169,10 @@ fn read_all(
                 if !requested.insert(partition) {
                     return Err(Code::InvalidRequest);
                 }
-                read(
-                    replicas,
-                    cleaner,
-                    context.local_replica(partition),
-                    wanted,
-                    request.isolation_level,
-                    size,
-                )
+                if context.version < READS_FOLLOWERS && !replicas.simulation().is_leader(context.broker, partition) {
+                    return Err(Code::NotLeaderOrFollower);
+                }
+                read(replicas, context.local_replica(partition), request, wanted, size)
             });
             size.used_bytes += result.as_ref().map_or(0, |read| read.records.len());
             reads.push(result);
@@ -174,10 +184,9 @@ fn read_all(
 /// Passes a read to the broker. `size` counts the records of the partitions before this one.
 fn read(
     replicas: &mut ReplicaManager<'_>,
-    cleaner: &LogCleaner,
     replica: PartitionReplica,
+    request: &FetchRequest,
     wanted: &FetchPartition,
-    isolation: i8,
     size: ResponseSize,
 ) -> Result<Read, Code> {
     let PartitionReplica { broker, partition } = replica;
@@ -185,7 +194,9 @@ fn read(
     let room = usize::try_from(wanted.partition_max_bytes)
         .unwrap_or(0)
         .min(size.max_bytes.saturating_sub(size.used_bytes));
-    let last_stable = replicas.producers(replica).last_stable_offset();
+    let isolation = request.isolation_level;
+    let preferred = preferred_replica(replicas.simulation(), replica, &request.rack_id);
+    let last_stable = replicas.simulation().cluster().last_stable_offset(broker, partition);
     let is_visible = |batch: &&models::state::log::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
     let log = replicas
         .simulation()
@@ -193,35 +204,46 @@ fn read(
         .ok_or(Code::NotLeaderOrFollower)?;
     let mut records = BytesMut::new();
     let mut until = from;
-    let is_removed = cleaner.removed(partition, log);
-    for batch in committed_batches(log, from).take_while(is_visible) {
+    let mut batches = Vec::new();
+    for batch in committed_batches(log, from)
+        .take_while(is_visible)
+        .take_while(|_| preferred.is_none())
+    {
         let whole = replicas.bytes(batch);
-        let Some(stored) = whole.without(|at| is_removed(Offset(batch.base.0 + at))) else {
+        let Some(stored) = whole.without(|at| replicas.is_compacted(replica, Offset(batch.base.0 + at))) else {
             continue;
         };
         // The first batch of a response may be larger than the limits (KIP-74).
         if records.len() + stored.size() > room && size.used_bytes + records.len() > 0 {
+            // A broker sends a part of its file, so the last batch may be incomplete.
+            if (1..room).contains(&records.len()) {
+                stored.write(&mut records, batch.base.0.into(), batch.epoch.0.into());
+                records.truncate(room);
+            }
             break;
         }
+        batches.push((batch.base.0, batch.records[0].0));
         stored.write(&mut records, batch.base.0.into(), batch.epoch.0.into());
         until = batch.end();
     }
-    drop(is_removed);
     let request = Relayed::Read {
         epoch: leader_epoch(wanted.current_leader_epoch),
         from,
         records_max: until.0 - from.0,
     };
     let aborted = (isolation == READ_COMMITTED).then(|| {
-        let aborted = replicas.producers(replica).aborted(from..until);
+        let producers = replicas.producers(replica);
         let row = |one: &CompletedTxn| {
             AbortedTransaction::default()
                 .with_producer_id(one.producer.into())
                 .with_first_offset(one.first)
         };
-        aborted.map(row).collect()
+        producers.aborted(from..until).map(row).collect()
     });
     Ok(Read {
+        batches,
+        until,
+        preferred,
         last_stable,
         aborted,
         replica,
@@ -231,8 +253,22 @@ fn read(
     })
 }
 
+/// Returns the follower in sync to which a leader sends a consumer of this rack. Kafka: `RackAwareReplicaSelector`.
+fn preferred_replica(simulation: &Simulation, replica: PartitionReplica, rack: &str) -> Option<BrokerId> {
+    let racks = &simulation.cluster().scenario().racks;
+    let is_near = |id: &BrokerId| racks.get(id).is_some_and(|of_broker| of_broker == rack);
+    if rack.is_empty() || is_near(&replica.broker) || simulation.setting(SELECTOR).is_none() {
+        return None;
+    }
+    simulation.leader_log(replica)?;
+    let image = simulation.image(replica.broker);
+    let in_sync = image.partition(replica.partition)?.isr.iter().copied();
+    in_sync.filter(is_near).find(|id| image.is_live(*id))
+}
+
 fn response(
     context: &RequestContext,
+    simulation: &Simulation,
     endpoints: &Endpoints,
     request: &FetchRequest,
     reads: &[Result<Read, Code>],
@@ -241,7 +277,24 @@ fn response(
     let mut reads = reads.iter();
     let topics = request.topics.iter().map(|topic| {
         let rows = topic.partitions.iter().zip(&mut reads).map(|(wanted, read)| {
-            let row = row(read).with_partition_index(wanted.partition);
+            let mut row = row(read).with_partition_index(wanted.partition);
+            match read {
+                Ok(read) if row.error_code == 0 => context.note_response(|| {
+                    Action::Read(Delivery {
+                        partition: partition_name(simulation, &topic.topic, wanted.partition),
+                        from: wanted.fetch_offset,
+                        until: read.until.0.into(),
+                        batches: read.batches.clone(),
+                        is_read_committed: request.isolation_level == READ_COMMITTED,
+                    })
+                }),
+                Err(Code::NotLeaderOrFollower) if context.version >= NAMES_LEADERS => {
+                    if let Some((id, epoch)) = simulation.known_leader(context.broker, &topic.topic, wanted.partition) {
+                        (row.current_leader.leader_id, row.current_leader.leader_epoch) = (node(id), epoch.0.into());
+                    }
+                }
+                Ok(_) | Err(_) => {}
+            }
             match has_ids && topic.topic.is_empty() {
                 true => row.with_error_code(ResponseError::UnknownTopicId.code()),
                 false => row,
@@ -284,6 +337,7 @@ fn row(read: &Result<Read, Code>) -> PartitionData {
             row.last_stable_offset = read.last_stable.0.into();
             row.aborted_transactions.clone_from(&read.aborted);
             row.log_start_offset = visible.start.0.into();
+            row.preferred_read_replica = read.preferred.map_or((-1).into(), node);
             row.records = Some(read.records.clone());
         }
         Err(code) => row.error_code = error_code(*code),

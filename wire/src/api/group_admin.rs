@@ -15,8 +15,8 @@ use sim_cluster::external::OFFSETS_TOPIC;
 use super::context::{Reply, RequestContext};
 use super::convert::text;
 use super::groups::{encoded, forward_to_groups};
-use crate::coordinator::Coordinators;
-use crate::replicas::ReplicaManager;
+use crate::coordinators::Coordinators;
+use crate::simulation::Simulation;
 
 /// Returns the state of a group as Kafka spells it.
 pub(super) fn state_name(phase: Phase) -> StrBytes {
@@ -26,17 +26,16 @@ pub(super) fn state_name(phase: Phase) -> StrBytes {
 pub(super) fn list(
     context: &RequestContext,
     request: ListGroupsRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<ListGroupsResponse> {
     let broker = context.broker;
-    if let Err(error) = coordinators.load_all(replicas, broker, OFFSETS_TOPIC, context.now) {
+    if let Err(error) = Coordinators(simulation).check_loaded(broker, OFFSETS_TOPIC) {
         return Reply::Now(ListGroupsResponse::default().with_error_code(error.code()));
     }
     let passes = |filter: &[StrBytes], value: &str| {
         filter.is_empty() || filter.iter().any(|one| one.eq_ignore_ascii_case(value))
     };
-    let local_groups = coordinators.groups().filter(|(at, ..)| *at == broker);
+    let local_groups = Coordinators(simulation).groups().filter(|(at, ..)| *at == broker);
     let rows = local_groups.filter_map(|(_, name, group)| {
         let (kind, protocol_type) = match &group.membership {
             Membership::Absent => return None,
@@ -56,11 +55,10 @@ pub(super) fn list(
 pub(super) fn describe(
     context: &RequestContext,
     request: DescribeGroupsRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<DescribeGroupsResponse> {
     let groups = request.groups.into_iter().map(|id| {
-        let found = coordinators.describe_group(replicas, context.broker, &id, context.now);
+        let found = Coordinators(simulation).describe_group(context.broker, &id);
         let dead = DescribedGroup::default().with_group_state(text("Dead"));
         let row = match found.map(|group| group.map(|group| &group.membership)) {
             Ok(Some(Membership::Classic(group))) => described(group),
@@ -103,23 +101,16 @@ fn described(group: &ClassicGroup) -> DescribedGroup {
 pub(super) fn delete(
     context: &RequestContext,
     request: DeleteGroupsRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<DeleteGroupsResponse> {
     let names = request.groups_names.clone();
     let requests = request.groups_names.iter().map(|name| (name.as_str(), Request::Delete));
-    forward_to_groups(
-        context,
-        replicas,
-        coordinators,
-        requests.collect(),
-        move |_, _, results| {
-            let rows = names.iter().zip(results).map(|(name, result)| {
-                DeletableGroupResult::default()
-                    .with_group_id(name.clone())
-                    .with_error_code(result.err().unwrap_or(0))
-            });
-            DeleteGroupsResponse::default().with_results(rows.collect())
-        },
-    )
+    forward_to_groups(context, simulation, requests.collect(), move |_, _, results| {
+        let rows = names.iter().zip(results).map(|(name, result)| {
+            DeletableGroupResult::default()
+                .with_group_id(name.clone())
+                .with_error_code(result.err().unwrap_or(0))
+        });
+        DeleteGroupsResponse::default().with_results(rows.collect())
+    })
 }

@@ -19,8 +19,6 @@ use models::coordinator::{Partitions, TopicPartition};
 use super::context::{Reply, RequestContext};
 use super::convert::{error_code, text, topic_partitions};
 use super::groups::{GroupResult, forward_to_group, forward_to_groups, sender};
-use crate::coordinator::Coordinators;
-use crate::replicas::ReplicaManager;
 use crate::simulation::Simulation;
 
 /// `offset.metadata.max.bytes`
@@ -66,8 +64,7 @@ pub(super) fn validate_offset(
 pub(super) fn commit(
     context: &RequestContext,
     request: OffsetCommitRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<OffsetCommitResponse> {
     let (mut offsets, mut topics) = (Vec::new(), Vec::new());
     for topic in &request.topics {
@@ -75,7 +72,7 @@ pub(super) fn commit(
             let partition = TopicPartition::new(topic.name.as_str(), one.partition_index);
             let error = validate_offset(
                 context,
-                replicas.simulation(),
+                simulation,
                 partition,
                 one.committed_offset,
                 one.committed_leader_epoch,
@@ -97,6 +94,8 @@ pub(super) fn commit(
     if offsets.is_empty() {
         return Reply::Now(response);
     }
+    let committed = offsets.clone();
+    let group_id = request.group_id.to_string();
     let commit = Commit {
         sender: sender(
             &request.member_id,
@@ -109,11 +108,10 @@ pub(super) fn commit(
     let version = context.version;
     forward_to_group(
         context,
-        replicas,
-        coordinators,
+        simulation,
         &request.group_id,
         Request::Commit(commit),
-        move |_, _, result| {
+        move |context, simulation, result| {
             let mut response = response.clone();
             let error = match *result.as_ref().err().unwrap_or(&0) {
                 code if code == ResponseError::GroupIdNotFound.code() && version < 9 => {
@@ -121,6 +119,7 @@ pub(super) fn commit(
                 }
                 code => code,
             };
+            context.note_commit(simulation, &group_id, &committed, error);
             let rows = response.topics.iter_mut().flat_map(|topic| &mut topic.partitions);
             rows.filter(|row| row.error_code == 0)
                 .for_each(|row| row.error_code = error);
@@ -132,8 +131,7 @@ pub(super) fn commit(
 pub(super) fn fetch(
     context: &RequestContext,
     request: OffsetFetchRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<OffsetFetchResponse> {
     let require_stable = request.require_stable;
     let asking = |partitions| Request::Fetch {
@@ -151,8 +149,7 @@ pub(super) fn fetch(
         let listed = partitions.clone().filter(|_| context.version < 2).unwrap_or_default();
         return forward_to_group(
             context,
-            replicas,
-            coordinators,
+            simulation,
             &request.group_id,
             asking(partitions),
             move |_, _, result| of_one_group(group(result, &listed)),
@@ -168,19 +165,13 @@ pub(super) fn fetch(
         (group.group_id.as_str(), asking(partitions))
     });
     let names: Vec<_> = request.groups.iter().map(|group| group.group_id.clone()).collect();
-    forward_to_groups(
-        context,
-        replicas,
-        coordinators,
-        requests.collect(),
-        move |_, _, results| {
-            let groups = names
-                .iter()
-                .zip(results)
-                .map(|(name, result)| group(result, &Partitions::new()).with_group_id(name.clone()));
-            OffsetFetchResponse::default().with_groups(groups.collect())
-        },
-    )
+    forward_to_groups(context, simulation, requests.collect(), move |_, _, results| {
+        let groups = names
+            .iter()
+            .zip(results)
+            .map(|(name, result)| group(result, &Partitions::new()).with_group_id(name.clone()));
+        OffsetFetchResponse::default().with_groups(groups.collect())
+    })
 }
 
 /// Converts the offsets of a group. After an error, the response lists these partitions with it.
@@ -249,8 +240,7 @@ fn of_one_group(group: OffsetFetchResponseGroup) -> OffsetFetchResponse {
 pub(super) fn delete(
     context: &RequestContext,
     request: OffsetDeleteRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<OffsetDeleteResponse> {
     let OffsetDeleteRequest { group_id, topics, .. } = request;
     let requests = topics.iter().map(|topic| {
@@ -262,8 +252,7 @@ pub(super) fn delete(
     });
     forward_to_groups(
         context,
-        replicas,
-        coordinators,
+        simulation,
         requests.collect(),
         move |context, simulation, results| {
             let mut errors = results.iter().filter_map(|result| result.as_ref().err());

@@ -1,5 +1,7 @@
 //! `FindCoordinator`, and the requests of the classic group protocol.
 
+use std::rc::Rc;
+
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::find_coordinator_response::Coordinator;
@@ -16,18 +18,16 @@ use models::coordinator::group::{
     Assignment, CONSUMER_TYPE, Client, Join, Joined, Metadata, Protocol, Request, Response, Sender, Subscription,
     SyncGroup,
 };
-use sim_cluster::external::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
+use sim_cluster::external::{self, ExternalRequest, OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 
 use super::context::{Reply, RequestContext};
-use super::convert::{by_topic, node, span, text, topic_partitions};
+use super::convert::{by_topic, node, reply_code, span, text, topic_partitions};
 use super::topics::create_on_demand;
 use crate::admin::AdminManager;
-use crate::coordinator::Coordinators;
+use crate::coordinators::Coordinators;
 use crate::decode::decode;
 use crate::listeners::{Endpoints, HOST};
-use crate::pending::Pending;
-use crate::replicas::ReplicaManager;
-use crate::simulation::Simulation;
+use crate::simulation::{Call, Simulation};
 
 /// The response of a coordinator. A refusal is its error code.
 pub(super) type GroupResult = Result<Response, i16>;
@@ -35,28 +35,33 @@ pub(super) type GroupResult = Result<Response, i16>;
 /// Passes requests to the coordinators of their groups, and makes the response from all their results.
 pub(super) fn forward_to_groups<R>(
     context: &RequestContext,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
     requests: Vec<(&str, Request)>,
     respond: impl Fn(&RequestContext, &Simulation, Vec<GroupResult>) -> R + 'static,
 ) -> Reply<R> {
-    let mut in_flight: Vec<Result<Pending<Response>, ResponseError>> = Vec::new();
+    let mut in_flight: Vec<Result<Rc<Call>, ResponseError>> = Vec::new();
     for (group_id, request) in requests {
         // Kafka accepts the empty group id in these requests, because old clients use it.
         let allows_empty_id = matches!(request, Request::Commit(_) | Request::Fetch { .. } | Request::Delete);
         in_flight.push(if group_id.is_empty() && !allows_empty_id {
             Err(ResponseError::InvalidGroupId)
         } else {
-            coordinators.handle_group_request(replicas, context.broker, group_id, request, context.now)
+            if let Request::Heartbeat(sender) | Request::Sync(SyncGroup { sender, .. }) = &request {
+                context.note_heartbeat(group_id, &sender.member);
+            }
+            let home = Coordinators(simulation).of_group(context.broker, group_id);
+            home.map(|home| simulation.call(home, ExternalRequest::Group(group_id.to_owned(), request)))
         });
     }
     Reply::later(None, move |context, simulation| {
         let mut results = Vec::new();
         for sent in &in_flight {
             results.push(match sent {
-                Ok(pending) => match pending.get()? {
-                    Response::Refused(error) => Err(error.number()),
-                    response => Ok(response.clone()),
+                Ok(call) => match call.reply.get()? {
+                    external::Reply::Group(response) if !matches!(response, Response::Refused(_)) => {
+                        Ok(response.clone())
+                    }
+                    refusal => Err(reply_code(refusal)),
                 },
                 Err(error) => Err(error.code()),
             });
@@ -68,8 +73,7 @@ pub(super) fn forward_to_groups<R>(
 /// Passes one request to the coordinator of a group.
 pub(super) fn forward_to_group<R>(
     context: &RequestContext,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
     group_id: &str,
     request: Request,
     respond: impl Fn(&RequestContext, &Simulation, GroupResult) -> R + 'static,
@@ -77,8 +81,7 @@ pub(super) fn forward_to_group<R>(
     let requests = vec![(group_id, request)];
     forward_to_groups(
         context,
-        replicas,
-        coordinators,
+        simulation,
         requests,
         move |context, simulation, mut results| respond(context, simulation, results.remove(0)),
     )
@@ -181,8 +184,7 @@ fn coordinator(
 pub(super) fn join(
     context: &RequestContext,
     request: JoinGroupRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<JoinGroupResponse> {
     let is_consumer = request.protocol_type.as_str() == CONSUMER_TYPE;
     let protocols = request.protocols.iter().map(|protocol| Protocol {
@@ -197,7 +199,7 @@ pub(super) fn join(
     let join = Join {
         version,
         member: member.to_string(),
-        uuid: coordinators.new_member_uuid(),
+        uuid: simulation.new_member_uuid(),
         client: client(context, request.group_instance_id.as_ref()),
         session: span(request.session_timeout_ms),
         rebalance: span(if version == 0 {
@@ -210,8 +212,7 @@ pub(super) fn join(
     };
     forward_to_group(
         context,
-        replicas,
-        coordinators,
+        simulation,
         &request.group_id,
         Request::Join(join),
         move |_, _, result| {
@@ -261,8 +262,7 @@ fn joined_response(joined: Joined) -> JoinGroupResponse {
 pub(super) fn sync(
     context: &RequestContext,
     request: SyncGroupRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<SyncGroupResponse> {
     let assignments = request.assignments.iter().map(|one| {
         let decoded: Option<ConsumerProtocolAssignment> = embedded(&one.assignment);
@@ -287,8 +287,7 @@ pub(super) fn sync(
         .with_protocol_name(request.protocol_name);
     forward_to_group(
         context,
-        replicas,
-        coordinators,
+        simulation,
         &request.group_id,
         Request::Sync(sync),
         move |_, _, result| match result {
@@ -302,8 +301,7 @@ pub(super) fn sync(
 pub(super) fn heartbeat(
     context: &RequestContext,
     request: HeartbeatRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<HeartbeatResponse> {
     let sender = sender(
         &request.member_id,
@@ -312,8 +310,7 @@ pub(super) fn heartbeat(
     );
     forward_to_group(
         context,
-        replicas,
-        coordinators,
+        simulation,
         &request.group_id,
         Request::Heartbeat(sender),
         |_, _, result| {
@@ -329,8 +326,7 @@ pub(super) fn heartbeat(
 pub(super) fn leave(
     context: &RequestContext,
     request: LeaveGroupRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<LeaveGroupResponse> {
     let LeaveGroupRequest {
         group_id,
@@ -341,8 +337,7 @@ pub(super) fn leave(
     if context.version < 3 {
         return forward_to_group(
             context,
-            replicas,
-            coordinators,
+            simulation,
             &group_id,
             Request::Leave(sender(&member_id, None, -1)),
             |_, _, result| LeaveGroupResponse::default().with_error_code(result.err().unwrap_or(0)),
@@ -354,7 +349,7 @@ pub(super) fn leave(
     let requests = leaving
         .map(|sender| (group_id.as_str(), Request::Leave(sender)))
         .collect();
-    forward_to_groups(context, replicas, coordinators, requests, move |_, _, results| {
+    forward_to_groups(context, simulation, requests, move |_, _, results| {
         let of_members = [
             ResponseError::UnknownMemberId.code(),
             ResponseError::FencedInstanceId.code(),

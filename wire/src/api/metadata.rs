@@ -17,6 +17,7 @@ use kafka_protocol::protocol::StrBytes;
 use models::metadata::{Cluster as Metadata, PartitionState};
 use models::terms::ids::BrokerId;
 use sim_cluster::external::is_internal;
+use sim_formats::scenario::validate::is_topic_name;
 use uuid::Uuid;
 
 use super::context::{Reply, RequestContext};
@@ -158,6 +159,7 @@ fn requested(
     let name = wanted.name.as_ref().map_or("", |name| name.as_str());
     match simulation.topic(cache.image, name) {
         Some(_) => topic(&cache, name),
+        None if !is_topic_name(name) => refused.with_error_code(ResponseError::InvalidTopicException.code()),
         None if may_create => refused.with_error_code(create_on_demand(admin, name)),
         None => refused.with_error_code(ResponseError::UnknownTopicOrPartition.code()),
     }

@@ -30,15 +30,14 @@ use models::terms::ids::BrokerId;
 
 use crate::admin::AdminManager;
 use crate::components::Components;
-use crate::coordinator::Coordinators;
+use crate::coordinators::Coordinators;
 use crate::decode::decode;
-use crate::listeners::Endpoint;
 use crate::replicas::ReplicaManager;
 use crate::simulation::Simulation;
 use context::RequestContext;
 use convert::text;
 
-pub(crate) use context::Reply;
+pub(crate) use context::{Origin, Reply};
 
 /// Maximum size of a request without records in bytes.
 const CONTROL_BYTES_MAX: usize = 2 << 20;
@@ -70,7 +69,7 @@ struct Api {
 /// Borrows one component for a handler. The signature of the handler says whether it may change the component.
 macro_rules! lend {
     ($all:ident, replicas) => {
-        &mut ReplicaManager::new(&mut $all.simulation, &mut $all.store, &mut $all.producers)
+        &mut ReplicaManager::new(&mut $all.simulation, &mut $all.store)
     };
     ($all:ident, admin) => {
         &mut AdminManager::new(&mut $all.simulation, &mut $all.log)
@@ -113,47 +112,47 @@ macro_rules! apis {
 /// All requests that are modelled: key, versions, and the handler with the components that it gets. The components after `then`
 /// go to its delayed operation.
 const APIS: &[Api] = apis! {
-    Produce 3..=13 Log produce::produce(replicas, coordinators, log) then (replicas, coordinators, log, endpoints);
-    Fetch 4..=18 Log fetch::fetch(replicas, cleaner) then (replicas, cleaner, endpoints);
-    ListOffsets 1..=10 Log offsets::list_offsets(replicas) then (replicas, cleaner);
+    Produce 3..=13 Log produce::produce(replicas, log) then (replicas, endpoints);
+    Fetch 4..=18 Log fetch::fetch(replicas, fetch_sessions) then (replicas, fetch_sessions, endpoints);
+    ListOffsets 1..=10 Log offsets::list_offsets(replicas) then (replicas);
     Metadata 0..=13 Broker metadata::metadata(simulation, log, endpoints);
-    OffsetCommit 2..=9 Log group_offsets::commit(replicas, coordinators);
-    OffsetFetch 1..=9 Broker group_offsets::fetch(replicas, coordinators);
+    OffsetCommit 2..=9 Log group_offsets::commit(simulation);
+    OffsetFetch 1..=9 Broker group_offsets::fetch(simulation);
     FindCoordinator 0..=6 Broker groups::find_coordinator(admin, endpoints);
-    JoinGroup 0..=9 Broker groups::join(replicas, coordinators);
-    Heartbeat 0..=4 Broker groups::heartbeat(replicas, coordinators);
-    LeaveGroup 0..=5 Broker groups::leave(replicas, coordinators);
-    SyncGroup 0..=5 Broker groups::sync(replicas, coordinators);
-    DescribeGroups 0..=6 Broker group_admin::describe(replicas, coordinators);
-    ListGroups 0..=5 Broker group_admin::list(replicas, coordinators);
-    ApiVersions 0..=4 Broker api_versions(simulation, coordinators);
+    JoinGroup 0..=9 Broker groups::join(simulation);
+    Heartbeat 0..=4 Broker groups::heartbeat(simulation);
+    LeaveGroup 0..=5 Broker groups::leave(simulation);
+    SyncGroup 0..=5 Broker groups::sync(simulation);
+    DescribeGroups 0..=6 Broker group_admin::describe(simulation);
+    ListGroups 0..=5 Broker group_admin::list(simulation);
+    ApiVersions 0..=4 Broker api_versions(simulation);
     CreateTopics 2..=7 Controller topics::create(admin, endpoints);
-    DeleteTopics 1..=6 Controller topics::delete(replicas, coordinators, log);
+    DeleteTopics 1..=6 Controller topics::delete(simulation, log);
     DeleteRecords 0..=2 Log partitions::delete_records(admin);
-    InitProducerId 0..=5 Broker transactions::init(replicas, coordinators);
+    InitProducerId 0..=5 Broker transactions::init(simulation);
     OffsetForLeaderEpoch 2..=4 Log offsets::epoch_ends(replicas);
-    AddPartitionsToTxn 0..=3 Broker transactions::add_partitions(replicas, coordinators);
-    AddOffsetsToTxn 0..=4 Broker transactions::add_offsets(replicas, coordinators, log);
-    EndTxn 0..=5 Broker transactions::end(replicas, coordinators);
-    WriteTxnMarkers 1..=1 Log transaction_admin::write_markers(replicas, system_clock);
-    TxnOffsetCommit 0..=5 Log transactions::commit_offsets(simulation) then (replicas, coordinators);
+    AddPartitionsToTxn 0..=3 Broker transactions::add_partitions(simulation);
+    AddOffsetsToTxn 0..=4 Broker transactions::add_offsets(simulation, log);
+    EndTxn 0..=5 Broker transactions::end(simulation);
+    WriteTxnMarkers 1..=1 Log transaction_admin::write_markers(simulation);
+    TxnOffsetCommit 0..=5 Log transactions::commit_offsets(simulation);
     DescribeConfigs 1..=4 Broker configs::describe(simulation, endpoints);
     AlterConfigs 0..=2 Controller configs::replace(admin);
     DescribeLogDirs 1..=4 Broker partitions::describe_log_dirs(simulation, store);
     CreatePartitions 0..=3 Controller topics::add_partitions(admin);
-    DeleteGroups 0..=2 Broker group_admin::delete(replicas, coordinators);
+    DeleteGroups 0..=2 Broker group_admin::delete(simulation);
     ElectLeaders 0..=2 Controller partitions::elect_leaders(admin);
     IncrementalAlterConfigs 0..=1 Controller configs::alter(admin, endpoints);
     AlterPartitionReassignments 0..=0 Controller partitions::reassign(admin);
     ListPartitionReassignments 0..=0 Controller partitions::list_reassignments(simulation);
-    OffsetDelete 0..=0 Broker group_offsets::delete(replicas, coordinators);
+    OffsetDelete 0..=0 Broker group_offsets::delete(simulation);
     DescribeQuorum 0..=2 Controller quorum::describe(simulation);
     DescribeCluster 0..=1 Broker metadata::describe_cluster(simulation, log, endpoints);
-    DescribeProducers 0..=0 Broker transaction_admin::describe_producers(replicas);
-    DescribeTransactions 0..=0 Broker transaction_admin::describe(replicas, coordinators);
-    ListTransactions 0..=1 Broker transaction_admin::list(replicas, coordinators, system_clock);
-    ConsumerGroupHeartbeat 0..=1 Broker consumer_groups::heartbeat(replicas, coordinators, subscriptions, log);
-    ConsumerGroupDescribe 0..=1 Broker consumer_groups::describe(replicas, coordinators);
+    DescribeProducers 0..=0 Broker transaction_admin::describe_producers(simulation);
+    DescribeTransactions 0..=0 Broker transaction_admin::describe(simulation);
+    ListTransactions 0..=1 Broker transaction_admin::list(simulation);
+    ConsumerGroupHeartbeat 0..=1 Broker consumer_groups::heartbeat(simulation, subscriptions, log);
+    ConsumerGroupDescribe 0..=1 Broker consumer_groups::describe(simulation);
     ListConfigResources 0..=1 Broker configs::list(simulation);
     DescribeTopicPartitions 0..=0 Broker metadata::describe_topics(simulation);
 };
@@ -173,16 +172,23 @@ pub(crate) fn must_wait(frame: &[u8], simulation: &Simulation, broker: BrokerId)
     })
 }
 
-/// Returns true if this request has records.
-pub(crate) fn is_produce(frame: &[u8]) -> bool {
-    api(frame).is_some_and(|api| api.key == ApiKey::Produce)
+/// Returns the key of a request, if it is modelled.
+pub(crate) fn key(frame: &[u8]) -> Option<ApiKey> {
+    api(frame).map(|api| api.key)
+}
+
+/// Returns the `client.id` in the header of a request.
+pub(crate) fn client_id(frame: &[u8]) -> String {
+    let mut rest = frame.get(8..).unwrap_or_default();
+    let length = rest.try_get_i16().ok().and_then(|length| usize::try_from(length).ok());
+    String::from_utf8_lossy(length.and_then(|length| rest.get(..length)).unwrap_or_default()).into_owned()
 }
 
 /// Handles a request. A response has its length and its header.
 ///
 /// # Errors
 /// If the request is broken or not modelled. Kafka then closes the connection.
-pub(crate) fn handle(components: &mut Components, endpoint: &Endpoint, frame: Bytes, now: Instant) -> Handled {
+pub(crate) fn handle(components: &mut Components, origin: Origin, frame: Bytes, now: Instant) -> Handled {
     let mut head = frame.get(..8).ok_or("a request is shorter than its header")?;
     let (key, version, correlation) = (head.get_i16(), head.get_i16(), head.get_i32());
     let Some(api) = api(&frame) else {
@@ -196,8 +202,7 @@ pub(crate) fn handle(components: &mut Components, endpoint: &Endpoint, frame: By
     };
     let (key, (min, max)) = (api.key, api.versions);
     if key == ApiKey::ApiVersions && version > max {
-        let response = versions(&components.simulation, &components.coordinators)
-            .with_error_code(ResponseError::UnsupportedVersion.code());
+        let response = versions(&components.simulation).with_error_code(ResponseError::UnsupportedVersion.code());
         return Ok(Reply::Now(encode(&response, correlation, 0)));
     }
     if !(min..=max).contains(&version) {
@@ -212,8 +217,9 @@ pub(crate) fn handle(components: &mut Components, endpoint: &Endpoint, frame: By
         version,
         // `serve` decodes the rest of the header.
         client_id: String::new(),
-        broker: endpoint.broker,
-        listener: endpoint.listener.clone(),
+        broker: origin.endpoint.broker,
+        listener: origin.endpoint.listener.clone(),
+        origin,
         now,
     };
     (api.serve)(components, context, frame).map_err(|_| format!("a request {key:?} of version {version} is broken"))
@@ -261,17 +267,12 @@ fn encode<R: Encodable + HeaderVersion>(response: &R, correlation: i32, version:
     frame.freeze()
 }
 
-fn api_versions(
-    _: &RequestContext,
-    _: ApiVersionsRequest,
-    simulation: &Simulation,
-    coordinators: &Coordinators,
-) -> Reply<ApiVersionsResponse> {
-    Reply::Now(versions(simulation, coordinators))
+fn api_versions(_: &RequestContext, _: ApiVersionsRequest, simulation: &Simulation) -> Reply<ApiVersionsResponse> {
+    Reply::Now(versions(simulation))
 }
 
-fn versions(simulation: &Simulation, coordinators: &Coordinators) -> ApiVersionsResponse {
-    let has_consumer_groups = coordinators.has_consumer_groups();
+fn versions(simulation: &Simulation) -> ApiVersionsResponse {
+    let has_consumer_groups = Coordinators(simulation).has_consumer_groups();
     let is_offered = |api: &&Api| match api.key {
         ApiKey::ConsumerGroupHeartbeat | ApiKey::ConsumerGroupDescribe => has_consumer_groups,
         ApiKey::DescribeQuorum => !simulation.config().has_zookeeper(),
@@ -291,7 +292,7 @@ fn versions(simulation: &Simulation, coordinators: &Coordinators) -> ApiVersions
         (
             "transaction.version",
             2,
-            coordinators.transaction_rules().version == Version::Two,
+            simulation.cluster().transaction_rules().version == Version::Two,
         ),
     ];
     for (name, level, _) in features.into_iter().filter(|(.., is_on)| *is_on) {

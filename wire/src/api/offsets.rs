@@ -7,14 +7,14 @@ use kafka_protocol::messages::{
 };
 use models::message::{Code, EpochEnd, Msg, Relayed};
 use models::state::log::Log;
-use models::terms::ids::{LeaderEpoch, Offset, Partition};
+use models::terms::ids::{LeaderEpoch, Offset};
 
 use super::context::{Reply, RequestContext};
 use super::convert::{error_code, leader_epoch};
 use super::fetch::READ_COMMITTED;
-use crate::cleaner::LogCleaner;
 use crate::pending::Pending;
 use crate::replicas::{ReplicaManager, committed_batches};
+use crate::simulation::PartitionReplica;
 
 /// The special values of the timestamp in a request.
 const LATEST: i64 = -1;
@@ -72,7 +72,6 @@ impl DelayedListOffsets {
         &self,
         context: &RequestContext,
         replicas: &mut ReplicaManager<'_>,
-        cleaner: &LogCleaner,
     ) -> Option<ListOffsetsResponse> {
         let request = &self.request;
         let has_epochs = context.version >= 4;
@@ -81,14 +80,7 @@ impl DelayedListOffsets {
             let rows = topic.partitions.iter().zip(&mut responses).map(|(wanted, response)| {
                 let row = ListOffsetsPartitionResponse::default().with_partition_index(wanted.partition_index);
                 match response.and_then(|response| {
-                    look_up(
-                        context,
-                        replicas,
-                        cleaner,
-                        response,
-                        wanted.timestamp,
-                        request.isolation_level,
-                    )
+                    look_up(context, replicas, response, wanted.timestamp, request.isolation_level)
                 }) {
                     Ok(Some(found)) => row
                         .with_offset(found.offset.0.into())
@@ -116,7 +108,6 @@ struct TimestampAndOffset {
 fn look_up(
     context: &RequestContext,
     replicas: &mut ReplicaManager<'_>,
-    cleaner: &LogCleaner,
     response: &Msg,
     wanted: i64,
     isolation: i8,
@@ -162,10 +153,10 @@ fn look_up(
             let latest = committed_batches(log, log.start()).map(|batch| replicas.bytes(batch).max_timestamp);
             let first = latest
                 .max()
-                .and_then(|latest| first_from(replicas, cleaner, *partition, log, latest));
+                .and_then(|latest| first_from(replicas, context.local_replica(*partition), log, latest));
             first.map(|(offset, timestamp)| at(offset, timestamp))
         }
-        0.. => first_from(replicas, cleaner, *partition, log, wanted)
+        0.. => first_from(replicas, context.local_replica(*partition), log, wanted)
             .filter(|(offset, _)| stable.is_none_or(|stable| *offset < stable))
             .map(|(offset, timestamp)| at(offset, timestamp)),
         _ => return Err(Code::UnsupportedVersion),
@@ -180,13 +171,11 @@ fn look_up(
 /// Returns the first record whose timestamp is at least `wanted`, and that timestamp.
 fn first_from(
     replicas: &ReplicaManager<'_>,
-    cleaner: &LogCleaner,
-    partition: Partition,
+    replica: PartitionReplica,
     log: &Log,
     wanted: i64,
 ) -> Option<(Offset, i64)> {
-    let is_removed = cleaner.removed(partition, log);
-    let is_left = |offset: Offset| offset >= log.start() && !is_removed(offset);
+    let is_left = |offset: Offset| offset >= log.start() && !replicas.is_compacted(replica, offset);
     committed_batches(log, log.start()).find_map(|batch| {
         let stored = replicas.bytes(batch);
         if stored.max_timestamp < wanted {

@@ -24,10 +24,8 @@ use super::configs::settings;
 use super::context::{Reply, RequestContext};
 use super::convert::{error_and_message, error_code_of_name, text};
 use crate::admin::AdminManager;
-use crate::coordinator::Coordinators;
 use crate::listeners::Endpoints;
 use crate::log_queue::LogQueue;
-use crate::replicas::ReplicaManager;
 use crate::simulation::Simulation;
 
 /// Returns a number among the static settings of the brokers.
@@ -115,6 +113,10 @@ pub(super) fn create(
 fn validated_topic(admin: &mut AdminManager<'_>, wanted: &CreatableTopic) -> Result<Topic, AdminError> {
     let refused = |code: Code, message: &str| Err(AdminError::new(code.name(), message));
     let (partitions, replicas) = (wanted.num_partitions, i32::from(wanted.replication_factor));
+    if let Some(empty) = wanted.configs.iter().find(|one| one.value.is_none()) {
+        let message = format!("Null value not supported for topic configs: {}", empty.name.as_str());
+        return Err(AdminError::new("INVALID_CONFIG", message));
+    }
     let configs = wanted.configs.iter();
     let configs = configs.filter_map(|one| Some((one.name.to_string(), ConfigValue::of_text(one.value.as_ref()?))));
     let mut topic = Topic {
@@ -163,10 +165,9 @@ fn validated_topic(admin: &mut AdminManager<'_>, wanted: &CreatableTopic) -> Res
 }
 
 pub(super) fn delete(
-    context: &RequestContext,
+    _: &RequestContext,
     request: DeleteTopicsRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
     log: &mut LogQueue,
 ) -> Reply<DeleteTopicsResponse> {
     let by_name = request
@@ -175,7 +176,6 @@ pub(super) fn delete(
         .map(|name| (Some(name), uuid::Uuid::nil()));
     let all = by_name.chain(request.topics.into_iter().map(|topic| (topic.name, topic.topic_id)));
     let rows = all.map(|(name, id)| {
-        let simulation = replicas.simulation();
         let by_id = || {
             simulation
                 .topic_name(simulation.controller_metadata(), id)
@@ -188,10 +188,7 @@ pub(super) fn delete(
             return row.with_error_code(ResponseError::UnknownTopicId.code());
         };
         (row.error_code, row.error_message) =
-            error_and_message(replicas.admin(log).execute(Admin::DeleteTopic(name.clone())));
-        if row.error_code == 0 {
-            coordinators.on_topic_deleted(replicas, &name, context.now);
-        }
+            error_and_message(AdminManager::new(simulation, log).execute(Admin::DeleteTopic(name.clone())));
         row
     });
     Reply::Now(DeleteTopicsResponse::default().with_responses(rows.collect()))

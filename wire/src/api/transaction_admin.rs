@@ -1,5 +1,7 @@
 //! The requests of `kafka-transactions`: `ListTransactions`, `DescribeTransactions`, `DescribeProducers` and `WriteTxnMarkers`.
 
+use std::rc::Rc;
+
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_producers_response::{PartitionResponse, ProducerState, TopicResponse};
 use kafka_protocol::messages::describe_transactions_response::{TopicData, TransactionState as Described};
@@ -14,16 +16,14 @@ use kafka_protocol::messages::{
 };
 use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Metadata, Producer};
-use models::message::{Code, Msg};
-use sim_cluster::external::{TRANSACTIONS_TOPIC, is_internal};
+use models::message::Code;
+use sim_cluster::external::{ExternalRequest, TRANSACTIONS_TOPIC, is_internal};
 
 use super::context::{Reply, RequestContext};
-use super::convert::{by_topic, error_code, text};
-use crate::clock::{SystemClock, milliseconds};
-use crate::coordinator::Coordinators;
-use crate::pending::Pending;
-use crate::replicas::ReplicaManager;
-use crate::simulation::{PartitionReplica, Simulation};
+use super::convert::{by_topic, error_code, reply_code, text};
+use crate::clock::milliseconds;
+use crate::coordinators::Coordinators;
+use crate::simulation::{Call, PartitionReplica, Simulation};
 
 /// The states that Kafka has.
 const STATES: [&str; 8] = [
@@ -40,26 +40,24 @@ const STATES: [&str; 8] = [
 pub(super) fn list(
     context: &RequestContext,
     request: ListTransactionsRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
-    system_clock: &SystemClock,
+    simulation: &mut Simulation,
 ) -> Reply<ListTransactionsResponse> {
     let broker = context.broker;
     let response = ListTransactionsResponse::default();
-    if let Err(error) = coordinators.load_all(replicas, broker, TRANSACTIONS_TOPIC, context.now) {
+    if let Err(error) = Coordinators(simulation).check_loaded(broker, TRANSACTIONS_TOPIC) {
         return Reply::Now(response.with_error_code(error.code()));
     }
     let (states, ids) = (&request.state_filters, &request.producer_id_filters);
-    let now = milliseconds(system_clock.at(context.now));
+    let now = simulation.timestamp();
     let passes = |metadata: &Metadata| {
         (states.is_empty() || states.iter().any(|state| state.as_str() == metadata.state.name()))
             && (ids.is_empty() || ids.contains(&metadata.producer.id.into()))
             && (request.duration_filter < 0 || now - metadata.begun.map_or(-1, milliseconds) > request.duration_filter)
     };
-    let rows = coordinators
-        .transactions(broker)
-        .filter(|(_, metadata)| passes(metadata))
-        .map(|(id, metadata)| {
+    let rows = Coordinators(simulation)
+        .transactions()
+        .filter(|(at, _, metadata)| *at == broker && passes(metadata))
+        .map(|(_, id, metadata)| {
             Listed::default()
                 .with_transactional_id(text(id).into())
                 .with_producer_id(metadata.producer.id.into())
@@ -73,11 +71,10 @@ pub(super) fn list(
 pub(super) fn describe(
     context: &RequestContext,
     request: DescribeTransactionsRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<DescribeTransactionsResponse> {
     let rows = request.transactional_ids.into_iter().map(|id| {
-        let found = coordinators.describe_transaction(replicas, context.broker, &id, context.now);
+        let found = Coordinators(simulation).describe_transaction(context.broker, &id);
         let row = match found.and_then(|metadata| metadata.ok_or(ResponseError::TransactionalIdNotFound)) {
             Ok(metadata) => described(metadata),
             Err(error) => Described::default().with_error_code(error.code()),
@@ -121,18 +118,19 @@ fn local_leader(
 pub(super) fn describe_producers(
     context: &RequestContext,
     request: DescribeProducersRequest,
-    replicas: &mut ReplicaManager<'_>,
+    simulation: &mut Simulation,
 ) -> Reply<DescribeProducersResponse> {
     let topics = request.topics.into_iter().map(|topic| {
         let rows = topic.partition_indexes.iter().map(|index| {
             let row = PartitionResponse::default()
                 .with_partition_index(*index)
                 .with_error_message(None);
-            let replica = match local_leader(context, replicas.simulation(), &topic.name, *index) {
+            let replica = match local_leader(context, simulation, &topic.name, *index) {
                 Ok(replica) => replica,
                 Err(code) => return row.with_error_code(code),
             };
-            let producers = replicas.producers(replica).states().iter().map(|(id, state)| {
+            let known = simulation.cluster().producer_states(replica.broker, replica.partition);
+            let producers = known.states().iter().map(|(id, state)| {
                 ProducerState::default()
                     .with_producer_id((*id).into())
                     .with_producer_epoch(state.entry.epoch.into())
@@ -154,21 +152,13 @@ pub(super) fn describe_producers(
 pub(super) fn write_markers(
     context: &RequestContext,
     request: WriteTxnMarkersRequest,
-    replicas: &mut ReplicaManager<'_>,
-    system_clock: &SystemClock,
+    simulation: &mut Simulation,
 ) -> Reply<WriteTxnMarkersResponse> {
     let (mut response, mut in_flight) = (WriteTxnMarkersResponse::default(), Vec::new());
     for marker in &request.markers {
         let topics = marker.topics.iter().map(|topic| {
             let rows = topic.partition_indexes.iter().map(|index| {
-                in_flight.push(write_marker(
-                    context,
-                    replicas,
-                    system_clock,
-                    marker,
-                    &topic.name,
-                    *index,
-                ));
+                in_flight.push(write_marker(context, simulation, marker, &topic.name, *index));
                 WritableTxnMarkerPartitionResult::default().with_partition_index(*index)
             });
             let row = WritableTxnMarkerTopicResult::default().with_name(topic.name.clone());
@@ -182,10 +172,7 @@ pub(super) fn write_markers(
         for (row, sent) in topics.flat_map(|topic| &mut topic.partitions).zip(&in_flight) {
             row.error_code = match sent {
                 Err(code) => *code,
-                Ok(pending) => match pending.get()? {
-                    Msg::Produced { result, .. } => result.map_or_else(error_code, |_| 0),
-                    other => unreachable!("the response to a batch is {other:?}"),
-                },
+                Ok(call) => reply_code(call.reply.get()?),
             };
         }
         Some(response.clone())
@@ -194,13 +181,12 @@ pub(super) fn write_markers(
 
 fn write_marker(
     context: &RequestContext,
-    replicas: &mut ReplicaManager<'_>,
-    system_clock: &SystemClock,
+    simulation: &mut Simulation,
     wanted: &WritableTxnMarker,
     topic: &str,
     index: i32,
-) -> Result<Pending<Msg>, i16> {
-    let replica = local_leader(context, replicas.simulation(), topic, index)?;
+) -> Result<Rc<Call>, i16> {
+    let replica = local_leader(context, simulation, topic, index)?;
     if is_internal(topic) || wanted.producer_id.0 < 0 {
         return Err(ResponseError::InvalidRequest.code());
     }
@@ -215,6 +201,5 @@ fn write_marker(
             TxnResult::Abort
         },
     };
-    let written = replicas.append_marker(replica, marker, wanted.coordinator_epoch, system_clock.at(context.now));
-    written.map_err(|error| error.number())
+    Ok(simulation.call(replica, ExternalRequest::Marker(marker, wanted.coordinator_epoch)))
 }

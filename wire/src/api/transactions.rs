@@ -12,20 +12,19 @@ use kafka_protocol::messages::{
     EndTxnRequest, EndTxnResponse, InitProducerIdRequest, InitProducerIdResponse, ProducerId, TxnOffsetCommitRequest,
     TxnOffsetCommitResponse,
 };
-use models::coordinator::group::{self, Commit};
+use models::coordinator::group::Commit;
 use models::coordinator::txn::{Producer, Request, Version};
 use models::coordinator::{CoordinatorError, Partitions, TopicPartition, TxnResult};
-use sim_cluster::external::OFFSETS_TOPIC;
+use sim_cluster::external::{self, ExternalRequest, OFFSETS_TOPIC, TransactionalCommit};
 
 use super::context::{Reply, RequestContext};
-use super::convert::{span, topic_partitions};
+use super::convert::{reply_code, span, topic_partitions};
 use super::group_offsets::{unknown_partition_error, validate_offset};
 use super::groups::sender;
 use super::topics::create_on_demand;
-use crate::coordinator::{Coordinators, Verification};
+use crate::admin::AdminManager;
+use crate::coordinators::Coordinators;
 use crate::log_queue::LogQueue;
-use crate::pending::Pending;
-use crate::replicas::ReplicaManager;
 use crate::simulation::Simulation;
 
 /// The producer that a client continues with, or the error code.
@@ -37,27 +36,24 @@ const NO_PRODUCER: Producer = Producer { id: -1, epoch: -1 };
 /// Passes a request to the coordinator of a `transactional.id`. Clients have `PRODUCER_FENCED` from version `fenced_since` on (KIP-588).
 fn forward_to_transaction<R>(
     context: &RequestContext,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
     transactional_id: &str,
     request: Request,
     fenced_since: i16,
     respond: impl Fn(TransactionResult) -> R + 'static,
 ) -> Reply<R> {
-    let sent =
-        coordinators.handle_transaction_request(replicas, context.broker, transactional_id, request, context.now);
-    let pending = match sent {
-        Ok(pending) => pending,
+    let call = match Coordinators(simulation).of_transaction(context.broker, transactional_id) {
+        Ok(home) => simulation.call(home, ExternalRequest::Transaction(transactional_id.to_owned(), request)),
         Err(error) => return Reply::Now(respond(Err(error.code()))),
     };
     Reply::later(None, move |context, _| {
-        let result = pending.get()?.map_err(|error| match error {
-            CoordinatorError::ProducerFenced if context.version < fenced_since => {
-                CoordinatorError::InvalidProducerEpoch.number()
+        Some(respond(match call.reply.get()? {
+            external::Reply::Transaction(Ok(producer)) => Ok(*producer),
+            external::Reply::Transaction(Err(CoordinatorError::ProducerFenced)) if context.version < fenced_since => {
+                Err(CoordinatorError::InvalidProducerEpoch.number())
             }
-            error => error.number(),
-        });
-        Some(respond(result))
+            refusal => Err(reply_code(refusal)),
+        }))
     })
 }
 
@@ -75,8 +71,7 @@ fn producer(id: ProducerId, epoch: i16) -> Producer {
 pub(super) fn init(
     context: &RequestContext,
     request: InitProducerIdRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<InitProducerIdResponse> {
     let respond = |result: TransactionResult| {
         let Producer { id, epoch } = result.unwrap_or(NO_PRODUCER);
@@ -86,31 +81,29 @@ pub(super) fn init(
             .with_producer_epoch(epoch)
     };
     let Some(id) = &request.transactional_id else {
-        let id = coordinators.new_producer_id();
+        let id = simulation.new_producer_id(context.broker);
         return Reply::Now(respond(Ok(Producer { id, epoch: 0 })));
     };
     let init = Request::Init {
         timeout: span(request.transaction_timeout_ms),
         current: Some(producer(request.producer_id, request.producer_epoch)).filter(|current| current.id >= 0),
     };
-    forward_to_transaction(context, replicas, coordinators, id, init, 4, respond)
+    forward_to_transaction(context, simulation, id, init, 4, respond)
 }
 
 /// One unknown partition lets the whole request fail. Kafka: `KafkaApis.handleAddPartitionsToTxnRequest`.
 pub(super) fn add_partitions(
     context: &RequestContext,
     request: AddPartitionsToTxnRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<AddPartitionsToTxnResponse> {
     let topics = request.v3_and_below_topics;
     let partitions: Partitions = topics
         .iter()
         .flat_map(|topic| topic_partitions(&topic.name, &topic.partitions))
         .collect();
-    let is_missing = |one: &&TopicPartition| {
-        unknown_partition_error(context, replicas.simulation(), &one.topic, one.partition).is_some()
-    };
+    let is_missing =
+        |one: &&TopicPartition| unknown_partition_error(context, simulation, &one.topic, one.partition).is_some();
     let missing: Partitions = partitions.iter().filter(is_missing).cloned().collect();
     let is_complete = missing.is_empty();
     let respond = move |result: TransactionResult| {
@@ -134,51 +127,34 @@ pub(super) fn add_partitions(
     }
     let producer = producer(request.v3_and_below_producer_id, request.v3_and_below_producer_epoch);
     let id = request.v3_and_below_transactional_id;
-    forward_to_transaction(
-        context,
-        replicas,
-        coordinators,
-        &id,
-        Request::Add(producer, partitions),
-        2,
-        respond,
-    )
+    forward_to_transaction(context, simulation, &id, Request::Add(producer, partitions), 2, respond)
 }
 
 pub(super) fn add_offsets(
     context: &RequestContext,
     request: AddOffsetsToTxnRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
     log: &mut LogQueue,
 ) -> Reply<AddOffsetsToTxnResponse> {
     let respond =
         |result: TransactionResult| AddOffsetsToTxnResponse::default().with_error_code(result.err().unwrap_or(0));
-    let Some(partition) = offsets_partition(context, replicas.simulation(), &request.group_id) else {
-        create_on_demand(&mut replicas.admin(log), OFFSETS_TOPIC);
+    let Some(partition) = offsets_partition(context, simulation, &request.group_id) else {
+        create_on_demand(&mut AdminManager::new(simulation, log), OFFSETS_TOPIC);
         return Reply::Now(respond(Err(ResponseError::CoordinatorLoadInProgress.code())));
     };
     let add = Request::Add(
         producer(request.producer_id, request.producer_epoch),
         [partition].into(),
     );
-    forward_to_transaction(
-        context,
-        replicas,
-        coordinators,
-        &request.transactional_id,
-        add,
-        2,
-        respond,
-    )
+    forward_to_transaction(context, simulation, &request.transactional_id, add, 2, respond)
 }
 
 /// The coordinator of the group asks that of the transaction first. From version 5 on, it adds its partition there.
 pub(super) fn commit_offsets(
     context: &RequestContext,
     request: TxnOffsetCommitRequest,
-    simulation: &Simulation,
-) -> Reply<TxnOffsetCommitResponse, DelayedTxnOffsetCommit> {
+    simulation: &mut Simulation,
+) -> Reply<TxnOffsetCommitResponse> {
     let (mut offsets, mut response) = (Vec::new(), TxnOffsetCommitResponse::default());
     for topic in &request.topics {
         let rows = topic.partitions.iter().map(|one| {
@@ -199,15 +175,13 @@ pub(super) fn commit_offsets(
         let row = TxnOffsetCommitResponseTopic::default().with_name(topic.name.clone());
         response.topics.push(row.with_partitions(rows.collect()));
     }
-    let Some(partition) = offsets_partition(context, simulation, &request.group_id).filter(|_| !offsets.is_empty())
-    else {
-        return Reply::Now(with_error(response, ResponseError::NotCoordinator.code()));
+    let home = match Coordinators(simulation).of_group(context.broker, &request.group_id) {
+        Ok(_) if offsets.is_empty() => return Reply::Now(response),
+        Ok(home) => home,
+        Err(error) => return Reply::Now(with_error(response, error.code())),
     };
     let producer = producer(request.producer_id, request.producer_epoch);
-    let to_coordinator = match context.version >= 5 {
-        true => Request::Add(producer, [partition].into()),
-        false => Request::Verify(producer, partition),
-    };
+    let committed = offsets.clone();
     let commit = Commit {
         sender: sender(
             &request.member_id,
@@ -217,54 +191,30 @@ pub(super) fn commit_offsets(
         producer: Some(producer.id),
         offsets,
     };
-    let delayed = DelayedTxnOffsetCommit {
-        verification: Verification::new(&request.transactional_id, to_coordinator, context.now),
-        group_id: request.group_id.to_string(),
+    let group = request.group_id.to_string();
+    let offsets = TransactionalCommit {
+        transactional_id: request.transactional_id.to_string(),
+        producer,
+        version: if context.version >= 5 {
+            Version::Two
+        } else {
+            Version::One
+        },
+        group: group.clone(),
         commit,
-        sent: None,
-        response,
     };
-    Reply::Later(None, delayed)
-}
-
-/// A commit that waits for the coordinator of its transaction, and then for that of its group.
-pub(super) struct DelayedTxnOffsetCommit {
-    verification: Verification,
-    group_id: String,
-    commit: Commit,
-    /// The request to the group's coordinator. `None` until the verification has a result.
-    sent: Option<Result<Pending<group::Response>, ResponseError>>,
-    /// The response, so far only with the errors of single partitions.
-    response: TxnOffsetCommitResponse,
-}
-
-impl DelayedTxnOffsetCommit {
-    pub(super) fn try_complete(
-        &mut self,
-        context: &RequestContext,
-        replicas: &mut ReplicaManager<'_>,
-        coordinators: &mut Coordinators,
-    ) -> Option<TxnOffsetCommitResponse> {
-        if self.sent.is_none() {
-            let verified = self
-                .verification
-                .poll(coordinators, replicas, context.broker, context.now)?;
-            let commit = group::Request::Commit(self.commit.clone());
-            self.sent = Some(verified.and_then(|()| {
-                coordinators.handle_group_request(replicas, context.broker, &self.group_id, commit, context.now)
-            }));
-        }
-        let code = match self.sent.as_ref()? {
-            // All producers retry after this error.
-            Err(ResponseError::ConcurrentTransactions) => ResponseError::CoordinatorLoadInProgress.code(),
-            Err(error) => error.code(),
-            Ok(pending) => match pending.get()? {
-                group::Response::Refused(error) => error.number(),
-                _ => 0,
-            },
+    let call = simulation.call(home, ExternalRequest::CommitOffsets(offsets));
+    Reply::later(None, move |context, simulation| {
+        let code = reply_code(call.reply.get()?);
+        // All producers retry after the errors of a group's coordinator.
+        let code = match ResponseError::try_from_code(code) {
+            Some(ResponseError::ConcurrentTransactions) => ResponseError::CoordinatorLoadInProgress.code(),
+            Some(ResponseError::NotEnoughReplicas) => ResponseError::CoordinatorNotAvailable.code(),
+            _ => code,
         };
-        Some(with_error(self.response.clone(), code))
-    }
+        context.note_commit(simulation, &group, &committed, code);
+        Some(with_error(response.clone(), code))
+    })
 }
 
 /// Sets the error of each partition that has none yet.
@@ -280,8 +230,7 @@ fn with_error(mut response: TxnOffsetCommitResponse, code: i16) -> TxnOffsetComm
 pub(super) fn end(
     context: &RequestContext,
     request: EndTxnRequest,
-    replicas: &mut ReplicaManager<'_>,
-    coordinators: &mut Coordinators,
+    simulation: &mut Simulation,
 ) -> Reply<EndTxnResponse> {
     let outcome = if request.committed {
         TxnResult::Commit
@@ -294,19 +243,11 @@ pub(super) fn end(
         Version::One
     };
     let end = Request::End(producer(request.producer_id, request.producer_epoch), outcome, version);
-    forward_to_transaction(
-        context,
-        replicas,
-        coordinators,
-        &request.transactional_id,
-        end,
-        2,
-        move |result| {
-            let Producer { id, epoch } = result.ok().filter(|_| version == Version::Two).unwrap_or(NO_PRODUCER);
-            EndTxnResponse::default()
-                .with_error_code(result.err().unwrap_or(0))
-                .with_producer_id(id.into())
-                .with_producer_epoch(epoch)
-        },
-    )
+    forward_to_transaction(context, simulation, &request.transactional_id, end, 2, move |result| {
+        let Producer { id, epoch } = result.ok().filter(|_| version == Version::Two).unwrap_or(NO_PRODUCER);
+        EndTxnResponse::default()
+            .with_error_code(result.err().unwrap_or(0))
+            .with_producer_id(id.into())
+            .with_producer_epoch(epoch)
+    })
 }

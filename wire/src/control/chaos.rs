@@ -27,7 +27,7 @@ const FAULTS: [(&str, &str); 11] = [
     (".slow {a} {b} 500ms", ".slow {a} {b} 0ms"),
 ];
 
-/// Returns commands with their virtual times, without an end. They depend only on the seed and on the brokers.
+/// Returns commands with their virtual times, without an end. Faults and repairs alternate; a repair may be empty.
 pub(crate) fn faults(seed: u64, scenario: &Scenario) -> impl Iterator<Item = (Span, String)> + Send + use<> {
     let brokers: Vec<String> = scenario.brokers.iter().map(|id| format!("kafka{id}")).collect();
     let possible = FAULTS
@@ -55,7 +55,7 @@ pub(crate) fn faults(seed: u64, scenario: &Scenario) -> impl Iterator<Item = (Sp
         time = begin + Span::from_ms(if repair.is_empty() { 0 } else { stream.range(LENGTH) });
         Some([(begin, filled(fault)), (time, filled(repair))])
     });
-    rounds.flatten().filter(|(_, command)| !command.is_empty())
+    rounds.flatten()
 }
 
 #[cfg(test)]

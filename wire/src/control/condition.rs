@@ -5,6 +5,7 @@ use models::terms::ids::{BrokerId, Partition};
 
 use crate::Error;
 use crate::arguments::{existing_broker, parse_broker};
+use crate::coordinators::Coordinators;
 use crate::server::Server;
 use crate::simulation::Simulation;
 
@@ -81,7 +82,7 @@ impl Condition {
             Self::Up(id) => is_up(existing_broker(simulation, *id)?),
             Self::Fenced(id) => !metadata.is_live(existing_broker(simulation, *id)?),
             Self::Down(id) => !simulation.life(existing_broker(simulation, *id)?).is_up(),
-            Self::Members(wanted, count) => server.coordinators().groups().any(|(at, name, group)| {
+            Self::Members(wanted, count) => Coordinators(server.simulation()).groups().any(|(at, name, group)| {
                 let is_settled = matches!(group.membership.phase(), Some(Phase::Stable | Phase::Empty));
                 name == wanted && is_settled && group.membership.members().len() == *count && is_up(at)
             }),

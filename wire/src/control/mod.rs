@@ -3,8 +3,10 @@
 pub(crate) mod chaos;
 mod condition;
 mod link;
+mod role;
 mod shell;
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
@@ -29,7 +31,10 @@ docker kill|stop|start|restart|pause|unpause kafka1
 .disk full|fail|stall|wipe kafka1
 .cut kafka1 kafka2                   also .heal, .reset, and .slow kafka1 kafka2 200ms
 .cut client kafka1                   the same between all clients and a broker
+.cut client.id=billing               cut one client off from all brokers; also .heal
 .late client kafka1 2s               the next produce request loses its connection, and arrives later
+docker kill leader of orders-0       also follower of orders-0, and coordinator of GROUP, in place of any broker
+.chaos off                           end the random faults, and repair the last one
 .wait until orders-0 has another leader [within 30s]
 .settle                              wait until all brokers are up, and all replicas are in sync
 .lost                                print the acknowledged records that consumers cannot read
@@ -39,19 +44,33 @@ docker kill|stop|start|restart|pause|unpause kafka1
 All other lines are commands of Kafka's tools, or of a shell.
 ";
 
+/// The origin of scheduled commands.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Source {
+    Plan,
+    /// Each fault is followed by its repair.
+    Chaos,
+}
+
 /// The way to the thread of a server.
 #[derive(Clone)]
 pub(crate) struct Control {
     events: Sender<ServerMessage>,
     /// The variables and files that earlier commands have set.
     shell: Arc<Mutex<Shell>>,
+    /// Whether random faults are wanted, and whether their thread has some left to repair.
+    chaos: Arc<(AtomicBool, AtomicBool)>,
 }
 
 impl Control {
     pub(crate) fn new(events: Sender<ServerMessage>, scenario: &Scenario) -> Self {
         // Commands come over HTTP, too, so they read no files of this machine.
         let shell = Arc::new(Mutex::new(Shell::new(scenario, |_| None)));
-        Self { events, shell }
+        Self {
+            events,
+            shell,
+            chaos: Arc::default(),
+        }
     }
 
     /// Calls `poll` on the server's thread after each step of its clock, until it has a result.
@@ -103,21 +122,32 @@ impl Control {
     }
 
     /// Runs commands at their virtual times on a new thread, until the server ends.
-    pub(crate) fn schedule(&self, commands: impl Iterator<Item = (Span, String)> + Send + 'static) -> JoinHandle<()> {
+    pub(crate) fn schedule(
+        &self,
+        commands: impl Iterator<Item = (Span, String)> + Send + 'static,
+        source: Source,
+    ) -> JoinHandle<()> {
         let control = self.clone();
+        let _ = control.call(|server| server.schedules += 1);
+        if source == Source::Chaos {
+            self.chaos.0.store(true, Ordering::SeqCst);
+            self.chaos.1.store(true, Ordering::SeqCst);
+        }
         thread::spawn(move || {
-            for (time, line) in commands {
-                if control
-                    .until(move |server| (server.time() >= time).then_some(()))
-                    .is_err()
-                {
-                    return;
+            for (at, (time, line)) in commands.enumerate() {
+                let chaos = Arc::clone(&control.chaos);
+                let is_off = move || source == Source::Chaos && !chaos.0.load(Ordering::SeqCst);
+                let waited = control.until(move |server| (is_off() || server.time() >= time).then(&is_off));
+                if waited.is_err() || waited == Ok(true) && at % 2 == 0 {
+                    break;
                 }
                 let output = control
                     .run(&line)
                     .unwrap_or_else(|why| format!("`{line}` has failed: {why}"));
                 let _ = control.call(move |server| output.lines().for_each(|line| server.log(line.to_owned())));
             }
+            let _ = control.call(|server| server.schedules -= 1);
+            control.chaos.1.fetch_and(source != Source::Chaos, Ordering::SeqCst);
         })
     }
 
@@ -125,7 +155,17 @@ impl Control {
     fn run_meta_command(&self, words: &[&str]) -> Result<String, Error> {
         match words {
             [".help"] => return Ok(HELP.to_owned()),
-            [".status"] => return self.call(|server| Status::of(server).to_string()),
+            [".status"] => {
+                return self.call(|server| {
+                    let links = server.network.faults().into_iter().map(|fault| fault + "\n");
+                    links.fold(Status::of(server).to_string(), |text, line| text + &line)
+                });
+            }
+            [".chaos", "off"] => {
+                self.chaos.0.store(false, Ordering::SeqCst);
+                let chaos = Arc::clone(&self.chaos);
+                self.until(move |_| (!chaos.1.load(Ordering::SeqCst)).then_some(()))?;
+            }
             [".lost"] => {
                 let losses = self.call(|server| status::losses(server.simulation(), server.store()))?;
                 return Ok(losses

@@ -11,6 +11,7 @@ use sim_tools::tools::ToolOutput;
 
 use super::Control;
 use super::link::LinkFault;
+use super::role;
 use crate::Error;
 
 impl Control {
@@ -27,13 +28,6 @@ impl Control {
     }
 
     fn run_one(&self, entered: &EnteredCommand) -> Result<String, Error> {
-        let words = entered.own().unwrap_or_default();
-        if let Some(fault) = LinkFault::parse(&words) {
-            let (fault, line) = (fault?, words.join(" "));
-            return self
-                .call(move |server| fault.apply(server, &line))?
-                .map(|()| String::new());
-        }
         let shared = || self.shell.lock().unwrap_or_else(PoisonError::into_inner);
         // A copy runs the line, so that its waits block no other thread.
         let mut shell = shared().clone();
@@ -95,6 +89,23 @@ impl Machine for Remote<'_> {
         };
         self.has_failed = output.as_ref().is_ok_and(|output| output.exit_code != 0);
         output.map_err(|why| why.0)
+    }
+
+    fn prepare(&mut self, words: &mut Vec<String>) -> Result<Option<ToolOutput>, String> {
+        if role::position(words).is_some() {
+            let typed = words.clone();
+            let resolved = self
+                .control
+                .call(move |server| role::resolve(server.simulation(), typed));
+            *words = resolved.map_err(|why| why.0)??;
+        }
+        let borrowed: Vec<&str> = words.iter().map(String::as_str).collect();
+        let Some(fault) = LinkFault::parse(&borrowed).filter(|_| words[0].starts_with('.')) else {
+            return Ok(None);
+        };
+        let line = words.join(" ");
+        let applied = fault.and_then(|fault| self.control.call(move |server| fault.apply(server, &line))?);
+        applied.map(|()| Some(ToolOutput::default())).map_err(|why| why.0)
     }
 
     fn own(&mut self, words: &[String]) -> Result<ToolOutput, String> {

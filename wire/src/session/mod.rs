@@ -12,7 +12,7 @@ use sim_core::{Span, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::{Run, TraceFile};
+use sim_formats::trace::{BUILD, RULES_REVISION, Run, TraceFile};
 use sim_tools::command::Command;
 
 use crate::Error;
@@ -32,8 +32,8 @@ const STEPS_MAX: usize = 1_000_000;
 /// A stored session.
 #[derive(Clone, Debug)]
 pub struct Session {
+    header: Header,
     scenario: Scenario,
-    seed: u64,
     inputs: Vec<(Span, Input)>,
 }
 
@@ -71,9 +71,9 @@ impl Session {
         let mut lines = text.split_inclusive('\n').enumerate();
         let header: Header =
             serde_json::from_str(lines.next().map_or("", |(_, line)| line)).map_err(|why| wrong(0, &why))?;
-        if header.session != FORMAT {
+        if !(1..=FORMAT).contains(&header.session) {
             return Err(Error(format!(
-                "the session has format {}, and this build reads format {FORMAT}",
+                "the session has format {}, and this build reads formats 1 to {FORMAT}",
                 header.session
             )));
         }
@@ -97,7 +97,7 @@ impl Session {
         }
         Ok(Self {
             scenario: loaded.scenario,
-            seed: header.seed,
+            header,
             inputs,
         })
     }
@@ -108,9 +108,7 @@ impl Session {
             .inputs
             .iter()
             .map(|(time, input)| serde_json::to_string(&(time.as_us(), input)));
-        let lines = [serde_json::to_string(&Header::new(&self.scenario, self.seed))]
-            .into_iter()
-            .chain(inputs);
+        let lines = [serde_json::to_string(&self.header)].into_iter().chain(inputs);
         lines
             .map(|line| line.expect("plain data can be written") + "\n")
             .collect()
@@ -123,10 +121,50 @@ impl Session {
 
     /// Returns the commands with their virtual times.
     pub fn commands(&self) -> impl Iterator<Item = (Span, &str)> {
-        self.inputs.iter().filter_map(|(time, input)| match input {
-            Input::Command(text) => Some((*time, text.as_str())),
-            Input::Relay(..) | Input::Admin(_) | Input::Time => None,
-        })
+        let inputs = self.inputs.iter();
+        inputs.filter_map(|(time, input)| Some((*time, input.command()?.as_str())))
+    }
+
+    /// Repeats the session, and returns a sentence for each reason why its replay is not the whole run as it happened.
+    ///
+    /// A session of format 1 has no digests and no end line, so its result is empty.
+    pub fn doubts(&self) -> Vec<String> {
+        let mut doubts = Vec::new();
+        if self.header.session == 1 {
+            return doubts;
+        }
+        if self.inputs.iter().all(|(_, input)| *input != Input::End) {
+            let end = self.length();
+            doubts.push(format!(
+                "the session is cut short at {end}: its server has not written the end"
+            ));
+        }
+        let Ok(mut run) = self.replay() else {
+            return doubts;
+        };
+        while run.differs_from.is_none() && run.advance(NEVER) == Ok(true) {
+            run.drop_steps();
+        }
+        if let Some(time) = run.differs_from {
+            let build = self.header.build.as_deref().unwrap_or("?");
+            let revision = self.header.rules_revision.unwrap_or_default();
+            doubts.push(format!(
+                "the replay differs from here on: {time}. Sim {build} has recorded the session with revision {revision} of the \
+                 rules; this is {BUILD} with revision {RULES_REVISION}"
+            ));
+        }
+        doubts
+    }
+
+    /// Returns a copy that may be changed. It has no digests and no history of clients, because those belong to the recorded run.
+    fn for_changes(&self) -> Self {
+        let mut copy = self.clone();
+        for (_, input) in &mut copy.inputs {
+            if matches!(input, Input::Digest(_) | Input::Client(_)) {
+                *input = Input::Time;
+            }
+        }
+        copy
     }
 
     /// Returns the session with a further command in the words of the shell. It lasts at least 30 s after that.
@@ -145,7 +183,7 @@ impl Session {
         if output.exit_code != 0 {
             return Err(Error(format!("`{text}` fails at {at}: {}", output.stderr.join(" "))));
         }
-        let mut changed = self.clone();
+        let mut changed = self.for_changes();
         let place = self.inputs.partition_point(|(time, _)| *time < at);
         changed.inputs.insert(place, (at, Input::Command(text.to_owned())));
         changed
@@ -159,7 +197,7 @@ impl Session {
     /// # Errors
     /// If there is none.
     pub fn without_command(&self, from: Span) -> Result<Self, Error> {
-        let mut changed = self.clone();
+        let mut changed = self.for_changes();
         let is_meant = |(time, input): &&mut (Span, Input)| *time >= from && matches!(input, Input::Command(_));
         let found = changed.inputs.iter_mut().find(is_meant);
         found
@@ -172,10 +210,7 @@ impl Session {
     /// another command. There is no end, unless the session has no fault.
     pub fn with_moved_faults(&self, seed: u64) -> impl Iterator<Item = (String, Self)> {
         let places = self.inputs.iter().enumerate();
-        let commands = places.filter_map(|(at, (time, input))| match input {
-            Input::Command(text) => Some((at, time.as_us(), text)),
-            Input::Relay(..) | Input::Admin(_) | Input::Time => None,
-        });
+        let commands = places.filter_map(|(at, (time, input))| Some((at, time.as_us(), input.command()?)));
         let commands: Vec<(usize, u64, &String)> = commands.collect();
         let is_fault = |at: &usize| matches!(commands[*at].2.parse(), Ok(Command::Process(_)));
         let faults: Vec<usize> = (0..commands.len()).filter(is_fault).collect();
@@ -191,7 +226,7 @@ impl Session {
                 0 => (time.saturating_sub(by).max(earliest), "earlier"),
                 _ => (time.saturating_add(by).min(latest), "later"),
             };
-            let mut moved = self.clone();
+            let mut moved = self.for_changes();
             moved.inputs[at].0 = Span::from_us(new);
             moved.inputs.sort_by_key(|(time, _)| *time);
             Some((
@@ -242,7 +277,7 @@ impl Session {
         let run = Run {
             scenario: cluster.scenario(),
             pace: TimeModel::Clock,
-            seed: self.seed,
+            seed: self.header.seed,
             decisions,
             violation,
         };
@@ -251,6 +286,6 @@ impl Session {
 
     /// Returns a new cluster at the start of the session.
     fn replay(&self) -> Result<Replay<'_>, Error> {
-        Replay::new(&self.scenario, self.seed, &self.inputs)
+        Replay::new(&self.scenario, &self.header, &self.inputs)
     }
 }

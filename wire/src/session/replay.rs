@@ -6,7 +6,8 @@ use sim_core::{Instant, Span};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::Error;
-use crate::input::{Input, execute, open_cluster};
+use crate::input::{self, Input, execute, open_cluster};
+use crate::recorder::Header;
 use crate::simulation::{is_serving, life};
 
 /// The longest wait in one piece. A cluster would skip the idle time of long ones, which a server never does.
@@ -27,11 +28,20 @@ pub(super) struct Replay<'s> {
     pub(super) records: usize,
     /// The number of requests that have written or read records.
     pub(super) transfers: usize,
+    /// The time of the last digest that agrees, if a later one does not.
+    pub(super) differs_from: Option<Span>,
+    agreed_until: Span,
+    /// False in format 1, whose server has run the coordinators itself.
+    has_coordinators: bool,
 }
 
 impl<'s> Replay<'s> {
-    pub(super) fn new(scenario: &Scenario, seed: u64, inputs: &'s [(Span, Input)]) -> Result<Self, Error> {
-        let (cluster, _) = open_cluster(scenario, seed).map_err(Error)?;
+    pub(super) fn new(scenario: &Scenario, header: &Header, inputs: &'s [(Span, Input)]) -> Result<Self, Error> {
+        let (mut cluster, _) = open_cluster(scenario, header.seed).map_err(Error)?;
+        let has_coordinators = header.session > 1;
+        if has_coordinators {
+            input::serve_clients(&mut cluster, header.generation.unwrap_or(0));
+        }
         Ok(Self {
             begin: cluster.now(),
             cluster,
@@ -40,6 +50,9 @@ impl<'s> Replay<'s> {
             dropped_steps: 0,
             records: 0,
             transfers: 0,
+            differs_from: None,
+            agreed_until: Span::ZERO,
+            has_coordinators,
         })
     }
 
@@ -73,27 +86,31 @@ impl<'s> Replay<'s> {
             return Err(Error(format!("line {line} of the session does not fit its cluster")));
         }
         self.cluster.take_responses();
+        self.cluster.take_replies();
         self.cluster.take_entries();
         Ok(true)
     }
 
     /// Returns false if an input names something that the cluster does not have.
     fn apply(&mut self, input: &Input) -> bool {
+        let now = self.time();
         let cluster = &mut self.cluster;
-        match input {
+        let fits = match input {
             // After a fault has moved, a request may reach a broker that is down or suspended.
-            Input::Relay(to, ..) if life(cluster.world(), *to).is_some_and(|life| !is_serving(life)) => true,
-            Input::Relay(to, partition, request) => {
-                if let Relayed::Produce { count, .. } = request {
-                    self.records += *count as usize;
-                }
-                let transfers = matches!(
-                    request,
-                    Relayed::Produce { .. } | Relayed::Read { records_max: 1.., .. }
-                );
-                self.transfers += usize::from(transfers);
-                cluster.relay(*to, *partition, *request)
+            Input::Relay(to, ..) | Input::Request(to, ..)
+                if life(cluster.world(), *to).is_some_and(|life| !is_serving(life)) =>
+            {
+                return true;
             }
+            Input::Relay(to, partition, request) => cluster.relay(*to, *partition, *request),
+            Input::Request(to, partition, request) => {
+                self.has_coordinators && cluster.request(*to, *partition, (**request).clone()).is_some()
+            }
+            Input::Clock(time_us) => {
+                input::set_clock(cluster, *time_us);
+                true
+            }
+            Input::ProducerId(broker) => cluster.new_producer_id(*broker) >= 0,
             // A refusal was the same in the session.
             Input::Admin(request) => {
                 let count = cluster.world().config().partitions.len();
@@ -106,7 +123,22 @@ impl<'s> Replay<'s> {
                 let _ = execute(cluster, text);
                 true
             }
-            Input::Time => true,
+            Input::Digest(recorded) => {
+                match *recorded == input::digest(cluster) {
+                    true => self.agreed_until = now,
+                    false => self.differs_from = self.differs_from.or(Some(self.agreed_until)),
+                }
+                true
+            }
+            Input::Time | Input::Client(_) | Input::End => true,
+        };
+        if self.has_coordinators && matches!(input, Input::Admin(_) | Input::Command(_)) {
+            input::finish_command(cluster);
         }
+        let written = input.written();
+        let has_read = matches!(input, Input::Relay(_, _, Relayed::Read { records_max: 1.., .. }));
+        self.records += written.map_or(0, |(.., count)| count as usize);
+        self.transfers += usize::from(written.is_some() || has_read);
+        fits
     }
 }

@@ -1,7 +1,6 @@
 //! A part of a session as a trace that begins with the state of its time. The steps before it are not kept.
 
 use models::config::TimeModel;
-use models::message::Relayed;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
@@ -15,7 +14,6 @@ use sim_text::input::diagnostic::Diagnostic;
 use super::Session;
 use super::replay::{NEVER, Replay};
 use crate::Error;
-use crate::input::Input;
 use crate::simulation::{as_log, is_serving, life};
 use crate::store::record_id;
 
@@ -169,13 +167,9 @@ impl Session {
 
     /// Returns the time, the partition and the first record of the first request that writes a record.
     fn request_of(&self, record: RecordId) -> Option<(Span, Partition, RecordId)> {
-        self.inputs.iter().find_map(|(time, input)| match *input {
-            Input::Relay(_, partition, Relayed::Produce { first, count, .. })
-                if record.0.checked_sub(first.0).is_some_and(|place| place < count) =>
-            {
-                Some((*time, partition, first))
-            }
-            Input::Relay(..) | Input::Admin(_) | Input::Command(_) | Input::Time => None,
+        self.inputs.iter().find_map(|(time, input)| {
+            let (partition, first, count) = input.written()?;
+            (record.0.checked_sub(first.0)? < count).then_some((*time, partition, first))
         })
     }
 
@@ -286,7 +280,7 @@ impl Session {
         let run = Run {
             scenario: cluster.scenario(),
             pace: TimeModel::Clock,
-            seed: self.seed,
+            seed: self.header.seed,
             decisions: &cluster.decisions()[..last.unwrap_or(cluster.decisions().len())],
             violation: violation.map(|(_, violation)| violation),
         };

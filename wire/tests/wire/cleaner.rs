@@ -104,7 +104,7 @@ fn retention_counts_the_real_sizes_of_records() {
     cluster.run("sleep 301").unwrap();
     assert_eq!(client.fetch(&fetch(3, 1)).error_code, OffsetOutOfRange.code());
     assert_eq!(client.fetch(&fetch(4, 1)).log_start_offset, 4);
-    assert!(has_logged(&cluster, "the log now starts at offset 4"));
+    assert!(has_logged(&cluster, "the log starts at offset 4"));
 }
 
 #[test]

@@ -30,6 +30,7 @@ pub fn quick() -> Options {
 /// Starts a cluster with one partition `orders-0` on three brokers, two of which must be in sync.
 pub fn with_orders(options: Options) -> Cluster {
     let cluster = Cluster::start_with(options).unwrap();
+    cluster.ignore_clients().unwrap();
     let create = "kafka-topics --create --topic orders --replica-assignment 1:2:3 --config min.insync.replicas=2";
     cluster.run(create).unwrap();
     cluster.wait_until("orders-0 is in sync").unwrap();

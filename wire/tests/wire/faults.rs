@@ -201,7 +201,7 @@ fn wrong_commands_and_conditions_say_what_is_wrong() {
         "sim: not true after 1s: orders-0 has no leader"
     );
     assert!(refusal(".wait until it rains").contains("`it rains` is no condition such as"));
-    assert_eq!(refusal(".cut client kafka9"), "there is no broker 9");
+    assert_eq!(refusal(".cut client kafka9"), "sim: there is no broker 9");
     assert!(refusal("docker kill kafka9").contains("no node of the cluster is called kafka9"));
     assert!(refusal("kafka-consumer-groups --list").contains("only a real client"));
     assert!(refusal("kafka-topics --create --topic orders").contains("already exists"));

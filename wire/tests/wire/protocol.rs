@@ -215,7 +215,7 @@ fn a_request_that_is_not_modelled_ends_its_connection_with_a_line_on_the_server(
     let refused = [
         (vec![0x16, 0x03, 0x01, 0x02], "a client uses TLS"),
         (b"GET ".to_vec(), "a client speaks HTTP"),
-        (vec![0x7f, 0xff, 0xff, 0xff], "larger than the limit of 16777216 bytes"),
+        (vec![0x7f, 0xff, 0xff, 0xff], "larger than the limit of 104857600 bytes"),
         (
             framed(frame(1, &kafka::SaslHandshakeRequest::default())),
             "a client uses SASL",

@@ -74,8 +74,8 @@ fn a_damaged_session_names_its_line_and_an_incomplete_one_is_read() {
     assert!(Session::parse(&text[..text.len() - 4]).is_ok());
     assert!(Session::parse(&text.replace('\n', "\r\n")).is_ok());
     assert_eq!(
-        refusal(&text.replace("\"session\":1", "\"session\":2")),
-        "the session has format 2, and this build reads format 1"
+        refusal(&text.replace("\"session\":1", "\"session\":3")),
+        "the session has format 3, and this build reads formats 1 to 2"
     );
     let header = text.lines().next().unwrap();
     assert!(refusal(&format!("{header}\n[0,\"rain\"]\n")).starts_with("line 2 of the session is wrong"));

@@ -205,7 +205,13 @@ fn a_new_coordinator_writes_the_markers_of_a_prepared_commit_with_its_offsets() 
 
 #[test]
 fn the_coordinator_aborts_a_transaction_after_its_timeout() {
-    let cluster = with_coordinator(quick());
+    let mut options = quick();
+    let setting = "transaction.abort.timed.out.transaction.cleanup.interval.ms".to_owned();
+    options
+        .scenario
+        .settings
+        .insert(setting, sim_formats::scenario::config_value::ConfigValue::Int(100));
+    let cluster = with_coordinator(options);
     assert_eq!(put(&cluster, 12, start(&cluster, 200), ("a", 0)), Ok(0));
     await_state(&cluster, 2, "CompleteAbort");
     assert_eq!(stable(&cluster, 1), ("a ABORT".to_owned(), vec![0]));
@@ -223,4 +229,19 @@ fn before_kip_890_a_late_record_hangs_until_an_operator_aborts_it() {
     assert_eq!(stable(&cluster, 1).0, "");
     Client::to(&cluster, 1).ask(1, &abort(producer));
     assert_eq!(stable(&cluster, 1), ("late plain ABORT".to_owned(), vec![0]));
+}
+
+#[test]
+fn the_switch_txn_verification_decides_whether_a_leader_takes_a_late_record() {
+    let late_record = |value| {
+        let mut options = quick();
+        let value = sim_formats::scenario::config_value::ConfigValue::of_text(value);
+        options.scenario.switches.insert("txn_verification".to_owned(), value);
+        let cluster = with_coordinator(options);
+        put(&cluster, 9, start(&cluster, 60_000), ("late", 0))
+    };
+    assert_eq!(
+        ["on", "off"].map(late_record),
+        [Err(kafka_protocol::ResponseError::InvalidTxnState.code()), Ok(0)]
+    );
 }

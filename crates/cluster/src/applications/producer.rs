@@ -100,6 +100,7 @@ impl Host for ProducerHost<'_, '_> {
             producer,
             version,
             record,
+            others: Default::default(),
         });
         let number = self
             .context
@@ -160,7 +161,7 @@ pub(crate) fn init_transactions_of(
     if growth::find_or_add_producer(context, TRANSACTIONS, true).is_err() || !create_state_topic(context) {
         return Err(NotModelled("this cluster has no transactions".to_owned()));
     }
-    let newest = if context.settings().version() >= (4, 0) {
+    let newest = if context.settings().transaction_version() == Version::Two {
         Version::Two
     } else {
         Version::One

@@ -9,12 +9,14 @@
 //! | `concurrent` | events that happen at their time while a script goes on |
 //! | `api` | the public calls that work with every guide |
 //! | `session` | the public calls of a cluster with a [`Journal`] |
+//! | `external` | the public calls for a server of real clients |
 
 mod api;
 mod concurrent;
 mod contexts;
 mod event_loop;
 mod execute;
+mod external;
 mod session;
 mod simulation;
 

@@ -1,33 +1,29 @@
 //! The public calls of a cluster with a [`Journal`]: it opens from a scenario, checks properties, and can go back in time.
 
 use checker::watch::Violation;
-use models::coordinator::txn::Version;
-use models::message::{Acks, Msg, Relayed};
-use models::terms::ids::{Node, Partition, RecordId, TopicIndex};
+use models::message::Acks;
+use models::terms::ids::TopicIndex;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
 use sim_formats::build::{ClusterSetup, NEVER, Refusal, SETTLE_MAX, SettleDetector, build_session};
-use sim_formats::scenario::schema::{Control, Scenario, Start, Topic};
+use sim_formats::scenario::schema::{Control, Scenario, Start};
 use sim_formats::scenario::settings::node_setting;
 use sim_formats::trace::what;
 use sim_stream::{Selection, Stream};
 use sim_tools::command::ProduceResult;
-use sim_tools::tools::configs::{ClusterConfigs, Entity};
+use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::release::KafkaRelease;
 use sim_tools::tools::{BrokerId, Offset, TopicPartition};
 
 use super::simulation::Simulation;
 use super::{Cluster, Saved};
-use crate::admin::{Admin, AdminError};
-use crate::applications::ApplicationContext;
-use crate::clients::{Producers, Workload};
-use crate::context::Context;
-use crate::driver::{Driver, Goal};
-use crate::execution::NotModelled;
-use crate::external::{RECORDS_END, RELAY, TransactionRules};
-
 use crate::agenda::Task;
+use crate::applications::ApplicationContext;
+use crate::clients::Workload;
+use crate::context::Context;
+use crate::driver::Goal;
+use crate::execution::NotModelled;
 use crate::intervention::Intervention;
 use crate::journal::{After, AfterViolation, Bounds, Ended, Entry, Journal, PowerLoss, RunResult, Watched};
 use crate::losses::Loss;
@@ -35,10 +31,9 @@ use crate::operator::{SettingsWait, Timeouts};
 use crate::quiescence::Quiescence;
 use crate::records::Records;
 use crate::settings::ClusterSettings;
-use crate::state::client_named;
 use crate::timeline::{Recorder, Timeline, record_name};
 use crate::view::{Seen, View, edition};
-use crate::{admin, applications, clients, lost_records, state};
+use crate::{admin, applications, clients, lost_records};
 
 /// `default.api.timeout.ms` of the admin client.
 const ADMIN_TIMEOUT: Span = Span::from_s(60);
@@ -118,8 +113,8 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         let now = timed.now();
         let journal = Journal::new(built.clone(), scenario.clone(), &timed, seed, bounds, watching);
         let detector = SettleDetector::of(&timed);
-        let settings =
-            ClusterSettings::new(given(&built, &scenario), edition(&built), log_directory).with_preset(&built.preset);
+        let settings = ClusterSettings::new(given(&built, &scenario), edition(&built), log_directory)
+            .with_rules_of(&built.preset, &scenario);
         let timeouts = Timeouts {
             timeout: ADMIN_TIMEOUT,
             retry: Some(ADMIN_RETRY),
@@ -403,99 +398,5 @@ impl<'c> Cluster<'c> {
         history.entries.truncate(saved.entries);
         *self = saved.cluster;
         self.simulation.guide.set_history(history);
-    }
-}
-
-/// The requests of external clients.
-impl Cluster<'_> {
-    /// Prepares a new cluster of [`with_relay`](crate::external::with_relay) for external clients. Returns the first id that their
-    /// records may have, or `None` without a relay.
-    pub fn admit_outside(&mut self) -> Option<RecordId> {
-        let Node::Client(client) = client_named(self.world(), RELAY)? else {
-            return None;
-        };
-        let simulation = &mut self.simulation;
-        simulation.relay.admit(client);
-        simulation.core.records = Records::numbered_from(RECORDS_END);
-        simulation.producers = Producers::default();
-        Some(simulation.guide.built().roster.scripted(0))
-    }
-
-    /// Passes a request to a broker. Returns false if the broker cannot have a replica of the partition, or a batch has no
-    /// valid records.
-    pub fn relay(&mut self, to: BrokerId, partition: Partition, request: Relayed) -> bool {
-        let action = self.simulation.relay.action(self.world(), to, partition, request);
-        action.is_some_and(|action| self.perform(&action))
-    }
-
-    /// Returns the responses that the relay has received since the last call, each with its broker.
-    pub fn take_responses(&mut self) -> Vec<(BrokerId, Msg)> {
-        self.simulation.relay.take_responses()
-    }
-
-    /// Returns the settings of topics and brokers.
-    pub fn settings(&self) -> &ClusterConfigs {
-        self.simulation.core.settings.configs()
-    }
-
-    /// Returns the rules for transactions.
-    pub fn transaction_rules(&self) -> TransactionRules {
-        TransactionRules {
-            version: if self.simulation.core.settings.version() >= (4, 0) {
-                Version::Two
-            } else {
-                Version::One
-            },
-            verifies: self.simulation.core.settings.version() >= (3, 6),
-            check_interval: self.simulation.core.settings.timeout_check_interval(),
-        }
-    }
-
-    /// Returns true if a controller can take orders.
-    pub fn has_controller(&self) -> bool {
-        state::has_controller(self.world())
-    }
-
-    /// Returns the next time at which something may happen.
-    pub fn next_due(&self) -> Instant {
-        let work = self.next_work(&Goal::Time);
-        self.core().timed.next_due().map_or(work, |due| due.min(work))
-    }
-
-    /// Returns key and value of a record that a client of the simulation has written.
-    pub fn content(&self, record: RecordId) -> (Option<String>, String) {
-        (self.records().key(record).map(str::to_owned), self.record_value(record))
-    }
-
-    /// Executes a request, and waits for the controller.
-    ///
-    /// # Errors
-    /// If the cluster refuses it, or the simulator does not model it ([`NOT_MODELLED`](crate::admin::NOT_MODELLED)).
-    ///
-    /// # Panics
-    /// If the configuration does not have the [`partition`](Admin::partition) of the request.
-    pub fn administer(&mut self, request: &Admin) -> Result<(), AdminError> {
-        admin::administer(self, request)
-    }
-
-    /// Checks a new topic, and changes nothing.
-    ///
-    /// # Errors
-    /// If the controller would refuse it, or the simulator does not model one of its settings.
-    pub fn check_topic(&self, topic: &Topic) -> Result<(), AdminError> {
-        admin::check_topic(self.core(), topic)
-    }
-
-    /// Checks a change of settings, and changes nothing. Returns those of the deleted settings that are set.
-    ///
-    /// # Errors
-    /// If the controller would refuse it, or the simulator does not model one of the settings.
-    pub fn check_change(
-        &self,
-        entity: &Entity,
-        set: &[(String, String)],
-        removed: &[String],
-    ) -> Result<Vec<String>, AdminError> {
-        admin::check_change(self.core(), entity, set, removed)
     }
 }

@@ -72,8 +72,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
 
     /// Returns the next time at which segments may be deleted or compacted.
     pub(super) fn next_log_task(&self) -> Option<Instant> {
-        // Only the server of external clients has the keys and sizes of their records, so it cleans their logs.
-        if self.relay.is_active() {
+        // A session of format 1 has no keys and sizes. It has the deletions of its server as inputs.
+        if self.relay.is_active() && !self.core.settings.has_external_clients() {
             return None;
         }
         self.files.next_task(self.core.records.bytes())

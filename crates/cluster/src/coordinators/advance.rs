@@ -7,10 +7,10 @@ use models::coordinator::txn;
 use models::hosting::runtime::Runtime;
 use models::state::coordinator::ClockedTimer;
 use models::state::slots::Slot;
-use sim_core::Span;
+use sim_core::{Instant, Span};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 
-use super::calls::{Call, ClientNotice, Retries, Sender};
+use super::calls::{Call, ClientNotice, RequestNumber, Retries, Sender};
 use super::context::CoordinatorContext;
 use super::host::{CoordinatorHost, Effect};
 use super::requests::{Completion, Progress, SendOrder};
@@ -46,7 +46,7 @@ impl Coordinators {
     #[must_use]
     pub(crate) fn advance(&mut self, context: &mut dyn CoordinatorContext<'_>) -> Vec<ClientNotice> {
         let mut notices = Vec::new();
-        if self.homes.is_empty() {
+        if self.homes.is_empty() && self.external.is_none() {
             return notices;
         }
         let now = context.now();
@@ -56,11 +56,17 @@ impl Coordinators {
             for place in self.serving_places(context.world()) {
                 self.fire_timers(context, place);
             }
-            let shards = self.shards.iter().filter(|((id, _), _)| serves(context.world(), *id));
-            let timers = shards.flat_map(|(_, shard)| shard.deadlines.values().copied());
+            // The clock of external clients is an input, so virtual time does not wait for its timers.
+            let timers = self.deadlines(context.world()).filter(|_| self.external.is_none());
             self.next = timers.chain(self.requests.deadlines()).filter(|at| *at > now).min();
         }
         notices
+    }
+
+    /// Returns the deadlines of the timers of all coordinators that work.
+    pub(crate) fn deadlines(&self, world: &World<'_>) -> impl Iterator<Item = Instant> {
+        let shards = self.shards.iter().filter(|((id, _), _)| serves(world, *id));
+        shards.flat_map(|(_, shard)| shard.deadlines.values().copied())
     }
 
     /// Sends a request to the broker that the metadata of its sender names.
@@ -70,15 +76,16 @@ impl Coordinators {
         sender: Sender,
         (broker, partition): Place,
         call: Call,
-    ) {
+    ) -> RequestNumber {
         let number = self.request(context.now(), sender, partition, call, Retries::Once);
         self.requests.transmit(context, number, broker);
+        number
     }
 
     /// Makes up for the heartbeats of a time that was skipped.
     pub(crate) fn extend_sessions(&mut self, world: &World<'_>, skipped: Span) {
         for ((broker, _), shard) in &mut self.shards {
-            if serves(world, *broker) {
+            if serves(world, *broker) && self.external.is_none() {
                 shard.extend_sessions(skipped);
             }
         }
@@ -129,6 +136,9 @@ impl Coordinators {
                 if !serves(context.world(), id) || !was_loaded && leadership(context.world(), place).is_none() {
                     continue;
                 }
+                if self.is_loading(context.world(), place) {
+                    continue;
+                }
                 self.coordinate(context, place, |runtime| runtime.follow());
                 if !was_loaded {
                     self.note_loaded(context, place, notices);
@@ -168,7 +178,7 @@ impl Coordinators {
     }
 
     fn fire_timers(&mut self, context: &mut dyn CoordinatorContext<'_>, place: Place) {
-        let now = context.now();
+        let now = self.now(context.core());
         let is_due = |shard: &Shard| shard.deadlines.values().any(|at| *at <= now);
         while self.at(place).is_some_and(is_due) {
             self.is_dirty = true;
@@ -229,6 +239,7 @@ impl Coordinators {
             }
             // A tool reads the state of the coordinator afterwards.
             (Sender::Tool, _) => {}
+            (Sender::External, _) => self.requests.reply_to_external(number, reply),
             (Sender::Broker(from, transactional_id), Call::Mark(marker, coordinator_epoch)) => {
                 let to = receiver.expect("a marker is sent at once");
                 let sent = SentMarker {

@@ -5,7 +5,7 @@ use models::hosting::runtime::Record;
 use models::message::{Acks, Command, Relayed, Sequence};
 use models::terms::{Node, Offset, RecordId};
 use sim_core::Action;
-use sim_formats::internal_topics::{COORDINATOR, TRANSACTIONS};
+use sim_formats::internal_topics::{COORDINATOR, RELAY, TRANSACTIONS};
 
 use super::context::CoordinatorContext;
 use super::shards::{Coordinators, Unconfirmed};
@@ -21,6 +21,26 @@ impl Coordinators {
         place: Place,
         record: Record<String, String>,
     ) {
+        let base = log_end(context.world(), place);
+        let first = self.append_batch(context, place, record.clone());
+        if let Record::Group(group, entries) = record {
+            self.unconfirmed.push(Unconfirmed {
+                home: place.1,
+                base,
+                first,
+                group,
+                entries,
+            });
+        }
+    }
+
+    /// Gives the entries of a batch their records, and appends these. Returns the first one.
+    pub(super) fn append_batch(
+        &mut self,
+        context: &mut dyn CoordinatorContext<'_>,
+        place: Place,
+        record: Record<String, String>,
+    ) -> RecordId {
         let (writer, texts): (_, Vec<(String, Option<String>)>) = match &record {
             Record::Group(name, entries) => (COORDINATOR, entries.iter().map(|entry| text(name, entry)).collect()),
             Record::Transaction(id, entry) => {
@@ -32,21 +52,12 @@ impl Coordinators {
         for (key, value) in texts {
             let text = format!("{key}: {}", value.as_deref().unwrap_or("deleted"));
             let id = context.records_mut().record(Some(key), value);
-            context.observer_mut().on_record(id, &text);
+            name_record(context, id, &text);
             records.push(id);
-        }
-        let base = log_end(context.world(), place);
-        if let Record::Group(name, entries) = &record {
-            self.unconfirmed.push(Unconfirmed {
-                home: place.1,
-                base,
-                first: records[0],
-                group: name.clone(),
-                entries: entries.clone(),
-            });
         }
         self.stored.insert(records[0], record);
         self.append(context, writer, place, &records, Sequence::Next);
+        records[0]
     }
 
     /// Appends a record of a transaction or a marker, unless the log has it. Returns its offset.
@@ -56,8 +67,13 @@ impl Coordinators {
         place: Place,
         record: RecordId,
     ) -> Offset {
-        let known = replica_log(context.world(), place.0, place.1).and_then(|log| log.base_of(record));
         let end = log_end(context.world(), place);
+        if self.external.is_some() {
+            // Only markers get here, and each attempt has a new one. So the leader need not search its long log.
+            self.append(context, TRANSACTIONS, place, &[record], Sequence::Next);
+            return end;
+        }
+        let known = replica_log(context.world(), place.0, place.1).and_then(|log| log.base_of(record));
         self.append(context, TRANSACTIONS, place, &[record], Sequence::Repeated);
         known.unwrap_or(end)
     }
@@ -71,9 +87,6 @@ impl Coordinators {
         records: &[RecordId],
         sequence: Sequence,
     ) {
-        let Some(node @ Node::Client(relay)) = client_named(context.world(), writer) else {
-            unreachable!("a cluster with an internal topic has the client `{writer}`")
-        };
         // A leader refuses `acks=all` with too few replicas, but the entry of a timer waits in the log.
         let accepts = leadership(context.world(), place).is_some_and(|leadership| leadership.accepts_writes);
         let request = Relayed::Produce {
@@ -82,10 +95,23 @@ impl Coordinators {
             acks: if accepts { Acks::All } else { Acks::None },
             sequence,
         };
-        context.perform(
-            self,
-            &Action::Command(node, Command::Relay(relay, place.0, place.1, request)),
-        );
+        let writer = if self.external.is_some() { RELAY } else { writer };
+        self.relay(context, writer, place, request);
+    }
+
+    /// Lets a client of the model pass a batch to a broker.
+    pub(super) fn relay(
+        &mut self,
+        context: &mut dyn CoordinatorContext<'_>,
+        client: &str,
+        place: Place,
+        batch: Relayed,
+    ) {
+        let Some(node @ Node::Client(relay)) = client_named(context.world(), client) else {
+            unreachable!("a cluster with such batches has the client `{client}`")
+        };
+        let command = Command::Relay(relay, place.0, place.1, batch);
+        context.perform(self, &Action::Command(node, command));
     }
 }
 
@@ -97,8 +123,15 @@ pub(crate) fn transactional_record(context: &mut dyn Context<'_>, value: Option<
         Mark::Written(..) => value.unwrap_or_default(),
         Mark::Ended(_, outcome, ..) => outcome.marker(),
     };
-    context.observer_mut().on_record(record, text);
+    name_record(context, record, text);
     record
+}
+
+/// Gives the observer the text of a record. It would keep all of them, which a cluster that runs for hours cannot afford.
+fn name_record(context: &mut dyn Context<'_>, record: RecordId, text: &str) {
+    if !context.settings().has_external_clients() {
+        context.observer_mut().on_record(record, text);
+    }
 }
 
 /// Returns the key and the value of an entry as text.

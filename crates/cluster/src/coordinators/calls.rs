@@ -1,6 +1,6 @@
 //! The senders, the contents and the results of the requests that travel beside the queues of the world.
 
-use models::coordinator::{RequestId, TopicPartition, group, txn};
+use models::coordinator::{CoordinatorError, Partitions, RequestId, TopicPartition, group, txn};
 use models::library::consumer::{Found, Question};
 use models::message::Code;
 use models::terms::ids::{Offset, RecordId};
@@ -27,6 +27,8 @@ pub(crate) enum Sender {
     /// A consumer or a transactional producer, by its number.
     Client(u32),
     Tool,
+    /// A real client. It has its own network, timeouts and retries.
+    External,
     /// A transaction coordinator or the leader of a partition, for this `transactional.id`.
     Broker(Place, String),
 }
@@ -38,25 +40,57 @@ pub(crate) enum Call {
     Transaction(String, txn::Request),
     Read(TopicPartition, Question, Isolation),
     Produce(Produce),
+    CommitOffsets(TransactionalCommit),
     Verify(Verification),
     /// A marker with the epoch of its coordinator.
     Mark(txn::Marker, i32),
 }
 
-/// A record of a transaction.
+/// A batch of a transaction.
 #[derive(Clone, Debug)]
 pub(crate) struct Produce {
     /// `transactional.id`
     pub(crate) id: String,
     pub(crate) producer: txn::Producer,
     pub(crate) version: txn::Version,
+    /// Its first record.
     pub(crate) record: RecordId,
+    /// Further partitions of its request, which the leader adds to the transaction at the same time.
+    pub(crate) others: Partitions,
 }
 
-/// The request of a leader to the coordinator about a record that waits.
+/// `TxnOffsetCommit`
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct TransactionalCommit {
+    pub transactional_id: String,
+    pub producer: txn::Producer,
+    pub version: txn::Version,
+    /// `group.id`
+    pub group: String,
+    pub commit: group::Commit,
+}
+
+/// A write that needs the confirmation of its transaction's coordinator.
+#[derive(Clone, Debug)]
+pub(crate) enum Unverified {
+    Batch(Produce),
+    Offsets(TransactionalCommit),
+}
+
+impl Unverified {
+    /// Returns its `transactional.id`, its producer and the version of its protocol.
+    pub(super) fn transaction(&self) -> (&String, txn::Producer, txn::Version) {
+        match self {
+            Self::Batch(batch) => (&batch.id, batch.producer, batch.version),
+            Self::Offsets(offsets) => (&offsets.transactional_id, offsets.producer, offsets.version),
+        }
+    }
+}
+
+/// The request of a leader to the coordinator about a write that waits.
 #[derive(Clone, Debug)]
 pub(crate) struct Verification {
-    pub(super) batch: Produce,
+    pub(super) write: Unverified,
     /// The attempt of the producer.
     pub(super) attempt: RequestId,
     /// The log end offset when the leader asked.
@@ -66,11 +100,15 @@ pub(crate) struct Verification {
 
 /// The result of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Reply {
+pub enum Reply {
     Group(group::Response),
     Transaction(txn::Response),
     Appended(Result<Offset, Code>),
     Read(Found),
+    /// The leader has the batch of an external client under this id, and responds to the relay. A duplicate has the id of its original.
+    Relayed(RecordId),
+    /// `COORDINATOR_LOAD_IN_PROGRESS`
+    Loading,
     /// The connection has failed, or the request has timed out.
     Missing,
 }
@@ -82,8 +120,18 @@ impl Reply {
             Self::Group(group::Response::Refused(error)) | Self::Transaction(Err(error)) => error.misses_coordinator(),
             Self::Appended(Err(code)) => matches!(code, Code::NotLeaderOrFollower | Code::NotEnoughReplicas),
             Self::Group(_) | Self::Transaction(Ok(_)) | Self::Appended(Ok(_)) | Self::Read(_) => false,
+            Self::Relayed(_) | Self::Loading => false,
             Self::Missing => true,
         }
+    }
+
+    /// Returns true if the previous transaction of the producer has not ended yet.
+    pub(super) fn is_concurrent(&self) -> bool {
+        matches!(
+            self,
+            Self::Appended(Err(Code::ConcurrentTransactions))
+                | Self::Transaction(Err(CoordinatorError::ConcurrentTransactions))
+        )
     }
 
     pub(super) fn is_retriable(&self) -> bool {

@@ -79,7 +79,7 @@ impl Coordinators {
     #[must_use]
     pub(crate) fn check_retention(&mut self, context: &mut dyn CoordinatorContext<'_>) -> Vec<ClientNotice> {
         let mut notices = Vec::new();
-        let now = context.now();
+        let now = self.now(context.core());
         if now < self.next_retention {
             return notices;
         }

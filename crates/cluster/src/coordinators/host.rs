@@ -51,7 +51,7 @@ impl Host for CoordinatorHost<'_, '_> {
     type Transaction = String;
 
     fn now(&self) -> Instant {
-        self.context.now()
+        self.coordinators.now(self.context.core())
     }
 
     fn leadership(&self) -> Option<Leadership> {

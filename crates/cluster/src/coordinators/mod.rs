@@ -14,7 +14,8 @@
 //! | `calls` | the senders, the contents and the results of requests |
 //! | `requests` | requests in flight, with lookups, timeouts and retries |
 //! | `recording` | records requests and responses for the trace of a play |
-//! | `serve`, `reads` | the broker's side of each request |
+//! | `serve`, `produce`, `reads` | the broker's side of each request |
+//! | `external`, `snapshots` | the requests and the clock of real clients; bounded logs for their long runs |
 //! | `batches` | writes records into the log of a leader |
 //!
 //! Differs from Kafka: these requests have a constant latency. A trace has them between its steps.
@@ -24,14 +25,17 @@ mod batches;
 mod calls;
 mod context;
 mod describe;
+mod external;
 mod groups;
 mod host;
+mod produce;
 mod producer_ids;
 mod reads;
 mod recording;
 mod requests;
 mod serve;
 mod shards;
+mod snapshots;
 
 pub(crate) use batches::transactional_record;
 pub(crate) use calls::{ClientNotice, Retries};
@@ -40,5 +44,7 @@ pub(crate) use groups::TIMEOUT;
 pub(crate) use reads::serve_read;
 pub(crate) use shards::Coordinators;
 
-pub use calls::RequestNumber;
-pub(crate) use calls::{Call, Produce, Reply, Sender};
+pub(crate) use calls::{Call, Produce, Sender};
+pub use calls::{Reply, RequestNumber, TransactionalCommit};
+pub use external::{BatchTransaction, ExternalRequest};
+pub use shards::Shard;

@@ -15,6 +15,11 @@ pub(crate) struct ProducerIds {
 }
 
 impl ProducerIds {
+    /// Leaves out the blocks before this one.
+    pub(super) fn skip_to(&mut self, block: u32) {
+        self.blocks = block.into();
+    }
+
     /// Returns the next producer id of a broker, from its block or from the next free one.
     pub(super) fn peek(&self, broker: BrokerId) -> i64 {
         let known = self.next.get(&broker).copied();

@@ -23,11 +23,7 @@ pub(crate) fn serve_read(
         return Found::Error(Code::NotLeaderOrFollower, None);
     };
     let current = question.current;
-    let end = || {
-        reader
-            .end_offset(current)
-            .map(|_| core.records.visible_end(core.world(), place, isolation))
-    };
+    let end = || reader.end_offset(current).map(|_| core.visible_end(place, isolation));
     let found = match question.query {
         Query::Offset(ResetPolicy::Earliest) => reader.start_offset(current).map(Found::Offset),
         Query::Offset(ResetPolicy::Latest | ResetPolicy::Fail) => end().map(Found::Offset),

@@ -36,6 +36,7 @@ pub(super) fn record_request(
             let message = Message::Transaction(TransactionIndex(0), Turn(0), request.clone());
             (id, message.to_string())
         }
+        Call::CommitOffsets(offsets) => (&offsets.group, "TxnOffsetCommit".to_owned()),
         Call::Verify(asked) => {
             let message = Message::Transaction(TransactionIndex(0), Turn(0), asked.request.clone());
             (&default_subject, message.to_string())
@@ -84,6 +85,8 @@ pub(super) fn record_response(context: &mut dyn Context<'_>, index: usize, reply
         },
         Reply::Appended(Ok(offset)) | Reply::Read(Found::Offset(offset)) => (format!("offset {offset}"), true),
         Reply::Appended(Err(code)) | Reply::Read(Found::Error(code, _)) => (code.to_string(), false),
+        Reply::Relayed(_) => ("appended".to_owned(), true),
+        Reply::Loading => ("COORDINATOR_LOAD_IN_PROGRESS".to_owned(), false),
         Reply::Missing => ("no response".to_owned(), false),
     };
     let now = context.now();
@@ -98,6 +101,6 @@ fn kind(call: &Call) -> RequestKind {
         Call::Group(_, group::Request::Commit(_)) | Call::Transaction(_, txn::Request::End(..)) => RequestKind::Commit,
         Call::Group(_, group::Request::Fetch { .. }) => RequestKind::Fetch,
         Call::Group(..) | Call::Transaction(..) | Call::Read(..) => RequestKind::Other,
-        Call::Produce(_) | Call::Verify(_) | Call::Mark(..) => RequestKind::Other,
+        Call::Produce(_) | Call::CommitOffsets(_) | Call::Verify(_) | Call::Mark(..) => RequestKind::Other,
     }
 }

@@ -7,8 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::World;
 use models::coordinator::{RequestId, group};
 use models::message::Code;
-use models::terms::ids::{BrokerId, Offset, Partition};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_core::{Instant, Span};
+use sim_formats::build::NEVER;
 use sim_formats::internal_topics::TRANSACTION_STATE;
 
 use super::calls::{Call, Reply, RequestNumber, Retries, Sender};
@@ -25,6 +26,10 @@ const REQUEST_TIMEOUT: Span = Span::from_s(30);
 
 /// The time by which a client waits longer for `JoinGroup` than the rebalance timeout.
 const JOIN_MARGIN: Span = Span::from_s(5);
+
+/// `add.partitions.to.txn.retry.backoff.max.ms`, and the pause between the attempts of a leader within that time.
+const CONCURRENT_RETRY_MAX: Span = Span::from_ms(100);
+const CONCURRENT_BACKOFF: Span = Span::from_ms(2);
 
 #[derive(Clone, Debug)]
 enum Stage {
@@ -46,6 +51,7 @@ struct Request {
     partition: Partition,
     call: Call,
     retries: Retries,
+    added: Instant,
     stage: Stage,
     /// The broker of the current attempt, and the time at which that times out.
     connection: Option<(BrokerId, Instant)>,
@@ -111,6 +117,8 @@ pub(crate) struct Requests {
     leaders: BTreeMap<(Sender, Partition), (Lookup, usize)>,
     /// The name of each client, with its group or its `transactional.id`.
     names: BTreeMap<Sender, (String, String)>,
+    /// The results that external clients have not taken yet.
+    external_replies: Vec<(RequestNumber, Reply)>,
 }
 
 impl Requests {
@@ -128,15 +136,39 @@ impl Requests {
             partition,
             call,
             retries,
+            added: now,
             stage: Stage::Due(now),
             connection: None,
             attempts: 0,
             exchange: None,
         };
-        self.count += 1;
-        let number = RequestNumber(self.count);
+        let number = self.next_number();
         self.open.insert(number, request);
         number
+    }
+
+    pub(super) fn next_number(&mut self) -> RequestNumber {
+        self.count += 1;
+        RequestNumber(self.count)
+    }
+
+    /// Ends the request of an external client.
+    pub(super) fn reply_to_external(&mut self, number: RequestNumber, reply: Reply) {
+        self.open.remove(&number);
+        self.external_replies.push((number, reply));
+    }
+
+    /// Returns the results for external clients since the last call.
+    pub(crate) fn take_external_replies(&mut self) -> Vec<(RequestNumber, Reply)> {
+        std::mem::take(&mut self.external_replies)
+    }
+
+    /// Returns the first records of the batches that wait for a verification.
+    pub(super) fn batches(&self) -> impl Iterator<Item = RecordId> {
+        self.open.values().filter_map(|request| match &request.call {
+            Call::Produce(batch) => Some(batch.record),
+            _ => None,
+        })
     }
 
     /// Notes the name of a client, and its group or its `transactional.id`.
@@ -228,9 +260,19 @@ impl Requests {
 
     /// Sends the response to an attempt, unless the sender has given that up.
     pub(super) fn respond(&mut self, context: &dyn Context<'_>, id: RequestId, reply: Reply) {
-        if let Some((number, between)) = self.waiting(id) {
-            let arrival = context.now() + latency(context, between);
-            self.set_stage(number, Stage::Responded(arrival, reply));
+        let Some((number, between)) = self.waiting(id) else {
+            return;
+        };
+        let now = context.now();
+        let request = &self.open[&number];
+        let is_write = matches!(request.call, Call::Produce(_) | Call::CommitOffsets(_));
+        if request.sender != Sender::External {
+            self.set_stage(number, Stage::Responded(now + latency(context, between), reply));
+        } else if is_write && reply.is_concurrent() && now < request.added + CONCURRENT_RETRY_MAX {
+            // A producer begins its next transaction before the markers of the last one are written, so the broker waits for them.
+            self.set_stage(number, Stage::Sent(now + CONCURRENT_BACKOFF));
+        } else {
+            self.reply_to_external(number, reply);
         }
     }
 
@@ -389,13 +431,19 @@ impl Requests {
             (broker, request.partition),
             &request.call,
         );
+        let is_external = request.sender == Sender::External;
         let timeout = match &request.call {
+            _ if is_external => NEVER,
             Call::Group(_, group::Request::Join(join)) => REQUEST_TIMEOUT.max(join.rebalance + JOIN_MARGIN),
             _ => REQUEST_TIMEOUT,
         };
         request.connection = Some((broker, now + timeout));
         request.attempts = request.attempts.wrapping_add(1);
-        let arrival = now + latency(context, link(request));
+        let arrival = if is_external {
+            now
+        } else {
+            now + latency(context, link(request))
+        };
         request.stage = match has_ended(context.world(), broker) {
             true => Stage::Responded(arrival, Reply::Missing),
             false => Stage::Sent(arrival),
@@ -509,6 +557,6 @@ fn attempt(number: RequestNumber, request: &Request) -> RequestId {
 fn link(request: &Request) -> Option<(BrokerId, BrokerId)> {
     match request.sender {
         Sender::Broker((from, _), _) => Some((from, request.connection?.0)),
-        Sender::Client(_) | Sender::Tool => None,
+        Sender::Client(_) | Sender::Tool | Sender::External => None,
     }
 }

@@ -1,24 +1,26 @@
 //! The state of all coordinators, and the queries that read it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use models::World;
 use models::coordinator::group::Entry;
 use models::coordinator::txn;
 use models::hosting::runtime::Record;
 use models::state::coordinator::{ClockedTimer, Coordinator, Owner};
-use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
+use models::terms::ids::{BrokerId, LeaderEpoch, Node, Offset, Partition, RecordId};
 use sim_core::Instant;
 use sim_formats::internal_topics::TRANSACTIONS;
 
 use super::calls::{Call, RequestNumber, Retries, Sender};
 use super::producer_ids::ProducerIds;
 use super::requests::Requests;
+use crate::context::Core;
 use crate::metadata::working_leader;
 use crate::state::{Place, client_named, client_state, replica_log, serves};
 
 /// The coordinator on one replica. Groups and transactional ids have their names.
-pub(super) type Shard = Coordinator<String, String>;
+pub type Shard = Coordinator<String, String>;
 
 /// A batch of a group that no coordinator has seen replicated.
 #[derive(Clone, Debug)]
@@ -28,6 +30,25 @@ pub(super) struct Unconfirmed {
     pub(super) first: RecordId,
     pub(super) group: String,
     pub(super) entries: Vec<Entry>,
+}
+
+/// The part of the coordinators' state that only a cluster with real clients has.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ExternalState {
+    /// The time of day of the clients, counted from 1970.
+    pub(super) clock: Instant,
+    pub(super) snapshots: BTreeMap<Place, Snapshot>,
+    /// The number of partitions in the configuration when the homes were looked for.
+    pub(super) known_partitions: usize,
+    /// The number of records that were left after the last collection.
+    pub(super) collected: usize,
+}
+
+/// The last snapshot of a leader.
+#[derive(Clone, Debug)]
+pub(super) struct Snapshot {
+    pub(super) epoch: LeaderEpoch,
+    pub(super) offsets: Range<Offset>,
 }
 
 /// The coordinators of a cluster, and the requests to them.
@@ -53,6 +74,8 @@ pub(crate) struct Coordinators {
     pub(super) producer_ids: ProducerIds,
     /// The time from which the periodic checks of transactions count.
     pub(super) first_check: Option<Instant>,
+    /// `None` in a cluster without external clients.
+    pub(super) external: Option<ExternalState>,
     /// Whether a replica, a process or a request has changed since the last look.
     pub(super) is_dirty: bool,
     /// The next time at which a request or a timer is due.
@@ -63,6 +86,11 @@ impl Coordinators {
     /// Returns the next time at which a request or a timer is due.
     pub(crate) fn next_due(&self) -> Option<Instant> {
         self.next
+    }
+
+    /// Returns the time of the coordinators. Real clients have their own clocks, so their timeouts do not follow the virtual time.
+    pub(super) fn now(&self, core: &Core<'_>) -> Instant {
+        self.external.as_ref().map_or(core.now(), |external| external.clock)
     }
 
     /// Returns the coordinator on a replica, if that has the role of a leader.

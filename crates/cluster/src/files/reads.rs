@@ -1,10 +1,6 @@
 //! The records that consumers can read, and their timestamps. Timestamps are in milliseconds since 1970.
 
-use std::collections::BTreeSet;
-
 use models::World;
-use models::coordinator::TxnResult;
-use models::decisions::producers::decided;
 use models::library::consumer::Record;
 use models::state::log::{Batch, Log};
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
@@ -66,21 +62,21 @@ impl Files {
         if records.is_empty() {
             return Vec::new();
         }
-        let end = core.records.visible_end(core.world(), place, isolation);
-        let mut aborted = BTreeSet::new();
-        if isolation == Isolation::ReadCommitted && records[0].0 < end {
-            let ended = decided(
-                &core.records.transactional_batches(core.world(), place),
-                Offset(u32::MAX),
-            )
-            .into_iter();
-            aborted.extend(ended.filter_map(|(record, outcome)| (outcome == TxnResult::Abort).then_some(record)));
-        }
+        let end = core.visible_end(place, isolation);
+        let producers = core.producers(place);
+        let is_aborted = |offset: Offset, id: RecordId| {
+            let header = core.records.producer_header(id);
+            let mut aborted = producers.aborted(offset..offset.plus(1));
+            isolation == Isolation::ReadCommitted
+                && header.is_some_and(|header| aborted.any(|one| one.producer == header.id))
+        };
         let record = |&(offset, id): &(Offset, RecordId)| Record {
             offset,
             id,
             epoch: None,
-            is_hidden: core.records.is_marker(id) || aborted.contains(&id) || self.is_removed(place.0, place.1, offset),
+            is_hidden: core.records.is_marker(id)
+                || is_aborted(offset, id)
+                || self.is_removed(place.0, place.1, offset),
         };
         records
             .iter()

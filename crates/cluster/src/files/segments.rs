@@ -122,7 +122,7 @@ impl Files {
     }
 
     /// Returns true if a compaction has removed this record from a replica.
-    pub(super) fn is_removed(&self, id: BrokerId, partition: Partition, offset: Offset) -> bool {
+    pub(crate) fn is_removed(&self, id: BrokerId, partition: Partition, offset: Offset) -> bool {
         let replica = self.replicas.get(&(id, partition));
         replica.is_some_and(|replica| replica.files.is_removed(i64::from(offset.0)))
     }

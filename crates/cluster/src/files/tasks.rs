@@ -10,9 +10,10 @@ use sim_formats::names::name;
 use sim_formats::scenario::event::Isolation;
 
 use super::segments::{Files, LogManager};
+use crate::external::is_internal;
 use crate::metadata::{elected_leader, replicas_of};
 use crate::settings::ClusterSettings;
-use crate::state::{has_ended, is_working, replica_log};
+use crate::state::{Place, has_ended, is_working, replica_log};
 
 /// A task whose timer has fired, for one replica.
 #[derive(Clone, Debug)]
@@ -131,6 +132,7 @@ impl LogManager<'_, '_> {
                 for &(_, task) in fired
                     .iter()
                     .filter(|(id, task)| *id == broker && task.concerns(&settings))
+                    .filter(|(_, task)| self.is_worth_running(*task, (broker, partition), &settings))
                 {
                     tasks.push(LogTask {
                         task,
@@ -142,6 +144,22 @@ impl LogManager<'_, '_> {
             }
         }
         tasks
+    }
+
+    /// Returns false for the tasks that a cluster with external clients leaves out, because segments take as much memory as the records.
+    ///
+    /// Differs from Kafka: in such a cluster only leaders apply retention, and their followers adopt the log start offset. Coordinators shorten their own logs.
+    fn is_worth_running(&self, task: Task, (broker, partition): Place, settings: &LogSettings) -> bool {
+        if !self.core.settings.has_external_clients() {
+            return true;
+        }
+        let world = self.core.world();
+        // No record is older than the cluster.
+        let age_max = self.core.milliseconds(self.core.now());
+        let may_expire = settings.retention_ms.is_some_and(|ms| ms < age_max) || settings.retention_bytes.is_some();
+        let leads = elected_leader(world, partition) == Some(broker);
+        !is_internal(&world.config().topic_of(partition).name)
+            && (task == Task::Compaction || leads && settings.deletes && may_expire)
     }
 
     /// Deletes or compacts the segments of a replica. Returns `None` if the task has no effect that the journal shows.
@@ -157,10 +175,7 @@ impl LogManager<'_, '_> {
         let log = replica_log(world, broker, partition)?;
         // The cleaner stops at the last stable offset, because a later record may still be aborted.
         let stable = match task {
-            Task::Compaction => self
-                .core
-                .records
-                .visible_end(world, (broker, partition), Isolation::ReadCommitted),
+            Task::Compaction => self.core.visible_end((broker, partition), Isolation::ReadCommitted),
             Task::Retention => log.high_watermark(),
         };
         let standing = Standing {

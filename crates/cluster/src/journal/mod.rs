@@ -6,6 +6,7 @@ mod effects;
 mod entries;
 mod growth;
 mod outages;
+mod pacing;
 mod reports;
 mod run;
 mod script;

@@ -11,7 +11,7 @@ use models::terms::ids::{BrokerId, RecordId, TopicIndex};
 use models::world::clock;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
-use sim_core::{Action, Chooser, Instant, Offer, Purpose, Seeded, Shared, Span, Stream, Timed};
+use sim_core::{Action, Chooser, Instant, Offer, Purpose, Scratch, Seeded, Shared, Span, Stream, Timed};
 use sim_formats::build::{ClusterSetup, NEVER};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::scenario::event::Event;
@@ -23,6 +23,7 @@ use super::changes::{Changes, failed_writes};
 use super::effects::ReportCursor;
 use super::entries::{About, AfterViolation, Bounds, ClientActivity, Ended, Entry, PowerLoss, Values, Watched};
 use super::outages::Outages;
+use super::pacing::CheckPacing;
 use super::sessions::SessionOrder;
 use super::stalls::Stalls;
 use crate::exchanges::{Exchange, Moment};
@@ -94,6 +95,8 @@ pub struct Journal<'c, 'w> {
     changes: Changes,
     pub(super) watch: Watch,
     pub(super) checked: Checked,
+    /// `None` without external clients.
+    pacing: Option<CheckPacing>,
     steps_end: usize,
     ends_as: Ended,
     pub(super) time_end: Option<Instant>,
@@ -161,6 +164,7 @@ impl<'c, 'w> Journal<'c, 'w> {
             changes: Changes::of(&timed.world, hidden_topics(&built, &scenario)),
             watch: built.watch(&timed.world),
             checked: Checked::default(),
+            pacing: None,
             steps_end: bounds.steps,
             ends_as: bounds.ends_as,
             time_end: bounds.time.map(|time| begin + time.min(NEVER)),
@@ -170,6 +174,26 @@ impl<'c, 'w> Journal<'c, 'w> {
             built,
             scenario,
         }
+    }
+
+    pub(crate) fn admit_external_clients(&mut self) {
+        self.pacing = Some(CheckPacing::default());
+    }
+
+    /// Returns the properties that fail after the last step.
+    fn new_violations(&mut self, world: &World<'c>, scratch: &Scratch<Kafka>) -> Vec<Violation> {
+        let has_violation = !self.violations.is_empty();
+        if self
+            .pacing
+            .as_mut()
+            .is_none_or(|pacing| pacing.is_due(scratch, has_violation))
+        {
+            return self.watch.all_new(world, scratch, &mut self.checked);
+        }
+        let of_step = scratch.failures.iter().cloned();
+        of_step
+            .map(|(property, failure)| Violation { property, failure })
+            .collect()
     }
 
     /// Returns the number of the last step, and the virtual time since the beginning.
@@ -267,6 +291,11 @@ impl<'c> Choices<'c> for Journal<'c, '_> {
         self.append(timed, extension)
     }
 
+    /// A jump of the clock would shorten the outages that real clients see.
+    fn tool_start(&self) -> Option<Span> {
+        self.pacing.is_some().then_some(Span::ZERO)
+    }
+
     /// On one machine, the first broker has Kafka's port, and the others have the next ones.
     fn address(&self, broker: BrokerId) -> String {
         let place = self.built.config.broker_ids().position(|id| id == broker);
@@ -295,7 +324,7 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
             let what = what(&before, action);
             watching(&Watched { step, time, what });
         }
-        for violation in self.watch.all_new(world, scratch, &mut self.checked) {
+        for violation in self.new_violations(world, scratch) {
             self.violated(world, now, violation);
         }
         if self.decisions.len() >= self.steps_end && self.ended.is_none() {

@@ -39,7 +39,7 @@ fn topic_settings(from: TopicSettings, set: &[(String, String)]) -> Result<Topic
             MIN_ISR => settings.min_isr = value.parse().map_err(|_| not_modelled())?,
             FLUSH if value == "1" => {}
             UNCLEAN => {
-                settings.unclean = match value.as_str() {
+                settings.unclean = match value.to_lowercase().as_str() {
                     "true" => UncleanElection::Allowed,
                     "false" => UncleanElection::Refused,
                     _ => return Err(not_modelled()),

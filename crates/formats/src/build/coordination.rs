@@ -80,7 +80,14 @@ fn internal_topics_of(client: &Client) -> &'static [&'static str] {
 
 /// Returns the rules of coordinators and of numbered batches.
 pub(super) fn rules(scenario: &Scenario) -> Result<Rules, Refusal> {
-    let mut rules = Rules::of_preset(&scenario.preset);
+    with_switches(Rules::of_preset(&scenario.preset), scenario)
+}
+
+/// Returns these rules with the switches of a scenario.
+///
+/// # Errors
+/// If a switch cannot have its value.
+pub fn with_switches(mut rules: Rules, scenario: &Scenario) -> Result<Rules, Refusal> {
     for (switch, value) in scenario.switches.iter().filter(|(switch, _)| Rules::has(switch)) {
         let value = switch_value(value);
         let wrong = |_| refuse("switches", format!("the switch `{switch}` cannot be `{value}`"));

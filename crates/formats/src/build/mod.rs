@@ -41,7 +41,7 @@ pub use checker::settling::NEVER;
 pub use checker::settling::SettleDetector;
 pub use clients::model_acks;
 pub use clients::{FRESH, Roster};
-pub use coordination::is_hosted;
+pub use coordination::{is_hosted, with_switches};
 pub use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
 pub use names::{

@@ -21,8 +21,9 @@ impl ConfigValue {
     pub fn of_text(text: &str) -> Self {
         match (text.parse(), text) {
             (Ok(number), _) => Self::Int(number),
-            (_, "true") => Self::Bool(true),
-            (_, "false") => Self::Bool(false),
+            // Kafka ignores the case, and Python writes `True`.
+            (_, text) if text.eq_ignore_ascii_case("true") => Self::Bool(true),
+            (_, text) if text.eq_ignore_ascii_case("false") => Self::Bool(false),
             (_, text) => Self::Text(text.to_owned()),
         }
     }

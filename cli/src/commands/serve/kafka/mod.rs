@@ -2,23 +2,25 @@
 
 mod live;
 
-use std::net::TcpListener;
-use std::sync::Arc;
+use std::net::{Ipv4Addr, TcpListener};
 use std::sync::mpsc::{RecvTimeoutError, Sender, SyncSender, channel, sync_channel};
+use std::sync::{Arc, OnceLock};
 use std::thread;
 
 use page::Simulator;
 use serde::Serialize;
 use sim_args::Serve;
 use sim_formats::scenario::schema::Scenario;
+use sim_judge::evidence::{Claims, Flow};
+use sim_judge::verdict::Verdict;
 use sim_text::input::diagnostic::Kind;
 use wire::{Cluster, Listener, Options};
 
 use super::http::{self, JSON, PendingRequest, Request, Response};
 use super::simulated::{API, answer_api};
 use super::{PATIENCE, foreign};
-use crate::commands::Call;
 use crate::commands::page::language;
+use crate::commands::{Call, test};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::{input, interrupt};
 use live::LivePage;
@@ -27,6 +29,8 @@ use live::LivePage;
 const LINES_MAX: usize = 10_000;
 /// Maximum size of a plan in bytes.
 const PLAN_BYTES_MAX: u64 = 1 << 20;
+/// The same for the file of `--confirmed`.
+const CONFIRMED_BYTES_MAX: u64 = 256 << 20;
 
 const TEXT: &str = "text/plain; charset=utf-8";
 
@@ -37,9 +41,47 @@ enum PrinterMessage {
     End,
 }
 
-/// Serves clients until Ctrl-C or `.exit`. Ends with 1 after a violation.
+/// Judges a cluster and stops it, once. Any thread may ask for that.
+struct Ending {
+    is_checked: bool,
+    flows: Vec<Flow>,
+    /// The file of `--confirmed`.
+    confirmed: Option<String>,
+    verdict: OnceLock<Option<Verdict>>,
+}
+
+impl Ending {
+    fn finish(&self, cluster: &Cluster) -> Option<&Verdict> {
+        let judge_and_stop = || {
+            // A file that is missing has no confirmations, which the judge calls inconclusive.
+            let lines = |file: &String| {
+                let text = input::text(file, Kind::Io, CONFIRMED_BYTES_MAX).unwrap_or_default();
+                let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+                lines.map(|line| (line.to_owned(), 0)).collect()
+            };
+            let claims = Claims {
+                flows: self.flows.clone(),
+                confirmed: self.confirmed.as_ref().map(lines),
+                running_since_ms: None,
+            };
+            let verdict = self.is_checked.then(|| cluster.verdict(&claims).ok()).flatten();
+            cluster.stop();
+            verdict
+        };
+        self.verdict.get_or_init(judge_and_stop).as_ref()
+    }
+}
+
+/// Serves clients until Ctrl-C, SIGTERM or `.exit`. With `--check`, the exit code is that of the verdict.
 pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenario) -> CommandResult {
     let (printer, printed) = sync_channel(LINES_MAX);
+    let ending = Arc::new(Ending {
+        is_checked: args.kafka.check,
+        flows: test::flows(&args.kafka.flow)?,
+        confirmed: args.kafka.confirmed.clone(),
+        verdict: OnceLock::new(),
+    });
+    interrupt::also_on_termination();
     let live = Arc::new(LivePage::new(scenario.clone(), language(call)));
     let options = options(args, listeners, scenario, printer.clone())?;
     // Without --port, the page has the port below that of the first broker.
@@ -53,46 +95,70 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     };
     let listener = TcpListener::bind(("127.0.0.1", wanted)).map_err(refused)?;
     let port = listener.local_addr().map_err(refused)?.port();
-    let cluster = Arc::new(Cluster::start_with(options).map_err(|why| CallError::io(why.0))?);
+    let cluster = Arc::new(
+        Cluster::start_on(args.kafka.listen.unwrap_or(Ipv4Addr::LOCALHOST), options)
+            .map_err(|why| CallError::io(why.0))?,
+    );
     writeln!(call.out, "http://127.0.0.1:{port}/");
     writeln!(call.out, "bootstrap.servers={}", cluster.bootstrap());
     call.out.flush();
     call.out.hint(format_args!(
         "`sim ctl --port {port} .help` lists the faults; Ctrl-C ends the cluster"
     ));
-    let (requests, shared) = (http::listen(listener), Arc::downgrade(&cluster));
+    serve_http(listener, port, &cluster, &live, &ending, &printer);
+    // This thread may wait for a reader of its output, so another one completes the session after a signal.
+    let (watched, on_signal) = (Arc::clone(&cluster), Arc::clone(&ending));
     thread::spawn(move || {
-        let simulator = simulator();
-        for waiting in requests {
-            let (Some(cluster), printer) = (shared.upgrade(), printer.clone()) else {
-                return;
-            };
-            let live = Arc::clone(&live);
-            match foreign(&waiting.request, port) {
-                Some(refusal) => waiting.respond(refusal),
-                None if waiting.request.path == API => drop(simulator.send(waiting)),
-                None => drop(thread::spawn(move || answer(&cluster, &live, waiting, &printer))),
-            }
+        while !interrupt::is_requested() {
+            thread::park_timeout(PATIENCE);
         }
+        on_signal.finish(&watched);
     });
-    let mut exit = Exit::Expected;
-    let mut print = |line: String| {
-        if line.contains("s  VIOLATED ") {
-            exit = Exit::Unexpected;
-        }
-        call.out.verbatim(line + "\n");
-        call.out.flush();
-    };
     while !interrupt::is_requested() {
         match printed.recv_timeout(PATIENCE) {
-            Ok(PrinterMessage::Line(line)) => print(line),
+            Ok(PrinterMessage::Line(line)) => {
+                call.out.verbatim(line + "\n");
+                call.out.flush();
+            }
             Ok(PrinterMessage::End) | Err(RecvTimeoutError::Disconnected) => break,
             Err(RecvTimeoutError::Timeout) if cluster.has_failed() => return Ok(Exit::Defect),
             Err(RecvTimeoutError::Timeout) => {}
         }
     }
-    cluster.stop();
-    Ok(exit)
+    let Some(verdict) = ending.finish(&cluster) else {
+        return Ok(if args.kafka.check { Exit::Defect } else { Exit::Expected });
+    };
+    call.out.verbatim(test::verdict_text(verdict, ToString::to_string));
+    Ok(test::exit(verdict))
+}
+
+/// Starts the thread that takes the requests to the port of the page.
+fn serve_http(
+    listener: TcpListener,
+    port: u16,
+    cluster: &Arc<Cluster>,
+    live: &Arc<LivePage>,
+    ending: &Arc<Ending>,
+    printer: &SyncSender<PrinterMessage>,
+) {
+    let (requests, shared) = (http::listen(listener), Arc::downgrade(cluster));
+    let (live, ending, printer) = (Arc::clone(live), Arc::clone(ending), printer.clone());
+    thread::spawn(move || {
+        let simulator = simulator();
+        for waiting in requests {
+            let Some(cluster) = shared.upgrade() else {
+                return;
+            };
+            let (live, ending, printer) = (Arc::clone(&live), Arc::clone(&ending), printer.clone());
+            match foreign(&waiting.request, port) {
+                Some(refusal) => waiting.respond(refusal),
+                None if waiting.request.path == API => drop(simulator.send(waiting)),
+                None => drop(thread::spawn(move || {
+                    answer(&cluster, &live, &ending, waiting, &printer)
+                })),
+            }
+        }
+    });
 }
 
 fn options(
@@ -138,11 +204,17 @@ fn simulator() -> Sender<PendingRequest> {
 }
 
 /// Answers a request. A command that waits keeps only its own thread.
-fn answer(cluster: &Cluster, live: &LivePage, waiting: PendingRequest, printer: &SyncSender<PrinterMessage>) {
+fn answer(
+    cluster: &Cluster,
+    live: &LivePage,
+    ending: &Ending,
+    waiting: PendingRequest,
+    printer: &SyncSender<PrinterMessage>,
+) {
     let Request { method, path, body, .. } = &waiting.request;
     let (kind, result) = match (method.as_str(), path.as_str()) {
         ("POST", "/ctl") if body.trim() == ".exit" => {
-            cluster.stop();
+            ending.finish(cluster);
             waiting.respond_and_wait(
                 TEXT,
                 Response {

@@ -157,6 +157,7 @@ pub(super) fn problem(release: Release, name: &str, value: &str) -> Option<Strin
             (!is_flag).then(|| "Expected value to be either true or false".to_owned())
         }
         Word(words) => (!words.contains(&value)).then(|| one_of(words))?,
+        List(_) if value.is_empty() => None,
         List(words) => {
             let mut parts = value.split(',').map(str::trim);
             (!parts.all(|part| words.contains(&part))).then(|| one_of(words))?

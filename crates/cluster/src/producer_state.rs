@@ -1,26 +1,30 @@
-//! The state of the producers of a partition, as it follows from its leader's log. Kafka: `ProducerStateManager`.
+//! The state of the producers of a replica. It follows the log batch by batch, so that no request reads the whole log.
+//!
+//! Kafka: `ProducerStateManager`.
 
+use std::cell::{RefCell, RefMut};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
+use models::World;
 use models::coordinator::TxnResult;
-use models::coordinator::txn::ProducerEntry;
+use models::coordinator::txn::{ProducerEntry, Version};
 use models::decisions::sequence::{BATCHES_RETAINED, Numbered, place};
 use models::message::Sequence;
-use models::state::log::Log;
+use models::state::log::{Batch, Log};
 use models::terms::ids::{LeaderEpoch, Offset, RecordId, TopicId};
 
-use crate::batch::Batch;
-use crate::simulation::{PartitionReplica, Simulation};
-use crate::store::{BatchContent, RecordStore};
+use crate::external_batch::{BatchKind, ProducerHeader};
+use crate::records::Records;
+use crate::state::{Place, leadership, replica_log};
 
-/// The producers of all leaders.
-#[derive(Default)]
-pub(crate) struct ProducerStates(BTreeMap<PartitionReplica, ProducerStateManager>);
+/// The producers of the replicas that requests have used. It is a cache of their logs, so a reader may update it.
+#[derive(Clone, Default)]
+pub(crate) struct ProducerStates(RefCell<BTreeMap<Place, ProducerStateManager>>);
 
 /// The producers of one log.
-#[derive(Default)]
-pub(crate) struct ProducerStateManager {
+#[derive(Clone, Default)]
+pub struct ProducerStateManager {
     /// The offsets of the batches that are applied.
     applied: Range<Offset>,
     /// The topic of the log, and its last applied record.
@@ -37,35 +41,37 @@ pub(crate) struct ProducerStateManager {
 }
 
 /// One producer in a log.
-#[derive(Default)]
-pub(crate) struct ProducerState {
-    pub(crate) entry: ProducerEntry,
-    pub(crate) last_timestamp: i64,
+#[derive(Clone, Default)]
+pub struct ProducerState {
+    pub entry: ProducerEntry,
+    pub last_timestamp: i64,
     last_offset: Offset,
+    /// The offset and the producer epoch of its last marker.
+    marker: Option<(Offset, i16)>,
     /// Its last batches with their first records, the newest one first.
     recent: VecDeque<(Numbered, RecordId)>,
 }
 
 /// A transaction with records and a marker.
-pub(crate) struct CompletedTxn {
-    pub(crate) producer: i64,
-    pub(crate) first: i64,
-    marker: Offset,
+#[derive(Clone)]
+pub struct CompletedTxn {
+    pub producer: i64,
+    /// The offset of its first record.
+    pub first: i64,
+    pub marker: Offset,
     outcome: TxnResult,
 }
 
 impl ProducerStates {
-    /// Applies the new batches of a replica, and returns its producers. A replica that does not lead has none.
-    pub(crate) fn update(
-        &mut self,
-        replica: PartitionReplica,
-        simulation: &Simulation,
-        store: &RecordStore,
-    ) -> &mut ProducerStateManager {
-        let producers = self.0.entry(replica).or_default();
-        match simulation.leader_log(replica) {
-            Some(log) => producers.replay(log, store),
+    /// Applies the new batches of a replica, and returns its producers.
+    pub(crate) fn of(&self, world: &World<'_>, records: &Records, place: Place) -> RefMut<'_, ProducerStateManager> {
+        let mut producers = RefMut::map(self.0.borrow_mut(), |all| all.entry(place).or_default());
+        match replica_log(world, place.0, place.1) {
+            Some(log) => producers.replay(log, records),
             None => *producers = ProducerStateManager::default(),
+        }
+        if !producers.verifying.is_empty() && leadership(world, place).is_none() {
+            producers.verifying.clear();
         }
         producers
     }
@@ -77,7 +83,16 @@ impl ProducerStateManager {
         self.states.get(&producer).map(|state| state.entry).unwrap_or_default()
     }
 
-    pub(crate) fn states(&self) -> &BTreeMap<i64, ProducerState> {
+    /// Returns true if a marker at the offset `since` or later has ended the transaction of a batch with this epoch.
+    pub(crate) fn has_ended(&self, producer: i64, epoch: i16, since: Offset, version: Version) -> bool {
+        // With version 2, a marker with the epoch of the batch ends the previous transaction.
+        let is_previous = |of_marker| version == Version::Two && of_marker == epoch;
+        let marker = self.states.get(&producer).and_then(|state| state.marker);
+        marker.is_some_and(|(offset, of_marker)| offset >= since && !is_previous(of_marker))
+    }
+
+    /// Returns each producer by its id.
+    pub fn states(&self) -> &BTreeMap<i64, ProducerState> {
         &self.states
     }
 
@@ -105,12 +120,12 @@ impl ProducerStateManager {
     }
 
     /// Returns the offset below which the end of each transaction is committed. Kafka: `UnifiedLog.lastStableOffset`.
-    pub(crate) fn last_stable_offset(&self) -> Offset {
+    pub fn last_stable_offset(&self) -> Offset {
         self.stable
     }
 
     /// Returns the aborted transactions that may have records at these offsets. Kafka: `TransactionIndex`.
-    pub(crate) fn aborted(&self, offsets: Range<Offset>) -> impl Iterator<Item = &CompletedTxn> {
+    pub fn aborted(&self, offsets: Range<Offset>) -> impl Iterator<Item = &CompletedTxn> {
         let later = self
             .completed
             .range(self.completed.partition_point(|one| one.marker < offsets.start)..);
@@ -118,7 +133,7 @@ impl ProducerStateManager {
     }
 
     /// Applies the new batches of a log. Begins again if the log has lost one that is applied.
-    fn replay(&mut self, log: &Log, store: &RecordStore) {
+    fn replay(&mut self, log: &Log, records: &Records) {
         let readable = log.journal().readable();
         let first = readable.first().map_or(log.end(), |batch| batch.base);
         let is_continued = self.last.is_none_or(|(topic, record, epoch)| {
@@ -129,8 +144,8 @@ impl ProducerStateManager {
             *self = Self::default();
         }
         for batch in &readable[readable.partition_point(|batch| batch.end() <= self.applied.end)..] {
-            if let Some(BatchContent::Batch(stored)) = store.get(batch) {
-                self.apply(stored, batch);
+            if let Some(header) = batch.records.first().and_then(|first| records.producer_header(*first)) {
+                self.apply(header, batch);
             }
             self.last = batch.records.last().map(|record| (log.topic(), *record, batch.epoch));
             self.applied.end = batch.end();
@@ -153,13 +168,12 @@ impl ProducerStateManager {
         self.stable = unstable.map_or(log.high_watermark(), |offset| offset.min(log.high_watermark()));
     }
 
-    fn apply(&mut self, stored: &Batch, batch: &models::state::log::Batch) {
-        let Some((producer, numbered)) = stored.producer else {
-            return;
-        };
+    fn apply(&mut self, header: ProducerHeader, batch: &Batch) {
+        let (producer, numbered) = (header.id, header.numbered);
         let state = self.states.entry(producer).or_default();
-        (state.last_offset, state.last_timestamp) = (batch.base, stored.max_timestamp);
-        if let Some((outcome, coordinator_epoch)) = stored.marker {
+        (state.last_offset, state.last_timestamp) = (batch.base, header.timestamp);
+        if let BatchKind::Marker(outcome, coordinator_epoch) = header.kind {
+            state.marker = Some((batch.base, numbered.epoch));
             if let Some(first) = state.entry.begins {
                 self.open.remove(&first);
                 self.completed.push_back(CompletedTxn {
@@ -171,7 +185,7 @@ impl ProducerStateManager {
             }
             return state.entry.add_marker(numbered.epoch, coordinator_epoch);
         }
-        match stored.is_transactional() {
+        match header.kind == BatchKind::Transactional {
             true => state
                 .entry
                 .add_record(numbered.epoch, numbered.last, batch.base.0.into()),

@@ -1,26 +1,30 @@
 //! The thread that owns a cluster: it lets the time pass, and serves connections and commands in between.
 
+mod clients;
+
 use std::collections::{BTreeMap, VecDeque};
-use std::net::TcpStream;
+use std::net::{Ipv4Addr, TcpStream};
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
 use models::terms::ids::{BrokerId, Partition};
 use sim_cluster::timeline::Timeline;
 use sim_core::Span;
+use sim_judge::verdict::Verdict;
+use sim_tools::command::Command;
+use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
 use sim_tools::tools::ToolOutput;
 
-use crate::clock::Clock;
+use crate::clock::{Clock, SystemClock};
 use crate::components::Components;
-use crate::connection::{Connection, Link, Links};
-use crate::coordinator::Coordinators;
-use crate::listeners::{Endpoint, Endpoints, HOST};
+use crate::connection::Connection;
+use crate::listeners::{Endpoint, Endpoints};
 use crate::memory::MemoryLimit;
 use crate::net::{NetworkEvent, Port, Socket};
+use crate::network::Network;
 use crate::options::Options;
 use crate::recorder::Recorder;
-use crate::replicas::ReplicaManager;
-use crate::simulation::Simulation;
+use crate::simulation::{CLOCK_STEP, Simulation};
 use crate::store::RecordStore;
 
 /// Maximum number of connections (`max.connections`).
@@ -33,6 +37,9 @@ const EVENTS_MAX: usize = 256;
 const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(500);
 /// The shortest pause of a server without requests. It performs the steps of that time together.
 const IDLE_PAUSE: Duration = Duration::from_millis(50);
+
+/// The time that a tool of Kafka takes to start.
+const TOOL_START: Span = Span::from_ms(600);
 
 /// Work for the server's thread. It is called after each step of the clock, until it returns true.
 pub(crate) type Task = Box<dyn FnMut(&mut Server) -> bool + Send>;
@@ -53,8 +60,17 @@ impl From<NetworkEvent> for ServerMessage {
 /// A cluster with its ports and connections.
 pub(crate) struct Server {
     components: Components,
-    links: Links,
+    pub(crate) network: Network,
     clock: Clock,
+    system_clock: SystemClock,
+    /// The number of plans and sources of random faults that have commands left.
+    pub(crate) schedules: usize,
+    /// True if the speed also applies to the outages that clients see.
+    pub(crate) ignores_clients: bool,
+    /// True from the end of a client's connection by a fault until the cluster is healthy. The client may wait without a connection.
+    has_disconnected_client: bool,
+    /// The findings about the earlier clusters at these ports.
+    earlier_verdict: Verdict,
     /// The latest lines of the log.
     recent: VecDeque<String>,
     /// The first violation of each property.
@@ -76,24 +92,32 @@ pub(crate) struct Server {
 
 impl Server {
     /// Opens a cluster and its ports.
-    pub(crate) fn open(options: Options, events: Sender<ServerMessage>) -> Result<Self, String> {
-        let simulation = open_simulation(&options, 0)?;
+    pub(crate) fn open(options: Options, address: Ipv4Addr, events: Sender<ServerMessage>) -> Result<Self, String> {
+        // The ports come first, so that a start that fails leaves the session of the last run alone.
+        let mut brokers = options.scenario.brokers.clone();
+        brokers.sort_unstable();
         let (mut endpoints, mut ports) = (Vec::new(), Vec::new());
         for listener in &options.listeners {
-            for (place, broker) in simulation.config().broker_ids().enumerate() {
+            for (place, broker) in brokers.iter().copied().enumerate() {
                 let wanted = u16::try_from(usize::from(listener.port) + place).map_err(|_| "a port is above 65535")?;
                 let wanted = if listener.port == 0 { 0 } else { wanted };
-                let port = Port::open(wanted, ports.len(), events.clone());
+                let port = Port::open((address, wanted).into(), ports.len(), events.clone());
                 let port = port.map_err(|why| format!("cannot open port {wanted} for broker {broker}: {why}"))?;
                 endpoints.push(Endpoint::new(listener, broker, port.number())?);
                 ports.push(Some(port));
             }
         }
+        let simulation = open_simulation(&options, 0)?;
         let now = Instant::now();
         Ok(Self {
             clock: Clock::new(now, simulation.cluster().now(), options.speed),
-            components: Components::new(simulation, Endpoints::new(endpoints)),
-            links: Links::new(),
+            components: Components::new(simulation, Endpoints::new(endpoints, address), options.keeps_history()),
+            network: Network::default(),
+            system_clock: SystemClock::new(),
+            schedules: 0,
+            ignores_clients: false,
+            has_disconnected_client: false,
+            earlier_verdict: Verdict::default(),
             recent: VecDeque::new(),
             violations: Vec::new(),
             leaders_before: BTreeMap::new(),
@@ -117,15 +141,15 @@ impl Server {
             let now = Instant::now();
             let target = self.clock.target(now, self.components.simulation.cluster().now());
             self.components.simulation.advance(target);
+            self.components.simulation.set_client_clock(self.system_clock.at(now));
             self.update_ports();
             for event in first.into_iter().chain(inbox.try_iter().take(EVENTS_MAX)) {
                 match event {
                     ServerMessage::Network(event) => self.on_network_event(event, now),
                     ServerMessage::Task(task) => self.tasks.push(task),
-                    ServerMessage::Stop => return self.save(),
+                    ServerMessage::Stop => return self.save(true),
                 }
             }
-            self.clean_logs();
             self.serve(now);
             let mut tasks = std::mem::take(&mut self.tasks);
             tasks.retain_mut(|task| !task(&mut self));
@@ -133,8 +157,10 @@ impl Server {
             if now >= self.next_maintenance {
                 self.next_maintenance = now + MAINTENANCE_INTERVAL;
                 self.limit_memory();
-                self.save();
+                self.watch_clients();
+                self.save(false);
             }
+            self.choose_speed(now);
             self.write_log();
             wake = self.next_wake(now);
         }
@@ -145,13 +171,12 @@ impl Server {
             NetworkEvent::Accepted(endpoint, stream) => self.accept(endpoint, stream),
             NetworkEvent::Request(id, request) => {
                 if let Some(connection) = self.connections.get_mut(&id) {
-                    let link = self.links.entry(connection.broker()).or_default();
-                    connection.receive(request, link, now);
+                    connection.receive(request, &mut self.network, now);
                 }
             }
             NetworkEvent::Closed(id, problem) => {
                 if self.connections.get(&id).is_some_and(Connection::is_open) {
-                    self.connections.remove(&id);
+                    self.on_closed_by_client(id);
                 }
                 if let Some(problem) = problem {
                     self.components.log.warn(problem);
@@ -175,7 +200,7 @@ impl Server {
             Ok(socket) => {
                 let endpoint = self.components.endpoints.get(endpoint).clone();
                 self.connections
-                    .insert(self.accepted, Connection::new(endpoint, socket));
+                    .insert(self.accepted, Connection::new(self.accepted, endpoint, socket));
             }
             Err(why) => self.components.log.warn(format!("a connection is refused: {why}")),
         }
@@ -183,25 +208,11 @@ impl Server {
 
     /// Lets all requests go on as far as they can.
     fn serve(&mut self, now: Instant) {
-        self.advance_coordinators(now);
-        let link = |broker| self.links.get(&broker).copied().unwrap_or_default();
         self.connections
-            .retain(|_, connection| connection.begin(&mut self.components, link(connection.broker()), now));
+            .retain(|_, connection| connection.begin(&mut self.components, &self.network, now));
         for connection in self.connections.values_mut().filter(|connection| connection.is_busy()) {
-            connection.finish(&mut self.components, link(connection.broker()), now);
+            connection.finish(&mut self.components, &mut self.network, now);
         }
-    }
-
-    fn advance_coordinators(&mut self, now: Instant) {
-        let all = &mut self.components;
-        let mut replicas = ReplicaManager::new(&mut all.simulation, &mut all.store, &mut all.producers);
-        all.coordinators.advance(&mut replicas, &mut all.log, now);
-    }
-
-    fn clean_logs(&mut self) {
-        let all = &mut self.components;
-        let mut replicas = ReplicaManager::new(&mut all.simulation, &mut all.store, &mut all.producers);
-        all.cleaner.run(&mut replicas, &mut all.log);
     }
 
     fn limit_memory(&mut self) {
@@ -211,34 +222,44 @@ impl Server {
 
     /// Closes the ports and connections of brokers that have ended, and opens those of brokers that serve.
     fn update_ports(&mut self) {
+        for broker in self.network.powerless.clone() {
+            // A host that has power again responds to the old connections with a reset.
+            if self.simulation().life(broker).is_up() {
+                self.network.powerless.remove(&broker);
+                self.on_broker_ended(broker);
+            }
+        }
+        let host = self.endpoints().address();
         for at in 0..self.ports.len() {
             let Endpoint { broker, port, .. } = *self.components.endpoints.get(at);
             match (self.components.simulation.is_listening(broker), &self.ports[at]) {
-                (true, None) => match Port::open(port, at, self.events.clone()) {
+                (true, None) => match Port::open((host, port).into(), at, self.events.clone()) {
                     Ok(opened) => self.ports[at] = Some(opened),
                     Err(why) => self
                         .components
                         .log
-                        .warn(format!("broker {broker} cannot open {HOST}:{port} again: {why}")),
+                        .warn(format!("broker {broker} cannot open {host}:{port} again: {why}")),
                 },
-                (false, Some(_)) => {
+                (false, Some(_)) if !self.network.powerless.contains(&broker) => {
                     self.ports[at] = None;
-                    self.disconnect(broker);
-                    self.components.simulation.disconnect(broker);
+                    self.on_broker_ended(broker);
                 }
-                (true, Some(_)) | (false, None) => {}
+                (_, Some(_)) | (false, None) => {}
             }
         }
     }
 
-    /// Closes all connections of clients to a broker.
-    pub(crate) fn disconnect(&mut self, broker: BrokerId) {
-        self.connections.retain(|_, connection| connection.broker() != broker);
+    fn on_broker_ended(&mut self, broker: BrokerId) {
+        self.disconnect(broker);
+        self.components.simulation.disconnect(broker);
+        self.components.fetch_sessions.on_broker_ended(broker);
     }
 
-    /// Returns the network between all clients and a broker, for a fault.
-    pub(crate) fn link(&mut self, broker: BrokerId) -> &mut Link {
-        self.links.entry(broker).or_default()
+    /// Closes all connections of clients to a broker.
+    pub(crate) fn disconnect(&mut self, broker: BrokerId) {
+        let count = self.connections.len();
+        self.connections.retain(|_, connection| connection.broker() != broker);
+        self.has_disconnected_client |= self.connections.len() < count;
     }
 
     /// Executes a single command of the shell.
@@ -255,9 +276,32 @@ impl Server {
             self.leaders_before = partitions.map(|(partition, state)| (partition, state.leader)).collect();
             self.log(format!("$ {}", command.lines().next().unwrap_or_default()));
         }
+        let parsed = command.parse();
+        if matches!(parsed, Ok(Command::Tool(_))) && !self.has_clients() {
+            let started = self.simulation().cluster().now() + TOOL_START;
+            self.components.simulation.advance(started);
+        }
+        let listening: Vec<BrokerId> = self
+            .simulation()
+            .config()
+            .broker_ids()
+            .filter(|id| self.simulation().is_listening(*id))
+            .collect();
         let result = self.components.simulation.execute(command);
+        let has_lost_power = |id: &BrokerId| match &parsed {
+            Ok(Command::Process(ProcessCommand::PowerAll)) => true,
+            Ok(Command::Process(ProcessCommand::Change(ProcessChange::PowerLoss, hosts, _))) => {
+                hosts.contains(&Process::Node(*id))
+            }
+            _ => false,
+        };
+        self.network
+            .powerless
+            .extend(listening.into_iter().filter(has_lost_power));
+        if matches!(parsed, Ok(Command::Process(ProcessCommand::HealAll))) {
+            self.network.heal();
+        }
         self.update_ports();
-        self.advance_coordinators(Instant::now());
         result
     }
 
@@ -266,15 +310,16 @@ impl Server {
         let generation = self.simulation().generation() + 1;
         let simulation = open_simulation(&self.options, generation)?;
         self.log("$ .new".to_owned());
-        self.save();
+        self.save(true);
+        self.earlier_verdict = self.verdict(&Default::default());
         self.earlier = self.time();
         self.connections.clear();
-        self.links.clear();
+        self.network = Network::default();
         self.violations.clear();
         self.leaders_before.clear();
         self.memory = MemoryLimit::new(self.options.memory);
         self.clock = Clock::new(Instant::now(), simulation.cluster().now(), self.options.speed);
-        self.components = Components::new(simulation, self.endpoints().clone());
+        self.components = Components::new(simulation, self.endpoints().clone(), self.options.keeps_history());
         self.update_ports();
         Ok(())
     }
@@ -287,16 +332,8 @@ impl Server {
         &self.components.store
     }
 
-    pub(crate) fn coordinators(&self) -> &Coordinators {
-        &self.components.coordinators
-    }
-
     pub(crate) fn endpoints(&self) -> &Endpoints {
         &self.components.endpoints
-    }
-
-    pub(crate) fn clock(&self) -> &Clock {
-        &self.clock
     }
 
     pub(crate) fn violations(&self) -> &[String] {
@@ -331,8 +368,8 @@ impl Server {
         self.connections.len()
     }
 
-    fn save(&mut self) {
-        if let Some(why) = self.components.simulation.save() {
+    fn save(&mut self, is_last: bool) {
+        if let Some(why) = self.components.simulation.save(is_last) {
             self.log(format!("the session is no longer stored: {why}"));
         }
     }
@@ -376,10 +413,14 @@ impl Server {
             .values()
             .filter_map(Connection::deadline)
             .filter(|at| *at > now);
+        let coordinators = self.simulation().cluster().next_client_deadline().map(|due| {
+            let left = due.saturating_since(self.system_clock.at(now)).max(CLOCK_STEP);
+            now + Duration::from_micros(left.as_us())
+        });
         let tasks = (!self.tasks.is_empty()).then(|| now + IDLE_PAUSE / 10);
         deadlines
             .chain(tasks)
-            .chain(self.coordinators().next_deadline(now))
+            .chain(coordinators)
             .fold(step.min(self.next_maintenance), Instant::min)
     }
 }
@@ -388,10 +429,15 @@ impl Server {
 fn open_simulation(options: &Options, generation: u64) -> Result<Simulation, String> {
     let mut scenario = options.scenario_with_defaults();
     let recorder = options.session.as_ref();
-    let recorder = recorder.map(|path| Recorder::create(path, generation, &scenario, options.seed));
+    let recorder = recorder
+        .map(|path| Recorder::create(path, generation, &scenario, options.seed))
+        .transpose()?;
+    if let Some(name) = recorder.as_ref().and_then(|recorder| recorder.renamed.as_ref()) {
+        (options.log)(&format!("the earlier file of the session is now {}", name.display()));
+    }
     if !options.check {
         // An empty list means all properties.
         scenario.properties = vec!["one-leader-per-epoch".to_owned()];
     }
-    Simulation::open(&scenario, options.seed, generation, recorder.transpose()?)
+    Simulation::open(&scenario, options.seed, generation, recorder)
 }

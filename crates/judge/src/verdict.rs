@@ -1,0 +1,134 @@
+//! The findings of the judges, and the doubts that keep a run from passing.
+
+use std::fmt;
+
+use serde::Serialize;
+use sim_core::words::{grouped, truncated_list};
+
+/// Maximum number of records that a finding names.
+const NAMED_MAX: usize = 5;
+
+/// The result of all judges.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Verdict {
+    pub findings: Vec<Finding>,
+    /// The questions that the evidence cannot answer.
+    pub doubts: Vec<String>,
+    /// Events that are no mistakes, but that the user may not expect.
+    pub notes: Vec<String>,
+    /// The numbers of records that clients have written and read.
+    pub written: usize,
+    pub read: usize,
+}
+
+/// A kind of damage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kind {
+    Lost,
+    StoredTwice,
+    Reordered,
+    GivenUp,
+    Skipped,
+    ReadThenTruncated,
+    Stalled,
+    NotProcessed,
+    ProcessedTwice,
+    ConfirmedNotStored,
+    /// A property of the cluster itself.
+    Violated,
+}
+
+impl Kind {
+    /// Returns the words that begin its finding.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Lost => "LOST",
+            Self::StoredTwice => "STORED TWICE",
+            Self::Reordered => "REORDERED",
+            Self::GivenUp => "GIVEN UP",
+            Self::Skipped => "SKIPPED",
+            Self::ReadThenTruncated => "READ AND THEN TRUNCATED",
+            Self::Stalled => "STALLED",
+            Self::NotProcessed => "NOT PROCESSED",
+            Self::ProcessedTwice => "PROCESSED TWICE",
+            Self::ConfirmedNotStored => "CONFIRMED BUT NOT STORED",
+            Self::Violated => "VIOLATED",
+        }
+    }
+}
+
+/// The records of one client that have the same damage.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Finding {
+    pub kind: Kind,
+    /// Such as ``client `take` `` or ``group `shipping` ``.
+    pub subject: String,
+    /// The setting or the call that has caused it.
+    pub cause: String,
+    /// The number of damaged records.
+    pub count: usize,
+    /// The first ones, by their values.
+    pub records: Vec<String>,
+    /// The id of the first record in the session, if a broker has got it.
+    pub record_id: Option<u32>,
+    /// The time of the first damage.
+    pub time_ms: u64,
+}
+
+/// A damaged record.
+pub(crate) struct Damage {
+    pub(crate) name: String,
+    pub(crate) id: Option<u32>,
+    pub(crate) time_ms: u64,
+}
+
+impl Verdict {
+    /// Adds a record to the finding with this kind, subject and cause.
+    pub(crate) fn add(&mut self, kind: Kind, subject: &str, cause: &str, damage: Damage) {
+        let mut known = self.findings.iter();
+        let place = known.position(|known| known.kind == kind && known.subject == subject && known.cause == cause);
+        let place = place.unwrap_or_else(|| {
+            self.findings.push(Finding {
+                kind,
+                subject: subject.to_owned(),
+                cause: cause.to_owned(),
+                count: 0,
+                records: Vec::new(),
+                record_id: damage.id,
+                time_ms: damage.time_ms,
+            });
+            self.findings.len() - 1
+        });
+        let finding = &mut self.findings[place];
+        finding.count += 1;
+        if finding.records.len() < NAMED_MAX {
+            finding.records.push(damage.name);
+        }
+    }
+}
+
+/// One line with the kind and the subject, one with the records, and one with the cause.
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.records.is_empty() {
+            return write!(f, "{} {}: {}", self.kind.title(), self.subject, self.cause);
+        }
+        let noun = if self.count == 1 { "record" } else { "records" };
+        writeln!(
+            f,
+            "{} {} {noun} of {}",
+            self.kind.title(),
+            grouped(self.count),
+            self.subject
+        )?;
+        let more = if self.count > self.records.len() { ", ..." } else { "" };
+        writeln!(f, "  records  {}{more}", truncated_list(&self.records, NAMED_MAX))?;
+        write!(f, "  cause    {}", self.cause)
+    }
+}
+
+/// Returns a time as `12.3 s`.
+pub fn seconds(time_ms: u64) -> String {
+    format!("{}.{} s", time_ms / 1_000, time_ms % 1_000 / 100)
+}

@@ -1,0 +1,43 @@
+//! Property-based tests over scripts of writes, faults and operator commands, for a simulated Kafka cluster.
+//!
+//! ```
+//! use kafka_sim_test::prelude::*;
+//!
+//! proptest!(ProptestConfig::with_cases(4), |(script in scripts())| {
+//!     Model::newest().check(&script, |outcome| outcome.lost.is_empty())?;
+//! });
+//! ```
+//!
+//! The cluster has three brokers, and one partition of the topic [`TOPIC`] with three replicas and `min.insync.replicas=2`.
+//!
+//! | module | job |
+//! |---|---|
+//! | `model`, `live` | the two drivers: [`Model`] under virtual time, and [`Live`] with a real client |
+//! | `consumer` | reads the partition of a live cluster |
+//! | `outcome` | the input of a property, and the report of a failure |
+//! | `player` | turns a script into commands for a driver, and repairs the cluster |
+//! | `strategy`, `script` | generates scripts; their types |
+
+mod consumer;
+mod live;
+mod model;
+mod outcome;
+mod player;
+mod script;
+mod strategy;
+
+pub use live::Live;
+pub use model::Model;
+pub use outcome::Outcome;
+pub use script::{Action, Change, Moment, Operation, Role, Script, TOPIC};
+pub use strategy::{actions, scripts, scripts_of};
+
+/// The items of this crate, and the prelude of proptest.
+pub mod prelude {
+    pub use models::message::Acks;
+    pub use proptest::prelude::*;
+    pub use proptest::test_runner::RngSeed;
+
+    pub use crate::{Action, Change, Live, Model, Moment, Operation, Outcome, Role, Script, TOPIC};
+    pub use crate::{actions, scripts, scripts_of};
+}

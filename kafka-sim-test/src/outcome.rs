@@ -1,0 +1,76 @@
+//! The outcome of a script, and the report of a property that fails.
+
+use std::path::PathBuf;
+
+use proptest::test_runner::TestCaseError;
+use sim_cluster::losses::Loss;
+
+use crate::player::Played;
+
+/// The result of a script, after the repair of the cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The values of all writes, in order.
+    pub written: Vec<String>,
+    /// The values whose writes succeeded for the client.
+    pub acknowledged: Vec<String>,
+    /// The values that a consumer reads, by offset. A retry can store a value twice.
+    pub stored: Vec<String>,
+    /// The values that are acknowledged but not stored.
+    pub lost: Vec<String>,
+    /// The first violation of each of the simulator's own properties.
+    pub violations: Vec<String>,
+    /// One line for each operation, and the reasons for losses.
+    pub story: Vec<String>,
+}
+
+impl Outcome {
+    pub(crate) fn new(played: Played, stored: Vec<String>, losses: &[Loss], violations: Vec<String>) -> Self {
+        let mut lost = played.acknowledged.clone();
+        lost.retain(|value| !stored.contains(value));
+        let mut story = played.story;
+        story.extend(losses.iter().flat_map(Loss::sentences));
+        Self {
+            written: played.written,
+            acknowledged: played.acknowledged,
+            stored,
+            lost,
+            violations,
+            story,
+        }
+    }
+
+    /// Returns the failure of a property. `saved` is the file that `sim VERB` shows, or the reason why there is none.
+    pub(crate) fn failure(&self, verb: &str, saved: Result<PathBuf, String>) -> TestCaseError {
+        let mut lines = vec!["the property does not hold for this script".to_owned(), String::new()];
+        lines.extend(self.story.iter().map(|line| format!("  {line}")));
+        lines.push(String::new());
+        lines.push(format!("  acknowledged  [{}]", self.acknowledged.join(", ")));
+        lines.push(format!("  stored        [{}]", self.stored.join(", ")));
+        lines.push(format!("  lost          [{}]", self.lost.join(", ")));
+        lines.extend(self.violations.iter().map(|one| format!("  violated      {one}")));
+        lines.push(match saved {
+            Ok(path) => format!("  see it        sim {verb} {}\n", path.display()),
+            Err(why) => format!("  not saved     {why}\n"),
+        });
+        TestCaseError::fail(lines.join("\n"))
+    }
+}
+
+/// Returns a path in the folder `out` of the package under test, with the name of the test.
+///
+/// Each failure of a test replaces the file. The last failure during shrinking is the smallest, so its file remains.
+pub(crate) fn out_path(extension: &str) -> Result<PathBuf, String> {
+    let folder = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default()).join("out");
+    std::fs::create_dir_all(&folder).map_err(|why| format!("cannot create {}: {why}", folder.display()))?;
+    let thread = std::thread::current();
+    let test = thread.name().unwrap_or("script");
+    let name = test.replace(|letter: char| !letter.is_alphanumeric() && letter != '_', "-");
+    Ok(folder.join(format!("{name}.{extension}")))
+}
+
+/// Returns the failure of a script that could not be played, and so has no outcome.
+pub(crate) fn not_played(why: String) -> TestCaseError {
+    TestCaseError::fail(format!("the script could not be played: {why}"))
+}

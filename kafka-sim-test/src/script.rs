@@ -1,0 +1,96 @@
+//! Scripts of operations. They name roles instead of brokers, so an operation keeps its meaning when shrinking removes another.
+
+use std::fmt;
+
+/// The topic to which all writes go. It has one partition.
+pub const TOPIC: &str = "orders";
+
+/// Operations in order. After the last one, a driver lets the cluster settle and then repairs all faults.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Script(pub Vec<Operation>);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Operation {
+    pub moment: Moment,
+    pub action: Action,
+}
+
+/// The time of an operation, counted from the end of the previous one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Moment {
+    AtOnce,
+    /// At the n-th next change, from 1. If it does not come, the operation happens after the longest wait of the driver.
+    Next(Change, u8),
+    /// When the cluster has reacted to all earlier operations.
+    Settled,
+}
+
+/// A change of the partition that an operation can wait for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    Leader,
+    Isr,
+    /// The end offset or the high watermark of a replica. A live cluster shows only the high watermark of the leader.
+    Log,
+}
+
+/// A broker, by its role in the controller's metadata at the moment of an operation. An operation without a broker is skipped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Leader,
+    /// The running replica with the lowest id, apart from the leader.
+    Follower,
+    /// The second such replica.
+    OtherFollower,
+}
+
+/// A write, a fault, or the command of an operator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Action {
+    /// Writes the next value (`v1`, `v2` and so on), and waits for the result.
+    Write,
+    Kill(Role),
+    /// Starts a controlled shutdown.
+    Stop(Role),
+    Pause(Role),
+    /// Cuts a broker off from all other nodes of the cluster.
+    Isolate(Role),
+    /// Starts all brokers that are down.
+    Start,
+    /// Restores all links, and resumes all paused brokers.
+    Heal,
+    ElectPreferred,
+}
+
+/// One operation on each line, because proptest prints the minimal input with `Debug`.
+impl fmt::Debug for Script {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut list = f.debug_list();
+        for Operation { moment, action } in &self.0 {
+            list.entry(&format_args!("{action:?} {moment}"));
+        }
+        list.finish()
+    }
+}
+
+impl fmt::Display for Moment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::AtOnce => f.write_str("at once"),
+            Self::Next(change, 1) => write!(f, "at the next change of {change}"),
+            Self::Next(change, count) => write!(f, "after {count} changes of {change}"),
+            Self::Settled => f.write_str("when settled"),
+        }
+    }
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Leader => "the leader",
+            Self::Isr => "the ISR",
+            Self::Log => "a log",
+        })
+    }
+}

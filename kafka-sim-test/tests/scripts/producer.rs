@@ -1,0 +1,106 @@
+//! A small producer that looks up the leader before each attempt, in place of a user's client.
+
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::time::Duration;
+
+use bytes::{Bytes, BytesMut};
+use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
+use kafka_protocol::messages::{MetadataRequest, ProduceRequest, RequestHeader, ResponseHeader};
+use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
+use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
+
+const VERSION: i16 = 9;
+const TIMEOUT: Duration = Duration::from_millis(200);
+
+pub struct Producer {
+    bootstrap: String,
+    acks: i16,
+}
+
+impl Producer {
+    pub fn connect(bootstrap: &str, acks: &str) -> Self {
+        let acks = if acks == "acks=all" { -1 } else { 1 };
+        Self {
+            bootstrap: bootstrap.to_owned(),
+            acks,
+        }
+    }
+
+    /// Makes one attempt with the metadata of each broker. Returns the offset.
+    pub fn send(&self, topic: &'static str, value: &str) -> Result<i64, &'static str> {
+        let data = PartitionProduceData::default().with_records(Some(batch(value)));
+        let topic = TopicProduceData::default()
+            .with_name(StrBytes::from_static_str(topic).into())
+            .with_partition_data(vec![data]);
+        let request = ProduceRequest::default()
+            .with_acks(self.acks)
+            .with_timeout_ms(200)
+            .with_topic_data(vec![topic]);
+        let attempt = |broker| {
+            let response = ask(&leader(broker)?, &request)?;
+            let partition = &response.responses[0].partition_responses[0];
+            (partition.error_code == 0).then_some(partition.base_offset)
+        };
+        self.bootstrap
+            .split(',')
+            .find_map(attempt)
+            .ok_or("no attempt succeeded")
+    }
+}
+
+/// Returns the address of the leader of the only partition, according to a broker.
+fn leader(broker: &str) -> Option<String> {
+    let metadata = ask(broker, &MetadataRequest::default().with_topics(None))?;
+    let id = metadata.topics.first()?.partitions.first()?.leader_id;
+    let leader = metadata.brokers.iter().find(|broker| broker.node_id == id)?;
+    Some(format!("{}:{}", leader.host, leader.port))
+}
+
+fn ask<Q: Request>(address: &str, request: &Q) -> Option<Q::Response> {
+    let header = RequestHeader::default()
+        .with_request_api_key(Q::KEY)
+        .with_request_api_version(VERSION);
+    let mut frame = Vec::new();
+    header.encode(&mut frame, Q::header_version(VERSION)).unwrap();
+    request.encode(&mut frame, VERSION).unwrap();
+
+    let mut stream = TcpStream::connect(address).ok()?;
+    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+    stream
+        .write_all(&[&(frame.len() as u32).to_be_bytes(), frame.as_slice()].concat())
+        .ok()?;
+    let mut length = [0; 4];
+    stream.read_exact(&mut length).ok()?;
+    let mut response = vec![0; u32::from_be_bytes(length) as usize];
+    stream.read_exact(&mut response).ok()?;
+
+    let mut response = Bytes::from(response);
+    ResponseHeader::decode(&mut response, Q::Response::header_version(VERSION)).unwrap();
+    Some(Q::Response::decode(&mut response, VERSION).unwrap())
+}
+
+fn batch(value: &str) -> Bytes {
+    let record = Record {
+        transactional: false,
+        control: false,
+        delete_horizon: false,
+        partition_leader_epoch: -1,
+        producer_id: -1,
+        producer_epoch: -1,
+        timestamp_type: TimestampType::Creation,
+        offset: 0,
+        sequence: -1,
+        timestamp: 1_000,
+        key: None,
+        value: Some(Bytes::copy_from_slice(value.as_bytes())),
+        headers: Default::default(),
+    };
+    let options = RecordEncodeOptions {
+        version: 2,
+        compression: Compression::None,
+    };
+    let mut bytes = BytesMut::new();
+    RecordBatchEncoder::encode(&mut bytes, &[record], &options).unwrap();
+    bytes.freeze()
+}
