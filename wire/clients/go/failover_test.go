@@ -18,7 +18,9 @@ import (
 
 // start returns the brokers of a new cluster, and a function that runs a command on it. The cluster ends with the test.
 func start(t *testing.T) ([]string, func(string) string) {
-	server := exec.Command(cmp.Or(os.Getenv("SIM"), "sim"), "serve", "--kafka", "0", "--speed", "10")
+	// With a short session timeout, the controller fences a dead broker after 2 s.
+	server := exec.Command(cmp.Or(os.Getenv("SIM"), "sim"), "serve", "--kafka", "0",
+		"--set", "broker.session.timeout.ms=2000", "--set", "broker.heartbeat.interval.ms=500")
 	output, _ := server.StdoutPipe()
 	if err := server.Start(); err != nil {
 		t.Fatal(err)

@@ -7,7 +7,9 @@ const { Kafka, logLevel } = require('kafkajs')
 
 /** Returns the brokers of a new cluster, and a function that runs a command on it. The cluster ends with the test. */
 async function start(t) {
-  const server = spawn(process.env.SIM ?? 'sim', ['serve', '--kafka', '0', '--speed', '10'])
+  // With a short session timeout, the controller fences a dead broker after 2 s.
+  const timeouts = ['--set', 'broker.session.timeout.ms=2000', '--set', 'broker.heartbeat.interval.ms=500']
+  const server = spawn(process.env.SIM ?? 'sim', ['serve', '--kafka', '0', ...timeouts])
   t.after(() => server.kill())
   const lines = createInterface(server.stdout)[Symbol.asyncIterator]()
   const url = (await lines.next()).value
