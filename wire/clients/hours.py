@@ -1,4 +1,4 @@
-"""Measures a server: hours.py idle PID, or hours.py busy PID BOOTSTRAP LOG HOURS"""
+"""Measures a server: hours.py idle PID, or hours.py busy PID BOOTSTRAP LOG PERIODS"""
 import itertools
 import re
 import sys
@@ -33,8 +33,8 @@ def busy(bootstrap, log, hours):
             time.sleep(0.01)
             peaks[hour] = max(peaks[hour], megabytes(PID))
             seconds = [int(found[1]) for line in lines if (found := re.match(r" *(\d+)\.\d{3}s ", line))]
-            if seconds and seconds[-1] >= 3_600 * (hour + 1):
-                print(f"hour {hour + 1}: {read:,} records read, at most {peaks[hour]:.0f} MB, {cpu_seconds(PID):.0f} s of CPU time", flush=True)
+            if seconds and seconds[-1] >= 120 * (hour + 1):
+                print(f"{2 * (hour + 1)} minutes: {read:,} records read, at most {peaks[hour]:.0f} MB, {cpu_seconds(PID):.0f} s of CPU time", flush=True)
                 hour += 1
                 if hour == len(peaks):
                     break
