@@ -57,7 +57,7 @@ where
         self
     }
 
-    /// Changes a setting of the brokers, or a switch. The waits of a script do not grow with longer timeouts.
+    /// Changes a setting of the brokers. The waits of a script do not grow with longer timeouts.
     pub fn set(mut self, name: &str, value: &str) -> Self {
         self.scenario
             .settings

@@ -51,7 +51,7 @@ impl Model {
         Self { seed, ..self }
     }
 
-    /// Changes a setting of the brokers, or a switch.
+    /// Changes a setting of the brokers.
     pub fn set(mut self, name: &str, value: &str) -> Self {
         self.scenario
             .settings

@@ -26,6 +26,8 @@ const CONTROL: i16 = 1 << 5;
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {
     bytes: Bytes,
+    /// The records of a compressed batch that is not stored yet. Several checks read them, and unpacking is costly.
+    unpacked: Option<Bytes>,
     attributes: i16,
     first_timestamp: i64,
     pub(crate) max_timestamp: i64,
@@ -82,6 +84,7 @@ impl Batch {
         let mut batch = Self {
             // A copy, so that the rest of the request can be freed.
             bytes: Bytes::copy_from_slice(bytes),
+            unpacked: decompress(attributes & COMPRESSED, &bytes[HEADER_BYTES..]).map(Bytes::from),
             attributes,
             first_timestamp,
             max_timestamp,
@@ -134,6 +137,11 @@ impl Batch {
         let mut bytes = BytesMut::new();
         RecordBatchEncoder::encode(&mut bytes, records, &options).expect("records can be encoded");
         Self::read(&bytes).expect("the encoder writes one valid batch")
+    }
+
+    /// Returns the batch as a store keeps it, without its unpacked records.
+    pub(crate) fn for_store(self) -> Self {
+        Self { unpacked: None, ..self }
     }
 
     pub(crate) fn size(&self) -> usize {
@@ -205,7 +213,8 @@ impl Batch {
 
     /// Returns the batch without compression. One that cannot be unpacked stays as it is.
     pub(crate) fn decompressed(&self) -> Cow<'_, Self> {
-        match decompress(self.attributes & COMPRESSED, &self.bytes[HEADER_BYTES..]) {
+        let unpack = || decompress(self.attributes & COMPRESSED, &self.bytes[HEADER_BYTES..]).map(Bytes::from);
+        match self.unpacked.clone().or_else(unpack) {
             Some(records) => Cow::Owned(self.with_records(&records, self.count)),
             None => Cow::Borrowed(self),
         }
@@ -239,6 +248,7 @@ impl Batch {
         bytes[17..21].copy_from_slice(&crc.to_be_bytes());
         Self {
             bytes: bytes.into(),
+            unpacked: None,
             attributes,
             count,
             ..*self

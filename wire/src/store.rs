@@ -52,7 +52,7 @@ impl RecordStore {
 
     pub(crate) fn insert(&mut self, first: RecordId, batch: Batch) {
         self.weight += weight(&batch);
-        self.batches.insert(first, batch);
+        self.batches.insert(first, batch.for_store());
     }
 
     /// Returns a batch of a log, if a real client has written it.
