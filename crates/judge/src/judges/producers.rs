@@ -27,7 +27,8 @@ impl Copies<'_> {
         Damage {
             name: format!("{} ({}{place})", self.content.label, self.first.write.partition),
             id: Some(self.id),
-            time_ms: self.first.event.time_ms,
+            // The first attempt may have been in flight before its fault began.
+            time_ms: self.last.event.time_ms,
         }
     }
 }
