@@ -21,6 +21,7 @@ use sim_args::{Run, Shell};
 use sim_shell::commands;
 use sim_shell::terminal::Pause;
 use sim_text::input::diagnostic::Kind;
+use sim_tools::tools::pasted::parse_with_coverage;
 
 pub use self::cluster::scenario;
 use self::lines::{Prompt, Source};
@@ -53,7 +54,9 @@ fn pause(no_wait: bool) -> Pause {
 
 /// Returns true if `sim run` gets a file with commands.
 pub fn is_notes(file: &str) -> bool {
-    let is_pasted = |text: String| begins_with_a_tool(&text) && File::of(&text).is_none();
+    // The output of `kcat -L` among commands does not make a table of them.
+    let has_only_kcat = |text: &str| !text.contains("Topic:") && parse_with_coverage(text).1.running.is_some();
+    let is_pasted = |text: String| begins_with_a_tool(&text) && (File::of(&text).is_none() || has_only_kcat(&text));
     let is_text = || {
         let is_file = !file.ends_with(".ron") && Path::new(file).is_file();
         is_file && input::text(file, Kind::Io, NOTES_BYTES_MAX).is_ok_and(is_pasted)

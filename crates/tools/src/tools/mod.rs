@@ -9,6 +9,7 @@ pub mod containers;
 pub mod describe;
 pub mod dump_log;
 pub mod election;
+pub mod endpoints;
 pub mod features;
 pub mod files;
 pub mod group_offsets;

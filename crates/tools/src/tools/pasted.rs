@@ -1,4 +1,4 @@
-//! Parses tables of `kafka-topics --describe` that users paste, in any dialect.
+//! Parses tables of `kafka-topics --describe` that users paste, in any dialect, and the output of `kcat -L`.
 //! Joins lines that a terminal has broken, accepts the separators of other programs, and skips unknown columns and the text
 //! around a table. Lists each line that may be a row and cannot be parsed.
 
@@ -6,6 +6,7 @@ mod around;
 mod columns;
 mod compare;
 mod grid;
+mod kcat;
 mod line;
 pub mod named_cells;
 mod pairs;
@@ -18,13 +19,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_text::encoding;
 
+use crate::ids::BrokerId;
 use crate::tools::release::Dialect;
 use crate::tools::view::{MIN_INSYNC_REPLICAS, PartitionView, TopicView};
 use around::damage;
 pub(crate) use around::is_prompt;
 use columns::Cell;
 pub use compare::{Table, differences, has_table};
-use line::{ElrColumns, Line, PartitionLine, TopicLine, read_line};
+pub use line::ElrColumns;
+use line::{Line, PartitionLine, TopicLine, read_line};
 use row::{Piece, Row};
 use rows::pieces;
 use unread::Problem;
@@ -68,11 +71,43 @@ pub struct TopicHead {
     pub replication_factor: usize,
 }
 
+/// The facts that only some pastes show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Coverage {
+    /// The columns of the partition that has the least of them. An empty `elr` is a fact only if they are listed.
+    pub elr: ElrColumns,
+    /// The brokers that run according to the responding broker. Only `kcat -L` lists them.
+    pub running: Option<BTreeSet<BrokerId>>,
+}
+
 /// Parses a paste.
 pub fn parse(text: &str) -> PastedTopics {
+    parse_with_coverage(text).0
+}
+
+/// Parses a paste, and says which facts it shows.
+pub fn parse_with_coverage(text: &str) -> (PastedTopics, Coverage) {
     let text = encoding::plain(text);
+    let (mut table, elr) = parse_table(&text);
+    let mut running = None;
+    if kcat::is_listing(&text) {
+        let listing = kcat::parse(&text);
+        running = listing.running;
+        // A table of `kafka-topics` in the same text shows more about each topic.
+        if table.understood == 0 {
+            let topics = listing.topics.into_iter();
+            table.topics = topics.map(|view| PastedTopic { view, head: None }).collect();
+            table.understood = table.topics.iter().map(|topic| 1 + topic.view.partitions.len()).sum();
+            table.unread = listing.unread;
+        }
+    }
+    (table, Coverage { elr, running })
+}
+
+fn parse_table(text: &str) -> (PastedTopics, ElrColumns) {
     let mut reader = Reader::default();
-    for piece in pieces(&text) {
+    for piece in pieces(text) {
         match piece {
             Piece::Row(row) => match reader.add(&row) {
                 Ok(()) => reader.understood += 1,
@@ -84,22 +119,27 @@ pub fn parse(text: &str) -> PastedTopics {
             Piece::Unreadable(row, problem) => reader.unread.push(row.unread(problem)),
         }
     }
-    reader.check_whole(&text);
+    reader.check_whole(text);
     let dialect = reader.dialect();
     let lines = text.lines().filter(|line| !line.trim().is_empty()).count();
-    PastedTopics {
+    let elr = reader.columns.iter().map(|(columns, ..)| *columns).min();
+    let table = PastedTopics {
         topics: reader.topics,
         unread: reader.unread,
         understood: reader.understood,
         lines,
         dialect,
-    }
+    };
+    (table, elr.unwrap_or(ElrColumns::Absent))
 }
 
 /// Returns true if the first `lines` lines of a text have a table of topics, even a damaged one.
 pub fn has_topics(text: &str, lines: usize) -> bool {
     let end = text.match_indices('\n').nth(lines).map_or(text.len(), |(at, _)| at);
     let text = encoding::plain(&text[..end]);
+    if kcat::is_listing(&text) {
+        return true;
+    }
     pieces(&text).iter().any(|piece| match piece {
         Piece::Row(row) => cells(&row.text).iter().any(|(name, _)| name.starts_with("Partition")),
         Piece::Other(row) => columns::count(&row.text) > 2,

@@ -32,9 +32,11 @@ pub(super) struct PartitionLine<'a> {
 }
 
 /// The columns of a line for eligible leader replicas.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ElrColumns {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ElrColumns {
+    /// The tool does not print them. The cluster may still have eligible leader replicas.
     Absent,
+    /// The tool prints `N/A`, because the broker has not sent them.
     NotAvailable,
     Listed,
 }
