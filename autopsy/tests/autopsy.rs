@@ -1,5 +1,6 @@
 //! Tests the answers for incidents that were recorded on real clusters, whole and damaged.
 
+mod archives;
 mod incidents;
 mod mixtures;
 mod recorded;

@@ -1,23 +1,35 @@
 //! The output and the settings that each command gets.
 
+use serde_json::{Value, json};
+use sim_live::Gap;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::text::Text;
 
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::{Format, Output};
-use crate::report::{self, Report};
+use crate::report::{self, Report, each};
 use crate::settings::{Settings, Source};
 
 /// The output and the settings of a call.
 pub struct Call<'o> {
     pub out: &'o mut Output,
     pub settings: Settings,
+    /// The parts that a running cluster has not sent. `None` if the input is no such cluster.
+    pub gaps: Option<Vec<Gap>>,
 }
 
 impl Call<'_> {
     /// Prints the answer of the command, and returns its exit code.
     pub fn answer(&mut self, report: &impl Report, exit: Exit) -> CommandResult {
-        report::print(self.out, report, Some(exit));
+        let gaps = self.gaps.as_deref();
+        let exit = match exit {
+            Exit::Expected if gaps.is_some_and(|gaps| !gaps.is_empty()) => Exit::Inconclusive,
+            exit => exit,
+        };
+        match gaps {
+            Some(gaps) => report::print(self.out, &WithGaps(gaps, report), Some(exit)),
+            None => report::print(self.out, report, Some(exit)),
+        }
         Ok(exit)
     }
 
@@ -48,5 +60,30 @@ impl Call<'_> {
         }
         self.out.format = Format::Human;
         Ok(())
+    }
+}
+
+/// An answer about a running cluster.
+struct WithGaps<'a, R>(&'a [Gap], &'a R);
+
+impl<R: Report> Report for WithGaps<'_, R> {
+    const SCHEMA: &'static str = R::SCHEMA;
+
+    fn text(&self, out: &mut Output) {
+        self.0.iter().for_each(|gap| out.line(gap));
+        if !self.0.is_empty() {
+            out.line("The answer below rests on the other parts alone, and these gaps can change it.");
+            out.line("");
+        }
+        self.1.text(out);
+    }
+
+    fn json(&self) -> Value {
+        let mut json = self.1.json();
+        json["gaps"] = each(
+            self.0,
+            |Gap { part, subject, reason }| json!({ "part": part.name(), "subject": subject, "reason": reason, "command": part.command() }),
+        );
+        json
     }
 }

@@ -11,6 +11,7 @@ mod ignored_flags;
 mod input;
 mod interrupt;
 mod jobs;
+mod live;
 mod memory;
 mod output;
 mod overrides;

@@ -7,7 +7,7 @@ use kafka_protocol::protocol::Decodable;
 use kafka_protocol::protocol::buf::ByteBuf;
 
 /// Decodes a message from the start of `bytes`, and removes it there.
-pub(crate) fn decode<M: Decodable>(bytes: &mut Bytes, version: i16) -> Result<M, String> {
+pub fn decode<M: Decodable>(bytes: &mut Bytes, version: i16) -> Result<M, String> {
     let attempt = |pass| {
         let mut buffer = BoundedBuf {
             bytes: bytes.clone(),
@@ -61,7 +61,7 @@ impl Buf for BoundedBuf {
         })
     }
 
-    /// In a request, each variable-length number of several bytes is a length.
+    /// In a message, each variable-length number of several bytes is a length.
     fn try_get_u8(&mut self) -> Result<u8, TryGetError> {
         let byte = self.bytes.try_get_u8()?;
         let (low, bits) = self.varint;

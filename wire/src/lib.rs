@@ -71,6 +71,8 @@ mod validation;
 use std::fmt;
 
 pub use cluster::Cluster;
+#[doc(hidden)]
+pub use decode::decode;
 pub use listeners::Listener;
 pub use network::{Aim, Release};
 pub use observer::Traffic;

@@ -3,6 +3,8 @@
 use std::fmt;
 use std::path::PathBuf;
 
+use super::files::shown;
+
 /// The reason why files give no answer.
 #[derive(Debug)]
 pub enum Error {
@@ -22,7 +24,7 @@ impl Error {
     /// Returns a sentence about the way out.
     pub fn help(&self) -> &'static str {
         match self {
-            Self::NoKnownFile(_, Some(_)) => "unpack it; only gzip of single files is read as it is",
+            Self::NoKnownFile(_, Some(_)) => "unpack it; only zip, tar and gzip are read as they are",
             Self::TwoClusters(..) => "give the files of one cluster at a time",
             Self::NoSegment => "give the folder __cluster_metadata-0 of a running controller or broker",
             Self::Unreadable(..) | Self::NoKnownFile(..) | Self::NoPartition => {
@@ -35,15 +37,18 @@ impl Error {
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Unreadable(path, why) => write!(f, "cannot read {}: {}", path.display(), why.kind()),
-            Self::NoKnownFile(_, Some(archive)) => write!(f, "{} is an archive", archive.display()),
+            Self::Unreadable(path, why) => match why.get_ref() {
+                Some(sentence) => write!(f, "cannot read {}: {sentence}", shown(path).display()),
+                None => write!(f, "cannot read {}: {}", shown(path).display(), why.kind()),
+            },
+            Self::NoKnownFile(_, Some(archive)) => write!(f, "{} is an archive", shown(archive).display()),
             Self::NoKnownFile(0, None) => f.write_str("there is no file to read"),
             Self::NoKnownFile(..) => f.write_str("no file is a metadata log, a log, a checkpoint or a table of Kafka"),
             Self::TwoClusters(one, other) => write!(
                 f,
                 "{} and {} are from different clusters",
-                one.display(),
-                other.display()
+                shown(one).display(),
+                shown(other).display()
             ),
             Self::NoSegment => f.write_str("no file is a segment of the metadata log"),
             Self::NoPartition => f.write_str("the files show the state of no partition"),

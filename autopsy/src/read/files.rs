@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 
 use flate2::bufread::MultiGzDecoder;
 use sim_text::encoding;
@@ -17,6 +17,15 @@ const HEAD_BYTES: u64 = 64 << 10;
 const WHOLE_BYTES_MAX: u64 = 256 << 20;
 /// Maximum length of a line. The rest is skipped.
 const LINE_BYTES_MAX: u64 = 8 << 20;
+
+/// The start of the name of a temporary folder that stands for the current folder in answers.
+const STAND_IN: &str = "%sim-input-";
+/// The names of temporary folders that stand for parts of a path which no folder can have as its name.
+const PARTS: [(&str, Component<'static>); 3] = [
+    ("%root", Component::RootDir),
+    ("%here", Component::CurDir),
+    ("%up", Component::ParentDir),
+];
 
 /// A file of a known kind.
 #[derive(Clone, Debug)]
@@ -126,6 +135,34 @@ pub(super) fn is_utf16(bytes: &[u8]) -> bool {
 /// Returns the start of a text file.
 pub(crate) fn text_head(path: &Path) -> io::Result<String> {
     Ok(decoded(&head(path)?))
+}
+
+/// Returns the path in a temporary folder that [`shown`] converts back. Each `number` gives another one.
+pub(super) fn stand_in(folder: &Path, number: usize, shown: &Path) -> PathBuf {
+    let mut path = folder.join(format!("{STAND_IN}{number:06}"));
+    for part in shown.components() {
+        match part {
+            Component::Normal(name) => path.push(name),
+            _ => path.extend(PARTS.iter().find(|(_, other)| *other == part).map(|(name, _)| name)),
+        }
+    }
+    path
+}
+
+/// Returns a path as the user would write it, such as `incident.zip/server.log` for an unpacked file. Answers and errors
+/// must use it, because the temporary folder has a random name.
+pub(crate) fn shown(path: &Path) -> PathBuf {
+    let mut parts = path.iter();
+    if !parts.any(|part| part.as_encoded_bytes().starts_with(STAND_IN.as_bytes())) {
+        return path.to_owned();
+    }
+    let original = |part| {
+        PARTS
+            .iter()
+            .find(|(name, _)| part == *name)
+            .map_or(part, |(_, other)| other.as_os_str())
+    };
+    parts.map(original).collect()
 }
 
 /// Returns the last part of a path.

@@ -1,5 +1,6 @@
 //! Reads files and folders in any mixture into a history.
 
+mod archive;
 mod cluster_ids;
 mod detect;
 mod dump;
@@ -12,6 +13,7 @@ mod owners;
 mod schema;
 mod segment;
 mod tables;
+mod unpack;
 mod words;
 mod zones;
 
@@ -29,8 +31,9 @@ pub(crate) use files::list_files;
 pub use schema::decode_record;
 pub(crate) use segment::{Batches, EndOfBatches};
 pub use segment::{DecodedBatch, decode_batches};
+use unpack::Unpacked;
 
-/// Extensions of archives, and of compression other than gzip.
+/// Extensions of archives and of compression other than gzip. Such a file gets a note if it cannot be unpacked.
 const PACKED: [&str; 8] = [".tar", ".tar.gz", ".tgz", ".zip", ".zst", ".xz", ".bz2", ".7z"];
 
 /// Options of reading.
@@ -42,21 +45,42 @@ pub struct Options {
     pub is_anonymous: bool,
 }
 
-/// Whether a path is a folder, a part of the metadata log, or a log of a process.
+/// Whether a path is a folder, an archive, a part of the metadata log, or a log of a process.
 pub fn is_history(path: &Path) -> bool {
     let is_known = |kind: FileKind| METADATA.contains(&kind) || kind == FileKind::Log;
-    path.is_dir() || path.is_file() && kind(path).is_ok_and(|kind| kind.is_some_and(is_known))
+    path.is_dir()
+        || unpack::is_archive(path)
+        || path.is_file() && kind(path).is_ok_and(|kind| kind.is_some_and(is_known))
 }
 
 impl History {
-    /// Reads files, and all files below folders. A damaged file gives its readable part, and a note in the answer.
+    /// Reads files, all files below folders and in archives, and pipes; `-` is standard input. A damaged file gives its
+    /// readable part, and a note in the answer.
     ///
     /// # Errors
     /// If a path does not exist, if no file is of a known kind, or if the files are from several clusters.
     pub fn read(paths: &[PathBuf], options: &Options) -> Result<Self, Error> {
+        Self::read_with_texts(paths, &[], options)
+    }
+
+    /// Like [`Self::read`], with further texts that are no files. Each has the name under which an answer shows it.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_with_texts(paths: &[PathBuf], texts: &[(&str, String)], options: &Options) -> Result<Self, Error> {
+        let unpacked = Unpacked::new(paths, texts)?;
+        let mut history = Self::read_files(&unpacked, options)?;
+        history
+            .file_notes
+            .iter_mut()
+            .for_each(|(path, _)| *path = files::shown(path));
+        Ok(history)
+    }
+
+    fn read_files(unpacked: &Unpacked, options: &Options) -> Result<Self, Error> {
         let mut history = Self::default();
         (history.release.given, history.is_anonymous) = (options.preset, options.is_anonymous);
-        let inputs = history.recognise(paths)?;
+        let inputs = history.recognise(unpacked)?;
         let of = |kind: FileKind| {
             inputs
                 .iter()
@@ -104,8 +128,11 @@ impl History {
         }
     }
 
-    fn recognise(&mut self, paths: &[PathBuf]) -> Result<Vec<Input>, Error> {
-        let all = list_files(paths).map_err(|(path, why)| Error::Unreadable(path, why))?;
+    fn recognise(&mut self, unpacked: &Unpacked) -> Result<Vec<Input>, Error> {
+        let paths = &unpacked.paths;
+        let mut all = list_files(paths).map_err(|(path, why)| Error::Unreadable(path, why))?;
+        all.retain(|path| !unpacked.archives.contains(path));
+        self.file_notes.extend_from_slice(&unpacked.notes);
         let is_packed = |path: &&PathBuf| PACKED.iter().any(|end| files::name(path).ends_with(end));
         let mut inputs = Vec::new();
         for path in &all {

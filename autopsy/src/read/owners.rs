@@ -19,6 +19,7 @@ pub(super) struct FileOwners(BTreeMap<PathBuf, BTreeSet<BrokerId>>);
 impl FileOwners {
     /// Takes note of a file that has the id of its process.
     pub fn observe(&mut self, path: &Path, id: BrokerId) {
+        let path = &files::shown(path);
         if !self.0.get(path).is_some_and(|ids| ids.contains(&id)) {
             for ancestor in path.ancestors() {
                 self.0.entry(ancestor.to_owned()).or_default().insert(id);
@@ -28,6 +29,7 @@ impl FileOwners {
 
     /// Returns the process of the nearest folder that has files of only one, or that is named after one.
     pub fn of(&self, path: &Path) -> Option<BrokerId> {
+        let path = &files::shown(path);
         for (ancestor, depth) in path.ancestors().zip(0..) {
             let is_of_partition = depth == 1 && files::name(path).contains("epoch");
             let named = id_in(files::name(ancestor)).filter(|_| !is_of_partition);

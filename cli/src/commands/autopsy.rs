@@ -19,7 +19,7 @@ use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::report::{self, Report, sparse};
-use crate::{interrupt, traces};
+use crate::{interrupt, live, traces};
 
 /// Lines of each part of an answer without `--all`.
 const LINES_MAX: usize = 20;
@@ -52,7 +52,10 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
     if args.watch {
         return watch(call, args, &options);
     }
-    let history = History::read(&args.paths, &options)?;
+    let history = match live::read(call, &args.live)? {
+        Some(snapshot) => live::history(&snapshot, &args.paths, options)?,
+        None => History::read(&args.paths, &options)?,
+    };
     let answer = Answer::of(&history);
     let exit = match answer.verdict {
         Verdict::Healthy | Verdict::Truncated => Exit::Expected,
@@ -69,7 +72,7 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
         saved: saved.as_ref().ok().and_then(Option::as_ref),
     };
     // A write error does not lose the answer.
-    call.answer(&examined, saved.as_ref().err().map_or(exit, CallError::exit))?;
+    let exit = call.answer(&examined, saved.as_ref().err().map_or(exit, CallError::exit))?;
     saved.map(|_| exit)
 }
 

@@ -54,7 +54,11 @@ use crate::{evidence, ignored_flags, overrides, overview, traces};
 
 /// Runs the command that the user typed.
 pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> CommandResult {
-    let mut call = Call { out, settings };
+    let mut call = Call {
+        out,
+        settings,
+        gaps: None,
+    };
     let mut is_in_doubt = false;
     if let Some(verb) = &verb {
         overrides::check_timed(verb, &call.settings.overrides)?;

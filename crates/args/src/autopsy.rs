@@ -5,12 +5,14 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::live::Live;
+
 /// `sim autopsy`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 Give any of these, in any mixture and under any name: the folder __cluster_metadata-0 of a controller or its dump, server.log, \
 state-change.log, controller.log, checkpoint files, and the outputs of `kafka-topics --describe` and `kafka-metadata-quorum`. \
-Files may be gzipped. Keep the files of each broker in a folder of its own.
+Files may be gzipped, or in zip and tar archives. Keep the files of each broker in a folder of its own.
 
 Examples:
   $ sim autopsy describe.txt
@@ -19,9 +21,12 @@ Examples:
 
 The exit code is 1 if a partition is in trouble, and 3 if the files do not show the state of any partition.")]
 pub struct Autopsy {
-    /// Files, or folders with files, of one cluster.
-    #[arg(required = true, value_name = "FILE")]
+    /// Files, folders or archives of one cluster, or - for standard input.
+    #[arg(required_unless_present = "bootstrap_server", value_name = "FILE")]
     pub paths: Vec<PathBuf>,
+    /// A running cluster.
+    #[command(flatten)]
+    pub live: Live,
     /// Print all partitions and all advice, not only the first 20 lines of each part.
     #[arg(long, conflicts_with = "watch")]
     pub all: bool,
@@ -35,7 +40,7 @@ pub struct Autopsy {
     #[arg(long, value_name = "NAME", requires = "save")]
     pub partition: Option<String>,
     /// Follow a growing metadata log, and print a line for each new danger.
-    #[arg(long)]
+    #[arg(long, conflicts_with = "bootstrap_server")]
     pub watch: bool,
     /// Serve Prometheus metrics at this port of 127.0.0.1, or at this address.
     #[arg(long, value_name = "[ADDRESS:]PORT", requires = "watch", value_parser = address)]

@@ -4,6 +4,8 @@ use clap::{Args, ValueEnum};
 use sim_advisor::audit::FaultKind;
 use sim_text::input::time_span::TimeSpan;
 
+use crate::live::Live;
+
 /// `sim audit`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
@@ -15,8 +17,11 @@ Examples:
   $ sim audit tour --fixes")]
 pub struct Audit {
     /// Output of `kafka-topics --describe`, files of a cluster as for `sim autopsy`, a scenario, or - for standard input.
-    #[arg(default_value = "-")]
+    #[arg(default_value = "-", conflicts_with = "bootstrap_server")]
     pub layout: String,
+    /// A running cluster.
+    #[command(flatten)]
+    pub live: Live,
     /// The `min.insync.replicas` of all topics, if the table does not show it.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub min_isr: Option<u16>,

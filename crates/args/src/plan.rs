@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 
+use crate::live::Live;
 use crate::parse;
 
 /// `sim plan`
@@ -40,8 +41,11 @@ Examples:
 The exit code is 1 if a partition has no leader.")]
 pub struct Recover {
     /// Output of `kafka-topics --describe`, a scenario, or - for standard input.
-    #[arg(default_value = "-")]
+    #[arg(default_value = "-", conflicts_with = "bootstrap_server")]
     pub layout: String,
+    /// A running cluster.
+    #[command(flatten)]
+    pub live: Live,
 }
 
 /// `sim plan restart`
@@ -57,8 +61,11 @@ Examples:
 The exit code is 1 if a partition allows no such order.")]
 pub struct Restart {
     /// Output of `kafka-topics --describe`, a scenario, or - for standard input.
-    #[arg(default_value = "-")]
+    #[arg(default_value = "-", conflicts_with = "bootstrap_server")]
     pub layout: String,
+    /// A running cluster.
+    #[command(flatten)]
+    pub live: Live,
     /// Brokers to restart (default: all).
     #[arg(long, value_name = "ID,..", value_delimiter = ',')]
     pub brokers: Vec<u32>,

@@ -25,7 +25,7 @@ use crate::file_kind::File;
 use crate::jobs::in_parallel;
 use crate::output::Output;
 use crate::report::Report;
-use crate::{input, interrupt, pasted, traces};
+use crate::{input, interrupt, live, pasted, traces};
 use results::{AuditReport, ChangeResult, GroupResult, Layout};
 
 pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
@@ -57,6 +57,16 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
 
 /// Reads a table, or builds the topics of a scenario.
 fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
+    if let Some(snapshot) = live::read(call, &args.live)? {
+        let (topics, imported) = live::import(call, &snapshot)?;
+        let base = imported.scenario;
+        return Ok(Layout {
+            topics: topics.into_iter().map(|topic| topic.view).collect(),
+            is_pasted: true,
+            racks: racks(args, &base)?,
+            base,
+        });
+    }
     let given = args.layout.as_str();
     let text = input::tables(given)?;
     if let Some(large) = text.as_deref().and_then(large) {

@@ -4,6 +4,7 @@ use models::config::TimeModel;
 use sim_cluster::view::{Seen, View, dialect, quorum};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
+use sim_live::Snapshot;
 use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::PastedTopic;
 use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
@@ -11,7 +12,7 @@ use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS, TopicView};
 use crate::commands::{Call, shell};
 use crate::exit::CallError;
 use crate::file_kind::File;
-use crate::{input, pasted};
+use crate::{input, live, pasted};
 
 /// The cluster of a plan.
 pub(super) struct PlanInput {
@@ -57,6 +58,19 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallEr
         }
         Some((_, Some(other))) => Err(other.refusal(given, Kind::Layout, "a table or a scenario")),
     }
+}
+
+/// Returns a running cluster, with its racks and voters.
+pub(super) fn of_snapshot(call: &mut Call<'_>, snapshot: &Snapshot) -> Result<PlanInput, CallError> {
+    let (topics, imported) = live::import(call, snapshot)?;
+    let without_settings = topics.iter().filter(|topic| topic.head.is_none());
+    Ok(PlanInput {
+        without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),
+        topics: topics.into_iter().map(cautious).collect(),
+        base: imported.scenario,
+        is_table: false,
+        controller: snapshot.controller,
+    })
 }
 
 /// Returns the topic of a table. Without a line with its settings, it needs all replicas but one.

@@ -17,7 +17,7 @@ use crate::file_kind::File;
 use crate::output::Output;
 use crate::output::{counted, grouped};
 use crate::report::{Report, each};
-use crate::{input, pasted};
+use crate::{input, live, pasted};
 
 /// Number of partitions that a line lists.
 const NAMES_MAX: usize = 3;
@@ -25,7 +25,13 @@ const NAMES_MAX: usize = 3;
 const ROWS_MAX: usize = 20;
 
 pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
-    let (topics, imported) = outage(call, &args.layout)?;
+    let (topics, imported) = match live::read(call, &args.live)? {
+        Some(snapshot) => {
+            let (topics, imported) = live::import(call, &snapshot)?;
+            (topics.into_iter().map(|topic| topic.view).collect(), imported)
+        }
+        None => outage(call, &args.layout)?,
+    };
     let plan = recover(&topics, &imported.scenario)?;
     let warnings = warnings(&plan);
     let exit = if plan.cases.is_empty() {

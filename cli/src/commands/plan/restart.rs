@@ -8,9 +8,10 @@ use sim_advisor::plan::restart::{Change, Plan, Proof, Reason, Request, defects, 
 use sim_args::Restart;
 use sim_text::input::spelling::listed;
 
-use super::cluster::{PlanInput, read};
+use super::cluster::{PlanInput, of_snapshot, read};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult, Exit};
+use crate::live;
 use crate::output::Output;
 use crate::output::{counted, grouped};
 use crate::report::{Report, each};
@@ -60,7 +61,10 @@ struct RestartReport {
 }
 
 pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
-    let given = read(call, &args.layout)?;
+    let given = match live::read(call, &args.live)? {
+        Some(snapshot) => of_snapshot(call, &snapshot)?,
+        None => read(call, &args.layout)?,
+    };
     let mut layout = Layout::of(&given.topics, args.min_isr.map(usize::from));
     if !given.is_table {
         layout = layout.with(&given.base);

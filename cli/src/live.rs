@@ -1,0 +1,70 @@
+//! Reads the running cluster of `--bootstrap-server`.
+
+use std::path::PathBuf;
+
+use autopsy::{History, Options};
+use sim_advisor::import::ImportResult;
+use sim_args::Live;
+use sim_live::{ClientConfig, Snapshot};
+use sim_text::encoding;
+use sim_text::input::diagnostic::Kind;
+use sim_tools::tools::pasted::PastedTopic;
+
+use crate::call::Call;
+use crate::exit::CallError;
+use crate::input;
+
+/// Maximum size of a properties file.
+const CONFIG_BYTES_MAX: u64 = 4 << 20;
+
+/// Returns the state of the cluster, if the flags name one. The answer of the call then begins with its gaps.
+pub fn read(call: &mut Call<'_>, args: &Live) -> Result<Option<Snapshot>, CallError> {
+    let Some(servers) = &args.bootstrap_server else {
+        return Ok(None);
+    };
+    let config = args.command_config.as_deref().map(config).transpose()?;
+    let snapshot = sim_live::read(servers, &config.unwrap_or_default())?;
+    call.gaps = Some(snapshot.gaps.clone());
+    Ok(Some(snapshot))
+}
+
+/// Returns the topics, and the cluster as a scenario with its racks, voters and settings.
+pub fn import(call: &mut Call<'_>, snapshot: &Snapshot) -> Result<(Vec<PastedTopic>, ImportResult), CallError> {
+    let topics = snapshot.topics()?;
+    let views: Vec<_> = topics.iter().map(|topic| topic.view.clone()).collect();
+    let mut imported = snapshot.import(&views, call.settings.preset())?;
+    // A changed scenario is validated, and a real cluster has more partitions than a simulation may have.
+    let mut base = imported.scenario;
+    let (placed, state) = (std::mem::take(&mut base.topics), std::mem::take(&mut base.state));
+    imported.scenario = input::apply_overrides(base, "the cluster", &call.settings, |_| Ok(()), call.out)?;
+    (imported.scenario.topics, imported.scenario.state) = (placed, state);
+    Ok((topics, imported))
+}
+
+/// Returns the history that the cluster and these files show together.
+pub fn history(snapshot: &Snapshot, paths: &[PathBuf], mut options: Options) -> Result<History, CallError> {
+    // Files show the release of the controllers, which may differ from that of the brokers.
+    if paths.is_empty() && !snapshot.has_zookeeper {
+        options.preset = options.preset.or(snapshot.preset.and_then(models::rules::preset));
+    }
+    match (
+        History::read_with_texts(paths, &snapshot.texts(), &options),
+        snapshot.topics(),
+    ) {
+        (Err(autopsy::Error::NoKnownFile(..)), Err(no_topic)) => Err(no_topic.into()),
+        (history, _) => Ok(history?),
+    }
+}
+
+fn config(file: &str) -> Result<ClientConfig, CallError> {
+    let bytes = input::bytes(file, Kind::Io, CONFIG_BYTES_MAX)?;
+    // An error of decoding would quote its line, which may have a password. Java reads such files as Latin-1.
+    let text = encoding::decode(file, Kind::Io, &bytes).unwrap_or_else(|_| bytes.into_iter().map(char::from).collect());
+    ClientConfig::parse(&text).map_err(|why| CallError::io(format!("{file}: {why}")).help(why.help))
+}
+
+impl From<sim_live::Error> for CallError {
+    fn from(why: sim_live::Error) -> Self {
+        CallError::io(why.message).help(why.help)
+    }
+}

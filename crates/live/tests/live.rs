@@ -1,0 +1,5 @@
+//! Reads the simulator's own Kafka server, directly and through a proxy that adds TLS, SASL and refusals.
+
+mod clusters;
+mod proxy;
+mod security;
