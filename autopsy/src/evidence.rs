@@ -5,6 +5,7 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use crate::bounded;
+use crate::record::DirectoryId;
 use crate::time::Time;
 
 /// A log file, by its index among the logs.
@@ -15,6 +16,37 @@ pub(crate) type FileIndex = u32;
 pub(crate) struct LogTime {
     pub time: Time,
     pub file: FileIndex,
+}
+
+/// The latest observation of one kind.
+#[derive(Clone, Debug)]
+pub(crate) struct Latest<T>(Option<(LogTime, T)>);
+
+impl<T> Default for Latest<T> {
+    fn default() -> Self {
+        Self(None)
+    }
+}
+
+impl<T> Latest<T> {
+    pub fn observe(&mut self, at: LogTime, value: T) {
+        if self.time() <= Some(at.time) {
+            self.0 = Some((at, value));
+        }
+    }
+
+    pub fn get(&self) -> Option<(Time, &T)> {
+        self.0.as_ref().map(|(at, value)| (at.time, value))
+    }
+
+    pub fn time(&self) -> Option<Time> {
+        self.get().map(|(time, _)| time)
+    }
+
+    /// Returns the time, for the change of its zone.
+    pub fn at_mut(&mut self) -> Option<&mut LogTime> {
+        self.0.as_mut().map(|(at, _)| at)
+    }
 }
 
 /// A replica starts to lead or to follow in a leader epoch.
@@ -122,12 +154,76 @@ pub(crate) enum ProcessEvent {
     DirectoryFailed,
 }
 
+/// The part of its life that a broker or a controller has reached, by its own log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Phase {
+    Starting,
+    Serving,
+    Stopping,
+    Failed(Failure),
+}
+
+/// The fatal error of a process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Failure {
+    /// Kafka's own words for the cause.
+    pub quote: String,
+    pub is_at_start: bool,
+}
+
+/// The reason why a broker has raised the start offset of a log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Trim {
+    Retention,
+    Command,
+}
+
 /// All evidence of one process.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Process {
     pub life: Vec<(LogTime, ProcessEvent)>,
+    pub phase: Latest<Phase>,
+    /// The leader of the quorum after its last change of state.
+    pub quorum_leader: Latest<Option<BrokerId>>,
+    /// Its last heartbeat that reached no controller.
+    pub without_controller: Latest<()>,
+    /// The last time at which another process could not connect to it.
+    pub refused: Latest<()>,
+    /// The last time at which another process has found it as the leader of the quorum.
+    pub followed: Latest<()>,
+    /// The ids in its files `meta.properties`.
+    pub directories: Vec<DirectoryId>,
+    /// Whether these ids are not those with which it has registered.
+    pub has_new_disk: bool,
+    /// The last epoch and the end offset of its copy of the metadata log.
+    pub metadata_end: Option<(i32, i64)>,
     pub has_server_log: bool,
     pub has_state_changes: bool,
+}
+
+impl Process {
+    /// Takes note of a line of its own log. A failure stays until the process serves again.
+    pub fn enter(&mut self, at: LogTime, phase: Phase) {
+        let has_failed = matches!(self.phase.get(), Some((_, Phase::Failed(_))));
+        if !has_failed || matches!(phase, Phase::Serving | Phase::Failed(_)) {
+            self.phase.observe(at, phase);
+        }
+    }
+
+    /// Returns all times of log lines, for the change of their zone.
+    pub fn times_mut(&mut self) -> impl Iterator<Item = &mut LogTime> {
+        let latest = [
+            self.phase.at_mut(),
+            self.quorum_leader.at_mut(),
+            self.without_controller.at_mut(),
+            self.refused.at_mut(),
+            self.followed.at_mut(),
+        ];
+        self.life
+            .iter_mut()
+            .map(|(at, _)| at)
+            .chain(latest.into_iter().flatten())
+    }
 }
 
 /// The state of a partition in one partition epoch, as far as log lines have it.

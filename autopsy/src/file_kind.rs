@@ -20,6 +20,10 @@ pub(crate) enum FileKind {
     Identity,
     Topics,
     Quorum,
+    /// The file `quorum-state`.
+    QuorumState,
+    /// The output of a tool that has ended with a timeout.
+    Timeout,
 }
 
 /// The kinds of files of the metadata log.

@@ -16,7 +16,7 @@
 //! | layer | content |
 //! |---|---|
 //! | `time`, [`record`], `bounded`, `release` | clock times, metadata records, bounded lists, the rules of a release |
-//! | `file_kind` | the kinds of files |
+//! | `file_kind`, `fact` | the kinds of files; a value with its ground: seen, bounded or unknown |
 //! | `evidence` | observations of replicas and processes in logs and checkpoints |
 //! | `judge` | compares one change of a partition with the decisions of the model's controller |
 //! | `history` | brokers and partitions over time, from the metadata log or else from the other files |
@@ -28,6 +28,7 @@
 mod answer;
 mod bounded;
 mod evidence;
+mod fact;
 mod file_kind;
 mod history;
 mod judge;
@@ -40,9 +41,13 @@ mod time;
 pub mod watch;
 pub mod world;
 
-pub use answer::{Answer, Cause, Certainty, Decision, Election, LostRecords, Restart, StoryLine, Trouble, Verdict};
+pub use answer::{
+    Answer, Cause, Certainty, Decision, Election, LostRecords, Node, NodeState, Quorum, QuorumState, Restart,
+    StoryLine, Trouble, Verdict,
+};
+pub use fact::Basis;
 pub use history::History;
-pub use read::{DecodedBatch, Error, Options, decode_batches, decode_record, is_history};
+pub use read::{DecodedBatch, Error, Options, contradiction, decode_batches, decode_record, is_history};
 pub use time::Time;
 
 // Names of earlier releases.

@@ -106,8 +106,8 @@ pub fn text(history: &History) -> String {
         (
             "metadata_is_whole",
             "gauge",
-            "0 if records are missing, so that changes are not judged",
-            i64::from(log.is_whole),
+            "0 if records are missing or the log cannot be read, so that changes are not judged",
+            i64::from(log.is_whole && !log.is_unreadable),
         ),
         (
             "metadata_offset",

@@ -95,6 +95,10 @@ pub enum Record {
     /// Clears the ELRs of a topic, or of all topics.
     ClearElr(Option<String>),
     Feature(String, i64),
+    /// The records up to the end of a transaction take effect together, or not at all (KIP-868).
+    BeginTransaction,
+    EndTransaction,
+    AbortTransaction,
 }
 
 impl Record {
@@ -135,6 +139,9 @@ impl Record {
             },
             "CLEAR_ELR_RECORD" => Self::ClearElr(text("topicName").filter(|name| !name.is_empty())),
             "FEATURE_LEVEL_RECORD" => Self::Feature(text("name")?, data["featureLevel"].as_i64()?),
+            "BEGIN_TRANSACTION_RECORD" => Self::BeginTransaction,
+            "END_TRANSACTION_RECORD" => Self::EndTransaction,
+            "ABORT_TRANSACTION_RECORD" => Self::AbortTransaction,
             _ => return None,
         })
     }
@@ -154,7 +161,10 @@ impl Record {
             | Self::Partition(_)
             | Self::Config { .. }
             | Self::ClearElr(_)
-            | Self::Feature(..) => None,
+            | Self::Feature(..)
+            | Self::BeginTransaction
+            | Self::EndTransaction
+            | Self::AbortTransaction => None,
         }
     }
 }

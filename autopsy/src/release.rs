@@ -27,6 +27,8 @@ pub(crate) struct Release {
     pub of_broker: Option<i64>,
     /// The release in a log of a process.
     pub logged: Option<&'static Preset>,
+    /// The same release with ZooKeeper.
+    pub logged_with_zookeeper: Option<&'static Preset>,
     /// The `metadata.version` in force. The software may be newer.
     pub level: Option<i64>,
     /// Whether eligible leader replicas are turned on, if a file shows it.
@@ -82,13 +84,22 @@ impl Release {
         };
         // Confluent Platform 7 has Kafka 3, and 8 has Kafka 4.
         let seen = line(version).map(|(major, minor)| (if major >= 7 { major - 4 } else { major }, minor));
-        let fits = |preset: &&Preset| {
-            preset
-                .name
-                .strip_prefix("kraft-")
-                .is_some_and(|name| line(name) <= seen)
+        let newest = |family: &str| {
+            let fits = |preset: &&Preset| preset.name.strip_prefix(family).is_some_and(|name| line(name) <= seen);
+            PRESETS
+                .iter()
+                .filter(fits)
+                .max_by_key(|preset| line(&preset.name[family.len()..]))
         };
-        self.logged = PRESETS.iter().rev().find(fits).or(self.logged);
+        self.logged = newest("kraft-").or(self.logged);
+        self.logged_with_zookeeper = newest("zk-").or(self.logged_with_zookeeper);
+    }
+
+    /// Takes note that the cluster has ZooKeeper, which has no eligible leader replicas.
+    pub fn observe_zookeeper(&mut self) {
+        let newest = || rules::preset(rules::NEWEST_WITH_ZOOKEEPER);
+        self.logged = self.logged_with_zookeeper.or_else(newest);
+        self.has_elr = Some(false);
     }
 
     /// Takes note of a `FeatureLevelRecord`.

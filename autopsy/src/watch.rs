@@ -56,7 +56,9 @@ impl Watch {
     /// # Errors
     /// As [`History::read`], and if no file is a binary segment of the metadata log.
     pub fn start(paths: &[PathBuf], options: &Options) -> Result<(Self, Vec<Danger>), Error> {
-        let history = History::read(paths, options)?;
+        let mut history = History::read(paths, options)?;
+        // The log grows past the other files.
+        (history.log.is_overtaken, history.last_line) = (false, Time::default());
         // The first segment of a new cluster is empty until the quorum has a leader.
         let is_first = |path: &PathBuf| path.ends_with("__cluster_metadata-0/00000000000000000000.log");
         if history.count(&[FileKind::Segment]) == 0 && !read::list_files(paths).unwrap_or_default().iter().any(is_first)
@@ -88,11 +90,40 @@ impl Watch {
             .filter(|path| path.extension().is_some_and(|end| end == "log"))
             .collect();
         segments.sort_by_key(|path| path.file_name());
+        let is_of_log = |path: &PathBuf| !matches!(self.positions.get(path), Some(None));
+        let has_segment = segments.iter().any(|path| is_of_log(path) && File::open(path).is_ok());
         let mut has_changed = false;
         for path in segments {
             has_changed |= self.follow(path).unwrap_or(false);
         }
-        if has_changed { self.dangers() } else { Vec::new() }
+        let mut dangers = if has_changed { self.dangers() } else { Vec::new() };
+        dangers.extend(self.check_readable(has_segment));
+        dangers
+    }
+
+    /// Returns a line if the log has disappeared, or is back.
+    fn check_readable(&mut self, has_segment: bool) -> Option<Danger> {
+        let log = &mut self.history.log;
+        if log.is_unreadable != has_segment {
+            return None;
+        }
+        log.is_unreadable = !has_segment;
+        let (verdict, sentence) = match has_segment {
+            true => (Verdict::Healthy, "The metadata log can be read again."),
+            false => (
+                Verdict::Unknown,
+                "The metadata log cannot be read, so no later danger is seen.",
+            ),
+        };
+        Some(Danger {
+            time: log.last,
+            record: None,
+            partition: "__cluster_metadata-0".to_owned(),
+            verdict,
+            defect: None,
+            faults_to_loss: 0,
+            sentence: sentence.to_owned(),
+        })
     }
 
     /// Replays the new batches of a file. Returns whether they concern brokers or partitions.

@@ -3,6 +3,8 @@
 mod archives;
 mod incidents;
 mod mixtures;
+mod outages;
 mod recorded;
 mod rules;
+mod truth;
 mod week;

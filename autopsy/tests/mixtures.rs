@@ -3,14 +3,14 @@
 use std::fmt::Write as _;
 use std::io::Write;
 
-use autopsy::{Answer, Certainty, Error, Time, Verdict};
+use autopsy::{Answer, Certainty, Error, Verdict};
 use expect_test::expect_file;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 use serde_json::json;
 
 use crate::incidents::range;
-use crate::recorded::{Files, INCIDENTS, answer, edit, files, read, text};
+use crate::recorded::{Files, INCIDENTS, answer, edit, files, read, text, until};
 
 const SEGMENT: &str = "__cluster_metadata-0/00000000000000000000.log";
 
@@ -31,7 +31,7 @@ fn no_selection_of_files_raises_a_false_alarm_or_names_a_wrong_offset() {
     for (name, (_, truth)) in INCIDENTS.iter() {
         let cells = selections.map(|words| {
             let answer = answer(&files(name, words));
-            assert!(!answer.not_known.is_empty(), "{name} {words:?}");
+            assert!(!answer.unproven.is_empty(), "{name} {words:?}");
             for lost in answer.lost.iter().filter(|lost| lost.certainty == Certainty::Lost) {
                 let expected = range(&truth["partitions"][&lost.partition]["lost_offsets"]);
                 assert_eq!(
@@ -182,7 +182,12 @@ fn files_of_two_clusters_and_files_of_no_cluster_are_refused() {
 fn logs_of_another_topic_of_the_same_name_lose_nothing() {
     let mut all = files("15", &["__cluster_metadata-0"]);
     all.extend(files("05", &["state-change", "server.log"]));
-    assert_eq!(answer(&all).verdict, Verdict::Healthy);
+    let answer = answer(&all);
+    assert!(
+        answer.lost.is_empty() && answer.partitions.is_empty(),
+        "{}",
+        answer.text(20)
+    );
 }
 
 #[test]
@@ -192,19 +197,6 @@ fn the_last_segment_of_a_crashed_leader_makes_the_offsets_exact() {
     let dump = "Dumping /data/payments-0/00000000000000000000.log\nbaseOffset: 30 lastOffset: 34 count: 5\n";
     all.insert("broker-3/dump.txt".to_owned(), dump.into());
     assert!(text(&all).contains("broker 1 would lose offsets 20 to 34; broker 2 would lose offsets 12 to 34"));
-}
-
-/// Returns the dump and the logs of an incident as they were at a time of its day, such as `11:06:20`.
-fn until(number: &str, clock: &str) -> Files {
-    let mut all = files(number, &["metadata-dump", "state-change", "server.log"]);
-    let is_early = |line: &&str| match line.split_once("CreateTime: ") {
-        Some((_, rest)) => *Time(rest[..13].parse().unwrap()).clock() <= *clock,
-        None => !line.starts_with('[') || line[12..20] <= *clock,
-    };
-    edit(&mut all, "", |text| {
-        text.split_inclusive('\n').filter(is_early).collect()
-    });
-    all
 }
 
 #[test]
@@ -229,14 +221,14 @@ fn an_earlier_question_gets_the_advice_that_saves_records() {
             "Copy the folder of clicks-0 on broker 1 before it starts",
         ),
     ] {
-        let text = text(&until(number, clock));
+        let text = text(&until(&files(number, &[""]), clock));
         assert!(text.contains(advice), "{number} {clock}\n{text}");
     }
 }
 
 #[test]
 fn a_deleted_topic_is_in_the_story_of_a_cluster_without_trouble() {
-    let mut all = until("18", "18:32:52");
+    let mut all = until(&files("18", &[""]), "18:32:52");
     edit(&mut all, "dump", |text| {
         text.split_inclusive('\n')
             .filter(|line| !line.contains("PARTITION_CHANGE") && !line.starts_with("baseOffset"))

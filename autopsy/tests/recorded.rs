@@ -5,7 +5,7 @@ use std::io::Read;
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
-use autopsy::{Answer, History, Options};
+use autopsy::{Answer, History, Options, Time};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -13,13 +13,29 @@ use tempfile::TempDir;
 pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// The files of each incident, and the truth about it.
-pub static INCIDENTS: LazyLock<BTreeMap<String, (Files, Value)>> = LazyLock::new(|| {
-    let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&include_bytes!("incidents.tar.gz")[..]));
-    let mut all: BTreeMap<String, (Files, Value)> = BTreeMap::new();
+pub type Incidents = BTreeMap<String, (Files, Value)>;
+
+/// Incidents of partitions.
+pub static INCIDENTS: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("incidents.tar.gz")));
+/// Incidents of quorums, processes and disks. Their files include those of the log directories.
+pub static OUTAGES: LazyLock<Incidents> = LazyLock::new(|| incidents(include_bytes!("outages.tar.gz")));
+/// Folders and single files without a `what.json`.
+pub static CASES: LazyLock<Files> = LazyLock::new(|| unpack(include_bytes!("cases.tar.gz")));
+
+fn unpack(bytes: &[u8]) -> Files {
+    let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(bytes));
+    let mut files = Files::new();
     for entry in archive.entries().unwrap() {
         let (mut entry, mut bytes) = (entry.unwrap(), Vec::new());
         entry.read_to_end(&mut bytes).unwrap();
-        let path = entry.path().unwrap().to_str().unwrap().to_owned();
+        files.insert(entry.path().unwrap().to_str().unwrap().to_owned(), bytes);
+    }
+    files
+}
+
+fn incidents(archive: &[u8]) -> Incidents {
+    let mut all = Incidents::new();
+    for (path, bytes) in unpack(archive) {
         let (name, file) = path.split_once('/').unwrap();
         let (files, truth) = all.entry(name.to_owned()).or_default();
         match file {
@@ -28,7 +44,41 @@ pub static INCIDENTS: LazyLock<BTreeMap<String, (Files, Value)>> = LazyLock::new
         }
     }
     all
-});
+}
+
+/// Returns the files of one folder of the cases.
+pub fn case(folder: &str) -> Files {
+    let below = |(path, bytes): (&String, &Vec<u8>)| {
+        Some((path.strip_prefix(folder)?.strip_prefix('/')?.to_owned(), bytes.clone()))
+    };
+    CASES.iter().filter_map(below).collect()
+}
+
+/// Returns the dump and the logs of an incident as they were at a time of its day, such as `11:06:20`.
+pub fn until(files: &Files, clock: &str) -> Files {
+    let mut all = files.clone();
+    all.retain(|path, _| {
+        ["metadata-dump", "state-change", "server.log"]
+            .iter()
+            .any(|word| path.contains(word))
+    });
+    edit(&mut all, "", |text| {
+        let mut is_early = true;
+        let is_kept = |line: &&str| {
+            match line
+                .split_once("CreateTime: ")
+                .and_then(|(_, rest)| rest.get(..13)?.parse().ok())
+            {
+                Some(millis) => is_early = *Time(millis).clock() <= *clock,
+                None if line.starts_with("[20") => is_early = line[12..20] <= *clock,
+                None => {}
+            }
+            is_early
+        };
+        text.split_inclusive('\n').filter(is_kept).collect()
+    });
+    all
+}
 
 /// Returns the files of the incident with this number whose paths have one of the words.
 pub fn files(number: &str, words: &[&str]) -> Files {

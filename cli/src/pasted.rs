@@ -36,7 +36,7 @@ pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
     shown.chain((more > 0).then_some(rest)).collect()
 }
 
-/// Parses a table of topics. Refuses a text with a row that cannot be read, with missing rows, or without a table.
+/// Parses a table of topics. Refuses a text with a row that cannot be read, with missing or impossible rows, or without a table.
 pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     let read = pasted::parse(text);
     if !read.unread.is_empty() {
@@ -45,7 +45,10 @@ pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     if read.understood == 0 {
         return Err(no_table(file, text));
     }
-    Ok(read)
+    match autopsy::contradiction(read.topics.iter().map(|topic| &topic.view)) {
+        Some(words) => Err(Diagnostic::error(Kind::Layout, words).in_file(file).into()),
+        None => Ok(read),
+    }
 }
 
 /// Refuses a text with a row that cannot be read. Comparisons accept a part of a table, such as the output of a filter.

@@ -7,7 +7,8 @@ use sim_core::words::plural;
 
 use super::verdict::Verdict;
 use super::words::brokers;
-use crate::history::{Change, EmptyLogCause, PartitionEntry, Reason, Source, Stop};
+use crate::fact::Basis;
+use crate::history::{Activity, Change, EmptyLogCause, PartitionEntry, Reason, Stop};
 use crate::judge::{self, Input};
 use crate::offsets::Logs;
 
@@ -20,6 +21,10 @@ pub(crate) enum Condition {
     NoneEligible,
     /// There is no leader until these brokers are back.
     Offline(Brokers),
+    /// There is no leader, and no file shows the eligible replicas. These brokers are not known to run.
+    EligibilityUnknown(Brokers),
+    /// The leader has ended, and no controller has elected another one.
+    LeaderDown(BrokerId),
     /// The reassignment cannot complete.
     Endless,
     /// The reassignment waits for these brokers, which are down.
@@ -34,25 +39,27 @@ impl Condition {
         match self {
             Self::EligibleButIncomplete(..) => Verdict::AtRisk,
             Self::NoneEligible | Self::Endless | Self::Waiting(_) => Verdict::Stuck,
-            Self::Offline(_) => Verdict::Offline,
+            Self::Offline(_) | Self::EligibilityUnknown(_) | Self::LeaderDown(_) => Verdict::Offline,
             Self::UnderMinIsr | Self::Behind(_) => Verdict::Degraded,
         }
     }
 }
 
-/// A partition whose state the files show.
+/// A partition whose state at the end of the files is known. Only this type gives advice, so an earlier state cannot.
 pub(crate) struct PartitionHealth<'h> {
     pub entry: PartitionEntry<'h>,
     pub state: &'h PartitionState,
+    pub basis: Basis,
     pub logs: Logs<'h>,
 }
 
 impl<'h> PartitionHealth<'h> {
     pub fn of(entry: PartitionEntry<'h>) -> Option<Self> {
-        let state = entry.partition.state()?;
+        let state = entry.state_now();
         Some(Self {
             entry,
-            state,
+            basis: state.basis(),
+            state: state.known()?,
             logs: Logs::of(entry),
         })
     }
@@ -64,14 +71,14 @@ impl<'h> PartitionHealth<'h> {
         let mut all: Vec<Condition> = incomplete
             .map(|id| Condition::EligibleButIncomplete(id, self.entry.partition.lack(id)))
             .collect();
-        if state.leader.is_none() {
-            // Logs do not show an ELR that was cleared. Its members run then, and none of them is elected.
-            let is_passed_over = |id: &BrokerId| self.entry.partition.source == Source::Logs && self.is_back(*id);
-            all.push(if self.eligible().iter().all(is_passed_over) {
-                Condition::NoneEligible
-            } else {
-                Condition::Offline(self.to_start())
-            });
+        let Some(leader) = state.leader else {
+            all.push(self.without_leader());
+            return all;
+        };
+        let activity = self.entry.history.activity(leader).known();
+        // A controller that works takes the leadership from a broker before its shutdown.
+        if activity.is_some_and(Activity::is_down) && !self.entry.partition.is_in_table {
+            all.push(Condition::LeaderDown(leader));
             return all;
         }
         let waited_for = self.down(&state.adding);
@@ -89,9 +96,45 @@ impl<'h> PartitionHealth<'h> {
         all
     }
 
+    fn without_leader(&self) -> Condition {
+        let (state, eligible) = (self.state, self.eligible());
+        // Logs do not show an ELR that was cleared. All replicas run then, and none of them is elected.
+        let is_passed_over = self.basis == Basis::Bounded && state.replicas.iter().all(|id| self.is_back(*id));
+        if is_passed_over || eligible.is_empty() && self.is_eligibility_seen() {
+            return Condition::NoneEligible;
+        }
+        if eligible.is_empty() {
+            let may_be_down = |id: &BrokerId| self.entry.history.is_up(*id) != Some(true);
+            return Condition::EligibilityUnknown(state.replicas.iter().copied().filter(may_be_down).collect());
+        }
+        Condition::Offline(self.to_start())
+    }
+
+    /// Whether a file shows all replicas that the controller may elect. A cluster with an ELR leaves no ISR without a leader.
+    pub fn is_eligibility_seen(&self) -> bool {
+        let seen = self.entry.partition.steps.last().map(|step| step.seen);
+        let has_isr = self.state.leader.is_some() || !self.state.isr.is_empty();
+        seen.is_some_and(|seen| seen.isr && (has_isr || seen.elr && self.basis == Basis::Seen))
+    }
+
+    pub fn has_stopped_cleanly(&self, id: BrokerId) -> bool {
+        let stop = self
+            .entry
+            .history
+            .brokers
+            .get(&id)
+            .and_then(|broker| broker.last_stop());
+        matches!(stop, Some((_, Stop::Clean)))
+    }
+
     /// Returns the brokers that the controller may elect without an unclean election, now or when they are back.
+    ///
+    /// If no file shows them, the rules leave at least the last leader.
     pub fn eligible(&self) -> Brokers {
         let state = self.state;
+        if state.leader.is_none() && !self.is_eligibility_seen() {
+            return self.logs.last_leader().into_iter().collect();
+        }
         let all: Brokers = state.isr.iter().chain(&state.elr).copied().collect();
         if all.is_empty() {
             state.last_known_elr.clone()
@@ -112,11 +155,14 @@ impl<'h> PartitionHealth<'h> {
             .is_some_and(|((time, change), step)| *change == Change::Up && *time > step.time)
     }
 
-    /// Whether an eligible replica lacks committed records. A leader has its log by definition.
+    /// Whether an eligible replica lacks committed records. A leader that runs has its log by definition.
     fn is_incomplete(&self, id: BrokerId) -> bool {
-        let is_lacking =
-            self.entry.partition.lack(id).is_some() || self.state.leader.is_none() && self.logs.has_shrunk(id);
-        is_lacking && self.state.leader != Some(id)
+        let history = self.entry.history;
+        // Without a controller, the ISR stays as it was when the brokers ended.
+        let is_at_rest =
+            history.control.unanswered().is_some() && history.activity(id).known().is_none_or(Activity::is_down);
+        let has_shrunk = (self.state.leader.is_none() || is_at_rest) && self.logs.has_shrunk(id);
+        (self.entry.partition.lack(id).is_some() || has_shrunk) && (self.state.leader != Some(id) || is_at_rest)
     }
 
     /// Returns the eligible replicas that have all committed records.
@@ -150,6 +196,9 @@ impl<'h> PartitionHealth<'h> {
             .copied()
             .filter(|id| !matches!(stop(id), Some((_, Stop::Crash))))
             .collect();
+        if !self.is_eligibility_seen() {
+            return complete;
+        }
         if state.elr.is_empty() || sound.iter().any(|id| matches!(stop(id), Some((_, Stop::Clean)))) {
             return if state.elr.is_empty() { complete } else { sound };
         }
@@ -160,22 +209,41 @@ impl<'h> PartitionHealth<'h> {
         complete.iter().copied().chain(last).collect()
     }
 
-    /// Returns the replicas that had all committed records when the ELR was cleared, or else those with the longest log.
-    pub fn best(&self) -> Brokers {
+    /// Returns the replicas that were eligible when the ELR was cleared, and that still have their logs.
+    pub fn were_eligible(&self) -> Brokers {
         let steps = &self.entry.partition.steps;
-        let cleared = steps
-            .iter()
-            .rposition(|step| step.reason == Reason::ElrCleared)
-            .and_then(|at| steps.get(at.checked_sub(1)?));
-        let longest = self.logs.longest().offset;
-        let is_longest = |id: &BrokerId| self.logs.end(*id).is_some_and(|end| end.offset == longest);
+        let cleared = steps.iter().rposition(|step| step.reason == Reason::ElrCleared);
+        let before = cleared
+            .and_then(|at| steps.get(at.checked_sub(1)?))
+            .filter(|step| step.seen.elr);
         let was_eligible = |id: &BrokerId| {
-            cleared.is_some_and(|step| step.state.elr.contains(id) || step.state.last_known_elr.contains(id))
+            before.is_some_and(|step| step.state.elr.contains(id) || step.state.last_known_elr.contains(id))
         };
         let is_whole = |id: &BrokerId| self.entry.partition.lack(*id).is_none() && !self.logs.has_shrunk(*id);
         let replicas = self.state.replicas.iter().copied();
+        replicas.filter(|id| was_eligible(id) && is_whole(id)).collect()
+    }
+
+    /// Returns the replicas that no other one is better than. A lower bound of an end does not show the longest log.
+    pub fn best(&self) -> Brokers {
+        let (were_eligible, replicas) = (self.were_eligible(), &self.state.replicas);
+        let is_empty = |id: &BrokerId| self.entry.partition.lack(*id).is_some();
+        let is_longest = |id: &BrokerId| {
+            let own = self.logs.end(*id).map_or(0, |end| end.offset);
+            let is_shorter = |other: &BrokerId| {
+                self.logs
+                    .end(*other)
+                    .is_some_and(|end| end.is_exact && end.offset <= own)
+            };
+            !is_empty(id)
+                && replicas
+                    .iter()
+                    .all(|other| other == id || is_empty(other) || is_shorter(other))
+        };
         replicas
-            .filter(|id| is_longest(id) || was_eligible(id) && is_whole(id))
+            .iter()
+            .copied()
+            .filter(|id| were_eligible.contains(id) || is_longest(id))
             .collect()
     }
 
@@ -209,7 +277,7 @@ impl<'h> PartitionHealth<'h> {
                 .partition
                 .last_led(steps.len())
                 .and_then(|at| steps.get(at + 1));
-            let step = step.filter(|step| step.reason != Reason::First);
+            let step = step.filter(|step| step.reason != Reason::First && step.seen.change);
             step.map_or(String::new(), |step| {
                 format!(" since {}", step.time.seen_from(history.end()))
             })
@@ -234,6 +302,13 @@ impl<'h> PartitionHealth<'h> {
                 since()
             ),
             Condition::Offline(_) => format!("has no leader{}: {}", since(), self.why_offline()),
+            Condition::EligibilityUnknown(_) => format!(
+                "has no leader{}, and the files do not show which replicas are eligible",
+                since()
+            ),
+            Condition::LeaderDown(id) => {
+                format!("has no leader that runs: broker {id} is down, and no election is in the files")
+            }
             Condition::Endless => {
                 let both: Brokers = state
                     .adding
@@ -252,12 +327,21 @@ impl<'h> PartitionHealth<'h> {
                 brokers(&state.isr),
                 self.entry.min_isr()
             ),
-            Condition::Behind(behind) => format!("works, but without {}", self.absent(behind)),
+            Condition::Behind(behind) if self.is_served() => format!("works, but without {}", self.absent(behind)),
+            Condition::Behind(behind) => format!("has an ISR without {}", self.absent(behind)),
         }
+    }
+
+    /// Whether the files show that the leader is alive. A controller fences a leader that is not.
+    fn is_served(&self) -> bool {
+        self.basis == Basis::Seen && self.entry.history.control.unanswered().is_none()
     }
 
     fn why_offline(&self) -> String {
         let eligible = self.eligible();
+        if !self.is_eligibility_seen() {
+            return format!("{} has led it last, and has not been elected again", brokers(&eligible));
+        }
         let verb = |one, several| plural(eligible.len(), one, several);
         let has = if self.complete().len() == eligible.len() {
             "all committed records"
@@ -269,6 +353,13 @@ impl<'h> PartitionHealth<'h> {
             false if eligible.iter().all(|id| self.entry.history.is_up(*id) == Some(true)) => {
                 "the controller has not elected it yet".to_owned()
             }
+            false
+                if eligible
+                    .iter()
+                    .all(|id| self.entry.history.activity(*id).known() == Some(Activity::CutOff)) =>
+            {
+                format!("{} fenced", verb("it is", "they are"))
+            }
             false => format!("{} down", verb("it is", "they are")),
         };
         format!("only {} {} {has}, and {is}", brokers(&eligible), verb("has", "have"))
@@ -277,7 +368,17 @@ impl<'h> PartitionHealth<'h> {
     /// Names brokers that are not in sync, with the reason.
     fn absent(&self, absent: &[BrokerId]) -> String {
         let is = plural(absent.len(), "is", "are");
+        let activity = |id: &BrokerId| self.entry.history.activity(*id).known();
         match self.down(absent) {
+            _ if absent
+                .iter()
+                .all(|id| matches!(activity(id), Some(Activity::Failed(..)))) =>
+            {
+                format!("{}, which {is} down", brokers(absent))
+            }
+            _ if absent.iter().all(|id| activity(id) == Some(Activity::CutOff)) => {
+                format!("{}, which {is} fenced", brokers(absent))
+            }
             _ if absent.iter().all(|id| self.entry.has_failed_directory(*id)) => {
                 format!("{}, whose log directory has failed", brokers(absent))
             }

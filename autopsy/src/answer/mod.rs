@@ -1,77 +1,93 @@
-//! The answer for an operator: the partitions in trouble, the advice, the losses, the story, and the open questions.
+//! The answer for an operator: the cluster, then its nodes, then its partitions, with the advice and the open questions.
 
 mod advice;
 mod condition;
+mod coverage;
+mod elections;
+mod leaderless;
 mod lost;
+mod nodes;
+mod obstacle;
 mod open_questions;
+mod partitions;
+mod quorum;
+mod removed;
 mod story;
 mod text;
+mod trial;
 mod verdict;
 mod words;
 
-use models::terms::ids::{BrokerId, Brokers};
+use models::terms::ids::BrokerId;
 use serde::Serialize;
-use sim_core::words::prose_list;
 
+use crate::file_kind::FileKind;
 use crate::history::{History, PartitionEntry};
-use crate::offsets::{Logs, Loss};
+use crate::offsets::Loss;
 use crate::time::Time;
-use advice::Advice;
-use open_questions::OpenQuestions;
+use coverage::Gaps;
+use partitions::Parts;
+use removed::Removed;
 use story::Story;
 
 pub use crate::offsets::{Cause, Certainty};
-pub use advice::{Election, Restart};
+pub use advice::Restart;
 pub(crate) use condition::{Condition, PartitionHealth};
+pub use elections::Election;
 pub use lost::{Decision, LostRecords};
+pub use nodes::{Node, NodeState};
+pub use partitions::Trouble;
+pub use quorum::{Quorum, QuorumState};
 pub use story::StoryLine;
 pub(crate) use story::period;
 pub use verdict::Verdict;
 pub(crate) use words::state;
 
-/// A partition in trouble.
-#[derive(Clone, Debug, Serialize)]
-pub struct Trouble {
-    /// The partition, such as `orders-0`.
-    pub partition: String,
-    /// Its worst problem.
-    pub verdict: Verdict,
-    /// The problem in one sentence.
-    pub sentence: String,
-    pub leader: Option<BrokerId>,
-    /// The replicas. Empty if the files do not show the state.
-    pub replicas: Brokers,
-    pub isr: Brokers,
-    pub elr: Brokers,
-    /// The fewest brokers that have to stop, or to lose their disks, before committed records can be lost.
-    pub faults_to_loss: Option<usize>,
-    /// The cost of electing each replica that may lack records, if the partition has no leader or is at risk.
-    pub elections: Vec<Election>,
-}
-
 /// The answer. Its fields are the keys of its JSON form.
 #[derive(Clone, Debug, Serialize)]
 pub struct Answer {
-    /// The worst verdict of a partition.
+    /// The worst verdict of the quorum, a node or a partition. It is `Healthy` only if `unproven` is empty.
     pub verdict: Verdict,
+    /// The evidence that `Healthy` needs and the files lack, each with the way to get it.
+    pub unproven: Vec<String>,
+    /// Whether the files are only outputs of Kafka's tools, and show all partitions with a leader and all replicas in sync.
+    pub is_sound_snapshot: bool,
+    /// The troubles of the cluster as a whole and of its nodes, one sentence each.
+    pub cluster: Vec<String>,
+    /// Whether the metadata log has begun anew.
+    pub has_lost_metadata: bool,
+    /// The quorum, or `None` for a cluster with ZooKeeper.
+    pub quorum: Option<Quorum>,
+    /// The brokers and controllers.
+    pub nodes: Vec<Node>,
     /// The preset whose rules have judged, if the files show the release.
     pub preset: Option<&'static str>,
     /// The time at which the files end.
     pub time: Option<Time>,
     /// The number of partitions.
     pub partition_count: usize,
+    /// The number of partitions whose state at the end the files do not show.
+    pub unknown_count: usize,
     /// The number of changes in the metadata log that were compared with the model.
     pub judged: u64,
     /// The partitions in trouble, the worst first.
     pub partitions: Vec<Trouble>,
     /// The brokers to start first, the most useful one first.
     pub start_first: Vec<BrokerId>,
+    /// The brokers whose start loses records in a state that the files do not rule out. The advice has the check.
+    pub check_first: Vec<BrokerId>,
+    /// The brokers whose start loses records.
+    pub keep_stopped: Vec<BrokerId>,
     /// The things to do, the most urgent first.
     pub advice: Vec<String>,
     /// The brokers whose restart would do harm now.
     pub restarts: Vec<Restart>,
     /// The records that are gone.
     pub lost: Vec<LostRecords>,
+    /// A sentence for each partition whose last records were only on a disk that has lost them.
+    pub stranded: Vec<String>,
+    /// A sentence for the records that left without an election: by retention, a deletion, or as a stray log.
+    pub removed: Vec<String>,
     /// A sentence for each unclean election that the logs show to have lost nothing.
     pub harmless: Vec<String>,
     /// The decisions of the controller that no rule allows, or that have a known defect.
@@ -82,196 +98,166 @@ pub struct Answer {
     pub not_known: Vec<String>,
 }
 
-#[derive(Default)]
-struct Parts {
-    troubles: Vec<Trouble>,
-    lost: Vec<LostRecords>,
-    harmless: Vec<String>,
-    decisions: Vec<Decision>,
-    advice: Advice,
-    unknown: OpenQuestions,
+/// The verdict on a partition, with its losses.
+type Case<'h> = (Verdict, PartitionEntry<'h>, Vec<Loss>);
+
+/// The verdicts above the partitions.
+struct Overview {
+    quorum: Option<Quorum>,
+    nodes: Vec<Node>,
+    removed: Removed,
+    has_quorum: bool,
 }
 
 impl Answer {
     /// Answers from a history.
     pub fn of(history: &History) -> Self {
-        let mut parts = Parts::default();
-        let cases: Vec<(Verdict, PartitionEntry<'_>, Vec<Loss>)> =
-            history.partition_entries().map(|entry| parts.add(entry)).collect();
-        let has_state = cases.iter().any(|(_, entry, _)| entry.partition.state().is_some()) || history.log.is_whole;
-        let calm = if has_state { Verdict::Healthy } else { Verdict::Unknown };
-        let verdict = parts
+        let overview = Overview::of(history);
+        let (mut parts, cases) = judge_partitions(history);
+        let gaps = Gaps::of(history, overview.quorum.as_ref());
+        let of_partitions = parts
             .troubles
             .iter()
             .map(|trouble| trouble.verdict)
-            .fold(calm, Verdict::max);
-        // Partitions that only lack a replica are left out of the story of worse ones.
-        let floor = if verdict > Verdict::Degraded {
-            Verdict::Offline
-        } else {
-            verdict.min(Verdict::Truncated)
-        };
-        let mut story = Story::default();
-        for (_, entry, losses) in cases
-            .iter()
-            .filter(|(verdict, _, losses)| *verdict >= floor || !losses.is_empty() || !has_state)
-        {
-            story.add(*entry, losses);
-        }
-        parts.troubles.sort_by_key(|trouble| std::cmp::Reverse(trouble.verdict));
-        parts.lost.sort_by_key(|lost| std::cmp::Reverse(lost.certainty));
-        parts.decisions.sort_by_key(|decision| (decision.time, decision.record));
-        let (advice, start_first, restarts) = parts.advice.finish();
+            .fold(Verdict::Healthy, Verdict::max);
+        let found = of_partitions.max(overview.verdict());
+        let is_snapshot = history
+            .files
+            .keys()
+            .all(|kind| matches!(kind, FileKind::Topics | FileKind::Quorum));
+        let unknown = cases.iter().filter(|(_, entry, _)| entry.state_now().known().is_none());
+        let (keep_stopped, check_first) = (parts.advice.kept.clone(), parts.advice.check_first.clone());
+        let keep_stopped: Vec<BrokerId> = keep_stopped.into_iter().collect();
+        let (of_starts, start_first, restarts) = std::mem::take(&mut parts.advice).finish();
         Self {
-            verdict,
+            verdict: if gaps.is_empty() {
+                found
+            } else {
+                found.max(Verdict::Unknown)
+            },
+            unproven: [gaps.present, gaps.past].concat(),
+            is_sound_snapshot: is_snapshot && history.control.has_table && found == Verdict::Healthy,
+            cluster: overview.sentences(history, found),
+            has_lost_metadata: overview.removed.trouble.is_some(),
             preset: history.preset(),
             time: Some(history.end()).filter(|time| *time > Time(0)),
             partition_count: cases.len(),
+            unknown_count: unknown.count(),
             judged: history.log.judged,
             partitions: parts.troubles,
             start_first,
-            advice,
+            check_first: check_first.into_iter().collect(),
+            advice: overview.advice(history, &keep_stopped, of_starts),
+            keep_stopped,
             restarts,
             lost: parts.lost,
+            stranded: parts.stranded,
             harmless: parts.harmless,
             decisions: parts.decisions,
-            story: story.finish(history, verdict <= Verdict::Truncated),
-            not_known: parts.unknown.finish(history),
+            story: story(history, &cases, of_partitions, &overview),
+            not_known: parts.unknown.finish(history, overview.has_quorum),
+            removed: overview.removed.sentences,
+            quorum: overview.quorum,
+            nodes: overview.nodes,
         }
     }
 }
 
-impl Parts {
-    /// Adds all parts of the answer for one partition.
-    fn add<'h>(&mut self, entry: PartitionEntry<'h>) -> (Verdict, PartitionEntry<'h>, Vec<Loss>) {
-        let (label, health) = (entry.label(), PartitionHealth::of(entry));
-        let losses = health
-            .as_ref()
-            .map_or_else(|| Logs::of(entry).losses(), |health| health.logs.losses());
-        for loss in &losses {
-            self.lost.push(LostRecords::of(entry, loss));
-            let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && entry.history.is_up(*id) == Some(false);
-            let keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
-            let old = loss
-                .step
-                .and_then(|at| entry.partition.steps[entry.partition.last_led(at)?].state.leader);
-            let keepers = if keepers.is_empty() {
-                old.into_iter()
-                    .filter(|id| keeps(id) && loss.leader != Some(*id))
-                    .collect()
-            } else {
-                keepers
-            };
-            if !keepers.is_empty() {
-                self.advice.add_recovery(label.clone(), &keepers);
-            }
-            loss.prevention()
-                .into_iter()
-                .for_each(|lesson| self.advice.prevention(label.clone(), lesson));
+impl Overview {
+    fn of(history: &History) -> Self {
+        let quorum = Quorum::of(history);
+        let has_quorum = !quorum.as_ref().is_some_and(Quorum::is_down);
+        Self {
+            nodes: Node::all(history, has_quorum),
+            removed: Removed::of(history),
+            quorum,
+            has_quorum,
         }
-        self.unknown.past(entry, &losses);
-        self.harmless.extend(lost::harmless(entry, &losses));
-        let past = losses
-            .iter()
-            .max_by_key(|loss| loss.certainty)
-            .map(|loss| (loss.certainty.verdict(), loss.headline()));
-        let (present, elections) = match &health {
-            Some(health) => self.present(health),
-            None => (self.without_state(entry).filter(|_| past.is_none()), Vec::new()),
-        };
-        let (verdict, sentence) = match (past, present) {
-            (None, None) => return (Verdict::Healthy, entry, losses),
-            (Some((verdict, said)), None) | (None, Some((verdict, said))) => (verdict, format!("{label} {said}.")),
-            (Some((past, was)), Some((present, is))) if past > present => {
-                (past, format!("{label} {was}; now it {is}."))
-            }
-            (Some(_), Some((present, is))) => (present, format!("{label} {is}.")),
-        };
-        let state = entry
-            .partition
-            .state()
-            .cloned()
-            .unwrap_or_else(crate::history::empty_state);
-        self.troubles.push(Trouble {
-            partition: label,
-            verdict,
-            sentence,
-            leader: state.leader,
-            replicas: state.replicas,
-            isr: state.isr,
-            elr: state.elr,
-            faults_to_loss: health.as_ref().map(PartitionHealth::faults_to_loss),
-            elections,
-        });
-        (verdict, entry, losses)
     }
 
-    /// Adds the parts that concern the current state. Returns its worst problem, and the cost of elections.
-    fn present(&mut self, health: &PartitionHealth<'_>) -> (Option<(Verdict, String)>, Vec<Election>) {
-        let conditions = health.conditions();
-        conditions
+    fn verdict(&self) -> Verdict {
+        let of_metadata = self.removed.trouble.as_ref().map(|(verdict, _)| *verdict);
+        let all = self
+            .nodes
             .iter()
-            .for_each(|condition| self.advice.add(health, condition));
-        if health.state.leader.is_some() && !conditions.iter().any(|condition| condition.verdict() == Verdict::Stuck) {
-            self.advice.add_reassignment(health);
-        }
-        self.advice.try_restarts(health);
-        let findings = health.entry.partition.findings.iter();
-        self.decisions
-            .extend(findings.map(|finding| Decision::of(health.entry, finding, health.faults_to_loss())));
-        let Some(worst) = conditions.first() else {
-            return (None, Vec::new());
-        };
-        if health.state.leader.is_none() {
-            self.unknown.ends(health);
-        }
-        let may_elect = health.state.leader.is_none() || worst.verdict() == Verdict::AtRisk;
-        let mut sentence = health.sentence(worst);
-        // Without the metadata log, the state alone shows these defects.
-        let defect = match worst {
-            Condition::Endless => Some("replaced-target"),
-            Condition::NoneEligible => Some("min-isr"),
-            Condition::EligibleButIncomplete(_, Some(crate::history::EmptyLogCause::Removed)) => Some("moved-elr"),
-            _ => None,
-        };
-        if let Some(defect) = defect.filter(|_| health.entry.partition.findings.is_empty()) {
-            sentence += &format!(", which fits {}", lost::defect_name(defect));
-        }
-        (
-            Some((worst.verdict(), sentence)),
-            if may_elect { health.elections() } else { Vec::new() },
-        )
+            .map(Node::verdict)
+            .chain(self.quorum.as_ref().map(Quorum::verdict));
+        all.chain(of_metadata).fold(Verdict::Healthy, Verdict::max)
     }
 
-    /// Compares the replicas of a partition whose leader the files do not show.
-    fn without_state(&mut self, entry: PartitionEntry<'_>) -> Option<(Verdict, String)> {
-        let logs = Logs::of(entry);
-        let mut ends: Vec<_> = logs.ends().collect();
-        ends.sort_by_key(|(_, end)| std::cmp::Reverse(end.offset));
-        let highest = ends.first()?.1.offset;
-        let longest: Vec<BrokerId> = ends
-            .iter()
-            .filter(|(_, end)| end.offset == highest)
-            .map(|(id, _)| *id)
+    fn sentences(&self, history: &History, verdict: Verdict) -> Vec<String> {
+        let of_metadata = self.removed.trouble.iter().map(|(_, sentence)| sentence.clone());
+        let quorum = self.quorum.iter().filter(|quorum| quorum.verdict() > Verdict::Healthy);
+        let of_nodes = self.nodes.iter().filter_map(|node| node.sentence.clone());
+        let mut all: Vec<String> = of_metadata
+            .chain(quorum.map(|quorum| quorum.sentence.clone()))
+            .chain(of_nodes)
             .collect();
-        if longest.len() == ends.len() {
-            return None;
+        // A person who asks about a cluster without trouble may be looking for these records.
+        all.extend(self.removed.headline().filter(|_| verdict == Verdict::Healthy));
+        let is_down = |node: &&Node| node.verdict() > Verdict::Healthy && node.sentence.is_none() && !node.is_voter;
+        let down: Vec<BrokerId> = self.nodes.iter().filter(is_down).map(|node| node.id).collect();
+        // The sentence of a partition names the brokers that it lacks.
+        if !down.is_empty()
+            && history
+                .partition_entries()
+                .any(|entry| entry.state_now().known().is_none())
+        {
+            let is = sim_core::words::plural(down.len(), "is", "are");
+            all.push(format!(
+                "{} {is} down at the end of these files.",
+                words::capital(&words::brokers(&down))
+            ));
         }
-        self.advice.add_longest_log(entry.label(), &longest);
-        let at = |(id, end): &(BrokerId, crate::offsets::LogEnd)| {
-            format!(
-                "{}{} on broker {id}",
-                if end.is_exact { "" } else { "at least " },
-                end.offset
-            )
-        };
-        let ends: Vec<String> = ends.iter().map(at).collect();
-        Some((
-            Verdict::Unknown,
-            format!(
-                "has replicas that may differ: the end offset is {}",
-                prose_list(&ends, "and")
-            ),
-        ))
+        all
     }
+
+    /// Puts the steps for the cluster and its nodes around those for partitions.
+    fn advice(&self, history: &History, kept: &[BrokerId], of_partitions: Vec<String>) -> Vec<String> {
+        let of_quorum = self.quorum.iter().flat_map(|quorum| quorum.advice(history, kept));
+        let of_nodes = self.nodes.iter().filter_map(|node| node.advice(kept));
+        let mut all = self.removed.advice.clone();
+        match self.has_quorum {
+            true => all.extend(of_nodes.chain(of_partitions).chain(of_quorum)),
+            false => all.extend(of_quorum.chain(of_nodes).chain(of_partitions)),
+        }
+        all
+    }
+}
+
+/// Judges all partitions: those without a leader first, because they decide which brokers stay stopped.
+fn judge_partitions(history: &History) -> (Parts, Vec<Case<'_>>) {
+    let mut entries: Vec<PartitionEntry<'_>> = history.partition_entries().collect();
+    let has_leader = |entry: &PartitionEntry<'_>| entry.partition.state().is_some_and(|state| state.leader.is_some());
+    entries.sort_by_key(|entry| (has_leader(entry), entry.topic_name.starts_with("__")));
+    let mut parts = Parts::default();
+    let cases = entries.into_iter().map(|entry| parts.add(entry)).collect();
+    let is_internal = |trouble: &Trouble| trouble.partition.starts_with("__");
+    parts
+        .troubles
+        .sort_by_key(|trouble| (std::cmp::Reverse(trouble.verdict), is_internal(trouble)));
+    parts.lost.sort_by_key(|lost| std::cmp::Reverse(lost.certainty));
+    parts.decisions.sort_by_key(|decision| (decision.time, decision.record));
+    (parts, cases)
+}
+
+fn story(history: &History, cases: &[Case<'_>], worst: Verdict, overview: &Overview) -> Vec<StoryLine> {
+    // Partitions that only lack a replica are left out of the story of worse ones.
+    let floor = match worst {
+        Verdict::Healthy | Verdict::Unknown => Verdict::Healthy,
+        Verdict::Truncated | Verdict::Degraded => Verdict::Truncated,
+        _ => Verdict::Offline,
+    };
+    let mut story = Story::default();
+    let is_told = |(verdict, _, losses): &&Case<'_>| *verdict >= floor || !losses.is_empty();
+    for (_, entry, losses) in cases.iter().filter(is_told) {
+        story.add(*entry, losses);
+    }
+    for (time, event) in &overview.removed.events {
+        story.add_event(*time, event.clone(), worst <= Verdict::Degraded);
+    }
+    for (time, event) in overview.nodes.iter().filter_map(|node| node.last_event(history)) {
+        story.add_event(time, event, true);
+    }
+    story.finish(history)
 }

@@ -7,9 +7,8 @@ use models::terms::ids::BrokerId;
 use super::condition::PartitionHealth;
 use super::words::{brokers, some};
 use crate::file_kind::{FileKind, METADATA};
-use crate::history::{ElectionRisk, History, PartitionEntry, Source};
+use crate::history::{ElectionRisk, History, PartitionEntry};
 use crate::offsets::{Certainty, Loss};
-use crate::time::MINUTE;
 
 /// Problems of files that get a sentence each.
 const FILES_MAX: usize = 5;
@@ -30,7 +29,6 @@ enum Question {
 pub(super) struct OpenQuestions {
     open: BTreeMap<(Question, Vec<BrokerId>), Vec<String>>,
     has_dropped: bool,
-    is_estimated: bool,
     lacks_min_isr: bool,
 }
 
@@ -47,15 +45,8 @@ impl OpenQuestions {
             .replicas
             .iter()
             .filter(|id| matters(id) && health.logs.end(**id).is_none_or(|end| !end.is_exact));
-        let has_logs = |id: &BrokerId| {
-            health
-                .entry
-                .history
-                .processes
-                .get(id)
-                .is_some_and(|process| process.has_server_log)
-        };
-        let (with, without): (Vec<BrokerId>, Vec<BrokerId>) = open.partition(|id| has_logs(id));
+        let (with, without): (Vec<BrokerId>, Vec<BrokerId>) =
+            open.partition(|id| health.entry.history.has_server_log(**id));
         self.add_question(Question::End, with, health.entry);
         self.add_question(Question::EndWithoutLogs, without, health.entry);
     }
@@ -63,7 +54,6 @@ impl OpenQuestions {
     /// Adds the open questions of the past of a partition.
     pub fn past(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
         let partition = entry.partition;
-        self.is_estimated |= partition.source == Source::Model;
         self.lacks_min_isr |=
             !entry.history.log.is_whole && entry.settings().min_isr.is_none() && !partition.steps.is_empty();
         for loss in losses {
@@ -93,15 +83,14 @@ impl OpenQuestions {
         }
     }
 
-    pub fn finish(self, history: &History) -> Vec<String> {
-        let mut sentences = of_files(history);
+    /// Returns the sentences. `has_quorum` is false if the files show that no controller is active.
+    pub fn finish(self, history: &History, has_quorum: bool) -> Vec<String> {
+        let mut sentences = of_files(history, has_quorum);
         let mut counts: BTreeMap<Question, usize> = BTreeMap::new();
         for ((question, ids), partitions) in &self.open {
             let count = counts.entry(*question).or_default();
             *count += 1;
-            let has_logs = ids
-                .iter()
-                .all(|id| history.processes.get(id).is_some_and(|process| process.has_server_log));
+            let has_logs = ids.iter().all(|id| history.has_server_log(*id));
             let (who, partitions) = (brokers(ids), some(partitions));
             sentences.extend((*count <= GROUPS_MAX).then(|| match question {
                 Question::EndWithoutLogs => format!("The end of {partitions} on {who}: server.log and state-change.log from there would show it."),
@@ -115,12 +104,9 @@ impl OpenQuestions {
             sentences
                 .push("Which records were acknowledged, and with which acks: only the producers have that.".to_owned());
         }
-        if self.is_estimated {
-            sentences.push("Leaders and ISRs are those that the model decides from the events of brokers: controller.log has few of them.".to_owned());
-        }
         if self.lacks_min_isr {
             sentences.push(
-                "min.insync.replicas is taken as 1: the output of `kafka-topics --describe` would show it.".to_owned(),
+                "Whether writes with acks=all are accepted: that depends on min.insync.replicas, which `kafka-configs --describe --all` would show.".to_owned(),
             );
         }
         sentences.extend(history.notes.iter().cloned());
@@ -140,17 +126,16 @@ impl OpenQuestions {
 }
 
 /// Returns the sentences about kinds of files and times that are missing.
-fn of_files(history: &History) -> Vec<String> {
+fn of_files(history: &History, has_quorum: bool) -> Vec<String> {
     let (log, today, mut sentences) = (&history.log, history.end(), Vec::new());
     let folder = "the folder __cluster_metadata-0 of a controller";
     match log.start {
         None if history.count(&METADATA) > 0 => sentences.push(format!("The metadata log has no records here: copy all of {folder}.")),
-        None => sentences.push(format!("The decisions of the controller, and the order of all events: {folder} would show them.")),
         Some((first, time)) if first > 0 && log.gaps.first().is_none_or(|(from, _)| *from > 0) => sentences.push(format!(
             "The decisions before {}: the metadata log starts with a snapshot at offset {first}. Older segments would show them.",
             time.seen_from(today)
         )),
-        Some(_) => {}
+        Some(_) | None => {}
     }
     for (from, to) in &log.gaps {
         sentences.push(format!(
@@ -158,40 +143,11 @@ fn of_files(history: &History) -> Vec<String> {
             to - 1
         ));
     }
-    if log.start.is_some() && history.last_line.since(log.last) > MINUTE {
+    if history.is_log_behind() && has_quorum {
         sentences.push(format!(
-            "The metadata log ends at {}, before the other logs. Either this copy is older, or the controllers have no quorum: `kafka-metadata-quorum describe --status` would show it.",
+            "The metadata log ends at {}, before the other files. Either this copy is older, or the controllers have no quorum: `kafka-metadata-quorum describe --status` would show it.",
             log.last.seen_from(today)
         ));
-    }
-    let has = |has: fn(&crate::evidence::Process) -> bool| history.processes.values().any(has);
-    match (
-        has(|process| process.has_server_log),
-        has(|process| process.has_state_changes),
-    ) {
-        (false, false) => sentences.push(
-            "Whether brokers have truncated records: their server.log and state-change.log would show it.".to_owned(),
-        ),
-        (false, true) => sentences.push(
-            "Whether a log has shrunk while its broker was down: server.log of the brokers would show it.".to_owned(),
-        ),
-        (true, false) => sentences
-            .push("The offsets at which leaders began: state-change.log of the brokers would show them.".to_owned()),
-        (true, true) => {
-            let silent: Vec<BrokerId> = history
-                .brokers
-                .keys()
-                .copied()
-                .filter(|id| history.processes.get(id).is_none_or(|process| !process.has_server_log))
-                .collect();
-            let names: Vec<String> = silent.iter().map(|id| format!("broker {id}")).collect();
-            sentences.extend((!silent.is_empty()).then(|| {
-                format!(
-                    "Whether {} truncated records: server.log from there would show it.",
-                    some(&names)
-                )
-            }));
-        }
     }
     if history.has_local_times && history.count(&[FileKind::Log]) > 0 {
         sentences.push("The time zone of a log: its times are shown as they stand in the file.".to_owned());

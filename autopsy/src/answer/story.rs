@@ -104,7 +104,12 @@ impl Story {
         }
         for pair in steps.windows(2) {
             let (before, step) = (&pair[0].state, &pair[1]);
-            let Some((time, event)) = event(entry.history, before, step) else {
+            let is_seen = step.seen.change && step.seen.isr && pair[0].seen.isr;
+            let found = match is_seen {
+                true => event(entry.history, before, step),
+                false => unseen_event(entry.history, before, step),
+            };
+            let Some((time, event)) = found else {
                 continue;
             };
             // One command changes its partitions within moments.
@@ -119,7 +124,7 @@ impl Story {
             line.weight = line.weight.max(weight(before, step));
             line.effects
                 .entry(label.clone())
-                .or_insert_with(|| effect(before, step));
+                .or_insert_with(|| effect(before, step, is_seen));
         }
     }
 
@@ -142,13 +147,18 @@ impl Story {
         }
     }
 
+    /// Adds an event of the cluster. `is_main` is false if partitions have trouble of their own.
+    pub fn add_event(&mut self, time: Time, event: String, is_main: bool) {
+        let line = self.lines.entry((time, event)).or_default();
+        line.weight = if is_main { Importance::Harm } else { Importance::Detail };
+    }
+
     fn add_harmful_event(&mut self, time: Time, event: String) {
         self.lines.entry((time, event)).or_default().weight = Importance::Harm;
     }
 
     /// Adds the events of brokers and controllers, and returns the most important lines in the order of time.
-    /// A calm story, of a cluster without trouble, also has the deletions of topics.
-    pub fn finish(mut self, history: &History, is_calm: bool) -> Vec<StoryLine> {
+    pub fn finish(mut self, history: &History) -> Vec<StoryLine> {
         if history.topics.is_empty() {
             self.periods = history
                 .brokers
@@ -180,13 +190,6 @@ impl Story {
             self.lines
                 .entry((*time, "another controller becomes active".to_owned()))
                 .or_default();
-        }
-        for (time, topic) in history.deletions.iter().filter(|_| is_calm) {
-            let line = self
-                .lines
-                .entry((*time, format!("the topic {topic} is deleted with all its records")))
-                .or_default();
-            line.weight = Importance::Event;
         }
         let mut lines: Vec<_> = self.lines.into_iter().collect();
         lines.sort_by_key(|((time, _), line)| std::cmp::Reverse((line.weight, *time)));
@@ -232,8 +235,8 @@ fn weight(before: &PartitionState, step: &Step) -> Importance {
     }
 }
 
-fn effect(before: &PartitionState, step: &Step) -> String {
-    let has_grown = step.state.isr.len() > before.isr.len() && step.state.leader == before.leader;
+fn effect(before: &PartitionState, step: &Step, is_seen: bool) -> String {
+    let has_grown = is_seen && step.state.isr.len() > before.isr.len() && step.state.leader == before.leader;
     if has_grown && step.state.replicas == before.replicas {
         return "it in the ISR".to_owned();
     }
@@ -245,7 +248,7 @@ fn effect(before: &PartitionState, step: &Step) -> String {
         Some(ElectionRisk::Restarted) => " by the election of its last leader",
         None => "",
     };
-    format!("{}{how}", words::state(&step.state))
+    format!("{}{how}", words::seen_state(step))
 }
 
 fn broker_event(id: BrokerId, change: Change) -> String {
@@ -259,6 +262,23 @@ fn broker_event(id: BrokerId, change: Change) -> String {
         Change::Up => format!("broker {id} is back"),
         Change::DirectoryFailed => format!("a log directory of broker {id} fails"),
     }
+}
+
+/// Returns the event of a step that follows a gap, or whose ISR no line has. Only a new leader is certain then.
+fn unseen_event(history: &History, before: &PartitionState, step: &Step) -> Option<(Time, String)> {
+    if step.reason == Reason::First || before.leader == step.state.leader {
+        return None;
+    }
+    let old = before.leader.and_then(|id| Some((id, history.brokers.get(&id)?)));
+    let down = old.filter(|_| step.seen.change).and_then(|(id, broker)| {
+        let is_near = |time: &Time| step.time.since(*time).abs() <= CAUSE_TIME;
+        let stop = broker
+            .changes
+            .iter()
+            .rfind(|(time, change)| is_near(time) && matches!(change, Change::Down(_)))?;
+        Some((stop.0, broker_event(id, stop.1)))
+    });
+    down.or_else(|| Some((step.time, "a broker logs a change".to_owned())))
 }
 
 /// Returns the event that has caused a step, with its time. Partitions with the same event share a line.

@@ -1,33 +1,22 @@
 //! Prints an answer for a person.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use sim_core::words::plural;
 
+use super::words::some;
 use super::{Answer, Certainty, Restart, Verdict};
 
 impl Answer {
     /// Returns the answer as text, with at most `most` lines in each part.
     pub fn text(&self, most: usize) -> String {
         let mut text = String::new();
-        let troubles: Vec<String> = self.partitions.iter().map(|trouble| trouble.sentence.clone()).collect();
-        lines(&mut text, "", &troubles, most);
+        lines(&mut text, "", &self.cluster, most);
+        lines(&mut text, "", self.doubt().as_slice(), 1);
+        lines(&mut text, "", &self.causes(), most);
         lines(&mut text, "", self.others().as_slice(), 1);
-        let mut advice = self.advice.clone();
-        // The advice for a partition at risk names the restart already.
-        let restarts = self
-            .restarts
-            .iter()
-            .filter(|restart| restart.offline.len() + restart.refuses_writes.len() > 0);
-        advice.extend(restarts.map(Restart::sentence));
-        if advice.is_empty() && self.verdict == Verdict::Healthy {
-            advice.push("Nothing. Any one broker may be restarted.".to_owned());
-        }
-        let mut lost: Vec<String> = self.lost.iter().map(|lost| lost.sentence.clone()).collect();
-        if self.lost.iter().all(|lost| lost.certainty == Certainty::Uncommitted) && self.verdict != Verdict::Unknown {
-            lost.insert(0, "No committed record, as far as these files show.".to_owned());
-        }
-        lost.extend(self.harmless.iter().cloned());
+        let (advice, lost) = (self.steps(), self.losses());
         let mut decisions: Vec<String> = self
             .decisions
             .iter()
@@ -51,7 +40,10 @@ impl Answer {
             ("What is lost".to_owned(), &lost),
             (format!("What happened ({}, UTC)", today.date()), &story),
             ("Wrong decisions of the controller".to_owned(), &decisions),
-            ("What is not known".to_owned(), &self.not_known),
+            (
+                "What is not known".to_owned(),
+                &[&self.unproven[..], &self.not_known].concat(),
+            ),
         ];
         for (heading, part) in parts.iter().filter(|(_, part)| !part.is_empty()) {
             let _ = writeln!(text, "\n{heading}");
@@ -60,18 +52,105 @@ impl Answer {
         text
     }
 
+    /// Returns the first line of an answer that has found no trouble, and lacks the evidence to rule it out.
+    fn doubt(&self) -> Option<String> {
+        let sentence = match self.unknown_count {
+            _ if self.is_sound_snapshot => {
+                "All partitions have a leader and all replicas now. A table does not show whether records were lost before."
+            }
+            count if count == self.partition_count => "These files do not show the state of any partition.",
+            _ => "These files are not enough to rule out trouble. The last part says what is missing.",
+        };
+        (self.verdict == Verdict::Unknown).then(|| sentence.to_owned())
+    }
+
+    /// Returns one sentence for all partitions with the same trouble.
+    fn causes(&self) -> Vec<String> {
+        let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
+        for trouble in &self.partitions {
+            let cause = trouble
+                .sentence
+                .strip_prefix(&trouble.partition)
+                .unwrap_or(&trouble.sentence);
+            let position = *positions.entry(cause).or_insert_with(|| {
+                groups.push((cause, Vec::new()));
+                groups.len() - 1
+            });
+            groups[position].1.push(trouble.partition.clone());
+        }
+        let sentence = |(cause, partitions): &(&str, Vec<String>)| match &partitions[..] {
+            [one] => format!("{one}{cause}"),
+            several => format!("Each of {}{cause}", some(several)),
+        };
+        groups.iter().map(sentence).collect()
+    }
+
+    fn steps(&self) -> Vec<String> {
+        let mut advice = self.advice.clone();
+        // The advice for a partition at risk names the restart already.
+        let is_new = |restart: &&Restart| restart.offline.len() + restart.refuses_writes.len() > 0;
+        let sentence = |restart: &Restart| match self.start_first.contains(&restart.broker) {
+            true => format!("While broker {} restarts, {}.", restart.broker, restart.effects()),
+            false => restart.sentence(),
+        };
+        if self.verdict == Verdict::Unknown && !self.is_sound_snapshot {
+            advice.push(
+                "Get the files and outputs that the last part names, and ask again. Restart no broker and force no election before. If no node answers, start the controllers first."
+                    .to_owned(),
+            );
+        } else if !self.quorum.as_ref().is_some_and(super::Quorum::is_down) {
+            advice.extend(self.restarts.iter().filter(is_new).map(sentence));
+        }
+        let voters = self.quorum.as_ref().and_then(|quorum| quorum.voters.as_deref());
+        match (self.verdict, voters) {
+            _ if !advice.is_empty() => {}
+            // One or two voters have no majority without one of them.
+            (Verdict::Healthy, Some(voters @ ([_] | [_, _]))) => advice.push(format!(
+                "Nothing. Any one broker may be restarted, but the quorum stops without {}.",
+                sim_core::words::labelled_list("node", voters.to_vec()).replace(" and ", " or ")
+            )),
+            (Verdict::Healthy, _) => advice.push("Nothing. Any one broker may be restarted.".to_owned()),
+            _ => {}
+        }
+        advice
+    }
+
+    fn losses(&self) -> Vec<String> {
+        let mut lost: Vec<String> = self.lost.iter().map(|lost| lost.sentence.clone()).collect();
+        let is_clean = self.lost.iter().all(|lost| lost.certainty == Certainty::Uncommitted);
+        let is_clean = is_clean && self.stranded.is_empty() && !self.has_lost_metadata;
+        if is_clean && !matches!(self.verdict, Verdict::Unknown | Verdict::Lost) && self.unknown_count == 0 {
+            let cause = if self.removed.is_empty() { "" } else { " by a fault" };
+            lost.insert(0, format!("No committed record{cause}, as far as these files show."));
+        }
+        lost.extend(self.stranded.iter().chain(&self.harmless).chain(&self.removed).cloned());
+        lost
+    }
+
     /// Returns the sentence about the partitions that are not in trouble.
     fn others(&self) -> Option<String> {
-        let rest = self.partition_count - self.partitions.len();
+        let known = self
+            .partitions
+            .iter()
+            .filter(|trouble| !trouble.replicas.is_empty())
+            .count();
+        let rest = (self.partition_count - self.unknown_count).saturating_sub(known);
         let partitions = plural(rest, "partition has", "partitions have");
+        let is_down = self.quorum.as_ref().is_some_and(super::Quorum::is_down);
         match (self.partitions.is_empty(), self.verdict) {
-            (true, Verdict::Unknown) => Some("These files do not show the state of any partition.".to_owned()),
-            (true, _) if rest == 0 => Some("The cluster has no partition.".to_owned()),
-            (true, _) => Some(format!(
+            (_, Verdict::Healthy) if rest == 0 => Some("The cluster has no partition.".to_owned()),
+            _ if rest == 0 || self.is_sound_snapshot => None,
+            (true, Verdict::Healthy) => Some(format!(
                 "No partition is in trouble: {rest} {partitions} a leader, and no replica has fallen behind."
             )),
-            (false, _) if rest == 0 || self.partitions.iter().all(|trouble| trouble.replicas.is_empty()) => None,
-            (false, _) => Some(format!("{rest} other {partitions} no trouble.")),
+            (is_empty, _) if is_down || is_empty || !self.unproven.is_empty() => {
+                let other = if is_empty { "" } else { " other" };
+                Some(format!(
+                    "{rest}{other} {partitions} a leader and all replicas in the last state that the files have."
+                ))
+            }
+            _ => Some(format!("{rest} other {partitions} no trouble.")),
         }
     }
 }

@@ -8,15 +8,15 @@ use crate::offsets::Certainty;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// No partition is in trouble.
+    /// The files show that the quorum works, that all replicas are in sync, and that no log has lost records.
     Healthy,
     /// Records that were never committed are gone. Only producers with `acks=1` or `acks=0` have lost them.
     Truncated,
-    /// The files do not show the state.
+    /// The files show no trouble, but they are not enough to rule it out.
     Unknown,
-    /// There is a leader, but replicas are not in sync.
+    /// There is a leader, but replicas are not in sync, or a node is down.
     Degraded,
-    /// There is no leader until a broker is back.
+    /// A partition or the quorum has no leader until a node is back.
     Offline,
     /// The trouble will not end by itself.
     Stuck,

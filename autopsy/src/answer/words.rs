@@ -4,6 +4,7 @@ use models::metadata::PartitionState;
 use models::terms::ids::BrokerId;
 use sim_core::words::{labelled_list, prose_list};
 
+use crate::history::Step;
 use crate::offsets::LogEnd;
 
 /// Returns `broker 1` or `brokers 1 and 3`.
@@ -55,6 +56,14 @@ pub(crate) fn state(state: &PartitionState) -> String {
         }
     }
     parts.join(", ")
+}
+
+/// Returns the parts of a state that a file shows.
+pub(crate) fn seen_state(step: &Step) -> String {
+    let mut seen = step.state.clone();
+    seen.isr.retain(|_| step.seen.isr);
+    seen.elr.retain(|_| step.seen.elr);
+    state(&seen)
 }
 
 /// Returns a sentence with a capital letter at its start.

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use models::metadata::{BrokerState, PartitionState, Recovery};
-use models::terms::Choice;
 use models::terms::ids::{BrokerId, Brokers};
 
 use super::replay::Context;
-use super::{Broker, Change, ElectionRisk, EmptyLogCause, History, Partition, Reason, Source, Step, Stop, empty_state};
+use super::{
+    Broker, Change, ElectionRisk, EmptyLogCause, History, Partition, Reason, Seen, Source, Step, Stop, empty_state,
+};
 use crate::evidence::{LoggedState, Process, ProcessEvent, ReplicaEvent};
 use crate::judge::{self, DecisionContext, Input};
 use crate::record::Record;
@@ -28,6 +29,12 @@ impl History {
                 self.apply_logged(*time, record);
             }
         }
+        if self.control.has_zookeeper && !has_metadata {
+            self.release.observe_zookeeper();
+        }
+        self.drop_earlier_topics();
+        let processes = &self.processes;
+        let has_roles = |id: BrokerId| processes.get(&id).is_some_and(|process| process.has_state_changes);
         for topic in self.topics.values_mut() {
             // The latest line decides between topics of the same name.
             let logged_states = topic.partitions.values().flat_map(|partition| &partition.logged_states);
@@ -45,15 +52,45 @@ impl History {
                 partition
                     .logged_states
                     .retain(|(id, _), _| id.is_none() || *id == topic.id);
-                partition.add_logged_states(&self.release, min_isr);
+                partition.add_logged_states(&self.release, min_isr, &has_roles);
+                self.log.is_overtaken |= self.log.is_whole && partition.source == Source::Logs;
             }
             topic
                 .partitions
-                .retain(|_, partition| has_metadata || !partition.is_deleted());
+                .retain(|_, partition| has_metadata && partition.source != Source::Logs || !partition.is_deleted());
         }
         self.add_processes();
-        if !has_metadata && !replayed.is_empty() {
-            self.predict(replayed);
+        if !has_metadata {
+            self.flag_new_disks();
+        }
+    }
+
+    /// Drops the partitions that a whole metadata log lacks, unless a line from after its end names them.
+    fn drop_earlier_topics(&mut self) {
+        if !self.log.is_whole {
+            return;
+        }
+        let (end, removals) = (self.log.last, &self.removals);
+        for topic in self.topics.values_mut() {
+            topic.partitions.retain(|_, partition| {
+                let mut states = partition.logged_states.iter();
+                let is_newer = states.any(|((id, _), state)| {
+                    state.at.time.since(end) > -SKEW && id.is_some_and(|id| !removals.may_be_deleted(id))
+                });
+                is_newer || !partition.steps.is_empty()
+            });
+        }
+        self.topics
+            .retain(|_, topic| topic.id.is_some() || !topic.partitions.is_empty());
+    }
+
+    /// Takes note of the new disks in the logs of controllers.
+    fn flag_new_disks(&mut self) {
+        for (id, broker) in &self.brokers {
+            for (time, _) in broker.changes.iter().filter(|(_, change)| *change == Change::NewDisk) {
+                let partitions = self.topics.values_mut().flat_map(|topic| topic.partitions.values_mut());
+                partitions.for_each(|partition| partition.flag_new_disk_election(*id, *time));
+            }
         }
     }
 
@@ -98,71 +135,6 @@ impl History {
             _ => self.apply(record, &mut Context::at(time)),
         }
     }
-
-    /// Lets the model's controller decide the changes after the last state in a log. A controller logs the records of
-    /// brokers, but hardly any of partitions.
-    fn predict(&mut self, replayed: &[(Time, Record)]) {
-        let known = std::mem::take(&mut self.brokers);
-        let has_broker_logs = self.processes.values().any(|process| process.has_state_changes);
-        for (time, record) in replayed {
-            let crashed = |id: BrokerId| {
-                let mut changes = known.get(&id).into_iter().flat_map(|broker| &broker.changes);
-                let stop = changes.rfind(|(at, change)| at <= time && matches!(change, Change::Down(_)));
-                stop.is_some_and(|(_, change)| *change != Change::Down(Stop::Clean))
-            };
-            let has_new_disk = |id| {
-                known
-                    .get(&id)
-                    .is_some_and(|broker| broker.changes.contains(&(*time, Change::NewDisk)))
-            };
-            let (input, lacking) = match record {
-                Record::Fence(id) | Record::ShutDown(id) => (Some(Input::Leave(*id)), None),
-                Record::Register(new) if has_new_disk(new.id) => (Some(Input::Recover(new.id)), Some(new.id)),
-                Record::Register(new) => (crashed(new.id).then_some(Input::Recover(new.id)), None),
-                Record::Unfence(_) => (Some(Input::Check), None),
-                Record::Partition(change) if self.names.contains_key(&change.topic) && !has_broker_logs => (None, None),
-                Record::ClearElr(_) if !has_broker_logs => (None, None),
-                _ => continue,
-            };
-            self.apply(record, &mut Context::at(*time));
-            if let Some(input) = input {
-                self.decide_all(*time, &input, lacking, has_broker_logs);
-            }
-        }
-        self.brokers = known;
-    }
-
-    fn decide_all(&mut self, time: Time, input: &Input, lacking: Option<BrokerId>, has_broker_logs: bool) {
-        let decided = self.partition_entries().map(|entry| {
-            let last = entry.partition.steps.last().filter(|last| last.time <= time)?;
-            // A controller logs each unclean election.
-            let (mut state, _) = entry
-                .with_decision_context(&last.state, |context| context.decide(input))
-                .filter(|(_, choice)| *choice == Choice::Clean)?;
-            // No log of a controller has the return to the ISR. It usually follows within seconds.
-            if *input == Input::Check && !has_broker_logs {
-                let running = state.replicas.iter().copied().filter(|id| entry.is_acceptable(*id));
-                let proposal = Input::Propose(running.collect());
-                state = entry
-                    .with_decision_context(&state, |context| context.decide(&proposal))
-                    .map_or(state.clone(), |(state, _)| state);
-            }
-            let epochs = last.epochs.next(state.leader != last.state.leader);
-            let is_new = !judge::is_same(&state, &last.state);
-            is_new.then(|| Step::new(time, state, epochs, Reason::Input(input.clone())))
-        });
-        let decided: Vec<Option<Step>> = decided.collect();
-        let partitions = self.topics.values_mut().flat_map(|topic| topic.partitions.values_mut());
-        for (partition, step) in partitions.zip(decided) {
-            if let Some(id) = lacking {
-                partition.flag_new_disk_election(id, time);
-            }
-            if let Some(step) = step {
-                partition.push(step);
-                partition.source = Source::Model;
-            }
-        }
-    }
 }
 
 impl Partition {
@@ -187,18 +159,20 @@ impl Partition {
 
     /// Takes note of a new disk at a time that later steps may follow already.
     fn flag_new_disk_election(&mut self, id: BrokerId, time: Time) {
+        let is_replica = self.state().is_some_and(|state| state.replicas.contains(&id));
         let mut later = self.steps.iter_mut().filter(|step| step.time > time);
         match later.find(|step| step.state.isr.contains(&id)) {
             Some(step) if step.doubt.is_some() && step.state.leader == Some(id) => {
                 step.doubt = Some(ElectionRisk::Lacking(EmptyLogCause::NewDisk))
             }
             Some(_) => {}
-            None => self.mark(id, EmptyLogCause::NewDisk),
+            None if is_replica => self.mark(id, EmptyLogCause::NewDisk),
+            None => {}
         }
     }
 
-    /// Turns the states in log lines into steps.
-    fn add_logged_states(&mut self, release: &Release, min_isr: usize) {
+    /// Turns the states in log lines into steps. `has_roles` is true for a broker whose `state-change.log` is there.
+    fn add_logged_states(&mut self, release: &Release, min_isr: usize, has_roles: &dyn Fn(BrokerId) -> bool) {
         let mut logged_states: Vec<(u32, LoggedState)> = Vec::new();
         let mut all: Vec<_> = std::mem::take(&mut self.logged_states).into_iter().collect();
         all.sort_by_key(|((_, epoch), _)| *epoch);
@@ -221,11 +195,19 @@ impl Partition {
         for (partition, logged_state) in logged_states {
             let mut step = self.step_from_logged_state(&logged_state, release, min_isr);
             step.epochs.partition = partition;
+            self.mark_seen(&mut step, &logged_state);
+            step.doubt = step.doubt.or_else(|| self.doubt_by_elimination(&step, has_roles));
             let is_known = self.steps.last().is_some_and(|last| {
                 judge::is_same(&last.state, &step.state)
                     && (last.epochs.leader, last.state.recovery) == (step.epochs.leader, step.state.recovery)
             });
-            if !is_known {
+            if is_known {
+                self.epochs.partition = partition;
+                if let Some(last) = self.steps.last_mut() {
+                    last.seen.replicas |= step.seen.replicas;
+                    last.seen.isr |= step.seen.isr;
+                }
+            } else {
                 // A replica that is eligible from the moment at which it is added was left in the ELR before.
                 let is_added = |id: &BrokerId| {
                     self.state().is_some_and(|before| !before.adding.contains(id)) && step.state.adding.contains(id)
@@ -236,6 +218,43 @@ impl Partition {
                 self.source = Source::Logs;
             }
         }
+    }
+
+    /// Takes note of the parts of a step that its lines show.
+    fn mark_seen(&mut self, step: &mut Step, logged_state: &LoggedState) {
+        let fields = &logged_state.fields;
+        let had_replicas = self.steps.last().is_some_and(|last| last.seen.replicas);
+        // All replicas that run are in the first ISR.
+        let is_first = step.epochs.partition == 0 && fields.isr.is_some();
+        step.seen = Seen {
+            replicas: had_replicas || is_first || fields.replicas.is_some(),
+            isr: fields.isr.is_some(),
+            elr: fields.elr.is_some(),
+            change: !self.steps.is_empty() && step.epochs.partition <= self.epochs.partition.saturating_add(1),
+        };
+        if !(step.seen.change && step.seen.isr) && matches!(step.reason, Reason::Input(_)) {
+            step.reason = Reason::Unknown;
+        }
+        // A line that first shows the replicas, or their order, is no change of them.
+        let is_settled =
+            |step: &Step| step.record.is_none() && step.state.adding.is_empty() && step.state.removing.is_empty();
+        let is_same_set = self
+            .state()
+            .is_some_and(|last| judge::is_same_set(&last.replicas, &step.state.replicas));
+        if is_settled(step) && (!had_replicas || is_same_set) {
+            for earlier in self.steps.iter_mut().rev().take_while(|earlier| is_settled(earlier)) {
+                earlier.state.replicas.clone_from(&step.state.replicas);
+            }
+        }
+    }
+
+    /// Doubts an election after which another broker leads than the only eligible one, whose log has all its own terms.
+    fn doubt_by_elimination(&self, step: &Step, has_roles: &dyn Fn(BrokerId) -> bool) -> Option<ElectionRisk> {
+        let before = &self.steps[self.last_led(self.steps.len())?];
+        let (old, new) = before.state.leader.zip(step.state.leader)?;
+        let was_alone =
+            before.seen.isr && before.seen.elr && before.state.isr[..] == [old] && before.state.elr.is_empty();
+        (was_alone && new != old && has_roles(old)).then_some(ElectionRisk::Unclean)
     }
 
     fn step_from_logged_state(&self, logged_state: &LoggedState, release: &Release, min_isr: usize) -> Step {
@@ -254,7 +273,7 @@ impl Partition {
             acceptable: &acceptable,
             registration: &|_| Some(Broker::new(BrokerState::Unfenced).registration()),
         };
-        // The model fills in the fields that the line lacks.
+        // The model bounds the fields that the line lacks. `Step::seen` keeps them out of all statements.
         let is_out = |id: &BrokerId| {
             fields
                 .isr

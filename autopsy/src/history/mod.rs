@@ -1,11 +1,14 @@
 //! The brokers and partitions of a real cluster over time.
 
 mod broker;
+mod control;
 mod infer;
 mod partition;
+mod present;
+mod removal;
 mod replay;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use models::metadata::PartitionState;
@@ -16,10 +19,14 @@ use sim_tools::tools::TopicId;
 use crate::evidence::Process;
 use crate::file_kind::{FileKind, METADATA};
 use crate::judge::{DecisionContext, Input};
+use crate::record::Record;
 use crate::release::Release;
 use crate::time::Time;
 pub(crate) use broker::{Broker, Change, Stop};
-pub(crate) use partition::{ElectionRisk, EmptyLogCause, Finding, Partition, Reason, Source, Step, empty_state};
+pub(crate) use control::{ControlPlane, OlderLog, QuorumStatus, Silence};
+pub(crate) use partition::{ElectionRisk, EmptyLogCause, Finding, Partition, Reason, Seen, Source, Step, empty_state};
+pub(crate) use present::Activity;
+pub(crate) use removal::{Removals, RetentionChange, Stray};
 
 /// The topic settings that affect elections.
 pub(crate) const MIN_ISR: &str = "min.insync.replicas";
@@ -32,6 +39,9 @@ pub struct History {
     pub(crate) release: Release,
     pub(crate) brokers: BTreeMap<BrokerId, Broker>,
     pub(crate) processes: BTreeMap<BrokerId, Process>,
+    pub(crate) control: ControlPlane,
+    /// The brokers that a table shows to run.
+    pub(crate) running: BTreeSet<BrokerId>,
     pub(crate) topics: BTreeMap<String, Topic>,
     pub(crate) names: BTreeMap<TopicId, String>,
     /// The number of topics that were ever added.
@@ -41,8 +51,7 @@ pub struct History {
     pub(crate) configured: Settings,
     /// The times at which another controller became active.
     pub(crate) failovers: Vec<Time>,
-    /// The latest deletions of topics, with the names for an answer.
-    pub(crate) deletions: Vec<(Time, String)>,
+    pub(crate) removals: Removals,
     /// The number of files of each kind.
     pub(crate) files: BTreeMap<FileKind, usize>,
     /// Problems of single files, each with the rest of a sentence that starts with the file.
@@ -67,6 +76,12 @@ pub(crate) struct MetadataLog {
     pub epoch: i32,
     /// Whether the state has all records so far. Only then are changes judged.
     pub is_whole: bool,
+    /// Whether another file has a state that the log has not reached.
+    pub is_overtaken: bool,
+    /// Whether the files that are watched have disappeared.
+    pub is_unreadable: bool,
+    /// The records of the transaction that has not ended.
+    pub transaction: Option<Vec<(i64, Record)>>,
     /// The first ranges of offsets that neither a segment nor a snapshot has.
     pub gaps: Vec<(i64, i64)>,
     /// The number of changes that were judged, and of those that no rule allows or that have a known defect.
@@ -108,6 +123,8 @@ pub(crate) struct Topic {
     pub settings: Settings,
     /// The settings in a table of topics. They include those of the configuration files.
     pub shown: Settings,
+    /// The last change of its retention after its creation.
+    pub retention: Option<RetentionChange>,
     pub partitions: BTreeMap<u32, Partition>,
     /// Whether the snapshot that is being loaded has not named it yet.
     pub is_stale: bool,
@@ -165,11 +182,16 @@ impl History {
         self.topics.get_mut(name).expect("it was added")
     }
 
-    /// Returns a partition that another file than the metadata log names. A whole metadata log has all that exist.
+    /// Returns a partition that a log line names. It may be newer than the copy of the metadata log.
+    pub(crate) fn partition_in_line(&mut self, topic: &str, index: u32) -> &mut Partition {
+        self.topic(topic).partitions.entry(index).or_default()
+    }
+
+    /// Returns a partition that a file without a time names. A whole metadata log has all that exist.
     pub(crate) fn partition_named_in_file(&mut self, topic: &str, index: u32) -> Option<&mut Partition> {
         match self.log.is_whole {
             true => self.topics.get_mut(topic)?.partitions.get_mut(&index),
-            false => Some(self.topic(topic).partitions.entry(index).or_default()),
+            false => Some(self.partition_in_line(topic, index)),
         }
     }
 
@@ -192,11 +214,12 @@ impl History {
     }
 
     /// Returns the name of a topic for an answer.
-    fn label(&self, name: &str, topic: &Topic) -> String {
+    pub(crate) fn label(&self, name: &str) -> String {
         let is_of_kafka = ["__consumer_offsets", "__transaction_state", "__share_group_state"].contains(&name);
-        match self.is_anonymous && !is_of_kafka {
-            true => format!("topic{}", topic.number),
-            false => name.to_owned(),
+        match self.topics.get(name) {
+            _ if !self.is_anonymous || is_of_kafka => name.to_owned(),
+            Some(topic) => format!("topic{}", topic.number),
+            None => "topic".to_owned(),
         }
     }
 
@@ -214,17 +237,12 @@ impl History {
     pub(crate) fn count(&self, kinds: &[FileKind]) -> usize {
         kinds.iter().filter_map(|kind| self.files.get(kind)).sum()
     }
-
-    /// Whether a broker is unfenced and not in controlled shutdown. `None` if the files do not show it.
-    pub(crate) fn is_up(&self, id: BrokerId) -> Option<bool> {
-        self.brokers.get(&id).map(Broker::is_active)
-    }
 }
 
 impl PartitionEntry<'_> {
     /// Returns the name of the topic for an answer.
     pub fn topic_label(&self) -> String {
-        self.history.label(self.topic_name, self.topic)
+        self.history.label(self.topic_name)
     }
 
     /// Returns the name of the partition for an answer.
@@ -256,15 +274,18 @@ impl PartitionEntry<'_> {
 
     /// Whether the broker of a replica can become the leader. Kafka: `ReplicationControlManager.LeaderAcceptor`.
     pub fn is_acceptable(&self, id: BrokerId) -> bool {
-        match self.history.brokers.get(&id) {
-            Some(broker) => broker.is_active() && !self.has_failed_directory(id),
+        match self.history.is_up(id) {
+            Some(is_up) => is_up && !self.has_failed_directory(id),
             // Without any record of the broker, an ISR with a leader shows that it runs.
             None => (self.partition.state()).is_some_and(|state| state.leader.is_some() && state.isr.contains(&id)),
         }
     }
 
-    /// Whether the metadata has a replica in a directory that its broker has not online.
+    /// Whether a replica is in a directory that its broker has not online.
     pub fn has_failed_directory(&self, id: BrokerId) -> bool {
+        if self.partition.passed_over.contains(&id) {
+            return true;
+        }
         let broker = self.history.brokers.get(&id);
         let directory = self.partition.directory(id);
         broker

@@ -8,7 +8,7 @@ use models::terms::{LeaderEpoch, PartitionEpoch};
 use sim_tools::tools::TopicId;
 
 use crate::bounded;
-use crate::evidence::{LoggedState, Replica};
+use crate::evidence::{Latest, LoggedState, Replica, Trim};
 use crate::judge::Input;
 use crate::record::{DirectoryId, Epochs};
 use crate::time::Time;
@@ -21,8 +21,6 @@ pub(crate) enum Source {
     /// Changes in a metadata log that lacks the state before them.
     Fragment,
     Logs,
-    /// The model's controller has decided it from the events of brokers.
-    Model,
     Table,
 }
 
@@ -57,6 +55,25 @@ pub(crate) enum EmptyLogCause {
     Removed,
 }
 
+/// The parts of a state that a file shows. The others only bound the search, and no answer states them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Seen {
+    pub replicas: bool,
+    pub isr: bool,
+    pub elr: bool,
+    /// Whether no state is missing between the step before and this one.
+    pub change: bool,
+}
+
+impl Seen {
+    pub const ALL: Self = Self {
+        replicas: true,
+        isr: true,
+        elr: true,
+        change: true,
+    };
+}
+
 /// A state of a partition.
 #[derive(Clone, Debug)]
 pub(crate) struct Step {
@@ -64,6 +81,7 @@ pub(crate) struct Step {
     /// The offset in the metadata log.
     pub record: Option<i64>,
     pub state: PartitionState,
+    pub seen: Seen,
     pub epochs: Epochs,
     pub reason: Reason,
     pub doubt: Option<ElectionRisk>,
@@ -79,6 +97,7 @@ impl Step {
             time,
             record: None,
             state,
+            seen: Seen::ALL,
             epochs,
             reason,
             doubt: None,
@@ -113,6 +132,14 @@ pub(crate) struct Partition {
     /// The current epochs. A change of directories raises them without a step.
     pub epochs: Epochs,
     pub source: Source,
+    /// Whether a table of topics shows the last state.
+    pub is_in_table: bool,
+    /// Whether a table shows trouble that the metadata log has only as an earlier state.
+    pub is_disputed: bool,
+    /// The eligible replicas that do not lead although a table shows that their brokers run.
+    pub passed_over: Brokers,
+    /// The last rise of the start offset.
+    pub start: Latest<(u64, Trim)>,
     /// The leader epoch after which the metadata log has all elections.
     pub covered_after: Option<u32>,
     /// The directories in the order of the replicas.

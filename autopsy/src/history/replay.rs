@@ -8,8 +8,8 @@ use models::terms::{Choice, UncleanElection};
 use sim_tools::tools::TopicId;
 
 use super::{
-    Broker, Change, ElectionRisk, EmptyLogCause, Finding, History, Partition, PartitionEntry, Reason, Source, Step,
-    Stop, empty_state,
+    Broker, Change, ElectionRisk, EmptyLogCause, Finding, History, Partition, PartitionEntry, Reason, RetentionChange,
+    Source, Step, Stop, empty_state,
 };
 use crate::bounded::push_latest;
 use crate::judge::{self, DecisionCheck, DecisionContext, Input};
@@ -56,7 +56,8 @@ impl History {
         if log.start.is_none() {
             (log.start, log.is_whole) = (Some((batch.first, batch.time)), true);
         }
-        if batch.first > log.next {
+        let has_gap = batch.first > log.next;
+        if has_gap {
             log.is_whole = false;
             if log.gaps.len() < GAPS_MAX {
                 log.gaps.push((log.next, batch.first));
@@ -67,9 +68,20 @@ impl History {
         }
         let from = std::mem::replace(&mut log.next, batch.end);
         (log.epoch, log.last) = (log.epoch.max(batch.epoch), log.last.max(batch.time));
-        let records = || batch.records.iter().filter(|(offset, _)| *offset >= from);
+        // The end of a transaction may be in the gap.
+        let mut committed = log.transaction.take_if(|_| has_gap).unwrap_or_default();
+        for (offset, record) in batch.records.into_iter().filter(|(offset, _)| *offset >= from) {
+            match (&record, &mut log.transaction) {
+                (Record::BeginTransaction, _) => log.transaction = Some(Vec::new()),
+                (Record::EndTransaction, _) => committed.extend(log.transaction.take().unwrap_or_default()),
+                (Record::AbortTransaction, _) => log.transaction = None,
+                (_, Some(open)) => open.push((offset, record)),
+                (_, None) => committed.push((offset, record)),
+            }
+        }
+        let records = || committed.iter();
         let mut context = Context::at(batch.time);
-        context.is_split = batch.records.len() >= RECORDS_OF_SPLIT;
+        context.is_split = committed.len() >= RECORDS_OF_SPLIT;
         for (_, record) in records() {
             context.leaving.extend(record.leaving());
             if let Record::Unfence(id) = record {
@@ -103,7 +115,7 @@ impl History {
         self.names
             .retain(|id, name| self.topics.get(name).is_some_and(|topic| topic.id == Some(*id)));
         let log = &mut self.log;
-        log.next = end.unwrap_or(log.next);
+        (log.next, log.transaction) = (end.unwrap_or(log.next), None);
         log.start.get_or_insert((log.next, time));
         (log.last, log.is_whole) = (log.last.max(time), true);
     }
@@ -132,18 +144,12 @@ impl History {
             Record::Controller(level) => self.release.of_controller = Some(*level),
             Record::Feature(name, level) => self.release.observe_feature(name, *level),
             Record::Topic(name, id) => self.add_topic(name, *id, context),
-            Record::RemoveTopic(id) => {
-                let name = self.names.remove(id).unwrap_or_default();
-                if let Some(topic) = self.topics.get(&name).filter(|topic| topic.id == Some(*id)) {
-                    let deletion = (context.time, self.label(&name, topic));
-                    push_latest(&mut self.deletions, deletion, EVENTS_MAX);
-                    self.topics.remove(&name);
-                }
-            }
+            Record::RemoveTopic(id) => self.remove_topic(*id, context),
             Record::Config { topic, name, value } => match topic {
-                Some(topic) => self.topic(topic).settings.set(name, value.as_deref()),
+                Some(topic) => self.configure(topic, name, value.as_deref(), context),
                 None => self.defaults.set(name, value.as_deref()),
             },
+            Record::BeginTransaction | Record::EndTransaction | Record::AbortTransaction => {}
             Record::ClearElr(topic) => self.clear_elr(topic.as_deref(), context),
             Record::Partition(record) => match record.epochs {
                 Some(epochs) => self.apply_partition_record(record, epochs, context),
@@ -160,6 +166,58 @@ impl History {
         }
         topic.is_stale = false;
         topic.created = context.record.map(|_| context.time).or(topic.created);
+    }
+
+    fn remove_topic(&mut self, id: TopicId, context: &Context) {
+        self.removals.add_deleted(id);
+        let name = self.names.remove(&id).unwrap_or_default();
+        if self.topics.get(&name).is_some_and(|topic| topic.id == Some(id)) {
+            let deletion = (context.time, self.label(&name));
+            push_latest(&mut self.removals.topics, deletion, EVENTS_MAX);
+            self.topics.remove(&name);
+        }
+    }
+
+    fn configure(&mut self, topic: &str, name: &str, value: Option<&str>, context: &Context) {
+        let topic = self.topic(topic);
+        topic.settings.set(name, value);
+        let is_change = context.record.is_some() && topic.created != Some(context.time);
+        if let Some(value) = value.filter(|_| is_change && RetentionChange::is_about(name)) {
+            topic.retention = Some(RetentionChange {
+                time: context.time,
+                name: name.to_owned(),
+                value: value.to_owned(),
+            });
+        }
+    }
+
+    /// Compares the directory ids on the disks of brokers that are down with those of their registrations.
+    pub(crate) fn compare_directories(&mut self) {
+        let mut replaced = Vec::new();
+        for (id, process) in &self.processes {
+            let on_disk = &process.directories;
+            let Some(broker) = self.brokers.get(id).filter(|broker| !broker.directories.is_empty()) else {
+                continue;
+            };
+            let is_down = self.activity(*id).known().is_none_or(|activity| activity.is_down());
+            if !is_down || on_disk.iter().all(|directory| broker.directories.contains(directory)) {
+                continue;
+            }
+            let has_all = on_disk.len() >= broker.directories.len();
+            let is_replaced = |directory: &DirectoryId| has_all && !on_disk.contains(directory);
+            let are_all_replaced = broker.directories.iter().all(is_replaced);
+            replaced.extend(are_all_replaced.then_some(*id));
+            for partition in self.topics.values_mut().flat_map(|topic| topic.partitions.values_mut()) {
+                let directory = partition.directory(*id).filter(|directory| directory.is_real());
+                let is_replica = partition.state().is_some_and(|state| state.replicas.contains(id));
+                if is_replica && directory.as_ref().map_or(are_all_replaced, is_replaced) {
+                    partition.mark(*id, EmptyLogCause::NewDisk);
+                }
+            }
+        }
+        for id in replaced {
+            self.processes.entry(id).or_default().has_new_disk = true;
+        }
     }
 
     fn mark_new_disk(&mut self, id: BrokerId) {

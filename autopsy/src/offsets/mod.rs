@@ -10,8 +10,9 @@ use std::collections::BTreeMap;
 use models::terms::ids::BrokerId;
 use serde::Serialize;
 
-use crate::history::{ElectionRisk, EmptyLogCause, PartitionEntry};
+use crate::history::{ElectionRisk, EmptyLogCause, PartitionEntry, Step};
 use crate::time::{MINUTE, Time};
+pub(crate) use replica::LogEnd;
 use replica::{DropCause, ReplicaHistory, Term};
 
 /// The time after the change of a directory in which its copy may still be behind.
@@ -68,14 +69,6 @@ pub enum Certainty {
     Lost,
 }
 
-/// The log end offset of a replica, or a lower bound of it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct LogEnd {
-    pub offset: u64,
-    /// False for a lower bound.
-    pub is_exact: bool,
-}
-
 /// Records that one election has replaced.
 #[derive(Clone, Debug)]
 pub(crate) struct Loss {
@@ -127,6 +120,17 @@ impl<'h> Logs<'h> {
 
     /// Returns the current end of the log of a replica, if a file bears on it.
     pub fn end(&self, id: BrokerId) -> Option<LogEnd> {
+        if self.entry.partition.lack(id) == Some(EmptyLogCause::NewDisk) && self.entry.history.is_up(id) != Some(true) {
+            return Some(LogEnd {
+                offset: 0,
+                is_exact: true,
+            });
+        }
+        self.last_end(id)
+    }
+
+    /// Returns the end of a log in its last observation, also if its disk was replaced since.
+    fn last_end(&self, id: BrokerId) -> Option<LogEnd> {
         let open = &self.walks.get(&id)?.open;
         // Records that a later leader has replaced do not count.
         let replaced = self
@@ -145,23 +149,36 @@ impl<'h> Logs<'h> {
         self.walks.keys().filter_map(|id| Some((*id, self.end(*id)?)))
     }
 
-    /// Returns the end of the most complete log, which is that of the last leader.
+    /// Returns the last leader, if no later election can be missing from the files.
+    pub fn last_leader(&self) -> Option<BrokerId> {
+        let (partition, state) = (self.entry.partition, self.entry.state_now().known()?);
+        let at = partition.last_led(partition.steps.len());
+        let is_last =
+            |at: &usize| partition.steps[at + 1..].iter().all(|step| step.seen.change) || self.entry.has_all_roles();
+        let leader = at.filter(is_last).and_then(|at| partition.steps[at].state.leader);
+        leader.or_else(|| state.last_known_elr.first().copied())
+    }
+
+    /// Returns the end of all records of the partition, which is that of the log of the last leader before any damage.
     pub fn longest(&self) -> LogEnd {
-        let partition = self.entry.partition;
-        let leader = partition
-            .last_led(partition.steps.len())
-            .and_then(|at| partition.steps[at].state.leader);
-        let leader = leader.or_else(|| partition.state()?.last_known_elr.first().copied());
-        let offset = self
-            .ends()
-            .map(|(_, end)| end.offset)
-            .chain(self.starts.values().next_back().copied())
-            .max()
-            .unwrap_or(0);
-        let is_exact = leader
-            .and_then(|id| self.end(id))
-            .is_some_and(|end| end.is_exact && end.offset == offset);
+        let before_damage = |id: &BrokerId| self.walks.get(id)?.end_before_deficit().or(self.last_end(*id));
+        let ends = self.walks.keys().filter_map(before_damage).map(|end| end.offset);
+        let offset = ends.chain(self.starts.values().next_back().copied()).max().unwrap_or(0);
+        let of_leader = self.last_leader().as_ref().and_then(before_damage);
+        let is_exact = of_leader.is_some_and(|end| end.is_exact && end.offset == offset);
         LogEnd { offset, is_exact }
+    }
+
+    /// Whether the files show the exact ends of all replicas, and none is beyond that of this one.
+    pub fn is_longest(&self, id: BrokerId) -> bool {
+        let Some((state, own)) = self.entry.partition.state().zip(self.end(id)) else {
+            return false;
+        };
+        let is_shorter = |other: &BrokerId| {
+            self.end(*other)
+                .is_some_and(|end| end.is_exact && end.offset <= own.offset)
+        };
+        state.replicas.iter().all(is_shorter)
     }
 
     /// Returns the first exact end of a replica at or after a time.
@@ -179,7 +196,35 @@ impl<'h> Logs<'h> {
 
     /// Whether the disk of a replica has lost records that it has not fetched again.
     pub fn has_shrunk(&self, id: BrokerId) -> bool {
-        self.walks.get(&id).is_some_and(ReplicaHistory::has_deficit)
+        self.walks.get(&id).is_some_and(ReplicaHistory::has_deficit) || self.is_outgrown(id)
+    }
+
+    /// Whether another replica has records that the log of an eligible replica must have had.
+    fn is_outgrown(&self, id: BrokerId) -> bool {
+        let partition = self.entry.partition;
+        let is_on_disk = partition
+            .replicas
+            .get(&id)
+            .is_some_and(|replica| replica.data_end.is_some());
+        let Some(own) = self.end(id).filter(|end| end.is_exact && is_on_disk) else {
+            return false;
+        };
+        let is_last_leader = self.last_leader() == Some(id);
+        // A follower has only what its leader had, unless it has kept records of an earlier leader.
+        let is_of_leader = |other: BrokerId| {
+            let mut terms = partition.steps.iter().rev().filter(|step| step.state.leader.is_some());
+            let first = terms.by_ref().take_while(|step| step.state.leader == Some(id)).last();
+            let is_only_leader = first.is_some_and(|step| step.epochs.leader == 0);
+            let start = first.and_then(|step| self.starts.get(&step.epochs.leader));
+            is_only_leader || start.is_some_and(|start| *start > own.offset || self.walks[&other].open.epoch.is_some())
+        };
+        self.walks
+            .iter()
+            .filter(|(other, _)| **other != id)
+            .any(|(other, walk)| {
+                let end = self.last_end(*other).map_or(0, |end| end.offset);
+                walk.open.committed.min(end) > own.offset || is_last_leader && end > own.offset && is_of_leader(*other)
+            })
     }
 
     /// Returns the losses in the order of their elections.
@@ -258,18 +303,24 @@ impl<'h> Logs<'h> {
             .starts
             .iter()
             .any(|(other, earlier)| Some(*other) > term.epoch && *other < epoch && *earlier <= start);
+        // A doubtful election in between may have replaced the records, if no file has its start.
+        let is_unclear = |step: &&Step| {
+            let other = step.epochs.leader;
+            Some(other) > term.epoch && other < epoch && !self.starts.contains_key(&other)
+        };
+        let is_replaced_earlier = is_replaced_earlier
+            || partition
+                .steps
+                .iter()
+                .filter(is_unclear)
+                .any(|step| step.doubt.is_some());
         // The files of a broker can lack a term, or end before it.
-        let is_hidden = |step: &crate::history::Step| {
+        let is_hidden = |step: &Step| {
             let is_later =
                 Some(step.epochs.leader) > term.epoch && term.until.is_none_or(|until| step.epochs.leader < until);
             is_later && (step.state.leader == Some(id) || step.epochs.leader >= epoch && step.state.isr.contains(&id))
         };
-        let has_server_log = self
-            .entry
-            .history
-            .processes
-            .get(&id)
-            .is_some_and(|process| process.has_server_log);
+        let has_server_log = self.entry.history.has_server_log(id);
         let is_proven = match term.until {
             Some(_) => self.doubt(epoch).is_some() || term.is_logged && !has_server_log,
             None => partition.replicas[&id].epochs.is_some() || self.entry.history.is_up(id) == Some(false),
@@ -302,8 +353,12 @@ impl<'h> Logs<'h> {
     /// Returns the leader before an election, with its last term before it.
     fn previous(&self, loss: &Loss) -> Option<(BrokerId, Option<&Term>)> {
         let partition = self.entry.partition;
-        let step = &partition.steps[partition.last_led(loss.step?)?];
-        let id = step.state.leader?;
+        let (election, at) = (loss.step?, partition.last_led(loss.step?)?);
+        let is_next = partition.steps[at + 1..=election].iter().all(|step| step.seen.change);
+        let id = partition.steps[at]
+            .state
+            .leader
+            .filter(|_| is_next || self.entry.has_all_roles())?;
         let mut terms = self
             .walks
             .get(&id)
@@ -318,9 +373,9 @@ impl<'h> Logs<'h> {
     fn classified(&self, mut loss: Loss) -> Loss {
         let from = loss.from.unwrap_or(0);
         // Only the previous leader has all records.
-        loss.to.is_exact &= self
-            .previous(&loss)
-            .is_none_or(|(id, _)| loss.holders.get(&id) == Some(&loss.to));
+        let previous = self.previous(&loss).map(|(id, _)| id);
+        let previous = previous.or(loss.leader.filter(|_| loss.disk == Some(DropCause::Swap)));
+        loss.to.is_exact &= previous.is_some_and(|id| loss.holders.get(&id) == Some(&loss.to));
         let missed = self
             .walks
             .iter()
@@ -345,7 +400,7 @@ impl<'h> Logs<'h> {
             (Some(DropCause::ShorterLog), None) => Cause::ShorterLog,
             (_, Some(doubt)) => self.cause(doubt, &loss),
             (_, None) if loss.missed.is_some() => Cause::MissedDeposition,
-            (_, None) if loss.step.is_some() || self.is_covered(loss.epoch) => Cause::CleanElection,
+            (_, None) if self.is_seen_clean(&loss) || self.is_covered(loss.epoch) => Cause::CleanElection,
             (_, None) => Cause::Unknown,
         };
         loss.certainty = match loss.cause {
@@ -354,6 +409,12 @@ impl<'h> Logs<'h> {
             _ => Certainty::Lost,
         };
         loss
+    }
+
+    /// Whether the files would have shown it if an election was unclean. Only the controller and the new leader log that.
+    fn is_seen_clean(&self, loss: &Loss) -> bool {
+        let step = loss.step.map(|at| &self.entry.partition.steps[at]);
+        step.is_some_and(|step| step.record.is_some() && self.entry.history.log.is_whole || self.entry.has_all_roles())
     }
 
     /// Whether the metadata log has had the election of an epoch. Its step is dropped in time only if it was clean.
@@ -400,10 +461,7 @@ impl<'h> Logs<'h> {
             .zip(loss.from)
             .is_some_and(|(term, from)| term.is_exact() && term.end <= from && loss.cause != Cause::EmptyDisk);
         // A swap of directories is in `server.log`.
-        let is_logged = loss
-            .leader
-            .and_then(|id| self.entry.history.processes.get(&id))
-            .is_some_and(|process| process.has_server_log);
+        let is_logged = loss.leader.is_some_and(|id| self.entry.history.has_server_log(id));
         if is_harmless || loss.cause == Cause::ShorterLog || loss.cause == Cause::MovedDirectory && is_logged {
             return None;
         }

@@ -3,11 +3,19 @@
 use models::terms::ids::BrokerId;
 
 use crate::evidence::{ProcessEvent, Replica, ReplicaEvent, Role};
-use crate::history::{PartitionEntry, Step};
+use crate::history::{Activity, PartitionEntry, Step};
 use crate::time::{SECOND, Time};
 
 /// The time by which a log line may precede the record that caused it, because clocks differ.
 const SKEW: i64 = 2 * SECOND;
+
+/// The log end offset of a replica, or a lower bound of it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LogEnd {
+    pub offset: u64,
+    /// False for a lower bound.
+    pub is_exact: bool,
+}
 
 /// The time in which a replica leads or follows in one leader epoch.
 #[derive(Clone, Copy, Debug, Default)]
@@ -81,11 +89,7 @@ pub(super) struct ReplicaHistory {
 impl ReplicaHistory {
     /// Walks through all evidence of a replica. Returns `None` if it is of an earlier topic of the same name.
     pub fn of(entry: PartitionEntry<'_>, id: BrokerId, replica: &Replica) -> Option<Self> {
-        let has_server_log = entry
-            .history
-            .processes
-            .get(&id)
-            .is_some_and(|process| process.has_server_log);
+        let has_server_log = entry.history.has_server_log(id);
         let is_current = |time: Time| {
             entry.history.has_local_times || entry.topic.created.is_none_or(|created| time.since(created) >= -SKEW)
         };
@@ -260,13 +264,7 @@ impl ReplicaHistory {
         let leads = next.map_or(steps.is_empty() && cut.way == DropCause::Swap, |step| {
             step.state.leader == Some(id)
         });
-        if leads
-            && !entry
-                .history
-                .processes
-                .get(&id)
-                .is_some_and(|process| process.has_state_changes)
-        {
+        if leads && !entry.history.has_state_changes(id) {
             let epochs = (cut.epochs.0, next.map(|step| step.epochs.leader));
             self.cuts.push(DroppedRecords { epochs, ..cut });
             self.deficit = None;
@@ -296,8 +294,20 @@ impl ReplicaHistory {
                 .is_some_and(|(step, time)| time >= step.time);
         open.is_final &= has_stopped || entry.partition.state().is_none_or(|state| state.leader.is_none());
         if let Some(end) = replica.data_end {
-            (open.end, open.is_final) = (end, true);
+            // The copy of a log that is in use can be older than the other files.
+            let is_at_rest = entry.history.activity(id).known().is_none_or(Activity::is_down);
+            let is_short = end < open.end.max(replica.checkpoint.unwrap_or(0));
+            match (is_short, is_at_rest) {
+                (true, true) => {
+                    open.raise(replica.checkpoint.filter(|_| self.cuts.is_empty()).unwrap_or(0));
+                    self.exact(entry.history.end(), end, Some(DropCause::ShorterLog));
+                    self.open.is_final = true;
+                }
+                (true, false) => {}
+                (false, _) => (open.end, open.is_final) = (end, true),
+            }
         }
+        let open = &mut self.open;
         // The checkpoint is written every five seconds, so it can be older than a truncation.
         let is_outdated = open.is_final
             || self
@@ -315,6 +325,14 @@ impl ReplicaHistory {
         open.epoch = open
             .epoch
             .max(replica.epochs.iter().flatten().map(|(epoch, _)| *epoch).max());
+    }
+
+    /// Returns the end that the log had before its disk lost records.
+    pub fn end_before_deficit(&self) -> Option<LogEnd> {
+        self.deficit.map(|cut| LogEnd {
+            offset: cut.before.end,
+            is_exact: cut.before.is_final,
+        })
     }
 
     /// Whether its disk has lost records that it has not fetched again.

@@ -6,7 +6,7 @@ use std::path::Path;
 use sim_tools::tools::pasted;
 
 use super::files::{decoded, head, is_utf16, name, partition};
-use super::{dump, segment};
+use super::{dump, log_event, quorum, segment};
 use crate::file_kind::FileKind;
 use crate::time::Timestamp;
 
@@ -24,6 +24,11 @@ pub(crate) fn kind(path: &Path) -> io::Result<Option<FileKind>> {
         return Ok(None);
     }
     let bytes = head(path)?;
+    // A segment without a whole header is that of a log that ends at its base offset.
+    let is_of_partition = partition(path.parent().map_or("", name)).is_some();
+    if is_of_partition && segment::base_offset(path).is_some() && bytes.len() < segment::HEADER_BYTES {
+        return Ok(Some(FileKind::Data));
+    }
     if !is_utf16(&bytes) && segment::Header::of(&bytes).is_some() {
         // A topic's own records may look like those of the metadata log.
         let folder = path.parent().map_or("", name);
@@ -45,6 +50,9 @@ fn text_kind(path: &Path, text: &str) -> Option<FileKind> {
     if name(path).starts_with("meta.properties") {
         return Some(FileKind::Identity);
     }
+    if text.starts_with('{') && text.contains("\"leaderEpoch\"") && text.contains("\"votedId\"") {
+        return Some(FileKind::QuorumState);
+    }
     let is_quorum =
         |line: &str| line.starts_with("HighWatermark:") || line.starts_with("NodeId") && line.contains("LogEndOffset");
     if lines().any(is_quorum) {
@@ -60,6 +68,9 @@ fn text_kind(path: &Path, text: &str) -> Option<FileKind> {
     // A tool can log warnings before its table, and a line of a controller can resemble a row.
     match pasted::has_topics(text, 200) && (!is_log || text.contains("Isr:")) {
         true => Some(FileKind::Topics),
+        false if quorum::silence(text).is_some() && lines().all(|text| log_event::writer(text).is_none()) => {
+            Some(FileKind::Timeout)
+        }
         false => is_log.then_some(FileKind::Log),
     }
 }

@@ -25,6 +25,9 @@ impl Error {
     pub fn help(&self) -> &'static str {
         match self {
             Self::NoKnownFile(_, Some(_)) => "unpack it; only zip, tar and gzip are read as they are",
+            Self::Unreadable(_, why) if why.kind() == std::io::ErrorKind::InvalidData => {
+                "copy the file again, unchanged"
+            }
             Self::TwoClusters(..) => "give the files of one cluster at a time",
             Self::NoSegment => "give the folder __cluster_metadata-0 of a running controller or broker",
             Self::Unreadable(..) | Self::NoKnownFile(..) | Self::NoPartition => {

@@ -1,4 +1,4 @@
-//! Recognises the log lines of brokers and controllers that bear on partitions. Each kind of line is one row.
+//! Recognises the log lines of brokers and controllers that bear on an answer. Each kind of line is one row.
 
 use std::sync::LazyLock;
 
@@ -7,56 +7,13 @@ use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
+use super::log_event::{Line, LogEvent, PartitionName, one, writer};
+use super::process_line::{error, exception, life, old_life, phase, quorum_state};
 use super::words::{after, broker, first_word, list, value, word};
-use crate::evidence::{ProcessEvent, ReplicaEvent, Role};
+use super::zookeeper_line::{zookeeper_change, zookeeper_removal};
+use crate::evidence::{Phase, ProcessEvent, ReplicaEvent, Role, Trim};
 use crate::history::{MIN_ISR, UNCLEAN};
 use crate::record::{DirectoryId, Epochs, PartitionRecord, Record, RegisterBrokerRecord};
-
-/// The content of a log line.
-#[derive(Debug)]
-pub(super) enum LogEvent<'l> {
-    /// The line has only the id of its process.
-    Identity,
-    /// An observation of the replica of a partition.
-    Replica(&'l str, ReplicaEvent),
-    /// The topic id of a partition that the broker starts to host.
-    Topic(&'l str, TopicId),
-    /// The state of a partition, in whole or in part.
-    State(PartitionName<'l>, Epochs, Box<PartitionChange>),
-    /// The next leader epoch of the partition starts with an unclean election.
-    Recovering(&'l str),
-    Life(ProcessEvent),
-    /// The broker epoch with which this process has registered.
-    Registered(i64),
-    /// A record that a controller replays, with the broker epoch that it names.
-    Replayed(Record, i64),
-    /// The controller fences this broker because its session has timed out.
-    Expired(BrokerId),
-    /// The controller allows this broker to shut down.
-    Released(BrokerId),
-    ControllerStarts,
-    Release(&'l str),
-    Cluster(&'l str),
-    /// The time in UTC at which the line was written.
-    Now(i64),
-    /// A setting in the configuration file of the process.
-    Setting(&'static str, &'l str),
-}
-
-/// The name of a partition in a line.
-#[derive(Debug)]
-pub(super) enum PartitionName<'l> {
-    Named(&'l str, Option<TopicId>),
-    Id(TopicId, u32),
-}
-
-/// The parts of a line.
-#[derive(Clone, Copy)]
-struct Line<'l> {
-    whole: &'l str,
-    before: &'l str,
-    rest: &'l str,
-}
 
 type Parser = for<'l> fn(Line<'l>) -> Option<Vec<LogEvent<'l>>>;
 
@@ -73,7 +30,8 @@ const KINDS: &[(&str, Parser)] = &[
     ("Completed load of Log(dir=", loaded),
     ("Created log for partition ", created),
     ("Log for partition ", |line| replica(first_word(line.rest), ReplicaEvent::Deleted).filter(|_| line.rest.contains("renamed to"))),
-    ("Found stray log dir Log(dir=", |line| replica(folder(line.rest)?, ReplicaEvent::Deleted)),
+    ("Found stray log dir Log(dir=", stray),
+    ("] Incremented log start offset to ", trimmed),
     ("Attempting to recover abandoned future log for ", swapped),
     ("] Truncating to offset ", |line| of_log(line, ReplicaEvent::Truncated(first_word(line.rest).parse().ok()?))),
     (" below high watermark ", |line| of_log(line, ReplicaEvent::Committed(first_word(line.rest).parse().ok()?))),
@@ -97,8 +55,29 @@ const KINDS: &[(&str, Parser)] = &[
     ("\tunclean.leader.election.enable = ", |line| one(LogEvent::Setting(UNCLEAN, first_word(line.rest)))),
     ("[BrokerLifecycleManager id=", |_| one(LogEvent::Identity)),
     ("[ReplicaFetcher replicaId=", |_| one(LogEvent::Identity)),
+    // server.log: the life of a controller, and the end of any process.
+    ("] Starting controller", |line| phase(line, "[ControllerServer id=", Phase::Starting)),
+    ("] Kafka Server started", |line| phase(line, "[KafkaRaftServer nodeId=", Phase::Serving)),
+    ("] shutting down (", |line| phase(line, "[ControllerServer id=", Phase::Stopping).or_else(|| old_life(line, ProcessEvent::Stopping))),
+    (" ERROR ", error),
+    (" FATAL ", error),
+    ("Unable to register broker ", |line| one(LogEvent::Error(line.whole.get(line.before.len()..)?))),
+    ("Exception: ", exception),
+    ("Error: ", exception),
+    // server.log: `QuorumState`, `NetworkClient`, `BrokerLifecycleManager`.
+    ("] Completed transition to ", quorum_state),
+    ("] Connection to node ", |line| one(LogEvent::Refused(broker(line.rest, "")?)).filter(|_| line.rest.contains("not be established"))),
+    ("Unable to send a heartbeat because", |_| one(LogEvent::WithoutController)),
+    // With ZooKeeper: `KafkaServer`, `ZkPartitionStateMachine`, `ZkReplicaStateMachine`.
+    ("Connecting to zookeeper on ", |_| Some(vec![LogEvent::ZooKeeper, LogEvent::Life(ProcessEvent::Starting), LogEvent::Phase(Phase::Starting)])),
+    ("] started (", |line| old_life(line, ProcessEvent::Serving)),
+    ("] shut down completed (", |line| old_life(line, ProcessEvent::Stopped)),
+    ("Handling LeaderAndIsr request ", |_| one(LogEvent::ZooKeeper)),
+    ("] Changed partition ", zookeeper_change),
+    (" state changed to (Leader:", zookeeper_removal),
     // controller.log: `ClusterControlManager`, `ReplicationControlManager`, `ConfigurationControlManager`.
     ("Creating new QuorumController with clusterId ", |line| Some(vec![LogEvent::ControllerStarts, LogEvent::Cluster(first_word(line.rest))])),
+    ("The metadata log appears to be empty", |_| one(LogEvent::EmptyMetadata)),
     (": RegisterBrokerRecord(", registers),
     (": BrokerRegistrationChangeRecord(", broker_change),
     ("] Fencing broker ", |line| one(LogEvent::Expired(broker(line.rest, "")?))),
@@ -112,18 +91,6 @@ const KINDS: &[(&str, Parser)] = &[
     ("Setting new leader for topicId ", |line| registration(PartitionName::Id(value(line.rest, "")?, value(line.rest, "partition ")?), line.rest).and_then(one)),
     ("UNCLEAN partition change for ", unclean),
     ("Replayed partition assignment change PartitionChangeRecord(", assignment),
-];
-
-/// The words before the id of the process that has written a line.
-const IDS: [&str; 8] = [
-    "[Broker id=",
-    " broker=",
-    "[BrokerServer id=",
-    "[BrokerLifecycleManager id=",
-    "[ReplicaFetcherManager on broker ",
-    "[ReplicaFetcher replicaId=",
-    "[QuorumController id=",
-    "[ControllerServer id=",
 ];
 
 static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| {
@@ -148,15 +115,6 @@ pub(super) fn parse(whole: &str) -> Vec<LogEvent<'_>> {
     SEARCH.find_iter(whole).filter_map(parse).flatten().collect()
 }
 
-/// Returns the process that has written a line, if the line has its id.
-pub(super) fn writer(line: &str) -> Option<BrokerId> {
-    IDS.iter().find_map(|key| broker(line, key))
-}
-
-fn one(said: LogEvent<'_>) -> Option<Vec<LogEvent<'_>>> {
-    Some(vec![said])
-}
-
 fn replica(partition: &str, seen: ReplicaEvent) -> Option<Vec<LogEvent<'_>>> {
     one(LogEvent::Replica(partition, seen))
 }
@@ -169,8 +127,27 @@ fn of_log(line: Line<'_>, seen: ReplicaEvent) -> Option<Vec<LogEvent<'_>>> {
     replica(word(line.whole, " partition=")?, seen)
 }
 
-fn life(line: Line<'_>, life: ProcessEvent) -> Option<Vec<LogEvent<'_>>> {
-    one(LogEvent::Life(life)).filter(|_| line.before.contains("[BrokerServer id="))
+fn trimmed(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
+    // A follower only copies the start offset of its leader.
+    let trim = match word(line.rest, "due to ")? {
+        "segment" => Trim::Retention,
+        "client" => Trim::Command,
+        _ => return None,
+    };
+    one(LogEvent::Trimmed(
+        word(line.before, " partition=")?,
+        value(line.rest, "")?,
+        trim,
+    ))
+}
+
+fn stray(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
+    let partition = folder(line.rest)?;
+    let end = value(line.rest, "logEndOffset=").unwrap_or(0);
+    Some(vec![
+        LogEvent::Replica(partition, ReplicaEvent::Deleted),
+        LogEvent::Stray(partition, value(line.rest, "topicId="), end),
+    ])
 }
 
 /// Returns the last part of the path at the start of a text.

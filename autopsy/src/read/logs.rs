@@ -8,13 +8,16 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use super::cluster_ids::ClusterIds;
+use super::failures::Errors;
 use super::files::{self, Lines};
-use super::line::{self, LogEvent, PartitionName};
+use super::line;
+use super::log_event::{self, LogEvent, PartitionName};
+use super::merged::{self, Writers};
 use super::owners::FileOwners;
 use super::zones::{Reference, ZoneOffsets, Zones};
 use crate::bounded;
-use crate::evidence::{FileIndex, LogTime, LoggedState, ProcessEvent, ReplicaEvent};
-use crate::history::{History, Reason, Source};
+use crate::evidence::{FileIndex, LogTime, LoggedState, Phase, ProcessEvent, ReplicaEvent};
+use crate::history::{History, Reason, Source, Stray};
 use crate::record::{Epochs, Record};
 use crate::time::{Time, Timestamp};
 
@@ -23,8 +26,8 @@ const LIFE_MAX: usize = 1024;
 const LOGGED_STATES_MAX: usize = 24;
 /// Records that are kept from the logs of controllers.
 const REPLAYED_MAX: usize = 500_000;
-/// Prefixes of lines that are kept. A container runtime has one for each process.
-const PREFIXES_MAX: usize = 1000;
+/// Starts of a controller with an empty metadata log that are kept.
+const EMPTY_STARTS_MAX: usize = 16;
 
 /// A log with the facts of its first lines.
 struct Log<'p> {
@@ -50,8 +53,10 @@ struct Reader<'r> {
 /// The state of reading one file.
 #[derive(Default)]
 struct Position {
-    /// The last process that has written a line, by the text before the time stamp.
-    writers: BTreeMap<String, BrokerId>,
+    writers: Writers,
+    /// The last process that a line has named as its writer.
+    writer: Option<BrokerId>,
+    errors: BTreeMap<BrokerId, Errors>,
     replays: BTreeMap<String, u32>,
     recovering: BTreeSet<String>,
     /// The topic id of each partition. The line of a follower does not have it.
@@ -99,7 +104,7 @@ impl<'p> Log<'p> {
     fn of(path: &'p Path, owners: &mut FileOwners) -> Self {
         let head = files::text_head(path).unwrap_or_default();
         head.lines()
-            .filter_map(line::writer)
+            .filter_map(log_event::writer)
             .for_each(|id| owners.observe(path, id));
         let of_broker = head.lines().filter(|line| line.contains("[Broker id=")).count();
         Self {
@@ -112,13 +117,45 @@ impl<'p> Log<'p> {
 
 impl Reader<'_> {
     fn file(&mut self, log: &Log<'_>, file: FileIndex) -> std::io::Result<()> {
-        let (mut lines, mut position, mut last) = (Lines::open(log.path)?, Position::default(), Vec::new());
+        let head = files::text_head(log.path)?;
+        let mut position = Position {
+            writers: Writers::learn(log.path, &head)?,
+            ..Position::default()
+        };
+        let ended = match merged::is_out_of_order(&head) {
+            true => self.sorted_lines(log, &head, file, &mut position),
+            false => self.lines(log, file, &mut position),
+        };
+        if position.has_unattributed {
+            self.history.note_file(log.path, super::owners::NO_OWNER);
+        }
+        ended
+    }
+
+    fn sorted_lines(
+        &mut self,
+        log: &Log<'_>,
+        head: &str,
+        file: FileIndex,
+        position: &mut Position,
+    ) -> std::io::Result<()> {
+        let (lines, time) = merged::sorted(log.path, head)?;
+        for (time, text) in lines {
+            position.time = time;
+            self.line(&text, log, file, position);
+        }
+        self.last_lines.push(LogTime { time, file });
+        Ok(())
+    }
+
+    fn lines(&mut self, log: &Log<'_>, file: FileIndex, position: &mut Position) -> std::io::Result<()> {
+        let (mut lines, mut last) = (Lines::open(log.path)?, Vec::new());
         let ended = loop {
             match lines.next() {
                 // A line without its end may be cut inside a number.
                 Ok(Some(bytes)) if bytes.ends_with(b"\n") || bytes.ends_with(b")") => {
                     if line::is_known(bytes) {
-                        self.line(&String::from_utf8_lossy(bytes), log, file, &mut position);
+                        self.line(&String::from_utf8_lossy(bytes), log, file, position);
                     }
                     if !bytes[0].is_ascii_whitespace() {
                         last.clear();
@@ -131,30 +168,16 @@ impl Reader<'_> {
         };
         let time = Timestamp::find(&String::from_utf8_lossy(&last)).map_or(position.time, |stamp| stamp.time);
         self.last_lines.push(LogTime { time, file });
-        if position.has_unattributed {
-            self.history.note_file(log.path, super::owners::NO_OWNER);
-        }
         ended
     }
 
     fn line(&mut self, text: &str, log: &Log<'_>, file: FileIndex, position: &mut Position) {
         let stamp = Timestamp::find(text);
         position.time = stamp.map_or(position.time, |stamp| stamp.time);
-        let prefix = stamp.map_or("", |stamp| &text[..stamp.at]);
-        // Only the name of a container identifies a process. Other prefixes have a level or a thread.
-        let prefix = prefix
-            .split_once(" | ")
-            .or_else(|| prefix.split_once("] ").filter(|_| prefix.starts_with("[pod/")));
-        let prefix = prefix.map_or("", |(container, _)| container);
-        let named = line::writer(text);
-        if let Some(id) =
-            named.filter(|id| position.writers.get(prefix) != Some(id) && position.writers.len() < PREFIXES_MAX)
-        {
-            position.writers.insert(prefix.to_owned(), id);
-        }
-        let writer = named
-            .or_else(|| position.writers.get(prefix).copied())
-            .or(self.zones.owners[file as usize]);
+        let named = log_event::writer(text).or_else(|| position.writers.of(text));
+        position.writer = named.or(position.writer);
+        let nearby = position.writer.or(self.zones.owners[file as usize]);
+        let writer = named.or(nearby.filter(|_| !position.writers.is_interleaved));
         let at = LogTime {
             time: position.time,
             file,
@@ -179,13 +202,90 @@ impl Reader<'_> {
                 (LogEvent::Replayed(record, epoch), _) => self.replayed(record, epoch, at, position),
                 (LogEvent::Expired(id), _) => self.life(id, at, ProcessEvent::Expired),
                 (LogEvent::Released(id), _) => self.life(id, at, ProcessEvent::Stopping),
+                (LogEvent::ZooKeeper, _) => self.history.control.has_zookeeper = true,
                 (LogEvent::ControllerStarts, _) => position.replays.clear(),
                 (LogEvent::Release(version), _) => self.history.release.observe_version(version),
                 (LogEvent::Cluster(id), _) => self.clusters.observe(id, log.path),
                 (LogEvent::Now(millis), _) => self.zones.vote(at, Reference::Utc(Time::of(millis))),
                 (LogEvent::Setting(name, value), _) => self.history.configured.set(name, Some(value)),
-                (LogEvent::Identity | LogEvent::Registered(_), _) => {}
+                (said, Some(id)) => self.of_process(said, id, at, position),
+                (_, None) => {}
             }
+        }
+    }
+
+    /// Adds a line about the process itself, its view of the quorum, or the records that it removes.
+    fn of_process(&mut self, said: LogEvent<'_>, id: BrokerId, at: LogTime, position: &mut Position) {
+        let history = &mut *self.history;
+        let process = history.processes.entry(id).or_default();
+        let is_at_start = match process.phase.get() {
+            Some((_, Phase::Serving)) => false,
+            Some((_, Phase::Failed(failure))) => failure.is_at_start,
+            Some((_, Phase::Starting | Phase::Stopping)) | None => true,
+        };
+        let errors = position.errors.entry(id).or_default();
+        match said {
+            LogEvent::Phase(phase) => {
+                if phase == Phase::Starting {
+                    *errors = Errors::default();
+                }
+                process.enter(at, phase);
+            }
+            LogEvent::Error(message) => {
+                let is_starting = matches!(process.phase.get(), Some((_, Phase::Starting)));
+                errors.add_error(at.time, message, is_starting);
+            }
+            LogEvent::Exception(text) => {
+                let has_failed = matches!(process.phase.get(), Some((time, Phase::Failed(_))) if time == at.time);
+                if errors.add_exception(at.time, text) && has_failed {
+                    process.enter(at, Phase::Failed(errors.failure(is_at_start)));
+                }
+            }
+            LogEvent::Fatal(is_of_start) => {
+                // A broker whose start fails passes through the state STARTED.
+                if is_of_start && matches!(process.life.last(), Some((_, ProcessEvent::Serving))) {
+                    process.life.pop();
+                }
+                process.enter(at, Phase::Failed(errors.failure(is_at_start || is_of_start)));
+            }
+            LogEvent::Quorum(leader, voters) => {
+                // An election has many rounds. The time of interest is that at which the leader was lost.
+                if process
+                    .quorum_leader
+                    .get()
+                    .is_none_or(|(_, last)| last.is_some() || leader.is_some())
+                {
+                    process.quorum_leader.observe(at, leader);
+                }
+                if let Some(leader) = leader {
+                    history.processes.entry(leader).or_default().followed.observe(at, ());
+                }
+                if let Some(voters) = voters.filter(|voters| !voters.is_empty()) {
+                    history.control.logged_voters.observe(at, voters);
+                }
+            }
+            LogEvent::WithoutController => process.without_controller.observe(at, ()),
+            LogEvent::Refused(other) => history.processes.entry(other).or_default().refused.observe(at, ()),
+            LogEvent::EmptyMetadata => bounded::push_latest(&mut history.control.empty_starts, at, EMPTY_STARTS_MAX),
+            LogEvent::Trimmed(name, start, trim) => {
+                if let Some((topic, index)) = files::partition(name) {
+                    let known = &mut history.partition_in_line(topic, index).start;
+                    if known.get().is_none_or(|(_, (earlier, _))| *earlier != start) {
+                        known.observe(at, (start, trim));
+                    }
+                }
+            }
+            LogEvent::Stray(name, topic, end) => {
+                if let Some((name, index)) = files::partition(name) {
+                    let stray = Stray {
+                        at: Some(at),
+                        topic,
+                        end,
+                    };
+                    history.removals.add_stray((name.to_owned(), index, id), stray);
+                }
+            }
+            _ => {}
         }
     }
 
@@ -203,11 +303,10 @@ impl Reader<'_> {
             ReplicaEvent::Topic(_) | ReplicaEvent::Committed(_) => {}
             _ => process.has_server_log = true,
         }
-        let Some(partition) =
-            files::partition(name).and_then(|(topic, index)| self.history.partition_named_in_file(topic, index))
-        else {
+        let Some((topic, index)) = files::partition(name) else {
             return;
         };
+        let partition = self.history.partition_in_line(topic, index);
         let (steps, logged_states) = (&partition.steps, &partition.logged_states);
         let doubted = || {
             let of_steps = steps
@@ -248,13 +347,10 @@ impl Reader<'_> {
         id.into_iter().for_each(|id| self.history.identify(&topic, id));
         let known = self.history.topics.get(&topic).and_then(|topic| topic.id);
         let log_end = self.history.log.last;
-        let Some(partition) = self
-            .history
-            .partition_named_in_file(&topic, index)
-            .filter(|_| id.zip(known).is_none_or(|(id, known)| id == known))
-        else {
+        if id.zip(known).is_some_and(|(id, known)| id != known) {
             return;
-        };
+        }
+        let partition = self.history.partition_in_line(&topic, index);
         if partition.source == Source::Metadata && !partition.steps.is_empty() {
             let mut steps = partition
                 .steps
@@ -327,14 +423,19 @@ impl Reader<'_> {
             |at: &&LogTime| is_proven[at.file as usize] || history.log.start.is_none() && self.used.contains(&at.file);
         history.last_line = self.last_lines.iter().filter(counts).map(utc).max().unwrap_or_default();
         for process in history.processes.values_mut() {
-            process.life.iter_mut().for_each(|(at, _)| at.time = utc(at));
+            process.times_mut().for_each(|at| at.time = utc(at));
             process.life.sort_by_key(|(at, _)| at.time);
         }
+        let strays = history.removals.strays.values_mut().flat_map(|stray| &mut stray.at);
+        strays
+            .chain(&mut history.control.empty_starts)
+            .for_each(|at| at.time = utc(at));
         for partition in history
             .topics
             .values_mut()
             .flat_map(|topic| topic.partitions.values_mut())
         {
+            partition.start.at_mut().into_iter().for_each(|at| at.time = utc(at));
             partition
                 .logged_states
                 .values_mut()

@@ -1,6 +1,8 @@
 //! Joins segments, snapshots and dumps of any number of nodes into one metadata log, and replays it.
 
+use std::collections::BTreeMap;
 use std::io::{self, BufRead};
+use std::path::{Path, PathBuf};
 
 use super::dump::{self, Part};
 use super::error::Error;
@@ -10,7 +12,7 @@ use super::words::value;
 use crate::file_kind::FileKind;
 use crate::history::History;
 use crate::record::Batch;
-use crate::time::Time;
+use crate::time::{MINUTE, Time};
 
 enum Reader {
     Binary(segment::Batches<Box<dyn BufRead>>),
@@ -114,8 +116,36 @@ impl<'i> Snapshot<'i> {
     }
 }
 
+/// The last epoch and the end offset of each segment.
+pub(super) type Ends = BTreeMap<PathBuf, (i32, i64)>;
+
+/// Finds a copy of the metadata log that has begun anew, and the folders with an older log.
+///
+/// In one log a lower offset has no later time, and an offset has one batch in each epoch.
+pub(super) fn older_folders(inputs: &[Input]) -> Option<(&Path, Vec<&Path>)> {
+    let segments = inputs.iter().filter(|input| input.kind == FileKind::Segment);
+    let mut scratch = History::default();
+    let firsts = segments.filter_map(|input| {
+        Some((
+            input.path.as_path(),
+            Source::open(input, Part::Log, &mut scratch)?.batch,
+        ))
+    });
+    let firsts: Vec<(&Path, Batch)> = firsts.collect();
+    let beginnings = firsts.iter().filter(|(_, batch)| batch.first == 0);
+    let (newest, beginning) = beginnings.max_by_key(|(_, batch)| batch.time)?;
+    let is_older = |batch: &Batch| {
+        let is_same_entry = (batch.first, batch.epoch) == (0, beginning.epoch);
+        beginning.time.since(batch.time) > if is_same_entry { 0 } else { MINUTE }
+    };
+    let older = firsts.iter().filter(|(_, batch)| is_older(batch));
+    let folders = older.filter_map(|(path, _)| path.parent());
+    let folders: Vec<&Path> = folders.filter(|folder| Some(*folder) != newest.parent()).collect();
+    (!folders.is_empty()).then_some((newest, folders))
+}
+
 /// Replays all files of the metadata log among the inputs.
-pub(super) fn replay(inputs: &[Input], history: &mut History) -> Result<(), Error> {
+pub(super) fn replay(inputs: &[Input], history: &mut History) -> Result<Ends, Error> {
     let of = |kinds: &'static [FileKind]| inputs.iter().filter(move |input| kinds.contains(&input.kind));
     let snapshots = of(&[FileKind::Snapshot, FileKind::SnapshotDump]).filter_map(|input| Snapshot::of(input, history));
     let mut snapshots: Vec<Snapshot<'_>> = snapshots.collect();
@@ -125,6 +155,7 @@ pub(super) fn replay(inputs: &[Input], history: &mut History) -> Result<(), Erro
     let mut merged = MergedBatches {
         waiting: files.collect(),
         open: Vec::new(),
+        ends: Ends::new(),
     };
     merged
         .waiting
@@ -155,7 +186,7 @@ pub(super) fn replay(inputs: &[Input], history: &mut History) -> Result<(), Erro
             snapshot.load(history);
         }
     }
-    Ok(())
+    Ok(merged.ends)
 }
 
 /// The batches of all files in the order of their offsets. A file is open only while the log is at its offsets.
@@ -163,6 +194,7 @@ struct MergedBatches<'i> {
     /// Files with their first offset, the lowest last.
     waiting: Vec<(i64, &'i Input)>,
     open: Vec<Source<'i>>,
+    ends: Ends,
 }
 
 impl MergedBatches<'_> {
@@ -195,7 +227,10 @@ impl MergedBatches<'_> {
             }
             match source.reader.next(history.log.next, source.input, history) {
                 Some(next) => source.batch = next,
-                None => drop(self.open.remove(at)),
+                None => {
+                    let path = self.open.remove(at).input.path.clone();
+                    self.ends.insert(path, (batch.epoch, batch.end));
+                }
             }
             if is_new {
                 return Ok(Some(batch));

@@ -3,35 +3,44 @@
 mod archive;
 mod cluster_ids;
 mod detect;
+mod directory;
 mod dump;
 mod error;
+mod failures;
 mod files;
 mod line;
+mod log_event;
 mod logs;
+mod merged;
 mod metadata;
 mod owners;
+mod process_line;
+mod quorum;
 mod schema;
 mod segment;
-mod tables;
+mod topics;
 mod unpack;
 mod words;
 mod zones;
+mod zookeeper_line;
 
 use std::path::{Path, PathBuf};
 
 use models::rules::Preset;
 
 use crate::file_kind::{FileKind, METADATA};
-use crate::history::History;
+use crate::history::{Activity, History, OlderLog};
 use cluster_ids::ClusterIds;
 pub(crate) use detect::kind;
 pub use error::Error;
 use files::Input;
 pub(crate) use files::list_files;
+use owners::FileOwners;
 pub use schema::decode_record;
 pub(crate) use segment::{Batches, EndOfBatches};
 pub use segment::{DecodedBatch, decode_batches};
 use unpack::Unpacked;
+pub use topics::contradiction;
 
 /// Extensions of archives and of compression other than gzip. Such a file gets a note if it cannot be unpacked.
 const PACKED: [&str; 8] = [".tar", ".tar.gz", ".tgz", ".zip", ".zst", ".xz", ".bz2", ".7z"];
@@ -51,6 +60,11 @@ pub fn is_history(path: &Path) -> bool {
     path.is_dir()
         || unpack::is_archive(path)
         || path.is_file() && kind(path).is_ok_and(|kind| kind.is_some_and(is_known))
+}
+
+fn of_kind(inputs: &[Input], kind: FileKind) -> impl Iterator<Item = &Path> {
+    let inputs = inputs.iter().filter(move |input| input.kind == kind);
+    inputs.map(|input| input.path.as_path())
 }
 
 impl History {
@@ -81,30 +95,115 @@ impl History {
         let mut history = Self::default();
         (history.release.given, history.is_anonymous) = (options.preset, options.is_anonymous);
         let inputs = history.recognise(unpacked)?;
-        let of = |kind: FileKind| {
-            inputs
-                .iter()
-                .filter(move |input| input.kind == kind)
-                .map(|input| input.path.as_path())
+        let (mut owners, mut clusters) = (FileOwners::default(), ClusterIds::default());
+        for path in of_kind(&inputs, FileKind::Identity) {
+            history.read_or_note(path, |history| {
+                directory::identity(path, &mut owners, &mut clusters, history)
+            });
+        }
+        let (newest, older_folders) = metadata::older_folders(&inputs).unzip();
+        let is_older = |input: &Input| {
+            let mut folders = older_folders.iter().flatten();
+            folders.any(|folder| input.path.parent() == Some(folder)) && METADATA.contains(&input.kind)
         };
-        let (mut owners, mut clusters) = (owners::FileOwners::default(), ClusterIds::default());
-        for path in of(FileKind::Identity) {
-            history.read_or_note(path, |_| tables::identity(path, &mut owners, &mut clusters));
-        }
-        metadata::replay(&inputs, &mut history)?;
-        let replayed = logs::read(
-            &of(FileKind::Log).collect::<Vec<_>>(),
-            &mut owners,
-            &mut clusters,
-            &mut history,
-        );
+        let (older, current): (Vec<Input>, Vec<Input>) = inputs.iter().cloned().partition(is_older);
+        let ends = metadata::replay(&current, &mut history)?;
+        let logs: Vec<&Path> = of_kind(&inputs, FileKind::Log).collect();
+        let replayed = logs::read(&logs, &mut owners, &mut clusters, &mut history);
+        // A cluster that was migrated keeps the old lines and files.
+        history.control.has_zookeeper &= history.log.start.is_none() && history.control.voters().is_none();
         history.infer(&replayed);
-        for path in of(FileKind::Topics) {
-            history.read_or_note(path, |history| tables::topics(path, history));
+        history.read_outputs(&inputs, &mut clusters)?;
+        history.read_replicas(&inputs, &owners);
+        for (path, end) in ends {
+            if let Some(process) = owners.of(&path).map(|id| history.processes.entry(id).or_default()) {
+                process.metadata_end = process.metadata_end.max(Some(end));
+            }
         }
-        for path in of(FileKind::Quorum) {
-            history.read_or_note(path, |history| tables::quorum(path, &mut clusters, history));
+        history.compare_directories();
+        let has_failed = |id| matches!(history.activity(id).known(), Some(Activity::Failed(..)));
+        clusters.check(|path| owners.of(path).is_some_and(has_failed))?;
+        if let Some(newest) = newest {
+            history.add_older_log(newest, &older, &owners, &clusters)?;
         }
+        Ok(history)
+    }
+
+    /// Reads the text of a table of topics alone.
+    ///
+    /// # Errors
+    /// If a row has a [`contradiction`].
+    pub fn of_table(name: &str, text: &str, options: &Options) -> Result<Self, Error> {
+        let mut history = Self::default();
+        (history.release.given, history.is_anonymous) = (options.preset, options.is_anonymous);
+        history.files.insert(FileKind::Topics, 1);
+        history.read_table(Path::new(name), text)?;
+        Ok(history)
+    }
+
+    fn read_table(&mut self, path: &Path, text: &str) -> Result<(), Error> {
+        let invalid = |words| std::io::Error::new(std::io::ErrorKind::InvalidData, words);
+        topics::read(path, text, self).map_err(|words| Error::Unreadable(path.to_owned(), invalid(words)))
+    }
+
+    /// Reads the outputs of Kafka's tools, and the files `quorum-state`.
+    fn read_outputs(&mut self, inputs: &[Input], clusters: &mut ClusterIds) -> Result<(), Error> {
+        for kind in [
+            FileKind::Topics,
+            FileKind::Quorum,
+            FileKind::QuorumState,
+            FileKind::Timeout,
+        ] {
+            for path in of_kind(inputs, kind) {
+                let Ok(text) = files::text(path).inspect_err(|why| self.note_unread(path, why)) else {
+                    continue;
+                };
+                match kind {
+                    FileKind::Topics => self.read_table(path, &text)?,
+                    FileKind::Quorum => quorum::describe(path, &text, clusters, self),
+                    FileKind::QuorumState => self.control.stored_voters = quorum::stored_voters(&text),
+                    _ => self.control.silence = self.control.silence.max(quorum::silence(&text)),
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds the copies of a metadata log from before its new beginning. Without the same cluster id they are of another cluster.
+    fn add_older_log(
+        &mut self,
+        newest: &Path,
+        older: &[Input],
+        owners: &FileOwners,
+        clusters: &ClusterIds,
+    ) -> Result<(), Error> {
+        let with_id = |path: &Path| {
+            owners
+                .of(path)
+                .filter(|id| clusters.paths().any(|other| owners.of(other) == Some(*id)))
+        };
+        let mut holders = models::terms::ids::Brokers::new();
+        for input in older {
+            match with_id(&input.path).filter(|_| with_id(newest).is_some()) {
+                Some(id) if holders.contains(&id) => {}
+                Some(id) => holders.push(id),
+                None => return Err(Error::TwoClusters(input.path.clone(), newest.to_owned())),
+            }
+        }
+        let mut earlier = Self {
+            is_anonymous: self.is_anonymous,
+            ..Self::default()
+        };
+        metadata::replay(older, &mut earlier)?;
+        self.control.older_log = Some(OlderLog {
+            holders,
+            end: (earlier.log.next, earlier.log.last),
+            topics: earlier.topics.keys().map(|name| earlier.label(name)).collect(),
+        });
+        Ok(())
+    }
+
+    fn read_replicas(&mut self, inputs: &[Input], owners: &FileOwners) {
         for (at, input) in inputs.iter().enumerate() {
             // Only the last segment of a partition has its end.
             let is_followed = inputs
@@ -115,11 +214,9 @@ impl History {
                 FileKind::HighWatermarks | FileKind::LeaderEpochs | FileKind::DataDump
             );
             if is_of_replica || input.kind == FileKind::Data && !is_followed {
-                history.read_or_note(&input.path, |history| tables::of_replica(input, &owners, history));
+                self.read_or_note(&input.path, |history| directory::of_replica(input, owners, history));
             }
         }
-        clusters.check()?;
-        Ok(history)
     }
 
     fn read_or_note(&mut self, path: &Path, read: impl FnOnce(&mut Self) -> std::io::Result<()>) {

@@ -29,6 +29,13 @@ static SCHEMAS: LazyLock<Vec<Schema>> = LazyLock::new(|| {
     texts.iter().map(read).collect()
 });
 
+/// The records around a transaction, by their keys. Their fields are of no use here.
+const MARKERS: [(u64, &str); 3] = [
+    (23, "BEGIN_TRANSACTION_RECORD"),
+    (24, "END_TRANSACTION_RECORD"),
+    (25, "ABORT_TRANSACTION_RECORD"),
+];
+
 struct Schema {
     key: u64,
     /// The name as a dump has it, such as `TOPIC_RECORD`.
@@ -64,14 +71,15 @@ pub(super) fn decode(value: &[u8]) -> Result<Option<(&'static str, Value)>, Malf
         return Err(Malformed);
     }
     let Some(schema) = SCHEMAS.iter().find(|schema| schema.key == key) else {
-        return Ok(None);
+        let marker = MARKERS.iter().find(|(other, _)| *other == key);
+        return Ok(marker.map(|(_, kind)| (*kind, Value::Null)));
     };
     Ok(Some((&schema.kind, bytes.structure(&schema.fields, version)?)))
 }
 
 /// Returns the type and the data of a metadata record about brokers, topics or settings, as `kafka-dump-log` prints them.
 pub fn decode_record(value: &[u8]) -> Option<(&'static str, Value)> {
-    decode(value).ok().flatten()
+    decode(value).ok().flatten().filter(|(_, data)| !data.is_null())
 }
 
 impl Schema {

@@ -14,7 +14,7 @@ use crate::record::{Batch, Record};
 use crate::time::Time;
 
 /// The size of the header of a batch, and the size of the fields that its length does not count.
-const HEADER_BYTES: usize = 61;
+pub(super) const HEADER_BYTES: usize = 61;
 const UNCOUNTED_BYTES: usize = 12;
 /// Maximum size of a batch. Kafka writes batches of metadata of at most 8 MiB.
 const BATCH_BYTES_MAX: usize = 64 << 20;
@@ -182,9 +182,15 @@ pub fn decode_batches(segment: impl Read) -> Vec<DecodedBatch> {
     batches
 }
 
+/// Returns the offset in the name of a segment.
+pub(super) fn base_offset(path: &Path) -> Option<i64> {
+    let (digits, _) = files::name(path).split_once(".log")?;
+    digits.parse().ok().filter(|_| digits.len() == 20)
+}
+
 /// Returns the end offset of a segment of a topic. Reads only the headers of its batches.
 pub(super) fn end(path: &Path) -> io::Result<Option<i64>> {
-    let mut end = None;
+    let mut end = base_offset(path);
     if path.extension().is_some_and(|extension| extension == "gz") {
         let mut batches = Batches::new(files::open(path)?);
         while let Ok(batch) = batches.next(i64::MAX) {

@@ -228,7 +228,15 @@ fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
         .map(|id| id.0)
         .collect();
     let controller = (101..).find(|id| !brokers.contains(id)).expect("there are few brokers");
-    let mut scenario = Scenario::new("before", Control::kraft([controller]), brokers.iter().copied());
+    let control = match entry.history.control.has_zookeeper {
+        true => Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: None,
+        },
+        false => Control::kraft([controller]),
+    };
+    let mut scenario = Scenario::new("before", control, brokers.iter().copied());
     let preset = entry.history.release.preset();
     preset.name.clone_into(&mut scenario.preset);
     let features = entry.history.release.features();

@@ -6,7 +6,7 @@ use std::time::Duration;
 use autopsy::metrics::Server;
 use autopsy::watch::{Danger, Watch};
 use autopsy::world::Incident;
-use autopsy::{Answer, History, Options, Verdict};
+use autopsy::{Answer, History, Options};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_args::Autopsy;
@@ -19,7 +19,7 @@ use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::report::{self, Report, sparse};
-use crate::{interrupt, live, traces};
+use crate::{evidence, interrupt, live, traces};
 
 /// Lines of each part of an answer without `--all`.
 const LINES_MAX: usize = 20;
@@ -57,12 +57,7 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
         None => History::read(&args.paths, &options)?,
     };
     let answer = Answer::of(&history);
-    let exit = match answer.verdict {
-        Verdict::Healthy | Verdict::Truncated => Exit::Expected,
-        Verdict::Unknown => Exit::Inconclusive,
-        Verdict::Degraded | Verdict::Offline | Verdict::Stuck => Exit::Unexpected,
-        Verdict::AtRisk | Verdict::MaybeLost | Verdict::Lost => Exit::Unexpected,
-    };
+    let exit = evidence::exit(&answer);
     let saved = args.save.as_deref().map(|folder| save(&history, &answer, args, folder));
     let saved = saved.transpose();
     let examined = Examined {

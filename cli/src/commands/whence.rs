@@ -1,11 +1,13 @@
 //! `sim whence`: prints the shortest events that lead from one pasted table to another.
 
+use autopsy::Answer;
 use autopsy::world::Moment;
 use serde_json::{Value, json};
 use sim_advisor::import::Files;
 use sim_advisor::infer::{Cause, Inference, explain};
 use sim_args::Whence;
 use sim_text::input::diagnostic::Kind;
+use sim_text::input::quote::quoted;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
@@ -13,7 +15,7 @@ use super::Call;
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::Output;
 use crate::output::counted;
-use crate::report::{Report, each};
+use crate::report::{Report, each, sparse};
 use crate::{evidence, input, pasted};
 
 /// Number of partitions that a line lists.
@@ -35,20 +37,34 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
         (true, true) => Exit::Inconclusive,
         (true, false) => Exit::Unexpected,
     };
-    call.answer(&Sequences { args, explained }, exit)
+    // Files of a cluster have the events themselves, also those after which the tables are the same again.
+    let answer = evidence::answer(&args.before, None, &call.settings)?.filter(|_| args.after.is_none());
+    call.answer(
+        &Sequences {
+            args,
+            explained,
+            answer,
+        },
+        exit,
+    )
 }
 
 /// The shortest sequences of events between two tables.
 struct Sequences<'a> {
     args: &'a Whence,
     explained: Inference,
+    answer: Option<Answer>,
 }
 
 impl Report for Sequences<'_> {
     const SCHEMA: &'static str = "sim.whence/1";
 
     fn text(&self, out: &mut Output) {
-        let Sequences { args, explained } = self;
+        let Sequences {
+            args,
+            explained,
+            answer,
+        } = self;
         let after = args.after.as_ref().unwrap_or(&args.before);
         for (file, partitions) in [(&args.before, &explained.only_before), (after, &explained.only_after)] {
             if !partitions.is_empty() {
@@ -64,23 +80,48 @@ impl Report for Sequences<'_> {
                 "no sequence of up to {} does this",
                 counted(args.max_events, "event")
             ),
+            Some(0) if answer.is_some() => out.line("all partitions end as they began"),
             Some(0) => return out.line("the tables do not differ"),
             Some(1) => out.line("1 event does this"),
             Some(events) => writeln!(out, "{events} events do this"),
         }
-        for (at, events) in explained.sequences.iter().enumerate() {
+        for (at, events) in explained
+            .sequences
+            .iter()
+            .filter(|events| !events.is_empty())
+            .enumerate()
+        {
             let or = if at == 0 { "" } else { "or " };
             writeln!(out, "  {or}{}", words(events).join(", then "));
+        }
+        if let Some(answer) = answer {
+            let verdict = json!(answer.verdict);
+            let verdict = verdict.as_str().unwrap_or_default();
+            writeln!(
+                out,
+                "the files have these events; `sim autopsy {}` explains the verdict `{verdict}`",
+                quoted(&args.before)
+            );
+            for line in &answer.story {
+                writeln!(
+                    out,
+                    "  {}  {}",
+                    line.time.seen_from(answer.time.unwrap_or_default()),
+                    line.text
+                );
+            }
         }
     }
 
     fn json(&self) -> Value {
-        json!({
+        let json = json!({
+            "story": self.answer.as_ref().map(|answer| &answer.story),
             "events": each(&self.explained.sequences, |events| json!(words(events))),
             "max_events": self.args.max_events,
             "only_before": self.explained.only_before,
             "only_after": self.explained.only_after,
-        })
+        });
+        sparse(&["story"], json)
     }
 }
 

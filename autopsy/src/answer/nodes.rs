@@ -1,0 +1,184 @@
+//! Judges each process: running, stopped, or failing, with Kafka's own words for a failure.
+
+use std::collections::BTreeSet;
+
+use models::terms::ids::BrokerId;
+use serde::Serialize;
+
+use super::verdict::Verdict;
+use crate::evidence::Failure;
+use crate::fact::Basis;
+use crate::history::{Activity, History};
+use crate::time::Time;
+
+/// The state of a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum NodeState {
+    Running,
+    /// It runs, but its heartbeats reach no controller.
+    CutOff,
+    /// It has shut down.
+    Stopped,
+    /// It is fenced, or refuses connections. It may have crashed, or stand still.
+    Silent,
+    /// It has ended with a fatal error.
+    Failed,
+    /// The files do not show the state.
+    Unknown,
+}
+
+/// The verdict on a broker or a controller.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Node {
+    pub id: BrokerId,
+    /// Whether the files show it as a voter of the quorum.
+    pub is_voter: bool,
+    /// Whether the files show it as a broker.
+    pub is_broker: bool,
+    pub state: NodeState,
+    pub basis: Basis,
+    /// Kafka's own words for the cause of a failure.
+    pub error: Option<String>,
+    /// The state in words, if it needs more than a start.
+    pub sentence: Option<String>,
+    /// Whether it has a replica or a vote.
+    #[serde(skip)]
+    is_needed: bool,
+}
+
+impl Node {
+    /// Judges all processes that the files name. `has_quorum` is false if no controller is active.
+    pub(super) fn all(history: &History, has_quorum: bool) -> Vec<Self> {
+        let voters = history.control.voters().map_or(&[][..], |voters| voters);
+        let states = history.partition_entries().filter_map(|entry| entry.partition.state());
+        let replicas: BTreeSet<BrokerId> = states.flat_map(|state| &state.replicas).copied().collect();
+        let needed: BTreeSet<BrokerId> = replicas.iter().chain(voters).copied().collect();
+        let logged = history
+            .processes
+            .iter()
+            .filter(|(_, process)| process.phase.get().is_some());
+        let ids: BTreeSet<&BrokerId> = logged
+            .map(|(id, _)| id)
+            .chain(history.brokers.keys())
+            .chain(&needed)
+            .collect();
+        let node = |id: &BrokerId| {
+            let activity = history.activity(*id);
+            let mut node = Self {
+                id: *id,
+                is_voter: voters.contains(id),
+                is_broker: replicas.contains(id) || history.brokers.contains_key(id),
+                state: NodeState::Unknown,
+                basis: activity.basis(),
+                error: None,
+                sentence: None,
+                is_needed: needed.contains(id),
+            };
+            if let Some(activity) = activity.known() {
+                node.describe(history, activity, has_quorum);
+            }
+            node
+        };
+        ids.into_iter().map(node).collect()
+    }
+
+    fn describe(&mut self, history: &History, activity: Activity<'_>, has_quorum: bool) {
+        let name = super::words::capital(&self.name());
+        self.state = match activity {
+            Activity::Running => NodeState::Running,
+            Activity::CutOff => NodeState::CutOff,
+            Activity::Stopped(_) => NodeState::Stopped,
+            Activity::Silent => NodeState::Silent,
+            Activity::Failed(..) => NodeState::Failed,
+        };
+        if let Activity::Failed(time, failure) = activity {
+            let (error, time) = (quote(history, failure), time.seen_from(history.end()));
+            let what = if failure.is_at_start {
+                "cannot start"
+            } else {
+                "has ended with an error"
+            };
+            let vote = match history
+                .control
+                .voters()
+                .filter(|_| self.is_voter)
+                .map(|voters| voters.len())
+            {
+                Some(count @ 2..) => format!(" It is also one of {count} controllers."),
+                Some(_) | None => String::new(),
+            };
+            let vote = if self.is_broker { vote } else { String::new() };
+            self.sentence = Some(format!("{name} {what} ({time}): \"{error}\".{vote}"));
+            self.error = Some(error);
+        } else if activity == Activity::CutOff && has_quorum {
+            self.sentence = Some(format!("{name} runs, but its heartbeats reach no controller."));
+        }
+    }
+
+    fn name(&self) -> String {
+        let role = match (self.is_voter, self.is_broker) {
+            (true, false) => "controller",
+            (false, true) => "broker",
+            (true, true) | (false, false) => "node",
+        };
+        format!("{role} {}", self.id)
+    }
+
+    pub(super) fn verdict(&self) -> Verdict {
+        match self.state {
+            NodeState::Failed | NodeState::CutOff => Verdict::Degraded,
+            NodeState::Stopped | NodeState::Silent if self.is_needed => Verdict::Degraded,
+            NodeState::Stopped | NodeState::Silent | NodeState::Running | NodeState::Unknown => Verdict::Healthy,
+        }
+    }
+
+    /// Returns the end of a process that the events of brokers do not have.
+    pub(super) fn last_event(&self, history: &History) -> Option<(Time, String)> {
+        let name = self.name();
+        match history.activity(self.id).known()? {
+            Activity::Failed(time, _) => Some((time, format!("{name} ends with a fatal error"))),
+            Activity::Stopped(time) if !self.is_broker => Some((time, format!("{name} is shut down"))),
+            Activity::Stopped(_) | Activity::Running | Activity::CutOff | Activity::Silent => None,
+        }
+    }
+
+    /// Returns the step for a process that needs more than a start. `kept` has the brokers that must stay stopped.
+    pub(super) fn advice(&self, kept: &[BrokerId]) -> Option<String> {
+        let name = self.sentence.as_ref().map(|_| self.name())?;
+        Some(match &self.error {
+            Some(_) if kept.contains(&self.id) => {
+                format!(
+                    "Do not remove the error of {name} yet: only this error keeps its damaged logs from being elected."
+                )
+            }
+            Some(error) => format!(
+                "{} on {name}: it fails again at each start until then. Do not empty its disk for that.",
+                remedy(error)
+            ),
+            None => format!(
+                "Repair the connection from {name} to the controllers. A restart does not help: it could not register."
+            ),
+        })
+    }
+}
+
+/// Returns Kafka's words. They can have names of hosts, files and topics, so an anonymous answer has only the class.
+fn quote(history: &History, failure: &Failure) -> String {
+    let class = failure.quote.split(':').next().filter(|class| !class.contains(' '));
+    match history.is_anonymous {
+        true => class.unwrap_or("a fatal error").to_owned(),
+        false => failure.quote.clone(),
+    }
+}
+
+fn remedy(error: &str) -> &'static str {
+    // A broker rebuilds these files: it starts with offset 0, and learns the rest from its logs and its leaders.
+    let is_derived = ["replication-offset-checkpoint", "recovery-point-offset-checkpoint"];
+    match error.contains("checkpoint file") && is_derived.iter().any(|file| error.contains(file)) {
+        true => "Move the damaged checkpoint file away",
+        false => "Remove the cause of this error",
+    }
+}

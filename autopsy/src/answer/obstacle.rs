@@ -1,0 +1,35 @@
+//! Says why a plan or an audit of the rows of a table would mislead.
+
+use super::{Answer, Quorum, QuorumState, Verdict};
+
+impl Answer {
+    /// Returns the reason why no broker may be restarted on the strength of the leaders and ISRs alone.
+    pub fn obstacle(&self) -> Option<&'static str> {
+        let is_weakened = self
+            .quorum
+            .as_ref()
+            .is_some_and(|quorum| quorum.state == QuorumState::Degraded);
+        let has_voting_broker = self.nodes.iter().any(|node| node.is_voter && node.is_broker);
+        let is_at_risk = self.partitions.iter().any(|trouble| trouble.verdict == Verdict::AtRisk);
+        if let Some(reason) = self.obstacle_to_starts() {
+            Some(reason)
+        } else if is_weakened && has_voting_broker {
+            Some("the quorum lacks a voter, and brokers are voters, too")
+        } else {
+            is_at_risk.then_some("an ordinary stop of a broker would lose records")
+        }
+    }
+
+    /// Returns the reason why the leaders and ISRs alone do not show which broker to start.
+    pub fn obstacle_to_starts(&self) -> Option<&'static str> {
+        if self.quorum.as_ref().is_some_and(Quorum::is_down) {
+            Some("the quorum has to be back first")
+        } else if self.has_lost_metadata {
+            Some("the metadata of the cluster is lost")
+        } else if self.partitions.iter().any(|trouble| trouble.is_beyond_table) {
+            Some("leaders and ISRs do not show why a partition has no leader")
+        } else {
+            (self.unknown_count > 0).then_some("the files do not show the state of all partitions")
+        }
+    }
+}

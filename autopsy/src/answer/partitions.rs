@@ -1,0 +1,207 @@
+//! Judges each partition, and collects its losses, its advice and its open questions.
+
+use models::terms::ids::{BrokerId, Brokers};
+use serde::Serialize;
+use sim_core::words::prose_list;
+
+use super::advice::Advice;
+use super::condition::{Condition, PartitionHealth};
+use super::elections::Election;
+use super::lost::{self, Decision, LostRecords};
+use super::open_questions::OpenQuestions;
+use super::verdict::Verdict;
+use super::words;
+use crate::fact::Basis;
+use crate::history::{EmptyLogCause, PartitionEntry, empty_state};
+use crate::offsets::{LogEnd, Logs, Loss};
+
+/// A partition in trouble.
+#[derive(Clone, Debug, Serialize)]
+pub struct Trouble {
+    /// The partition, such as `orders-0`.
+    pub partition: String,
+    /// Its worst problem.
+    pub verdict: Verdict,
+    /// The problem in one sentence.
+    pub sentence: String,
+    /// The ground of the leader and of the replicas below. They are empty if it is `unknown`.
+    /// If it is `bounded`, no other replica has led since, but the leader may have ended.
+    pub basis: Basis,
+    pub leader: Option<BrokerId>,
+    /// The replicas. Empty if the files do not show the state.
+    pub replicas: Brokers,
+    pub isr: Brokers,
+    pub elr: Brokers,
+    /// The fewest brokers that have to stop, or to lose their disks, before committed records can be lost.
+    pub faults_to_loss: Option<usize>,
+    /// The cost of electing each replica that may lack records, if the partition has no leader or is at risk.
+    pub elections: Vec<Election>,
+    /// Whether the rows of a table of topics hide the cause: a damaged log, a failed directory, or a missing column.
+    pub is_beyond_table: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Parts {
+    pub troubles: Vec<Trouble>,
+    pub lost: Vec<LostRecords>,
+    pub stranded: Vec<String>,
+    pub harmless: Vec<String>,
+    pub decisions: Vec<Decision>,
+    pub advice: Advice,
+    pub unknown: OpenQuestions,
+}
+
+impl Parts {
+    /// Adds all parts of the answer for one partition.
+    pub fn add<'h>(&mut self, entry: PartitionEntry<'h>) -> (Verdict, PartitionEntry<'h>, Vec<Loss>) {
+        let (label, health) = (entry.label(), PartitionHealth::of(entry));
+        let losses = health
+            .as_ref()
+            .map_or_else(|| Logs::of(entry).losses(), |health| health.logs.losses());
+        for loss in &losses {
+            self.lost.push(LostRecords::of(entry, loss));
+            let keeps = |id: &BrokerId| !loss.cuts.contains_key(id) && entry.history.is_up(*id) == Some(false);
+            let keepers: Vec<BrokerId> = loss.holders.keys().copied().filter(keeps).collect();
+            let old = loss
+                .step
+                .and_then(|at| entry.partition.steps[entry.partition.last_led(at)?].state.leader);
+            let keepers = if keepers.is_empty() {
+                old.into_iter()
+                    .filter(|id| keeps(id) && loss.leader != Some(*id))
+                    .collect()
+            } else {
+                keepers
+            };
+            if !keepers.is_empty() {
+                self.advice.add_recovery(label.clone(), &keepers);
+            }
+            loss.prevention()
+                .into_iter()
+                .for_each(|lesson| self.advice.prevention(label.clone(), lesson));
+        }
+        self.unknown.past(entry, &losses);
+        self.harmless.extend(lost::harmless(entry, &losses));
+        let past = losses
+            .iter()
+            .max_by_key(|loss| loss.certainty)
+            .map(|loss| (loss.certainty.verdict(), loss.headline()));
+        let (present, elections) = match &health {
+            Some(health) => self.present(health),
+            None => (without_state(entry).filter(|_| past.is_none()), Vec::new()),
+        };
+        let (verdict, sentence) = match (past, present) {
+            (None, None) => return (Verdict::Healthy, entry, losses),
+            (Some((verdict, said)), None) | (None, Some((verdict, said))) => (verdict, format!("{label} {said}.")),
+            (Some((past, was)), Some((present, is))) if past > present => {
+                (past, format!("{label} {was}; now it {is}."))
+            }
+            (Some(_), Some((present, is))) => (present, format!("{label} {is}.")),
+        };
+        let mut state = health.as_ref().map_or_else(empty_state, |health| health.state.clone());
+        if let Some(seen) = entry.partition.steps.last().map(|step| step.seen) {
+            state.isr.retain(|_| seen.isr);
+            state.elr.retain(|_| seen.elr);
+        }
+        self.troubles.push(Trouble {
+            partition: label,
+            verdict,
+            sentence,
+            basis: entry.state_now().basis(),
+            is_beyond_table: health.as_ref().is_some_and(is_beyond_table),
+            leader: state.leader,
+            replicas: state.replicas,
+            isr: state.isr,
+            elr: state.elr,
+            faults_to_loss: health.as_ref().map(PartitionHealth::faults_to_loss),
+            elections,
+        });
+        (verdict, entry, losses)
+    }
+
+    /// Adds the parts that concern the current state. Returns its worst problem, and the cost of elections.
+    fn present(&mut self, health: &PartitionHealth<'_>) -> (Option<(Verdict, String)>, Vec<Election>) {
+        let conditions = health.conditions();
+        conditions.iter().for_each(|condition| self.advise(health, condition));
+        if health.state.leader.is_some() && !conditions.iter().any(|condition| condition.verdict() == Verdict::Stuck) {
+            self.advice.add_reassignment(health);
+        }
+        if health.basis == Basis::Seen {
+            self.advice.try_restarts(health);
+        }
+        let findings = health.entry.partition.findings.iter();
+        self.decisions
+            .extend(findings.map(|finding| Decision::of(health.entry, finding, health.faults_to_loss())));
+        let Some(worst) = conditions.first() else {
+            return (None, Vec::new());
+        };
+        if health.state.leader.is_none() {
+            self.unknown.ends(health);
+            self.stranded.extend(health.stranded());
+        }
+        let may_elect = health.state.leader.is_none() || worst.verdict() == Verdict::AtRisk;
+        let mut sentence = health.sentence(worst);
+        // Without the metadata log, the state alone shows these defects.
+        let defect = match worst {
+            Condition::Endless => Some("replaced-target"),
+            Condition::NoneEligible if health.entry.history.release.features().elr.is_on() => Some("min-isr"),
+            Condition::EligibleButIncomplete(_, Some(EmptyLogCause::Removed)) => Some("moved-elr"),
+            _ => None,
+        };
+        if let Some(defect) = defect.filter(|_| health.entry.partition.findings.is_empty()) {
+            sentence += &format!(", which fits {}", lost::defect_name(defect));
+        }
+        (
+            Some((worst.verdict(), sentence)),
+            if may_elect { health.elections() } else { Vec::new() },
+        )
+    }
+
+    fn advise(&mut self, health: &PartitionHealth<'_>, condition: &Condition) {
+        let advice = &mut self.advice;
+        match condition {
+            Condition::EligibleButIncomplete(id, lack) => advice.add_incomplete_replica(health, *id, *lack),
+            Condition::NoneEligible => advice.add_unclean_election(health),
+            Condition::Offline(start) => advice.add_starts(health, start),
+            Condition::EligibilityUnknown(down) => advice.add_all_starts(health, down),
+            // The advice for the quorum covers it.
+            Condition::LeaderDown(_) => {}
+            Condition::Endless => advice.add_endless(health),
+            Condition::Waiting(down) => advice.add_waiting(health, down),
+            Condition::UnderMinIsr => advice.add_behind(health, true),
+            Condition::Behind(_) => advice.add_behind(health, false),
+        }
+    }
+}
+
+fn is_beyond_table(health: &PartitionHealth<'_>) -> bool {
+    let (eligible, complete) = (health.eligible(), health.complete());
+    let is_unusable = |id: &BrokerId| !complete.contains(id) || health.entry.has_failed_directory(*id);
+    health.state.leader.is_none() && (!health.is_eligibility_seen() || eligible.iter().any(is_unusable))
+}
+
+/// Describes a partition whose state now the files do not show: by its last state, or else by the ends of its replicas.
+fn without_state(entry: PartitionEntry<'_>) -> Option<(Verdict, String)> {
+    if let Some(last) = entry.partition.steps.last() {
+        let time = last.time.seen_from(entry.history.end());
+        let sentence = format!(
+            "had {} at {time}, and these files do not show its state since",
+            words::seen_state(last)
+        );
+        let was_sound = last.is_healthy() || !last.seen.isr && last.state.leader.is_some();
+        return (!was_sound).then_some((Verdict::Unknown, sentence));
+    }
+    let mut ends: Vec<(BrokerId, LogEnd)> = Logs::of(entry).ends().collect();
+    ends.sort_by_key(|(_, end)| std::cmp::Reverse(end.offset));
+    if ends.first()?.1.offset == ends.last()?.1.offset {
+        return None;
+    }
+    let at = |(id, end): &(BrokerId, LogEnd)| {
+        let bound = if end.is_exact { "" } else { "at least " };
+        format!("{bound}{} on broker {id}", end.offset)
+    };
+    let ends = prose_list(ends.iter().map(at).collect::<Vec<_>>(), "and");
+    Some((
+        Verdict::Unknown,
+        format!("has replicas that may differ: the end offset is {ends}"),
+    ))
+}

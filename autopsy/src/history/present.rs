@@ -1,0 +1,160 @@
+//! Decides what the files show of the moment at which they end: the state of a partition, and of a process.
+
+use models::metadata::PartitionState;
+use models::terms::ids::BrokerId;
+
+use super::{Change, History, PartitionEntry, Source};
+use crate::evidence::{Failure, Latest, Phase, Process};
+use crate::fact::Fact;
+use crate::time::{MINUTE, SECOND, Time};
+
+/// A process repeats its complaint about a connection every few seconds, so an older one is over.
+const COMPLAINT_TIME: i64 = 15 * SECOND;
+/// The time between the record that unfences a broker and a line of the process before it.
+const SKEW: i64 = 2 * SECOND;
+
+/// The state of a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Activity<'h> {
+    Running,
+    /// It runs, but its heartbeats do not reach a controller.
+    CutOff,
+    /// It has shut down at this time.
+    Stopped(Time),
+    /// It is fenced, or refuses connections. It may have crashed, or stand still.
+    Silent,
+    Failed(Time, &'h Failure),
+}
+
+impl Activity<'_> {
+    pub fn is_down(self) -> bool {
+        !matches!(self, Self::Running | Self::CutOff)
+    }
+}
+
+impl History {
+    /// Whether another file is from a later time than the end of the metadata log.
+    pub(crate) fn is_log_behind(&self) -> bool {
+        // An active controller appends two records a second.
+        self.log.start.is_some() && (self.log.is_overtaken || self.last_line.since(self.log.last) > MINUTE)
+    }
+
+    /// Whether a broker is unfenced and not in controlled shutdown. `None` if the files do not show it.
+    pub(crate) fn is_up(&self, id: BrokerId) -> Option<bool> {
+        let has_current_log = self.log.start.is_some() && !self.is_log_behind();
+        if !has_current_log && self.running.contains(&id) {
+            return Some(true);
+        }
+        match self.is_log_behind() {
+            true => self.own_end(id).map(|_| false),
+            false => self.brokers.get(&id).map(super::Broker::is_active),
+        }
+    }
+
+    pub(crate) fn activity(&self, id: BrokerId) -> Fact<Activity<'_>> {
+        match self.own_end(id) {
+            // A table has no time, so only the metadata log can say which of the two files is newer.
+            Some(_) if self.running.contains(&id) && self.log.start.is_none() => return Fact::Unknown,
+            Some(end) => return Fact::Seen(end),
+            None => {}
+        }
+        let process = self.processes.get(&id);
+        let is_recent = |latest: fn(&Process) -> &Latest<()>| {
+            let time = process.and_then(|process| latest(process).time());
+            time.is_some_and(|time| self.end().since(time) <= COMPLAINT_TIME && !self.is_alive_after(id, time))
+        };
+        let status = self.control.status.as_ref();
+        let is_fetching = status.is_some_and(|status| {
+            let is_voter = self.control.voters().is_some_and(|voters| voters.contains(&id));
+            let is_named = !status.lagging.is_empty() && !status.lagging.contains(&id);
+            status.leader == Some(id) || is_voter && (!status.has_lagging_voter || is_named)
+        });
+        let has_answer = status.is_some() || self.control.has_table;
+        let is_cut_off = is_recent(|process| &process.without_controller);
+        match self.is_up(id) {
+            _ if self.running.contains(&id) => Fact::Seen(Activity::Running),
+            Some(true) if has_answer && self.log.start.is_some() => Fact::Bounded(Activity::Running),
+            // A process that runs has registered the disk that it uses.
+            _ if self.has_new_disk(id) => Fact::Bounded(Activity::Silent),
+            _ if is_cut_off => Fact::Seen(Activity::CutOff),
+            Some(false) => Fact::Bounded(Activity::Silent),
+            _ if is_fetching => Fact::Bounded(Activity::Running),
+            _ if is_recent(|process| &process.refused) => Fact::Bounded(Activity::Silent),
+            _ if status.is_some_and(|status| status.lagging.contains(&id)) => Fact::Bounded(Activity::Silent),
+            Some(true) | None => Fact::Unknown,
+        }
+    }
+
+    /// Returns the end of a process in its own log, unless another file shows a later start.
+    fn own_end(&self, id: BrokerId) -> Option<Activity<'_>> {
+        let (time, phase) = self.processes.get(&id)?.phase.get()?;
+        let end = match phase {
+            Phase::Stopping => Activity::Stopped(time),
+            Phase::Failed(failure) => Activity::Failed(time, failure),
+            Phase::Starting | Phase::Serving => return None,
+        };
+        (!self.is_back_after(id, time)).then_some(end)
+    }
+
+    fn is_back_after(&self, id: BrokerId, time: Time) -> bool {
+        let mut changes = self.brokers.get(&id).into_iter().flat_map(|broker| &broker.changes);
+        let is_unfenced = changes.any(|(at, change)| *change == Change::Up && at.since(time) > SKEW);
+        // The only voter has written each record of the metadata log.
+        let is_only_voter = self.control.voters().is_some_and(|voters| voters[..] == [id]);
+        // The controller fences a broker within seconds of its end.
+        let is_active = self.log.start.is_some() && self.brokers.get(&id).is_some_and(super::Broker::is_active);
+        is_unfenced
+            || is_active && self.log.last.since(time) > MINUTE
+            || is_only_voter && self.log.last.since(time) > COMPLAINT_TIME
+    }
+
+    /// Whether a process has started or found the quorum after a complaint.
+    fn is_alive_after(&self, id: BrokerId, time: Time) -> bool {
+        let is_later = |process: &Process| {
+            let has_leader = process.quorum_leader.get().filter(|(_, leader)| leader.is_some());
+            process.phase.time().max(process.followed.time()) > Some(time)
+                || has_leader.is_some_and(|(at, _)| at > time)
+        };
+        self.is_back_after(id, Time(time.0 - SKEW)) || self.processes.get(&id).is_some_and(is_later)
+    }
+
+    /// Whether the files have the log in which a broker notes each change of its roles and of its ISRs.
+    pub(crate) fn has_state_changes(&self, id: BrokerId) -> bool {
+        self.processes.get(&id).is_some_and(|process| process.has_state_changes)
+    }
+
+    /// Whether a node has been formatted since its last registration.
+    pub(crate) fn has_new_disk(&self, id: BrokerId) -> bool {
+        self.processes.get(&id).is_some_and(|process| process.has_new_disk)
+    }
+
+    pub(crate) fn has_server_log(&self, id: BrokerId) -> bool {
+        self.processes.get(&id).is_some_and(|process| process.has_server_log)
+    }
+}
+
+impl<'h> PartitionEntry<'h> {
+    /// Returns the state at the end of the files. The last state in the files is only that of its time, unless this holds it.
+    pub fn state_now(&self) -> Fact<&'h PartitionState> {
+        let (partition, history) = (self.partition, self.history);
+        let Some(last) = partition.steps.last() else {
+            return Fact::Unknown;
+        };
+        let is_in_log = partition.source == Source::Metadata && history.log.is_whole && !history.is_log_behind();
+        if partition.is_in_table || is_in_log {
+            Fact::Seen(&last.state)
+        } else if self.has_all_roles() {
+            // No other replica has led since. The leader itself may have crashed without a line.
+            Fact::Bounded(&last.state)
+        } else {
+            Fact::Unknown
+        }
+    }
+
+    /// Whether the files have the `state-change.log` of each replica, so that no election can be missing.
+    pub fn has_all_roles(&self) -> bool {
+        let has_all = |state: &PartitionState| state.replicas.iter().all(|id| self.history.has_state_changes(*id));
+        let last = self.partition.steps.last();
+        self.partition.source != Source::Fragment && last.is_some_and(|last| last.seen.replicas && has_all(&last.state))
+    }
+}

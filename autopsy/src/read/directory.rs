@@ -1,0 +1,135 @@
+//! Reads the files of a log directory: `meta.properties`, checkpoints, and the ends of segments of topics.
+
+use std::io;
+use std::path::Path;
+
+use models::terms::ids::BrokerId;
+use sim_tools::tools::TopicId;
+
+use super::cluster_ids::ClusterIds;
+use super::files::{self, Input};
+use super::owners::{FileOwners, NO_OWNER};
+use super::words::{value, word};
+use super::{dump, segment};
+use crate::evidence::Replica;
+use crate::file_kind::FileKind;
+use crate::history::{History, Stray};
+use crate::record::DirectoryId;
+
+/// Reads `meta.properties`.
+pub(super) fn identity(
+    path: &Path,
+    owners: &mut FileOwners,
+    clusters: &mut ClusterIds,
+    history: &mut History,
+) -> io::Result<()> {
+    let text = files::text(path)?;
+    if let Some(id) = value(&text, "node.id=").or_else(|| value(&text, "broker.id=")) {
+        owners.observe(path, BrokerId(id));
+        let directory = value::<TopicId>(&text, "directory.id=").map(|id| DirectoryId(id.0));
+        history
+            .processes
+            .entry(BrokerId(id))
+            .or_default()
+            .directories
+            .extend(directory);
+    }
+    history.control.has_zookeeper |= word(&text, "version=") == Some("0");
+    if let Some(id) = word(&text, "cluster.id=") {
+        clusters.observe(id, path);
+    }
+    Ok(())
+}
+
+/// Reads a segment in a folder such as `orders-0.ID-stray`.
+fn stray(path: &Path, folder: &str, owners: &FileOwners, history: &mut History) -> io::Result<()> {
+    let name = folder.rsplit_once('.').and_then(|(name, _)| files::partition(name));
+    let owner = path
+        .parent()
+        .and_then(Path::parent)
+        .and_then(|directory| owners.of(directory));
+    if let Some(((name, index), id)) = name.zip(owner) {
+        let metadata = files::text(&path.with_file_name("partition.metadata")).unwrap_or_default();
+        let stray = Stray {
+            at: None,
+            topic: value(&metadata, "topic_id:"),
+            end: segment::end(path)?.and_then(|end| end.try_into().ok()).unwrap_or(0),
+        };
+        history.removals.add_stray((name.to_owned(), index, id), stray);
+    }
+    Ok(())
+}
+
+/// Reads a checkpoint or a segment of a topic.
+pub(super) fn of_replica(input: &Input, owners: &FileOwners, history: &mut History) -> io::Result<()> {
+    let path = &input.path;
+    let folder = path.parent().map_or("", files::name);
+    if input.kind == FileKind::Data && folder.ends_with("-stray") {
+        return stray(path, folder, owners, history);
+    }
+    if input.kind != FileKind::HighWatermarks && input.kind != FileKind::DataDump && files::partition(folder).is_none()
+    {
+        let is_aside = ["-delete", "-stray", "-future", "metadata-0"]
+            .iter()
+            .any(|end| folder.ends_with(end));
+        if !is_aside {
+            history.note_file(
+                path,
+                "does not show its partition: keep it in the folder of the partition",
+            );
+        }
+        return Ok(());
+    }
+    let from = if input.kind == FileKind::Data {
+        path.parent().and_then(Path::parent)
+    } else {
+        None
+    };
+    let Some(id) = owners.of(from.unwrap_or(path)) else {
+        history.note_file(path, NO_OWNER);
+        return Ok(());
+    };
+    let mut change = |name: &str, change: &dyn Fn(&mut Replica)| {
+        if let Some(partition) =
+            files::partition(name).and_then(|(topic, index)| history.partition_named_in_file(topic, index))
+        {
+            change(partition.replicas.entry(id).or_default());
+        }
+    };
+    let end_of = |end: Option<i64>| {
+        move |replica: &mut Replica| replica.data_end = replica.data_end.max(end.and_then(|end| end.try_into().ok()))
+    };
+    match input.kind {
+        FileKind::Data => change(folder, &end_of(segment::end(path)?)),
+        FileKind::DataDump => dump::data_end(path)?
+            .into_iter()
+            .for_each(|(name, end)| change(&name, &end_of(Some(end)))),
+        FileKind::LeaderEpochs => {
+            let entry = |row: &[&str]| Some((row.first()?.parse().ok()?, row.get(1)?.parse().ok()?));
+            let epochs: Option<Vec<(u32, u64)>> = entries(&files::text(path)?)?.iter().map(|row| entry(row)).collect();
+            change(folder, &|replica| replica.epochs.clone_from(&epochs));
+        }
+        _ => {
+            for row in entries(&files::text(path)?)? {
+                if let [topic, index, offset] = row[..] {
+                    change(&format!("{topic}-{index}"), &|replica| {
+                        replica.checkpoint = replica.checkpoint.max(offset.parse().ok())
+                    });
+                }
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns the entries of a checkpoint file, if it has as many as it announces.
+fn entries(text: &str) -> io::Result<Vec<Vec<&str>>> {
+    let mut lines = text.lines().skip(1);
+    let count: Option<usize> = lines.next().and_then(|count| count.trim().parse().ok());
+    let rows = lines.map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let rows: Vec<Vec<&str>> = rows.filter(|row| !row.is_empty()).collect();
+    match count == Some(rows.len()) {
+        true => Ok(rows),
+        false => Err(io::ErrorKind::UnexpectedEof.into()),
+    }
+}

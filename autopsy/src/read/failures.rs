@@ -1,0 +1,101 @@
+//! Finds Kafka's own words for the reason why a process has ended.
+
+use crate::evidence::Failure;
+use crate::time::{SECOND, Time};
+
+/// Errors that follow each other within this time belong to one failure.
+const BURST_TIME: i64 = 10 * SECOND;
+const QUOTE_LETTERS_MAX: usize = 240;
+
+/// The latest errors of one process. The first error of a burst has the cause, and the fatal line only its effect.
+#[derive(Default)]
+pub(super) struct Errors {
+    last: Time,
+    quote: Option<String>,
+    /// Whether the exceptions in the next lines belong to the first error.
+    is_first: bool,
+}
+
+impl Errors {
+    /// Adds an error. A process that is starting retries for a minute, so all its errors are one burst.
+    pub fn add_error(&mut self, time: Time, message: &str, is_starting: bool) {
+        if time.since(self.last) > BURST_TIME && !is_starting {
+            *self = Self::default();
+        }
+        self.is_first = self.quote.is_none() || !message.is_empty() && is_vague(self.quote());
+        if self.is_first {
+            self.quote = Some(quote(message));
+        }
+        self.last = time;
+    }
+
+    /// Adds a line of a stack trace. Returns whether it is the deepest cause of the burst so far.
+    pub fn add_exception(&mut self, time: Time, line: &str) -> bool {
+        let is_cause = self.is_first && time == self.last;
+        if is_cause {
+            self.quote = Some(quote(line));
+        }
+        is_cause
+    }
+
+    pub fn failure(&self, is_at_start: bool) -> Failure {
+        Failure {
+            quote: self.quote().to_owned(),
+            is_at_start,
+        }
+    }
+
+    fn quote(&self) -> &str {
+        self.quote.as_deref().unwrap_or_default()
+    }
+}
+
+/// Whether a message only says that the process gives up.
+fn is_vague(message: &str) -> bool {
+    message.contains("atal error") || message.contains("fatal exception")
+}
+
+/// Returns a message without the name of its logger, and without letters that a terminal would act on.
+fn quote(message: &str) -> String {
+    let message = message.trim();
+    let message = message.strip_prefix("Caused by: ").unwrap_or(message);
+    let is_logger = |rest: &str| rest.starts_with("kafka.") || rest.starts_with("org.apache.");
+    let message = match message.rsplit_once(" (") {
+        Some((words, rest)) if is_logger(rest) => words,
+        Some(_) | None => message,
+    };
+    let letters = message.chars().filter(|letter| !letter.is_control());
+    let short: String = letters.take(QUOTE_LETTERS_MAX).collect();
+    short.trim_end_matches([':', ' ']).to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_deepest_cause_of_the_first_error_of_the_last_burst_is_quoted() {
+        let mut errors = Errors::default();
+        errors.add_error(Time(1000), "An old error (kafka.server.KafkaApis)", false);
+        errors.add_error(
+            Time(60_000),
+            "Fatal error during broker startup. Prepare to shutdown",
+            false,
+        );
+        errors.add_exception(Time(60_000), "java.lang.RuntimeException: Received a fatal error");
+        errors.add_exception(
+            Time(60_000),
+            "Caused by: java.net.BindException: Address already in use",
+        );
+        errors.add_error(
+            Time(61_000),
+            "Exiting Kafka due to fatal exception during startup.",
+            false,
+        );
+        errors.add_exception(Time(61_000), "java.lang.RuntimeException: Received a fatal error");
+        assert_eq!(
+            errors.failure(true).quote,
+            "java.net.BindException: Address already in use"
+        );
+    }
+}
