@@ -20,6 +20,8 @@ pub(crate) enum FileKind {
     Identity,
     Topics,
     Quorum,
+    /// The output of `kafka-cluster list-endpoints`.
+    Endpoints,
     /// The file `quorum-state`.
     QuorumState,
     /// The output of a tool that has ended with a timeout.

@@ -116,3 +116,19 @@ fn the_server_has_the_distance_of_each_partition_to_a_loss() {
         assert!(response.lines().any(|other| other == line), "{line}\n{response}");
     }
 }
+
+#[test]
+fn a_watch_says_once_that_its_log_has_disappeared() {
+    let (folder, paths) = write(&files("15", &["__cluster_metadata-0"]));
+    let (mut watch, _) = Watch::start(&paths, &Options::default()).unwrap();
+    assert!(watch.poll().is_empty());
+    std::fs::remove_dir_all(folder.path().join("__cluster_metadata-0")).unwrap();
+    let lines: Vec<String> = watch
+        .poll()
+        .into_iter()
+        .chain(watch.poll())
+        .map(|danger| danger.sentence)
+        .collect();
+    assert_eq!(lines, ["The metadata log cannot be read, so no later danger is seen."]);
+    assert!(autopsy::metrics::text(watch.history()).contains("\nsim_metadata_is_whole 0"));
+}

@@ -1,10 +1,12 @@
 //! The output and the settings that each command gets.
 
+use autopsy::Answer;
 use serde_json::{Value, json};
 use sim_live::Gap;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::text::Text;
 
+use crate::evidence::{self, Overruled};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::{Format, Output};
 use crate::report::{self, Report, each};
@@ -16,6 +18,8 @@ pub struct Call<'o> {
     pub settings: Settings,
     /// The parts that a running cluster has not sent. `None` if the input is no such cluster.
     pub gaps: Option<Vec<Gap>>,
+    /// The answer of `sim autopsy` for the input of another adviser.
+    pub autopsy: Option<Answer>,
 }
 
 impl Call<'_> {
@@ -31,6 +35,20 @@ impl Call<'_> {
             None => report::print(self.out, report, Some(exit)),
         }
         Ok(exit)
+    }
+
+    /// Like [`Self::answer`], unless `obstacle` finds a reason in the answer of `sim autopsy` why the report would mislead.
+    pub fn advise(
+        &mut self,
+        report: &impl Report,
+        exit: Exit,
+        obstacle: fn(&Answer) -> Option<&'static str>,
+    ) -> CommandResult {
+        let autopsy = self.autopsy.take().filter(|_| exit != Exit::Interrupted);
+        match autopsy.as_ref().and_then(|answer| Some((obstacle(answer)?, answer))) {
+            Some((reason, answer)) => self.answer(&Overruled(report, reason, answer), evidence::exit(answer)),
+            None => self.answer(report, exit),
+        }
     }
 
     /// Warns about a flag that the command accepts and ignores. `help` names the way that works.

@@ -46,9 +46,8 @@ pub fn topics(given: &str, moment: Moment) -> Result<Option<String>, CallError> 
     }
 }
 
-/// Makes the release of such files the preset of the command, unless the user has named one.
-pub fn adopt_release(verb: &Verb, settings: &mut Settings) {
-    let inputs = match verb {
+fn inputs(verb: &Verb) -> Vec<&String> {
+    match verb {
         Verb::Audit(args) => vec![&args.layout],
         Verb::Whence(args) => vec![&args.before],
         Verb::Plan(plan) => match &plan.verb {
@@ -58,25 +57,23 @@ pub fn adopt_release(verb: &Verb, settings: &mut Settings) {
         Verb::New(args) => args.from.iter().collect(),
         Verb::Page(args) => args.scenario.iter().collect(),
         Verb::Serve(args) => args.scenario.iter().collect(),
-        _ => return,
-    };
+        _ => Vec::new(),
+    }
+}
+
+/// Makes the release of such files the preset of the command, unless the user has named one.
+pub fn adopt_release(verb: &Verb, settings: &mut Settings) {
     if settings.preset().is_none() {
-        let preset = inputs.iter().find_map(|given| history(given).ok()??.preset());
+        let preset = inputs(verb).iter().find_map(|given| history(given).ok()??.preset());
         settings.flag("preset", preset.map(str::to_owned));
     }
 }
 
-/// Returns the answer of `sim autopsy` for the files at `given`, or else for the table that was read from there.
-pub fn answer(given: &str, text: Option<&str>, settings: &Settings) -> Result<Option<Answer>, CallError> {
-    if let Ok(Some(history)) = history(given) {
-        return Ok(Some(Answer::of(&history)));
-    }
-    let options = Options {
-        preset: settings.preset().and_then(models::rules::preset),
-        ..Options::default()
-    };
-    let history = text.map(|text| History::of_table(given, text, &options)).transpose()?;
-    Ok(history.as_ref().map(Answer::of))
+/// Returns the answer of `sim autopsy`, if the input of an adviser are such files.
+pub fn answer(verb: &Verb) -> Option<Answer> {
+    let is_adviser = matches!(verb, Verb::Audit(_) | Verb::Plan(_) | Verb::Whence(_));
+    let given = inputs(verb).pop().filter(|_| is_adviser)?;
+    history(given).ok()?.map(|history| Answer::of(&history))
 }
 
 /// Returns the exit code of an answer. A table alone is a question about the present, so its lack of a past is no failure.
@@ -90,55 +87,20 @@ pub fn exit(answer: &Answer) -> Exit {
     }
 }
 
-/// The answer of `sim autopsy`, where it overrules what a command has made of the leaders and ISRs alone.
-pub struct Obstacle {
-    reason: &'static str,
-    pub answer: Answer,
-}
-
-impl Obstacle {
-    /// Returns the obstacle that `find` sees in an answer.
-    pub fn of(answer: Option<Answer>, find: fn(&Answer) -> Option<&'static str>) -> Option<Self> {
-        let answer = answer?;
-        find(&answer).map(|reason| Self { reason, answer })
-    }
-
-    /// Returns the obstacle to restarts in the files at `given`. The rows of a table alone have none.
-    pub fn to_restarts(given: &str, settings: &Settings) -> Result<Option<Self>, CallError> {
-        Ok(Self::of(answer(given, None, settings)?, Answer::obstacle))
-    }
-}
-
-/// A report whose text gives way to an obstacle. Its JSON keeps its keys, and gets the key `obstacle`.
-pub struct Overruled<'r, R>(pub &'r R, pub Option<Obstacle>);
-
-impl<R> Overruled<'_, R> {
-    /// Returns the exit code. `otherwise` is that of the report.
-    pub fn exit(&self, otherwise: Exit) -> Exit {
-        match self.1.as_ref().map(|obstacle| exit(&obstacle.answer)) {
-            Some(Exit::Expected) => Exit::Inconclusive,
-            Some(exit) => exit,
-            None => otherwise,
-        }
-    }
-}
+/// A report of an adviser, with the reason why the answer of `sim autopsy` overrules it. The JSON keeps its keys.
+pub struct Overruled<'a, R>(pub &'a R, pub &'static str, pub &'a Answer);
 
 impl<R: Report> Report for Overruled<'_, R> {
     const SCHEMA: &'static str = R::SCHEMA;
 
     fn text(&self, out: &mut Output) {
-        let Some(Obstacle { reason, answer }) = &self.1 else {
-            return self.0.text(out);
-        };
-        writeln!(out, "This is the answer of `sim autopsy`, because {reason}.\n");
-        out.text(answer.text(LINES_MAX));
+        writeln!(out, "This is the answer of `sim autopsy`, because {}.\n", self.1);
+        out.text(self.2.text(LINES_MAX));
     }
 
     fn json(&self) -> Value {
         let mut json = self.0.json();
-        if let Some(Obstacle { reason, answer }) = &self.1 {
-            json["obstacle"] = json!({ "reason": reason, "autopsy": answer });
-        }
+        json["obstacle"] = json!({ "reason": self.1, "autopsy": self.2 });
         json
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use autopsy::{History, Options};
+use autopsy::{Answer, History, Options};
 use sim_advisor::import::ImportResult;
 use sim_args::Live;
 use sim_live::{ClientConfig, Snapshot};
@@ -31,6 +31,7 @@ pub fn read(call: &mut Call<'_>, args: &Live) -> Result<Option<Snapshot>, CallEr
 /// Returns the topics, and the cluster as a scenario with its racks, voters and settings.
 pub fn import(call: &mut Call<'_>, snapshot: &Snapshot) -> Result<(Vec<PastedTopic>, ImportResult), CallError> {
     let topics = snapshot.topics()?;
+    call.autopsy = Some(Answer::of(&history(snapshot, &[], Options::default())?));
     let views: Vec<_> = topics.iter().map(|topic| topic.view.clone()).collect();
     let mut imported = snapshot.import(&views, call.settings.preset())?;
     // A changed scenario is validated, and a real cluster has more partitions than a simulation may have.

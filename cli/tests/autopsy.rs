@@ -11,7 +11,10 @@ fn commands_for_tables_take_the_files_of_a_cluster() {
     for (line, expected) in [
         ("audit docs/incident --max-faults 1", "clicks"),
         ("new scenario real --from docs/incident", "3 brokers, 2 topics"),
-        ("whence docs/incident", "the tables do not differ"),
+        (
+            "whence docs/incident",
+            "broker 1 truncates offsets 15 to 39 of clicks-0",
+        ),
     ] {
         let ran = folder.line(line);
         assert!(
@@ -96,4 +99,77 @@ fn a_watch_prints_a_danger_while_it_goes_on() {
         line.contains(r#""record":76,"partition":"clicks-0","verdict":"maybe-lost""#),
         "{line}"
     );
+}
+
+/// Returns a folder with the recorded cases, each under its name.
+fn cases() -> Folder {
+    let folder = Folder::new();
+    let bytes = &include_bytes!("../../autopsy/tests/cases.tar.gz")[..];
+    tar::Archive::new(flate2::read::GzDecoder::new(bytes))
+        .unpack(folder.path())
+        .unwrap();
+    folder
+}
+
+#[test]
+fn no_adviser_contradicts_the_autopsy() {
+    let folder = cases();
+    for (line, said, unsaid) in [
+        (
+            "plan restart controller-down",
+            "restart no broker before the quorum is back",
+            "round",
+        ),
+        (
+            "audit controller-down --max-faults 1",
+            "The quorum has no active controller",
+            "may fail",
+        ),
+        ("plan restart broker-cannot-start", "Node 3 cannot start", "round"),
+        ("plan restart metadata-lost", "The metadata log began anew", "round"),
+        ("plan recover empty-disk", "Keep broker 4 stopped", "First start"),
+        (
+            "plan recover table-of-old-tool.txt",
+            "Start brokers 1, 2 and 3",
+            "--election-type",
+        ),
+        (
+            "plan recover table-of-zookeeper.txt",
+            "Start brokers 7 and 8",
+            "--election-type",
+        ),
+        (
+            "plan recover table-of-failed-disk.txt",
+            "its log directory has failed",
+            "--election-type",
+        ),
+        ("plan recover kcat.txt", "First start broker 1", "sim autopsy"),
+    ] {
+        let ran = folder.line(line);
+        assert!(
+            ran.code == 1 && ran.stdout.contains(said) && !ran.stdout.contains(unsaid),
+            "{line}: {ran:?}"
+        );
+    }
+    let ran = folder.line("plan recover empty-disk --format json");
+    let json: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
+    assert_eq!(json["order"], serde_json::json!([]));
+    assert_eq!(json["obstacle"]["autopsy"]["keep_stopped"], serde_json::json!([4]));
+}
+
+#[test]
+fn all_advisers_refuse_a_row_that_no_controller_can_have_written() {
+    let folder = cases();
+    for command in [
+        "run",
+        "autopsy --save w",
+        "autopsy",
+        "plan restart",
+        "plan recover",
+        "audit",
+    ] {
+        let ran = folder.line(&format!("{command} leader-is-no-replica.txt"));
+        let message = "`isr` of t-0 has broker 2, but its replicas are on brokers 1, 3";
+        assert!(ran.code == 4 && ran.stderr.contains(message), "{command}: {ran:?}");
+    }
 }

@@ -84,7 +84,9 @@ fn a_dead_quorum_stands_in_the_first_line_and_in_the_exit_code() {
         (text.join().unwrap(), json)
     });
     assert!(
-        text.code == 3 && text.stdout.starts_with("Not known: the state of the controllers"),
+        text.code == 1
+            && text.stdout.starts_with("Not known: the state of the controllers")
+            && text.stdout.contains("The quorum has no active controller"),
         "{text:?}"
     );
     let json: Value = serde_json::from_str(&autopsy.stdout).unwrap();

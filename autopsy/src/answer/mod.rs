@@ -124,7 +124,7 @@ impl Answer {
         let is_snapshot = history
             .files
             .keys()
-            .all(|kind| matches!(kind, FileKind::Topics | FileKind::Quorum));
+            .all(|kind| matches!(kind, FileKind::Topics | FileKind::Quorum | FileKind::Endpoints));
         let unknown = cases.iter().filter(|(_, entry, _)| entry.state_now().known().is_none());
         let (keep_stopped, check_first) = (parts.advice.kept.clone(), parts.advice.check_first.clone());
         let keep_stopped: Vec<BrokerId> = keep_stopped.into_iter().collect();

@@ -127,8 +127,7 @@ impl Quorum {
             }
             (Some(_), None) => Fact::Seen(QuorumState::Working),
             (None, None) if !self.missing.is_empty() => Fact::Bounded(QuorumState::Degraded),
-            // `kafka-topics --describe` asks the active controller for the reassignments.
-            (None, None) if control.has_table && voters.len() == 1 => Fact::Bounded(QuorumState::Working),
+            (None, None) if control.has_asked_controller && voters.len() == 1 => Fact::Bounded(QuorumState::Working),
             (None, None) => Fact::Unknown,
         }
     }

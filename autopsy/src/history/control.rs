@@ -16,6 +16,8 @@ pub(crate) struct ControlPlane {
     pub status: Option<QuorumStatus>,
     /// Whether a broker has answered with a table of topics.
     pub has_table: bool,
+    /// Whether that table is from `kafka-topics`, which asks the active controller for the reassignments.
+    pub has_asked_controller: bool,
     pub silence: Option<Silence>,
     /// The times at which a controller has found the metadata log empty.
     pub empty_starts: Vec<LogTime>,

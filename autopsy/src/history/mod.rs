@@ -42,6 +42,8 @@ pub struct History {
     pub(crate) control: ControlPlane,
     /// The brokers that a table shows to run.
     pub(crate) running: BTreeSet<BrokerId>,
+    /// Whether a tool has listed all brokers that run.
+    pub(crate) has_all_running: bool,
     pub(crate) topics: BTreeMap<String, Topic>,
     pub(crate) names: BTreeMap<TopicId, String>,
     /// The number of topics that were ever added.

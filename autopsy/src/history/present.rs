@@ -42,8 +42,10 @@ impl History {
     /// Whether a broker is unfenced and not in controlled shutdown. `None` if the files do not show it.
     pub(crate) fn is_up(&self, id: BrokerId) -> Option<bool> {
         let has_current_log = self.log.start.is_some() && !self.is_log_behind();
-        if !has_current_log && self.running.contains(&id) {
-            return Some(true);
+        let is_listed = self.running.contains(&id);
+        let is_broker = || !self.control.voters().is_some_and(|voters| voters.contains(&id));
+        if !has_current_log && (is_listed || self.has_all_running && is_broker()) {
+            return Some(is_listed);
         }
         match self.is_log_behind() {
             true => self.own_end(id).map(|_| false),
@@ -72,7 +74,8 @@ impl History {
         let has_answer = status.is_some() || self.control.has_table;
         let is_cut_off = is_recent(|process| &process.without_controller);
         match self.is_up(id) {
-            _ if self.running.contains(&id) => Fact::Seen(Activity::Running),
+            // Without an active controller, the tables of brokers stand still.
+            _ if self.running.contains(&id) && self.control.unanswered().is_none() => Fact::Seen(Activity::Running),
             Some(true) if has_answer && self.log.start.is_some() => Fact::Bounded(Activity::Running),
             // A process that runs has registered the disk that it uses.
             _ if self.has_new_disk(id) => Fact::Bounded(Activity::Silent),

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::Path;
 
-use sim_tools::tools::pasted;
+use sim_tools::tools::{endpoints, pasted};
 
 use super::files::{decoded, head, is_utf16, name, partition};
 use super::{dump, log_event, quorum, segment};
@@ -52,6 +52,9 @@ fn text_kind(path: &Path, text: &str) -> Option<FileKind> {
     }
     if text.starts_with('{') && text.contains("\"leaderEpoch\"") && text.contains("\"votedId\"") {
         return Some(FileKind::QuorumState);
+    }
+    if endpoints::parse(text).is_some() && !pasted::has_topics(text, 200) {
+        return Some(FileKind::Endpoints);
     }
     let is_quorum =
         |line: &str| line.starts_with("HighWatermark:") || line.starts_with("NodeId") && line.contains("LogEndOffset");

@@ -39,8 +39,8 @@ use owners::FileOwners;
 pub use schema::decode_record;
 pub(crate) use segment::{Batches, EndOfBatches};
 pub use segment::{DecodedBatch, decode_batches};
-use unpack::Unpacked;
 pub use topics::contradiction;
+use unpack::Unpacked;
 
 /// Extensions of archives and of compression other than gzip. Such a file gets a note if it cannot be unpacked.
 const PACKED: [&str; 8] = [".tar", ".tar.gz", ".tgz", ".zip", ".zst", ".xz", ".bz2", ".7z"];
@@ -149,6 +149,7 @@ impl History {
     /// Reads the outputs of Kafka's tools, and the files `quorum-state`.
     fn read_outputs(&mut self, inputs: &[Input], clusters: &mut ClusterIds) -> Result<(), Error> {
         for kind in [
+            FileKind::Endpoints,
             FileKind::Topics,
             FileKind::Quorum,
             FileKind::QuorumState,
@@ -159,6 +160,7 @@ impl History {
                     continue;
                 };
                 match kind {
+                    FileKind::Endpoints => topics::read_endpoints(&text, self),
                     FileKind::Topics => self.read_table(path, &text)?,
                     FileKind::Quorum => quorum::describe(path, &text, clusters, self),
                     FileKind::QuorumState => self.control.stored_voters = quorum::stored_voters(&text),

@@ -1,11 +1,12 @@
 //! Reads a table of topics, and draws the conclusions that Kafka's rules allow.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use models::metadata::PartitionState;
-use models::terms::ids::Brokers;
-use sim_tools::tools::pasted::{self, PastedTopics};
-use sim_tools::tools::release::Dialect;
+use models::terms::ids::{BrokerId, Brokers};
+use sim_tools::tools::endpoints;
+use sim_tools::tools::pasted::{self, ElrColumns};
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::history::{EmptyLogCause, History, Partition, Reason, Seen, Settings, Source, Step, empty_state};
@@ -43,7 +44,7 @@ pub fn contradiction<'t>(topics: impl IntoIterator<Item = &'t TopicView>) -> Opt
 ///
 /// Returns the words of a [`contradiction`] as the error.
 pub(super) fn read(path: &Path, text: &str, history: &mut History) -> Result<(), String> {
-    let table = pasted::parse(text);
+    let (table, coverage) = pasted::parse_with_coverage(text);
     let views = || table.topics.iter().map(|topic| &topic.view);
     if let Some(words) = contradiction(views()) {
         return Err(words);
@@ -56,15 +57,14 @@ pub(super) fn read(path: &Path, text: &str, history: &mut History) -> Result<(),
     let led = views()
         .flat_map(|view| &view.partitions)
         .filter(|row| row.leader.is_some());
-    let running: Brokers = led
-        .flat_map(|row| row.isr.iter().chain(&row.leader))
-        .copied()
-        .collect::<std::collections::BTreeSet<_>>()
-        .into_iter()
-        .collect();
+    let mut running: BTreeSet<BrokerId> = led.flat_map(|row| row.isr.iter().chain(&row.leader)).copied().collect();
+    history.has_all_running |= coverage.running.is_some();
+    running.extend(coverage.running.iter().flatten().chain(&history.running));
+    // A broker responds to `kcat` from its own copy of the metadata.
+    history.control.has_asked_controller |= table.understood > 0 && coverage.running.is_none();
     let (mut is_newer, mut has_foreign) = (false, false);
     for view in views() {
-        match add_topic(view, shows_elr(&table), &running, history) {
+        match add_topic(view, coverage.elr == ElrColumns::Listed, &running, history) {
             Some(has_newer) => is_newer |= has_newer,
             None => has_foreign = true,
         }
@@ -91,13 +91,18 @@ pub(super) fn read(path: &Path, text: &str, history: &mut History) -> Result<(),
     Ok(())
 }
 
-/// Whether a table has the column `Elr`. Without it, an empty ISR does not show which replicas are eligible.
-fn shows_elr(table: &PastedTopics) -> bool {
-    !matches!(table.dialect, Some(Dialect::Zk2_5 | Dialect::Zk3_9 | Dialect::Kraft3_7))
+/// Reads the output of `kafka-cluster list-endpoints`.
+pub(super) fn read_endpoints(text: &str, history: &mut History) {
+    let running = endpoints::parse(text)
+        .into_iter()
+        .flatten()
+        .filter(|broker| !broker.is_fenced);
+    history.running.extend(running.map(|broker| broker.id));
+    history.has_all_running = true;
 }
 
 /// Adds a topic. Returns whether it has states that the metadata log lacks, or `None` if it is another topic of this name.
-fn add_topic(view: &TopicView, shows_elr: bool, running: &Brokers, history: &mut History) -> Option<bool> {
+fn add_topic(view: &TopicView, shows_elr: bool, running: &BTreeSet<BrokerId>, history: &mut History) -> Option<bool> {
     view.id.into_iter().for_each(|id| history.identify(&view.name, id));
     let (is_whole, now) = (history.log.is_whole, history.end());
     let known = history.topics.get(&view.name).and_then(|topic| topic.id);
@@ -177,7 +182,7 @@ fn add_row(state: PartitionState, shows_elr: bool, now: Time, partition: &mut Pa
 }
 
 fn state(row: &PartitionView) -> PartitionState {
-    let ids = |list: &[sim_tools::tools::BrokerId]| list.iter().copied().collect();
+    let ids = |list: &[BrokerId]| list.iter().copied().collect();
     let moving = row.reassignment.as_ref();
     PartitionState {
         leader: row.leader,

@@ -58,6 +58,7 @@ pub fn call(verb: Option<Verb>, settings: Settings, out: &mut Output) -> Command
         out,
         settings,
         gaps: None,
+        autopsy: verb.as_ref().and_then(evidence::answer),
     };
     let mut is_in_doubt = false;
     if let Some(verb) = &verb {

@@ -38,7 +38,7 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
         (true, false) => Exit::Unexpected,
     };
     // Files of a cluster have the events themselves, also those after which the tables are the same again.
-    let answer = evidence::answer(&args.before, None, &call.settings)?.filter(|_| args.after.is_none());
+    let answer = call.autopsy.take().filter(|_| args.after.is_none());
     call.answer(
         &Sequences {
             args,

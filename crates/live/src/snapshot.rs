@@ -81,6 +81,8 @@ pub struct Snapshot {
     pub controller: Option<u32>,
     pub(crate) brokers: Vec<Endpoint>,
     pub(crate) quorum: Option<QuorumTables>,
+    /// Whether the request that the broker forwards to the active controller has timed out.
+    pub(crate) is_quorum_silent: bool,
     pub(crate) topics: String,
     /// The rows of topics whose settings are missing. An empty `Configs:` would claim that they have the defaults.
     pub(crate) topics_without_settings: String,
@@ -91,13 +93,19 @@ impl Snapshot {
     /// Returns the outputs of Kafka's tools, each with the name of a file. A missing part has no text.
     pub fn texts(&self) -> Vec<(&'static str, String)> {
         let quorum = self.quorum.as_ref();
+        let timeout = self
+            .is_quorum_silent
+            .then(|| "TimeoutException: Call(callName=describeMetadataQuorum) timed out\n".to_owned());
         let all = [
             ("topics.txt", Some(self.topics.clone())),
             (
                 "topics-without-settings.txt",
                 Some(self.topics_without_settings.clone()),
             ),
-            ("quorum-status.txt", quorum.map(|tables| tables.status.clone())),
+            (
+                "quorum-status.txt",
+                quorum.map(|tables| tables.status.clone()).or(timeout),
+            ),
             (
                 "quorum-replication.txt",
                 quorum.map(|tables| tables.replication.clone()),

@@ -212,6 +212,7 @@ impl Snapshot {
                 self.controller = brokers.controller.map(|id| id.0);
             }
             Err(why) => {
+                self.is_quorum_silent = matches!(why, Failure::TimedOut) && !self.has_zookeeper;
                 let reason = match why {
                     _ if self.has_zookeeper => "the broker names no controller".to_owned(),
                     Failure::TimedOut => format!("{why}: the controllers may have no majority"),

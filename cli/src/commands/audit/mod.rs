@@ -45,13 +45,14 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         single,
         answered,
     };
-    call.answer(
+    call.advise(
         &audited,
         if interrupt::is_requested() {
             Exit::Interrupted
         } else {
             Exit::Expected
         },
+        autopsy::Answer::obstacle,
     )
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use autopsy::{Answer, History, Options};
 use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
@@ -32,20 +33,31 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
         }
         None => outage(call, &args.layout)?,
     };
-    let plan = recover(&topics, &imported.scenario)?;
-    let warnings = warnings(&plan);
+    let mut plan = recover(&topics, &imported.scenario)?;
+    let mut warnings = warnings(&plan);
+    if let Some(answer) = &call.autopsy {
+        if answer.obstacle_to_starts().is_some() {
+            plan.limit_to(&answer.start_first);
+        } else if !answer.check_first.is_empty() && answer.time.is_some() {
+            warnings.push(format!(
+                "check the disk before the start of broker {}: `sim autopsy` says how",
+                listed(&answer.check_first, usize::MAX)
+            ));
+        }
+    }
     let exit = if plan.cases.is_empty() {
         Exit::Expected
     } else {
         Exit::Unexpected
     };
-    call.answer(
+    call.advise(
         &RecoveryPlan {
             plan,
             imported,
             warnings,
         },
         exit,
+        Answer::obstacle_to_starts,
     )
 }
 
@@ -96,6 +108,13 @@ fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportRes
     };
     let topics = pasted::topics(given, &text)?.topics.into_iter().map(|topic| topic.view);
     let imported = input::imported(given, &text, &call.settings)?;
+    if call.autopsy.is_none() {
+        let options = Options {
+            preset: models::rules::preset(&imported.scenario.preset),
+            ..Options::default()
+        };
+        call.autopsy = Some(Answer::of(&History::of_table(given, &text, &options)?));
+    }
     Ok((topics.collect(), imported))
 }
 

@@ -73,6 +73,9 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     check_broker_id(&layout, "--brokers", &args.brokers)?;
     check_broker_id(&layout, "--controllers", &args.controllers)?;
     layout.voters.extend(&args.controllers);
+    let nodes = call.autopsy.iter().flat_map(|answer| &answer.nodes);
+    let voters = nodes.filter(|node| node.is_voter && layout.brokers.contains(&node.id.0));
+    layout.voters.extend(voters.map(|node| node.id.0));
     let request = Request {
         brokers: match args.brokers.is_empty() {
             true => layout.brokers.clone(),
@@ -97,7 +100,7 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
         plan,
         proof,
     };
-    call.answer(&planned, exit)
+    call.advise(&planned, exit, autopsy::Answer::obstacle)
 }
 
 /// Refuses the id of a broker that the cluster does not have.

@@ -73,6 +73,22 @@ pub struct Recovery {
     pub forgets_elr: bool,
 }
 
+impl Recovery {
+    /// Leaves only the starts of these brokers, and no election, because other evidence than the table overrules it.
+    pub fn limit_to(&mut self, brokers: &[BrokerId]) {
+        for case in &mut self.cases {
+            case.starts.retain(|start| brokers.contains(&BrokerId(start.broker)));
+            (case.unclean, case.is_confirmed) = (None, false);
+        }
+        let helped = |id: u32| {
+            let cases = self.cases.iter().filter(|case| case.state.replicas.contains(&id));
+            cases.map(|case| case.partitions.len()).sum()
+        };
+        self.order = brokers.iter().map(|id| (id.0, helped(id.0))).collect();
+        self.later.clear();
+    }
+}
+
 /// Returns the way out of the outage that a table shows. `scenario` is the [import](crate::import) of this table.
 ///
 /// # Errors
