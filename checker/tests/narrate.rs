@@ -39,6 +39,7 @@ fn cluster(rules: &str) -> Config {
         control: models::config::Control::Kraft,
         pace: TimeModel::Free,
         brokers: ids.clone().map(|id| BrokerConfig { id, features }).collect(),
+        racks: Default::default(),
         controller: features,
         quorum: None,
         ensemble: None,

@@ -44,6 +44,7 @@ mod same_bytes;
 mod saved_files;
 mod serve;
 mod shell;
+mod sites;
 mod stalls;
 mod suggestions;
 mod tidy;

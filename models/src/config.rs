@@ -360,6 +360,8 @@ pub struct Config {
     pub control: Control,
     /// The brokers, sorted by id.
     pub brokers: Vec<BrokerConfig>,
+    /// The racks that the placement of new replicas follows (`broker.rack`).
+    pub racks: BTreeMap<BrokerId, String>,
     /// The rules of the controller.
     pub controller: Features,
     /// The KRaft quorum, only with [`Control::Quorum`].
@@ -424,6 +426,7 @@ impl Config {
             pace: TimeModel::Free,
             control: Control::Kraft,
             brokers: ids.clone().map(|id| BrokerConfig { id, features }).collect(),
+            racks: BTreeMap::new(),
             controller: features,
             quorum: None,
             ensemble: None,

@@ -68,6 +68,7 @@ impl Mark {
                 (Kind::Repair, say!("heal {one}–{other}", "{one}–{other} 잇기"))
             }
             ProcessCommand::Links(LinkChange::Heal, id) => (Kind::Repair, say!("heal {id}", "{id} 잇기")),
+            ProcessCommand::Between(LinkChange::Heal, ..) => (Kind::Repair, verbatim(command)),
             ProcessCommand::HealAll => (Kind::Repair, say!("heal all", "모두 잇기")),
             other => (Kind::Fault, verbatim(other)),
         };

@@ -28,6 +28,9 @@ const TIME_MAX: u64 = 10 * 365 * 24 * 3_600_000;
 pub struct Session {
     /// The text of a scenario file.
     pub scenario: String,
+    /// Whether the placement of replicas follows racks. Stored addresses without this field ignore them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub follows_racks: bool,
     /// The seed, as text: a number of JavaScript has only 53 bits.
     pub seed: String,
     /// The number of events of the scenario's script that happen. Default: all.
@@ -89,6 +92,7 @@ impl Session {
     pub fn new(scenario: &Scenario, seed: u64) -> Self {
         Self {
             scenario: load::to_ron(scenario),
+            follows_racks: !scenario.placement_racks().is_empty(),
             seed: seed.to_string(),
             orders: Some(0),
             until: FIRST_LENGTH,
@@ -143,6 +147,9 @@ impl Session {
     /// Returns the scenario with the changes of this session.
     pub(crate) fn changed_scenario(&self) -> Result<Scenario, Words> {
         let mut scenario = parse_scenario(&self.scenario)?;
+        if !self.follows_racks {
+            scenario.ignore_racks_in_placement();
+        }
         if let Some(preset) = self.preset.as_ref().filter(|preset| **preset != scenario.preset) {
             match (plane(preset), &scenario.control) {
                 (Some("zk"), _) => Plane::ZooKeeper.apply(&mut scenario),

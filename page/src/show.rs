@@ -3,6 +3,7 @@
 use serde::Serialize;
 use sim_cluster::timeline::{Timeline, Track};
 use sim_cluster::{About, Entry};
+use sim_formats::scenario::nodes::has_quorum;
 use sim_formats::scenario::schema::{Control, Scenario};
 
 use crate::marks::Mark;
@@ -56,7 +57,7 @@ impl Setup {
             min_isr: setting(MIN_ISR).and_then(|text| text.parse().ok()).unwrap_or(1),
             unclean: setting(UNCLEAN).map_or(unclean_by_default, |text| text == "true"),
             controller: match &scenario.control {
-                Control::Kraft { controllers } if controllers.len() == 1 => Some(controllers[0].0),
+                Control::Kraft { controllers } if !has_quorum(scenario) => controllers.first().map(|id| id.0),
                 Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => None,
             },
         }

@@ -135,6 +135,8 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         switches: Default::default(),
         broker_presets: Default::default(),
         racks: Default::default(),
+        zookeeper_racks: Default::default(),
+        placement: Default::default(),
         initial_controllers: Vec::new(),
         properties: Vec::new(),
         omit: Vec::new(),

@@ -40,12 +40,26 @@ pub struct Audit {
     /// Try changes of the topic as well, such as another min.insync.replicas.
     #[arg(long)]
     pub fixes: bool,
-    /// Racks of the brokers.
+    /// Racks of the brokers and controllers.
     #[arg(long, value_name = "ID=RACK,..", value_delimiter = ',', value_parser = rack)]
     pub racks: Vec<(u32, String)>,
+    /// The controllers that vote, or with ZooKeeper its servers, each with its rack. A table does not show them.
+    #[arg(long, value_name = "ID[=RACK],..", value_delimiter = ',', value_parser = voter)]
+    pub voters: Vec<(u32, Option<String>)>,
     /// Folder for traces (default: out).
     #[arg(long, value_name = "DIR")]
     pub out: Option<String>,
+}
+
+fn voter(text: &str) -> Result<(u32, Option<String>), &'static str> {
+    let (id, rack) = text
+        .split_once('=')
+        .map_or((text, None), |(id, rack)| (id, Some(rack.trim())));
+    match (id.trim().parse(), rack) {
+        (Err(_), _) => Err("expected the number of a voter, such as 101 or 101=a"),
+        (Ok(_), Some("")) => Err("expected a rack after `=`"),
+        (Ok(id), rack) => Ok((id, rack.map(str::to_owned))),
+    }
 }
 
 fn rack(text: &str) -> Result<(u32, String), &'static str> {

@@ -27,6 +27,8 @@ pub struct ToolRequest {
 pub(crate) enum Task {
     Perform(Action<Kafka>),
     Intervene(Intervention),
+    /// Breaks the connections of ZooKeeper whose links are cut.
+    CheckPings,
     /// Executes a tool whose request has reached the cluster.
     Tool(ToolRequest),
     /// Ends a request with this response.
@@ -74,7 +76,7 @@ impl Agenda {
         let is_planned = |(at, task): &(Instant, Task)| match task {
             Task::Event { time, .. } => time == at,
             Task::Intervene(_) => true,
-            Task::Perform(_) | Task::Tool(_) | Task::Reply(..) | Task::Write(_) => false,
+            Task::Perform(_) | Task::CheckPings | Task::Tool(_) | Task::Reply(..) | Task::Write(_) => false,
         };
         self.tasks.iter().all(is_planned)
     }

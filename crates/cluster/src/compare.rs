@@ -268,7 +268,7 @@ impl Plane {
             (Self::KraftQuorum, _) => separate(brokers, CONTROLLERS),
             (Self::KraftCombined, _) => Control::KraftCombined { nodes: brokers.clone() },
         };
-        let before = std::mem::replace(&mut scenario.control, control);
+        let before = scenario.replace_control(control);
         match (has_zookeeper, self) {
             (false, Self::ZooKeeper) => to_zookeeper(scenario),
             (true, Self::Kraft | Self::KraftQuorum | Self::KraftCombined) => to_kraft(scenario, &before),

@@ -1,7 +1,7 @@
 //! Growth of a running cluster: commands reserve the slots of topics, partitions, replicas and clients when they need them.
 
 use models::config::Placement;
-use models::decisions::placement::unfenced_first;
+use models::decisions::placement::Placer;
 use models::terms::ids::{BrokerId, ClientId, Partition};
 use sim_formats::build::internal_topic;
 use sim_formats::names;
@@ -62,7 +62,7 @@ fn chosen_replicas(context: &dyn Context<'_>, partitions: u64, copies: u64) -> O
         .filter(|id| controlled(world).is_active(*id));
     let active = active.collect::<Vec<_>>();
     let copies = usize::try_from(copies).ok()?;
-    let rows = unfenced_first(&active, &[], partitions as usize, copies, &mut |_, _| 0);
+    let rows = Placer::of(world.config()).place(&active, &[], 0..partitions as usize, copies);
     (!rows.is_empty()).then(|| rows.iter().map(|row| row.to_vec()).collect())
 }
 

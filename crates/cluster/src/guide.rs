@@ -42,6 +42,11 @@ pub trait Choices<'c> {
         true
     }
 
+    /// Returns true if commands have the random directory ids of a real cluster, which match none of the model.
+    fn has_real_ids(&self) -> bool {
+        false
+    }
+
     /// Returns true if [`Self::grow`] determines the replicas of new partitions.
     fn has_placements(&self) -> bool {
         false

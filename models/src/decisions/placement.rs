@@ -1,8 +1,10 @@
 //! Replica placement for new partitions, as done by KRaft controllers, and by ZooKeeper brokers and the tools.
 //! Kafka: `StripedReplicaPlacer`, `AdminUtils.assignReplicasToBrokers`.
 
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 use crate::config::{Config, Placement};
 use crate::terms::{BrokerId, Brokers, Partition};
@@ -21,7 +23,7 @@ pub const ORDER: &str = "the next broker of the round";
 /// A round has as many partitions as there are brokers. The first round follows ascending ids from a random start, and each later one a
 /// new random order. Within a round, each partition starts one broker later.
 ///
-/// Differs from Kafka: racks are not modeled.
+/// This is the placement within one rack. [`Placer`] follows several.
 pub fn striped(brokers: &[BrokerId], partitions: usize, copies: usize, choose: Choose<'_>) -> Vec<Brokers> {
     let mut order: Vec<BrokerId> = brokers.to_vec();
     order.sort_unstable();
@@ -67,8 +69,8 @@ pub fn unfenced_first(
 /// Returns the replicas for new partitions of one topic, either given by the operator or placed. Returns `None` if there are too few
 /// brokers.
 ///
-/// Differs from Kafka: a placement starts with the first broker instead of a random one. With ZooKeeper, it also follows the KRaft
-/// pattern.
+/// Differs from Kafka: a placement starts with the first broker instead of a random one. With ZooKeeper and without racks, it also
+/// follows the KRaft pattern.
 pub fn of_new(
     config: &Config,
     partitions: &[Partition],
@@ -83,7 +85,8 @@ pub fn of_new(
             .collect(),
         Placement::Chosen => {
             let copies = first.assignment.len();
-            unfenced_first(unfenced, fenced, partitions.len(), copies, &mut |_, _| 0)
+            let numbers = first.number as usize..first.number as usize + partitions.len();
+            Placer::of(config).place(unfenced, fenced, numbers, copies)
         }
     };
     (rows.len() == partitions.len()).then_some(rows)
@@ -136,8 +139,180 @@ pub fn cached(arrivals: &[BrokerId]) -> Vec<BrokerId> {
     zero.chain(table.into_values()).collect()
 }
 
-fn shuffled(brokers: &[BrokerId], choose: Choose<'_>) -> Vec<BrokerId> {
-    let mut left: Vec<BrokerId> = brokers.to_vec();
+/// The class of Kafka that places replicas.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Algorithm {
+    /// `StripedReplicaPlacer`, of a KRaft controller.
+    Striped,
+    /// `AdminUtils`, of a broker with ZooKeeper.
+    Alternating,
+}
+
+/// Places replicas in as many racks as possible.
+#[derive(Clone, Copy, Debug)]
+pub struct Placer<'r> {
+    pub algorithm: Algorithm,
+    /// The rack of each broker that has one.
+    pub racks: &'r BTreeMap<BrokerId, String>,
+}
+
+impl<'r> Placer<'r> {
+    /// Returns the placer of a cluster's controller.
+    pub fn of(config: &'r Config) -> Self {
+        let algorithm = match config.has_zookeeper() {
+            true => Algorithm::Alternating,
+            false => Algorithm::Striped,
+        };
+        let racks = &config.racks;
+        Self { algorithm, racks }
+    }
+
+    /// Returns the replicas of the partitions with these numbers. Each random choice of Kafka takes its first alternative.
+    pub fn place(
+        self,
+        unfenced: &[BrokerId],
+        fenced: &[BrokerId],
+        numbers: Range<usize>,
+        copies: usize,
+    ) -> Vec<Brokers> {
+        let partitions = numbers.len();
+        let rows = self.across_racks(unfenced, fenced, numbers, copies, &mut |_, _| 0);
+        rows.unwrap_or_else(|| unfenced_first(unfenced, fenced, partitions, copies, &mut |_, _| 0))
+    }
+
+    /// Returns `None` if racks do not matter, because these brokers have only one. Returns no rows if there are too few brokers.
+    ///
+    /// Differs from Kafka: `AdminUtils` refuses a placement if only some brokers have a rack. Here it ignores the racks.
+    pub fn across_racks(
+        self,
+        unfenced: &[BrokerId],
+        fenced: &[BrokerId],
+        numbers: Range<usize>,
+        copies: usize,
+        choose: Choose<'_>,
+    ) -> Option<Vec<Brokers>> {
+        // For a KRaft controller, the brokers without a rack form one more rack.
+        let mut racks: BTreeMap<Option<&String>, Rack> = BTreeMap::new();
+        for id in unfenced {
+            racks.entry(self.racks.get(id)).or_default().unfenced.push(*id);
+        }
+        for id in fenced {
+            racks.entry(self.racks.get(id)).or_default().fenced.push(*id);
+        }
+        if racks.len() < 2 || (self.algorithm == Algorithm::Alternating && racks.contains_key(&None)) {
+            return None;
+        }
+        if unfenced.is_empty() || copies == 0 || copies > unfenced.len() + fenced.len() {
+            return Some(Vec::new());
+        }
+        let racks: Vec<Rack> = racks.into_values().collect();
+        Some(match self.algorithm {
+            Algorithm::Striped => striped_racks(racks, numbers.len(), copies, choose),
+            Algorithm::Alternating => alternating_racks(&racks, numbers, copies, choose),
+        })
+    }
+}
+
+/// The brokers of a rack, in the order in which they get replicas.
+#[derive(Clone, Default)]
+struct Rack {
+    unfenced: Vec<BrokerId>,
+    fenced: Vec<BrokerId>,
+}
+
+impl Rack {
+    fn brokers(&self) -> impl Iterator<Item = BrokerId> + '_ {
+        self.unfenced.iter().chain(&self.fenced).copied()
+    }
+}
+
+/// Each partition starts one rack later, and takes one broker of each rack in turn. Within a rack, fenced brokers come last.
+fn striped_racks(mut racks: Vec<Rack>, partitions: usize, copies: usize, choose: Choose<'_>) -> Vec<Brokers> {
+    let round: usize = racks.iter().map(|rack| rack.unfenced.len()).sum();
+    let lists = racks.iter_mut().flat_map(|rack| [&mut rack.unfenced, &mut rack.fenced]);
+    for brokers in lists.filter(|brokers| !brokers.is_empty()) {
+        brokers.sort_unstable();
+        let start = choose(START, brokers.len());
+        brokers.rotate_left(start);
+    }
+    let start = choose(START, racks.len());
+    racks.rotate_left(start);
+    let mut rows = Vec::new();
+    for partition in 0..partitions {
+        if partition > 0 && partition % round == 0 && round > 1 {
+            let places: Vec<usize> = (0..racks.len()).collect();
+            racks = shuffled(&places, choose)
+                .into_iter()
+                .map(|at| racks[at].clone())
+                .collect();
+            for brokers in racks.iter_mut().map(|rack| &mut rack.unfenced) {
+                // The rotation lets other brokers lead in each round, even if all choices take their first alternative.
+                *brokers = shuffled(brokers, choose);
+                let start = (partition / round) % brokers.len().max(1);
+                brokers.rotate_left(start);
+            }
+        }
+        let row = stripe(&racks, copies);
+        for brokers in racks.iter_mut().flat_map(|rack| [&mut rack.unfenced, &mut rack.fenced]) {
+            if brokers.iter().any(|id| row.contains(id)) {
+                brokers.rotate_left(1);
+            }
+        }
+        racks.rotate_left(1);
+        rows.push(row);
+    }
+    rows
+}
+
+/// Returns the first broker of each rack, then the second one of each, and so on.
+fn interleaved(racks: &[Rack]) -> impl Iterator<Item = (usize, BrokerId)> + '_ {
+    let depth = racks.iter().map(|rack| rack.brokers().count()).max().unwrap_or(0);
+    let layer = move |level| {
+        let numbered = racks.iter().enumerate();
+        numbered.filter_map(move |(at, rack)| Some((at, rack.brokers().nth(level)?)))
+    };
+    (0..depth).flat_map(layer)
+}
+
+/// Returns the replicas of one partition. The preferred leader is never fenced.
+fn stripe(racks: &[Rack], copies: usize) -> Brokers {
+    let leader = racks.iter().find_map(|rack| rack.unfenced.first().copied());
+    let others = interleaved(racks).map(|(_, id)| id).filter(|id| Some(*id) != leader);
+    leader.into_iter().chain(others).take(copies).collect()
+}
+
+/// Leaders follow a list of brokers whose racks alternate. A rack gets a second replica of a partition only after all racks have one.
+///
+/// Kafka: `AdminUtils.assignReplicasToBrokersRackAware`.
+fn alternating_racks(racks: &[Rack], numbers: Range<usize>, copies: usize, choose: Choose<'_>) -> Vec<Brokers> {
+    let mut racks = racks.to_vec();
+    racks.iter_mut().for_each(|rack| rack.unfenced.sort_unstable());
+    let order: Vec<(usize, BrokerId)> = interleaved(&racks).collect();
+    let count = order.len();
+    let start = choose(START, count);
+    let distance = choose(SHIFT, count);
+    let earlier_rounds = (numbers.start.max(1) - 1) / count;
+    let row = |partition: usize| {
+        let first = (partition + start) % count;
+        let shift = (distance + partition / count - earlier_rounds) * racks.len();
+        let followers = (shift..).map(|step| order[(first + 1 + step % (count - 1)) % count]);
+        let mut row = Brokers::new();
+        let mut used = BTreeSet::new();
+        for (rack, id) in core::iter::once(order[first]).chain(followers) {
+            if !row.contains(&id) && (used.insert(rack) || used.len() == racks.len()) {
+                row.push(id);
+            }
+            if row.len() == copies {
+                break;
+            }
+        }
+        row
+    };
+    numbers.map(row).collect()
+}
+
+fn shuffled<T: Clone + Ord>(items: &[T], choose: Choose<'_>) -> Vec<T> {
+    let mut left: Vec<T> = items.to_vec();
     left.sort_unstable();
     let mut order = Vec::new();
     while !left.is_empty() {
@@ -200,6 +375,63 @@ mod tests {
         check(&[1, 2, 3, 4], &[1, 4, 2, 3]);
         check(&[1, 2, 3, 4, 5], &[5, 1, 4, 2, 3]);
         check(&[4, 1, 2, 3, 5], &[5, 4, 1, 2, 3]);
+    }
+
+    /// Places replicas on brokers 0, 1 and so on. Each letter is the rack of one broker, and a capital one is fenced.
+    fn in_racks(algorithm: Algorithm, letters: &str, partitions: usize, copies: usize) -> Vec<Vec<u32>> {
+        let brokers = || (0..).map(BrokerId).zip(letters.chars());
+        let racks = brokers()
+            .map(|(id, letter)| (id, letter.to_lowercase().collect()))
+            .collect();
+        let those = |fenced: bool| -> Vec<BrokerId> {
+            let chosen = brokers().filter(|(_, letter)| letter.is_uppercase() == fenced);
+            chosen.map(|(id, _)| id).collect()
+        };
+        let placer = Placer {
+            algorithm,
+            racks: &racks,
+        };
+        let rows = placer.place(&those(false), &those(true), 0..partitions, copies);
+        rows.iter().map(|row| row.iter().map(|id| id.0).collect()).collect()
+    }
+
+    #[test]
+    fn racks_alternate_as_in_the_example_of_admin_utils() {
+        let expected = [
+            [0, 3, 1],
+            [3, 1, 5],
+            [1, 5, 4],
+            [5, 4, 2],
+            [4, 2, 0],
+            [2, 0, 3],
+            [0, 4, 2],
+        ];
+        assert_eq!(in_racks(Algorithm::Alternating, "accbba", 7, 3), expected);
+    }
+
+    #[test]
+    fn a_rack_of_fenced_brokers_gets_replicas_but_no_leader() {
+        assert_eq!(in_racks(Algorithm::Striped, "Abbc", 2, 3), [[1, 0, 3], [2, 3, 0]]);
+    }
+
+    #[test]
+    fn each_partition_has_different_brokers_in_as_many_racks_as_possible() {
+        for algorithm in [Algorithm::Striped, Algorithm::Alternating] {
+            for letters in ["ab", "aabb", "aaaab", "aabbcc", "abbbbcd"] {
+                let racks_of =
+                    |row: &[u32]| -> BTreeSet<u8> { row.iter().map(|id| letters.as_bytes()[*id as usize]).collect() };
+                let racks = letters.bytes().collect::<BTreeSet<u8>>().len();
+                for copies in 1..=letters.len() {
+                    let rows = in_racks(algorithm, letters, 20, copies);
+                    assert_eq!(rows.len(), 20);
+                    for row in rows {
+                        assert_eq!(row.iter().collect::<BTreeSet<_>>().len(), copies, "{letters}: {row:?}");
+                        assert_eq!(racks_of(&row).len(), racks.min(copies), "{letters}: {row:?}");
+                    }
+                }
+                assert!(in_racks(algorithm, letters, 1, letters.len() + 1).is_empty());
+            }
+        }
     }
 
     #[test]

@@ -17,7 +17,10 @@ const ZOOKEEPER: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 /// Returns why a command cannot be forced on a real cluster of these nodes.
 pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<&'static str> {
     match command {
-        ProcessCommand::Disk(..) => Some("a disk cannot be made to fail, fill or stall from outside"),
+        ProcessCommand::Between(..) => Some("only links between single brokers and controllers can be impaired"),
+        ProcessCommand::Disk(..) | ProcessCommand::Disks(..) => {
+            Some("a disk cannot be made to fail, fill or stall from outside")
+        }
         ProcessCommand::Link(_, from, to) if !nodes.contains(from) || !nodes.contains(to) => {
             Some("only links between brokers and controllers can be impaired")
         }
@@ -150,7 +153,10 @@ impl Cluster {
                 let cut = self.relay.heal(|_, _| true).into_iter();
                 cut.for_each(|(from, to)| self.transcript.add(format!("== heal {from}--{to}")));
             }
-            ProcessCommand::Disk(..) | ProcessCommand::Snapshot(_) => {}
+            ProcessCommand::Disk(..)
+            | ProcessCommand::Disks(..)
+            | ProcessCommand::Between(..)
+            | ProcessCommand::Snapshot(_) => {}
         }
         Ok(match command {
             ProcessCommand::Change(_, _, names) | ProcessCommand::Restart(_, names) => {

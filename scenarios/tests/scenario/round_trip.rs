@@ -407,6 +407,8 @@ prop_compose! {
             switches: BTreeMap::new(),
             broker_presets: BTreeMap::new(),
             racks: BTreeMap::new(),
+            zookeeper_racks: BTreeMap::new(),
+            placement: Default::default(),
             first_partition: BTreeMap::new(),
             initial_controllers: Vec::new(),
             properties: Vec::new(),

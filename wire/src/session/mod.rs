@@ -12,7 +12,7 @@ use sim_core::{Span, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::{BUILD, RULES_REVISION, Run, TraceFile};
+use sim_formats::trace::{BUILD, RACK_AWARE_REVISION, RULES_REVISION, Run, TraceFile};
 use sim_tools::command::Command;
 
 use crate::Error;
@@ -78,7 +78,7 @@ impl Session {
             )));
         }
         let loaded = load("the session", header.scenario.as_bytes(), &names());
-        let loaded = loaded.map_err(|problems| {
+        let mut loaded = loaded.map_err(|problems| {
             wrong(
                 0,
                 &problems
@@ -87,6 +87,9 @@ impl Session {
                     .unwrap_or_default(),
             )
         })?;
+        if header.rules_revision.unwrap_or_default() < RACK_AWARE_REVISION {
+            loaded.scenario.ignore_racks_in_placement();
+        }
         let mut inputs = Vec::new();
         for (at, line) in lines.filter(|(_, line)| !line.trim().is_empty()) {
             match serde_json::from_str(line) {

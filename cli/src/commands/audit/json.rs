@@ -1,7 +1,7 @@
 //! Prints the results of `sim audit` as JSON.
 
 use serde_json::{Value, json};
-use sim_advisor::audit::{Answer, FailureDomain, Question, Weakness};
+use sim_advisor::audit::{Answer, FailureDomain, Question, Voter, Weakness};
 
 use super::{AuditReport, GroupResult};
 use crate::report::each;
@@ -11,24 +11,41 @@ const NAMES_MAX: usize = 3;
 
 pub(super) fn json(audited: &AuditReport<'_>) -> Value {
     let single = &audited.single;
-    let failures = each(&single.failures, |failure| {
-        let (broker, rack) = match &failure.unit {
+    let failure = |unit: &FailureDomain, how: &str, effect: &str, partitions: &[usize]| {
+        let (broker, rack) = match unit {
             FailureDomain::Broker(id) => (Some(id), None),
             FailureDomain::Rack(name) => (None, Some(name)),
         };
         json!({
             "broker": broker,
             "rack": rack,
-            "how": failure.kind.name(),
-            "effect": failure.harm.name(),
-            "count": failure.partitions.len(),
-            "partitions": each(failure.partitions.iter().take(NAMES_MAX), |at| json!(single.names[*at])),
+            "how": how,
+            "effect": effect,
+            "count": partitions.len(),
+            "partitions": each(partitions.iter().take(NAMES_MAX), |at| json!(single.names[*at])),
         })
-    });
+    };
+    let control = &single.control;
+    let ends = single
+        .failures
+        .iter()
+        .map(|one| failure(&one.unit, one.kind.name(), one.harm.name(), &one.partitions));
+    let cuts = control
+        .cuts
+        .iter()
+        .map(|((unit, harm), partitions)| failure(unit, "cut", harm.name(), partitions));
+    let quorums = control
+        .necessary()
+        .flat_map(|(unit, _)| ["stop", "kill", "power"].map(|how| failure(unit, how, "quorum", &[])));
+    let failures: Vec<Value> = ends.chain(cuts).chain(quorums).collect();
+    let voter =
+        |one: &Voter| json!({"id": one.id, "rack": one.rack, "is_broker": one.is_broker, "is_down": one.is_down});
     json!({
         "preset": audited.layout.base.preset,
         "summary": single.sentences(),
         "single_failures": failures,
+        "assumption": single.assumption(),
+        "voters": control.voters.as_ref().map(|voters| each(&voters.all, voter)),
         "stalled_us": single.stalled_us,
         "warnings": audited.warnings,
         "groups": each(&audited.answered, |answered| group(audited, answered)),

@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use models::config::TimeModel;
 use serde_json::Value;
 use sim_advisor::audit::{
-    Answer, Change, Condition, Effects, Group, Limits, OversizedScenario, Question, Release, answers, groups, large,
-    single_failures, warnings,
+    Answer, Change, Condition, Effects, Group, Limits, OversizedScenario, Question, Release, Voters, answers, groups,
+    large, single_failures_with, warnings,
 };
 use sim_args::Audit;
 use sim_cluster::view::{Seen, View, dialect};
@@ -32,7 +32,14 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
     let layout = layout(call, args)?;
-    let single = single_failures(&layout.base, &layout.topics, args.min_isr(), &layout.racks)?;
+    let voters = voters(args, &layout)?;
+    let single = single_failures_with(
+        &layout.base,
+        &layout.topics,
+        args.min_isr(),
+        &layout.racks,
+        voters.as_ref(),
+    )?;
     let release = Release::of(&layout.base)?;
     let groups = groups(&layout.topics, args.min_isr());
     let answered = answer_questions(call, args, &layout, groups, single.brokers.len())?;
@@ -133,6 +140,17 @@ fn racks(args: &Audit, base: &Scenario) -> Result<BTreeMap<u32, String>, CallErr
     let known = base.racks.iter().map(|(id, rack)| (id.0, rack));
     let racks = known.chain(given);
     Ok(racks.map(|(id, rack)| (id, rack.clone())).collect())
+}
+
+/// Returns the voters of `--voters`, or else those of a scenario.
+fn voters(args: &Audit, layout: &Layout) -> Result<Option<Voters>, CallError> {
+    if args.voters.is_empty() {
+        return Ok((!layout.is_pasted).then(|| Voters::of(&layout.base, &layout.racks)));
+    }
+    let named = Voters::named(&layout.base, &args.voters, &layout.topics, &layout.racks);
+    named
+        .map(Some)
+        .map_err(|why| CallError::usage(format!("--voters: {why}")).help("name each voter once, with one rack"))
 }
 
 /// Answers all questions about each group, and about each change of it. Several threads take the next condition each.

@@ -48,9 +48,12 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
     }
     writeln!(
         out,
-        "assumed   release {}; the controllers survive; replicas outside the ISR have crashed",
+        "assumed   release {}; in the tables below, the controllers survive; replicas outside the ISR have crashed",
         layout.base.preset
     );
+    if single.assumption().is_some() {
+        out.line("unknown   `--racks 1=a,2=b` gives the racks of brokers, and `--voters 101=a,102=b,103=c` the voters with theirs");
+    }
     let silent = topics_without_min_isr(layout, args);
     if !silent.is_empty() {
         writeln!(

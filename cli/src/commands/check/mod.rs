@@ -69,7 +69,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
         is_omitted: if kills_only_brokers { kills_no_broker } else { |_| false },
         ..built.question()
     };
-    let description = format!("{scenario:?}{}", if kills_only_brokers { BROKER_KILL } else { "" });
+    let description = sim_formats::build::description(scenario) + if kills_only_brokers { BROKER_KILL } else { "" };
     let mut answer = search(call, args, (scenario, &question), (&name, &description))?;
     if let Some(own) = args.process.filter(|own| *own > 0) {
         return Ok(finish_worker(call, own, &answer));

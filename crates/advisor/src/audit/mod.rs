@@ -16,7 +16,9 @@
 //! | `shrink` | removes the steps of a run that its effect does not need |
 //! | `single` | decides which single broker or rack may fail |
 //! | `summary` | says so in short sentences |
+//! | `site` | simulates the failure of a node or site with all voters |
 //! | `trial` | simulates faults |
+//! | `voters` | the controllers or ZooKeeper servers, and their racks |
 //! | `warnings` | problems that the table shows by itself |
 
 mod changes;
@@ -29,8 +31,10 @@ mod release;
 mod search;
 mod shrink;
 mod single;
+mod site;
 mod summary;
 mod trial;
+mod voters;
 mod warnings;
 
 #[cfg(test)]
@@ -48,7 +52,8 @@ pub use faults::{ALL_ORDERS_MAX, Fault, FaultKind};
 pub use oversized::{OversizedScenario, is_large, large};
 pub use questions::{Answer, Limits, Question, Weakness};
 pub use release::Release;
-pub use single::{Failure, FailureDomain, Impact, SingleFailures, single_failures};
+pub use single::{ControlPlane, Failure, FailureDomain, Impact, SingleFailures, single_failures, single_failures_with};
+pub use voters::{Voter, Voters};
 pub use warnings::warnings;
 
 #[doc(hidden)]

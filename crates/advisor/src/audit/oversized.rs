@@ -1,14 +1,14 @@
 //! Reads the layout of a scenario that exceeds the limits of a simulation.
 
 use sim_formats::build::{Refusal, layout};
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::scenario::syntax::ron_options;
 use sim_formats::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 use sim_tools::tools::view::TopicView;
 
 /// A scenario that exceeds the limits of a simulation.
 pub struct OversizedScenario {
-    /// The scenario without its topics, clients and events, and with one broker.
+    /// The scenario without its topics, clients and events, and with one broker or the combined nodes.
     pub base: Scenario,
     /// Its topics. All replicas are in sync.
     pub topics: Vec<TopicView>,
@@ -30,14 +30,16 @@ pub fn large(text: &str) -> Option<Result<OversizedScenario, Refusal>> {
         return None;
     }
     let topics = layout(&scenario);
-    let mut base = Scenario::new(
-        &scenario.name,
-        scenario.control,
-        scenario.brokers.first().map(|id| id.0),
-    );
+    let brokers: Vec<u32> = match &scenario.control {
+        Control::KraftCombined { nodes } => nodes.iter().map(|id| id.0).collect(),
+        Control::Kraft { .. } | Control::ZooKeeper { .. } => scenario.brokers.iter().take(1).map(|id| id.0).collect(),
+    };
+    let mut base = Scenario::new(&scenario.name, scenario.control, brokers);
     base.preset = scenario.preset;
     base.settings = scenario.settings;
     base.switches = scenario.switches;
     base.racks = scenario.racks;
+    base.zookeeper_racks = scenario.zookeeper_racks;
+    base.initial_controllers = scenario.initial_controllers;
     Some(topics.map(|topics| OversizedScenario { base, topics }))
 }

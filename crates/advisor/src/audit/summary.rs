@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::words::prose_list;
 use sim_text::input::numbers::grouped;
+use sim_text::input::spelling::listed;
 
 use super::faults::FaultKind;
 use super::single::{Failure, FailureDomain, Impact, SingleFailures};
@@ -33,10 +34,57 @@ struct DomainClass {
 
 impl SingleFailures {
     /// Returns the summary: the most important sentence first.
+    ///
+    /// If a broker or rack is called safe although the input lacks something, the first element also says what it lacks.
     pub fn sentences(&self) -> Vec<String> {
+        if let Some(voters) = self.control.voters.as_ref().filter(|voters| !voters.survives(0)) {
+            let (down, all) = (voters.all.len() - voters.running().count(), voters.all.len());
+            let verb = if down == 1 { "is" } else { "are" };
+            let first = format!("Nothing may fail: {down} of the {all} voters {verb} down, so no leader is elected.");
+            let trouble = self
+                .existing_problems()
+                .map(|trouble| format!("An outage has begun: {trouble}."));
+            return [first].into_iter().chain(trouble).collect();
+        }
+        let mut sentences = self.verdicts();
+        if let (Some(first), Some(assumption)) = (sentences.first_mut(), self.assumption()) {
+            *first = format!("{first} {assumption}");
+        }
+        sentences.extend(self.spare_voters());
+        sentences
+    }
+
+    /// Says what the input lacks, if the summary calls a broker or rack safe that may not be.
+    pub fn assumption(&self) -> Option<String> {
+        let [has_safe_broker, has_safe_rack] = self.classes().map(|class| self.harmful(class).len() < class.count);
+        let Some(voters) = &self.control.voters else {
+            let text = "This assumes that a majority of the voters survives: the input does not show where they run.";
+            return (has_safe_broker || has_safe_rack).then(|| text.to_owned());
+        };
+        let list = |noun: &str, ids: &[u32]| {
+            let plural = if ids.len() > 1 { "s" } else { "" };
+            format!("{noun}{plural} {}", listed(ids, UNITS_MAX))
+        };
+        match (&voters.unplaced()[..], &self.control.unplaced_brokers[..]) {
+            _ if !has_safe_rack => None,
+            ([], []) => None,
+            ([], brokers) => Some(format!(
+                "This assumes that no other broker fails with a rack: the input shows no rack of {}.",
+                list("broker", brokers)
+            )),
+            (ids, _) => Some(format!(
+                "This assumes that a majority of the voters survives: the input shows no rack of {}.",
+                list(voters.noun(), ids)
+            )),
+        }
+    }
+
+    /// Returns the brokers and the racks. A combined node is a broker even without a replica.
+    fn classes(&self) -> [DomainClass; 2] {
+        let is_idle = |unit: &&FailureDomain| matches!(unit, FailureDomain::Broker(id) if !self.serving.contains(id));
         let brokers = DomainClass {
             name: "broker",
-            count: self.serving.len(),
+            count: self.serving.len() + self.control.hosts.keys().filter(is_idle).count(),
             includes: |unit| matches!(unit, FailureDomain::Broker(_)),
         };
         let racks = DomainClass {
@@ -44,6 +92,14 @@ impl SingleFailures {
             count: self.racks.len(),
             includes: |unit| matches!(unit, FailureDomain::Rack(_)),
         };
+        [brokers, racks]
+    }
+
+    /// Returns the sentences about brokers and racks.
+    pub(super) fn verdicts(&self) -> Vec<String> {
+        let [brokers, racks] = self.classes();
+        let is_rack = |(unit, _): (&FailureDomain, usize)| (racks.includes)(unit);
+        let rack_has_majority = self.control.necessary().any(is_rack);
         let of_brokers = self.class_sentences(brokers);
         let of_racks = self.class_sentences(racks);
         let of_brokers_is_safe = of_brokers.is_empty();
@@ -51,6 +107,7 @@ impl SingleFailures {
             _ if self.names.is_empty() => Vec::new(),
             (true, _) if self.racks.is_empty() => vec![self.all_may_fail("broker")],
             (true, true) => vec![self.all_may_fail("broker or rack")],
+            (true, false) if rack_has_majority => [of_racks, vec![self.all_may_fail("broker")]].concat(),
             (true, false) => [vec![self.all_may_fail("broker")], of_racks].concat(),
             (false, true) if !self.racks.is_empty() => [of_brokers, vec![self.all_may_fail("rack")]].concat(),
             (false, _) => [of_brokers, of_racks].concat(),
@@ -107,15 +164,18 @@ impl SingleFailures {
 
     /// Returns the sentences about the brokers or racks that must not fail.
     fn class_sentences(&self, class: DomainClass) -> Vec<String> {
-        let stops = |harm| harm != Impact::Loss;
-        let mut sentences: Vec<String> = self
-            .equivalent_kinds(class, stops)
+        let necessary = self.control.necessary().filter(|(unit, _)| (class.includes)(unit));
+        let necessary: BTreeMap<&FailureDomain, usize> = necessary.collect();
+        let mut sentences: Vec<String> = necessary
             .iter()
-            .map(|alike| self.stops(class, alike))
+            .map(|(unit, count)| self.majority(unit, *count))
             .collect();
-        let losses = self.equivalent_kinds(class, |harm| harm == Impact::Loss);
-        let harmful = self.failures.iter().map(|failure| &failure.unit);
-        let harmful: BTreeSet<&FailureDomain> = harmful.filter(|unit| (class.includes)(unit)).collect();
+        let stops = |failure: &Failure| failure.harm != Impact::Loss && !necessary.contains_key(&failure.unit);
+        let stopping = self.equivalent_kinds(class, stops);
+        sentences.extend(stopping.iter().map(|alike| self.stops(class, alike)));
+        let harmful = self.harmful(class);
+        sentences.extend(harmful.iter().filter_map(|unit| self.cut_off(unit)));
+        let losses = self.equivalent_kinds(class, |failure| failure.harm == Impact::Loss);
         if !harmful.is_empty() && harmful.len() < class.count {
             sentences.push(format!("Any other single {} may fail.", class.name));
         }
@@ -123,10 +183,101 @@ impl SingleFailures {
         sentences
     }
 
+    /// Returns the brokers or racks that must not fail or must not be cut off.
+    fn harmful(&self, class: DomainClass) -> BTreeSet<&FailureDomain> {
+        let failing = self.failures.iter().map(|failure| &failure.unit);
+        let necessary = self.control.necessary().map(|(unit, _)| unit);
+        let cut = self.control.cuts.keys().map(|(unit, _)| unit);
+        let all = failing.chain(necessary).chain(cut);
+        all.filter(|unit| (class.includes)(unit)).collect()
+    }
+
+    /// Returns the sentence about a broker or rack with so many voters that the others have no majority.
+    fn majority(&self, unit: &FailureDomain, count: usize) -> String {
+        let voters = self.control.voters.as_ref().expect("only known voters have a majority");
+        let (all, running) = (voters.all.len(), voters.running().count());
+        let share = match (all, all - running) {
+            (1, _) => "the only voter".to_owned(),
+            (_, 0) if count == all => format!("all {all} voters"),
+            (_, 0) => format!("{count} of the {all} voters"),
+            (_, 1) => format!("{count} of the {all} voters, and 1 is down"),
+            (_, down) => format!("{count} of the {all} voters, and {down} are down"),
+        };
+        let crashes = self
+            .failures
+            .iter()
+            .filter(|failure| failure.unit == *unit && failure.kind == FaultKind::Kill);
+        let problems = self.problems(crashes.map(|failure| (failure.harm, &failure.partitions[..])));
+        let problems = problems.map(|text| format!(" Then {text}.")).unwrap_or_default();
+        let name = with_capital(&full_name(unit));
+        format!("{name} must not fail: it has {share}, so no leader would be elected.{problems}")
+    }
+
+    /// Returns the sentence about a cut, if it has other consequences than a failure.
+    fn cut_off(&self, unit: &FailureDomain) -> Option<String> {
+        let voters = self.control.voters.as_ref()?;
+        let cuts = || self.control.cuts.iter().filter(|((own, _), _)| own == unit);
+        let problems = self.problems(cuts().map(|((_, harm), partitions)| (*harm, &partitions[..])));
+        let own = self.control.hosts.get(unit).map_or(0, Vec::len);
+        if voters.is_majority(own) && matches!(unit, FailureDomain::Rack(_)) && self.racks.len() > 1 {
+            let problems = problems.map(|text| format!(", and {text}")).unwrap_or_default();
+            let name = full_name(unit);
+            return Some(format!(
+                "If {name} is cut off, it keeps the quorum: only its brokers serve clients{problems}."
+            ));
+        }
+        let is_known = |harm: Impact| {
+            self.failures
+                .iter()
+                .any(|failure| failure.unit == *unit && failure.harm == harm)
+        };
+        let is_new = voters.survives(own) && cuts().any(|((_, harm), _)| !is_known(*harm));
+        let problems = problems
+            .filter(|_| is_new)
+            .or_else(|| is_new.then(|| "records would be lost".to_owned()))?;
+        Some(format!(
+            "{} must not be cut off: {problems}.",
+            with_capital(&full_name(unit))
+        ))
+    }
+
+    /// Says which voters that are not brokers leave no majority if one of them fails.
+    fn spare_voters(&self) -> Option<String> {
+        let voters = self.control.voters.as_ref().filter(|voters| !voters.survives(1))?;
+        let separate = voters.running().filter(|voter| !voter.is_broker);
+        let ids: Vec<String> = separate.map(|voter| voter.id.to_string()).collect();
+        let reason = match voters.all.len() {
+            1 => "it is the only voter",
+            _ => "the other voters have no majority",
+        };
+        let (noun, has_any) = (voters.noun(), !ids.is_empty());
+        has_any.then(|| {
+            format!(
+                "While {noun} {} is down, no leader is elected: {reason}.",
+                prose_list(ids, "or")
+            )
+        })
+    }
+
+    /// Says which partitions stop. Returns `None` if none does.
+    fn problems<'p>(&self, harms: impl Iterator<Item = (Impact, &'p [usize])>) -> Option<String> {
+        let problem = |(harm, partitions)| {
+            let text = match harm {
+                Impact::Leader => "have no leader",
+                Impact::Writes => "refuse writes",
+                Impact::Loss => return None,
+            };
+            Some(format!("{} would {text}", self.first_and_others(partitions)))
+        };
+        let mut problems: Vec<String> = harms.filter_map(problem).collect();
+        problems.reverse();
+        (!problems.is_empty()).then(|| problems.join(", and "))
+    }
+
     /// Returns the consequences of each kind of failure. Kinds with the same consequences stand together.
-    fn equivalent_kinds(&self, class: DomainClass, concerns: impl Fn(Impact) -> bool) -> Vec<EquivalentKinds<'_>> {
+    fn equivalent_kinds(&self, class: DomainClass, concerns: impl Fn(&Failure) -> bool) -> Vec<EquivalentKinds<'_>> {
         let mut by_kind: BTreeMap<FaultKind, ImpactsByDomain<'_>> = BTreeMap::new();
-        let is_concerned = |failure: &&Failure| (class.includes)(&failure.unit) && concerns(failure.harm);
+        let is_concerned = |failure: &&Failure| (class.includes)(&failure.unit) && concerns(failure);
         for failure in self.failures.iter().filter(is_concerned) {
             let by_unit = by_kind.entry(failure.kind).or_default();
             let harms = by_unit.entry(&failure.unit).or_default();
@@ -172,15 +323,8 @@ impl SingleFailures {
         let mut all = by_unit.values();
         let first = all.next().expect("a broker or rack with a problem");
         if all.all(|harms| harms == first) {
-            let problem = |(harm, partitions): (&Impact, &&[usize])| {
-                let text = match harm {
-                    Impact::Leader => "have no leader",
-                    Impact::Writes | Impact::Loss => "refuse writes",
-                };
-                format!("{} would {text}", self.first_and_others(partitions))
-            };
-            let problems: Vec<String> = first.iter().rev().map(problem).collect();
-            return problems.join(", and ");
+            let harms = first.iter().map(|(harm, partitions)| (*harm, *partitions));
+            return self.problems(harms).unwrap_or_default();
         }
         let partitions = union(by_unit);
         let is_leaderless = |harms: &PartitionsByImpact<'_>| harms.keys().all(|harm| *harm == Impact::Leader);

@@ -132,7 +132,7 @@ fn check(preset: &str, racks: &[(u32, &str)], rows: &[(&str, &str, &str, &str, &
     preset.clone_into(&mut base.preset);
     let racks: BTreeMap<u32, String> = racks.iter().map(|(id, rack)| (*id, (*rack).to_owned())).collect();
     let found = single_failures(&base, &topics, None, &racks).expect("the cluster is simulated");
-    assert_eq!(found.sentences(), expected);
+    assert_eq!(found.verdicts(), expected);
 }
 
 const TWO: &str = "min.insync.replicas=2";

@@ -68,6 +68,17 @@ pub(super) struct TrialResult {
     pub(super) stalled_us: u64,
 }
 
+impl TrialResult {
+    pub(super) fn of(played: &Played, stages: Vec<Availability>) -> Self {
+        let effects = played.faults.iter().flat_map(|fault| &fault.effects);
+        Self {
+            stalled_us: effects.map(|effect| effect.stalled_us).max().unwrap_or(0),
+            stages,
+            is_record_lost: played.violation.is_some() || !has_all_records(played),
+        }
+    }
+}
+
 impl Trial<'_> {
     /// Simulates a plan.
     pub(super) fn run(&self, plan: &Plan) -> Result<TrialResult, Refusal> {
@@ -76,12 +87,7 @@ impl Trial<'_> {
             Entry::Label { values, .. } => Some(self.stage(&played, values)),
             Entry::Line { .. } => None,
         });
-        let effects = played.faults.iter().flat_map(|fault| &fault.effects);
-        Ok(TrialResult {
-            stalled_us: effects.map(|effect| effect.stalled_us).max().unwrap_or(0),
-            stages: stages.collect(),
-            is_record_lost: played.violation.is_some() || !has_all_records(&played),
-        })
+        Ok(TrialResult::of(&played, stages.collect()))
     }
 
     /// Returns the trace of a plan after which the partition has a problem, without the steps that this does not need.
@@ -121,7 +127,7 @@ impl Trial<'_> {
     }
 
     /// Returns the scenario of a plan. Each state that accepts writes gets one.
-    fn scenario(&self, plan: &Plan) -> Scenario {
+    pub(super) fn scenario(&self, plan: &Plan) -> Scenario {
         let condition = self.condition;
         let controller = condition.replicas.iter().max().map_or(0, |id| id.saturating_add(1));
         let control = control(self.base, controller);
@@ -209,7 +215,7 @@ impl Trial<'_> {
     }
 
     /// Returns a write with so many in-sync replicas, if it is accepted.
-    fn write(&self, in_sync: usize, value: String) -> impl IntoIterator<Item = Event> + use<> {
+    pub(super) fn write(&self, in_sync: usize, value: String) -> impl IntoIterator<Item = Event> + use<> {
         let (topic, number) = self.name();
         let write = Event::Produce {
             client: None,
@@ -287,7 +293,7 @@ fn stop_kind(kind: FaultKind) -> StopKind {
     }
 }
 
-fn start(broker: u32, disk: Disk) -> Event {
+pub(super) fn start(broker: u32, disk: Disk) -> Event {
     Event::Start {
         broker: NodeId(broker),
         disk,
@@ -295,7 +301,7 @@ fn start(broker: u32, disk: Disk) -> Event {
     }
 }
 
-fn stop(broker: u32, how: StopKind) -> Event {
+pub(super) fn stop(broker: u32, how: StopKind) -> Event {
     Event::Stop {
         broker: NodeId(broker),
         how,
@@ -303,6 +309,6 @@ fn stop(broker: u32, how: StopKind) -> Event {
     }
 }
 
-fn settle(label: Option<String>) -> Event {
+pub(super) fn settle(label: Option<String>) -> Event {
     Event::Settle { label, at: None }
 }

@@ -10,7 +10,7 @@ use super::container::Container;
 use super::inventory::{Inventory, ReadRelativeFile};
 use super::nodes::Numbering;
 use super::yaml::{self, Yaml};
-use super::{environment, variables};
+use super::{environment, racks, variables};
 
 /// Maximum services that extend each other.
 const EXTENDS_MAX: usize = 16;
@@ -69,6 +69,11 @@ pub(super) fn read(
     for (name, service) in services.entries().filter(|(_, service)| service.is_map()) {
         compose.missing.clear();
         let container = compose.container(&name.text, services, service, found)?;
+        if let Some(zone) = racks::zone(&racks::constraints(service)) {
+            found
+                .zones
+                .extend(container.hosts.iter().map(|host| (host.clone(), zone.clone())));
+        }
         let replicas = [&["deploy", "replicas"][..], &["scale"]]
             .iter()
             .find_map(|path| service.text(path));

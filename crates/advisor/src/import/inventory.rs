@@ -9,6 +9,7 @@ use sim_text::input::given::Given;
 use super::clients::Settings;
 use super::container::Container;
 use super::nodes::{Node, REPLICAS_MAX};
+use super::racks::Zones;
 use super::strimzi::Strimzi;
 
 /// Returns the text of a file that another one names, relative to it.
@@ -25,6 +26,7 @@ pub(super) struct Inventory {
     /// Settings of topics in tables.
     pub topic_configs: BTreeMap<String, Vec<(String, String)>>,
     pub strimzi: Strimzi,
+    pub zones: Zones,
     pub clients: Vec<Settings>,
     pub assumed: Vec<String>,
     pub without_effect: Vec<String>,

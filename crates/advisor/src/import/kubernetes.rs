@@ -11,6 +11,7 @@ use super::commands::{add_configs, declared_topic};
 use super::container::Container;
 use super::inventory::Inventory;
 use super::nodes::Numbering;
+use super::racks::{required_labels, zone};
 use super::resource::kind;
 use super::resource::{name, number, texts};
 use super::strimzi::Pool;
@@ -42,6 +43,14 @@ pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Inventory) -> Result<(), 
                 .is_some_and(|version| version.text.starts_with(group))
         };
         has_node |= matches!(kind(resource).as_str(), "Kafka" | "KafkaNodePool" | "KRaftController");
+        let pods = [
+            &["spec", "template", "spec"][..],
+            &["spec", "template", "pod"],
+            &["spec", "podTemplate"],
+            &["spec"],
+        ];
+        let bound = pods.iter().find_map(|path| zone(&required_labels(resource.at(path)?)));
+        found.zones.extend(bound.map(|zone| (name(resource), zone)));
         match kind(resource).as_str() {
             "Kafka" if is_of("platform.confluent.io") => confluent(resource, "broker", found)?,
             "KRaftController" => confluent(resource, "controller", found)?,

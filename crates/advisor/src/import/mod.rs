@@ -16,6 +16,7 @@ mod kubernetes;
 mod limits;
 mod nodes;
 mod plan;
+mod racks;
 mod read;
 mod release;
 mod resource;
@@ -130,6 +131,7 @@ impl Files {
     /// If no file names a broker.
     pub fn scenario(&self, name: &str) -> Result<ImportResult, String> {
         let mut assumed = self.found.assumed.clone();
+        assumed.extend(self.found.strimzi.missing_racks());
         let named = self.named_brokers();
         let nodes = self.nodes(&named, &mut assumed);
         let own = nodes
@@ -147,10 +149,7 @@ impl Files {
         let control = self.control(&nodes, &brokers, &mut assumed);
         let mut scenario = Scenario::new(name, control, brokers.iter().copied());
         let release = self.add_preset(&nodes, &mut scenario, &mut assumed);
-        let racks = nodes
-            .iter()
-            .filter_map(|(id, node)| Some((NodeId((*id)?), node.get("broker.rack")?.to_owned())));
-        scenario.racks = racks.filter(|(id, _)| brokers.contains(&id.0)).collect();
+        racks::add(&nodes, &self.found.zones, &mut scenario);
         let own: Vec<&Node> = nodes.iter().map(|(_, node)| node).collect();
         let mut without_effect = self.found.without_effect.clone();
         without_effect.extend(nodes::settings(&own, &mut scenario, &mut assumed));

@@ -1,11 +1,12 @@
 //! Clusters of Strimzi: `Kafka` and `KafkaNodePool`, which can be in several files.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Given;
 
 use super::nodes::{Node, Numbering, REPLICAS_MAX};
+use super::racks::required_labels;
 use super::release::{Release, of_version};
 use super::resource::{name, number, texts};
 use super::yaml::Yaml;
@@ -31,6 +32,8 @@ struct Cluster {
     /// Number of brokers, if there are no node pools.
     replicas: u32,
     zookeeper: Option<u32>,
+    /// The label of a machine that becomes the `broker.rack` of its nodes.
+    rack_label: Option<String>,
 }
 
 /// A `KafkaNodePool` resource.
@@ -40,6 +43,8 @@ pub(super) struct Pool {
     replicas: u32,
     roles: Vec<String>,
     ids: Vec<u32>,
+    /// The labels that all its machines have.
+    labels: BTreeMap<String, String>,
 }
 
 impl Pool {
@@ -66,6 +71,10 @@ impl Pool {
         let cluster = resource.text(&["metadata", "labels", CLUSTER]);
         Ok(Pool {
             name: name(resource),
+            labels: resource
+                .at(&["spec", "template", "pod"])
+                .map(required_labels)
+                .unwrap_or_default(),
             cluster: cluster.map(|cluster| cluster.text).unwrap_or_default(),
             replicas: super::nodes::node_count(resource, replicas.unwrap_or(0))?,
             roles: roles.into_iter().map(|role| role.text).collect(),
@@ -120,9 +129,9 @@ impl Strimzi {
                 source: format!("version {} of {cluster}", version.text),
             })
         });
-        if let Some(rack) = resource.text(&["spec", "kafka", "rack", "topologyKey"]) {
-            assumed.push(format!("no racks: the label {} of each machine has them", rack.text));
-        }
+        let rack_label = resource
+            .text(&["spec", "kafka", "rack", "topologyKey"])
+            .map(|label| label.text);
         let count = |path: &[&str]| {
             let given = resource.text(path).map(|given| number(&given)).transpose()?;
             given.map(|count| super::nodes::node_count(resource, count)).transpose()
@@ -130,10 +139,28 @@ impl Strimzi {
         self.cluster = Some(Cluster {
             name: cluster,
             node,
+            rack_label,
             replicas: count(&below("replicas"))?.unwrap_or(0),
             zookeeper: count(&["spec", "zookeeper", "replicas"])?,
         });
         Ok(())
+    }
+
+    fn rack_label(&self) -> Option<&String> {
+        self.cluster.as_ref()?.rack_label.as_ref()
+    }
+
+    /// Says that the files do not show all racks, if the cluster has racks.
+    pub(super) fn missing_racks(&self) -> Option<String> {
+        let label = self.rack_label()?;
+        let unbound = self.pools.iter().filter(|pool| !pool.labels.contains_key(label));
+        let unbound: Vec<&str> = unbound.map(|pool| pool.name.as_str()).collect();
+        let whose = match unbound.len() {
+            count if count == self.pools.len() => String::new(),
+            0 => return None,
+            _ => format!(" in {}", unbound.join(", ")),
+        };
+        Some(format!("no racks{whose}: the label {label} of each machine has them"))
     }
 
     /// Returns the nodes of the cluster.
@@ -163,6 +190,9 @@ impl Strimzi {
                 used.insert(id);
                 let mut node = named(format!("{}-{id}", pool.name), id);
                 node.add_default("process.roles", &pool.roles.join(","));
+                if let Some(rack) = self.rack_label().and_then(|label| pool.labels.get(label)) {
+                    node.add_default("broker.rack", rack);
+                }
                 nodes.push(node);
             }
         }

@@ -108,3 +108,73 @@ fn files_without_a_broker_are_refused() {
         [1, 12]
     );
 }
+
+/// Returns the racks of the nodes, then those of the ZooKeeper servers.
+fn racks(name: &str, text: &str) -> String {
+    let mut files = Files::default();
+    add(&mut files, name, text).expect("it is valid");
+    let scenario = valid(&files).scenario;
+    let nodes = scenario.racks.iter().map(|(id, rack)| format!("{id}={rack}"));
+    let servers = scenario
+        .zookeeper_racks
+        .iter()
+        .map(|(id, rack)| format!("zk{id}={rack}"));
+    nodes.chain(servers).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn services_give_the_racks_of_controllers_and_zookeeper_servers() {
+    let kraft = "services:
+  b: {environment: {KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: broker, KAFKA_BROKER_RACK: east}}
+  c: {environment: {KAFKA_NODE_ID: 101, KAFKA_PROCESS_ROLES: controller, KAFKA_BROKER_RACK: west}}
+";
+    assert_eq!(racks("compose.yml", kraft), "1=east 101=west");
+    let zookeeper = "services:
+  za: {image: zookeeper, deploy: {placement: {constraints: [node.labels.zone == eu-1]}}}
+  zb: {image: zookeeper, deploy: {placement: {constraints: [node.labels.zone == eu-2]}}}
+  b:
+    environment: {KAFKA_BROKER_ID: 1, KAFKA_ZOOKEEPER_CONNECT: 'za:2181,zb:2181,zc:2181', KAFKA_BROKER_RACK: east}
+    deploy: {placement: {constraints: [node.labels.zone == eu-1]}}
+";
+    assert_eq!(racks("compose.yml", zookeeper), "1=east zk1=east zk2=eu-2");
+    // Without the zone of the broker, rack east may be either zone.
+    let (unbound, _) = zookeeper.rsplit_once("    deploy").expect("the broker has a zone");
+    assert_eq!(racks("compose.yml", unbound), "1=east");
+}
+
+#[test]
+fn node_pools_that_are_bound_to_a_zone_give_racks() {
+    let pool = |name: &str, role: &str, zone: &str| {
+        format!(
+            "---
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaNodePool
+metadata: {{name: {name}}}
+spec:
+  replicas: 1
+  roles: [{role}]
+  template:
+    pod:
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions: [{{key: topology.kubernetes.io/zone, operator: In, values: [{zone}]}}]
+"
+        )
+    };
+    let cluster = "apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: mine}
+spec: {kafka: {rack: {topologyKey: topology.kubernetes.io/zone}}}
+";
+    let pools = [
+        pool("a", "broker", "east"),
+        pool("b", "controller", "west"),
+        pool("c", "controller", "east, west"),
+    ];
+    assert_eq!(
+        racks("kafka.yaml", &(cluster.to_owned() + &pools.concat())),
+        "0=east 1=west"
+    );
+}

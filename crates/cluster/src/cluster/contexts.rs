@@ -54,6 +54,10 @@ impl<'c, G: Choices<'c> + Observer<'c>> ProcessContext<'c> for Cluster<'c, G> {
         &mut self.simulation.processes
     }
 
+    fn schedule_ping_check(&mut self, delay: Span) {
+        self.simulation.schedule(delay, crate::agenda::Task::CheckPings);
+    }
+
     fn slow_link(&mut self, one: Node, other: Node, by: Span) {
         let simulation = &mut self.simulation;
         simulation.quiescence.resume_timers(&mut simulation.core.timed);
@@ -105,6 +109,10 @@ impl<'c, G: Choices<'c> + Observer<'c>> OperatorContext<'c> for Cluster<'c, G> {
 
     fn operator_mut(&mut self) -> &mut Operator {
         &mut self.simulation.operator
+    }
+
+    fn has_blank_disk(&self, node: NodeId) -> bool {
+        self.simulation.processes.is_blank(node)
     }
 
     fn format_disk(&mut self, node: NodeId) -> bool {

@@ -190,6 +190,12 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                     self.disturb();
                 }
             }
+            Task::CheckPings => {
+                for event in crate::processes::pings::timed_out(self.world()) {
+                    self.inject(event);
+                }
+                self.disturb();
+            }
             Task::Event { event, time } => self.run_planned_event(event, time),
             Task::Tool(request) => self.handle_tool_request(&request),
             Task::Reply(ticket, reply) => self.simulation.replies.complete(ticket, reply),

@@ -5,8 +5,8 @@ use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::inspect::Target;
 use sim_tools::command::tools::{Tool, ToolCall};
+use sim_tools::tools::ToolOutput;
 use sim_tools::tools::records::renamed_flags;
-use sim_tools::tools::{ToolOutput, features};
 
 use super::Cluster;
 use super::simulation::Simulation;
@@ -114,8 +114,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                 .log_manager()
                 .describe_log_dirs(&flags.broker_list, &flags.topic_list),
             Tool::MetadataQuorum(flags) => operator::run_metadata_quorum(self, flags, &call.bootstrap)?,
-            Tool::Features(_) => features::describe(self.settings().release(), operator::metadata_offset(self.world())),
-            Tool::Storage(flags) => operator::run_storage(self, &flags.verb),
+            Tool::Features(_) => operator::run_features(self),
+            Tool::Storage(flags) => operator::run_storage(self, &flags.verb)?,
             Tool::DumpLog(flags) => self.log_manager().dump_log(flags)?,
             Tool::Help(text) => ToolOutput::success(text.lines().map(str::to_owned).collect()),
         };

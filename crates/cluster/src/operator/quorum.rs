@@ -1,11 +1,13 @@
-//! `kafka-metadata-quorum`
+//! `kafka-metadata-quorum` and `kafka-features`
 
 use models::World;
+use models::config::roster::Voters;
 use models::message::Command;
 use models::terms::ids::ControllerId;
 use sim_tools::command::tools::nodes::{MetadataQuorum, QuorumVerb};
 use sim_tools::ids::DirectoryId;
-use sim_tools::tools::quorum::VoterChange;
+use sim_tools::tools::quorum::{FetchTimes, VoterChange};
+use sim_tools::tools::{ToolOutput, features};
 
 use super::session::OperatorContext;
 use crate::execution::{Executed, NoOutput};
@@ -40,19 +42,29 @@ pub(crate) fn run_metadata_quorum(
                     .get_or_insert(DirectoryId::of_node(observer.id.cast_unsigned(), 0));
             }
             let fetches = known.times.iter().filter(|_| known.epoch == quorum.leader.1);
-            let times = fetches
-                .map(|(id, times)| (*id, *times))
-                .chain([(quorum.leader.0, (now, Some(now)))])
-                .collect();
+            let mut latest: FetchTimes = fetches.map(|(id, times)| (*id, *times)).collect();
+            latest.insert(quorum.leader.0, (now, Some(now)));
+            // If an observer has the id of a voter, the fetches with this id come from its new disk.
+            let mut times = latest.clone();
+            times.retain(|id, _| quorum.observers.iter().all(|observer| observer.id != *id));
             return Ok(if status {
                 quorum.status_at(context.settings().release(), &times)
             } else {
-                quorum.replication_at(&times)
+                quorum.replication_with(&times, &latest)
             });
         }
         QuorumVerb::AddController { controller } => (VoterChange::Add, ControllerId(controller.0)),
         QuorumVerb::RemoveController { controller_id } => (VoterChange::Remove, ControllerId(controller_id.0)),
     };
+    let given = flags
+        .controller_directory_id
+        .as_ref()
+        .filter(|_| !context.choices().has_real_ids());
+    if let (Some(quorum), Some(directory), VoterChange::Remove) = (&before, given, change)
+        && let Some(refusal) = quorum.refuse_other_directory(id.0.cast_signed(), directory)
+    {
+        return Ok(refusal);
+    }
     let answer = context.request_controller(match change {
         VoterChange::Add => Command::AddController(id),
         VoterChange::Remove => Command::RemoveController(id),
@@ -62,6 +74,21 @@ pub(crate) fn run_metadata_quorum(
         (Some(before), result) => Ok(before.changed(change, id.0 as i32, result)),
         (None, _) => Err(answer.err().map_or(NoOutput::Unanswered, NoOutput::Failed)),
     }
+}
+
+/// `kafka-features describe`
+pub(crate) fn run_features(context: &dyn OperatorContext<'_>) -> ToolOutput {
+    let world = context.world();
+    let is_dynamic = world
+        .config()
+        .quorum
+        .iter()
+        .any(|roster| roster.voters == Voters::Logged);
+    features::describe_with(
+        context.settings().release(),
+        metadata_offset(world),
+        u16::from(is_dynamic),
+    )
 }
 
 /// Returns the end of the metadata log of a quorum. It is 0 without a quorum, which has no such log in the model.

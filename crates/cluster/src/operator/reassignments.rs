@@ -21,7 +21,7 @@ use crate::driver::Driver;
 use crate::execution::Origin;
 use crate::growth;
 use crate::state::{controlled, image, live};
-use crate::view::proposal::{ProposalRequest, answering, proposal, usable};
+use crate::view::proposal::{ProposalRequest, answering, proposal_by_racks, usable};
 use crate::view::{brokers, moving, unmoved, unreverted};
 
 /// `kafka-reassign-partitions`
@@ -38,7 +38,7 @@ pub(crate) fn run_reassign_partitions(
     };
     if flags.generate {
         let topics = flags.topics_to_move_json_file.as_deref().unwrap_or_default();
-        propose_reassignment(context, origin.line, origin.asked, topics, &flags.broker_list)
+        propose_reassignment(context, origin.line, origin.asked, topics, flags)
     } else if flags.execute {
         let limits = Limits {
             between_brokers: flags.throttle.clone(),
@@ -66,8 +66,9 @@ fn propose_reassignment(
     line: usize,
     asked: Option<BrokerId>,
     topics: &[String],
-    among: &[BrokerId],
+    flags: &ReassignPartitions,
 ) -> ToolOutput {
+    let among = &flags.broker_list;
     let (chooser, core) = context.choices_and_core();
     let config = core.world().config();
     let cluster = match asked {
@@ -93,7 +94,9 @@ fn propose_reassignment(
     };
     let mut choices = choices.into_iter();
     let mut choose = |_: &'static str, of: usize| choices.next().unwrap_or(0).min(of.max(1) - 1);
-    proposal(cluster, &wish, &mut choose, core.settings.log_directories())
+    let mut racks = config.racks.clone();
+    racks.retain(|_, _| !flags.disable_rack_aware);
+    proposal_by_racks(cluster, &wish, &racks, &mut choose, core.settings.log_directories())
 }
 
 /// `--verify` with `log_dirs`

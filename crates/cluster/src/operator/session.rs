@@ -53,6 +53,9 @@ pub(crate) trait OperatorContext<'c>: ApplicationContext<'c> {
 
     /// Formats the disk of a node. Returns false if it was formatted before.
     fn format_disk(&mut self, node: NodeId) -> bool;
+
+    /// Returns true if the disk of a node is not formatted.
+    fn has_blank_disk(&self, node: NodeId) -> bool;
 }
 
 impl Operator {

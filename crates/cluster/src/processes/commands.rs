@@ -7,8 +7,9 @@ use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::process::{LinkChange, Process as Named, ProcessChange, ProcessCommand};
 use sim_tools::tools::ToolOutput;
 
-use super::events::{events_of, find_process, is_running, link_end};
+use super::events::{events_of, find_process, is_running, link_end, links_between};
 use super::faults::Processes;
+use super::pings;
 use crate::driver::Driver;
 use crate::execution::NotModelled;
 
@@ -24,6 +25,9 @@ pub(crate) trait ProcessContext<'c>: Driver<'c> {
 
     /// Adds latency to the messages between two nodes. Zero makes the link as fast as before.
     fn slow_link(&mut self, one: Node, other: Node, by: Span);
+
+    /// Breaks the connections of ZooKeeper that are cut after this delay.
+    fn schedule_ping_check(&mut self, delay: Span);
 }
 
 /// Executes a command for processes, disks or links.
@@ -31,6 +35,21 @@ pub(crate) fn change_processes(
     context: &mut dyn ProcessContext<'_>,
     command: &ProcessCommand,
 ) -> Result<ToolOutput, NotModelled> {
+    let output = perform(context, command);
+    let processes = context.processes_mut();
+    processes.has_cut_site |= matches!(
+        command,
+        ProcessCommand::Between(LinkChange::Cut | LinkChange::CutOneWay, ..)
+    );
+    if processes.has_cut_site {
+        for delay in pings::check_delays(context.world()) {
+            context.schedule_ping_check(delay);
+        }
+    }
+    output
+}
+
+fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Result<ToolOutput, NotModelled> {
     match command {
         ProcessCommand::Change(change, processes, names) => return change_each(context, *change, processes, names),
         ProcessCommand::Restart(processes, names) => {
@@ -47,6 +66,31 @@ pub(crate) fn change_processes(
             let from = link_end(context.world(), from.0);
             let to = link_end(context.world(), to.0);
             context.slow_link(from, to, (*by).min(sim_formats::build::NEVER))
+        }
+        ProcessCommand::Between(change, from, to) => {
+            let links = links_between(context.world(), from, to.as_deref());
+            if links.is_empty() {
+                let help = "a single ZooKeeper server has links only with `zookeeper_racks` or `protocol: Zab`";
+                let help = context.world().config().has_zookeeper().then(|| format!(": {help}"));
+                return Err(NotModelled(format!(
+                    "`{command}` names no link{}",
+                    help.unwrap_or_default()
+                )));
+            }
+            if let LinkChange::Slow(by) = change {
+                for (from, to) in links {
+                    context.slow_link(from, to, (*by).min(sim_formats::build::NEVER));
+                }
+            }
+            for event in events_of(context.world(), command) {
+                context.inject(event);
+            }
+        }
+        ProcessCommand::Disks(..) => {
+            let events = events_of(context.world(), command).into_iter();
+            if events.filter(|event| context.inject(*event)).count() == 0 {
+                return Err(NotModelled(format!("`{command}` is not possible now")));
+            }
         }
         ProcessCommand::Link(LinkChange::Reset, ..) | ProcessCommand::Links(..) | ProcessCommand::HealAll => {
             for event in events_of(context.world(), command) {
@@ -76,6 +120,18 @@ fn change_each(
     processes: &[Named],
     names: &[String],
 ) -> Result<ToolOutput, NotModelled> {
+    // The fault of a rack must reach all its processes, even if some of them are down already.
+    let ends_group =
+        processes.len() > 1 && names.is_empty() && matches!(change, ProcessChange::Kill | ProcessChange::PowerLoss);
+    let suspends_group =
+        processes.len() > 1 && names.is_empty() && matches!(change, ProcessChange::Pause | ProcessChange::Resume);
+    if (suspends_group || change == ProcessChange::Wipe)
+        && processes.iter().any(|one| matches!(one, Named::ZooKeeper(_)))
+    {
+        return Err(NotModelled(
+            "a ZooKeeper server can only stop, crash, lose power and start".to_owned(),
+        ));
+    }
     for process in processes {
         let single = ProcessCommand::Change(change, vec![*process], Vec::new());
         let is_done = events_of(context.world(), &single)
@@ -87,7 +143,8 @@ fn change_each(
         };
         match (change, runs, process) {
             (ProcessChange::Wipe, _, Named::Node(id)) if is_done => context.processes_mut().mark_blank(*id),
-            _ if is_done => {}
+            _ if is_done || ends_group => {}
+            (_, false, _) if suspends_group => {}
             (ProcessChange::Stop, false, _) if names.is_empty() && processes.len() == 1 => {
                 return Ok(ToolOutput::failure(
                     Vec::new(),

@@ -7,7 +7,7 @@ use models::broker::Stage;
 use models::control::kraft::quorum::Roster;
 use models::state::slots::{Slot, Value, lanes_between};
 use models::terms::actions::Event;
-use models::terms::ids::{BrokerId, ControllerId, Node};
+use models::terms::ids::{BrokerId, ControllerId, Node, ServerId};
 use sim_core::Action;
 use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
@@ -86,6 +86,44 @@ pub fn link_end(world: &World<'_>, id: u32) -> Node {
     }
 }
 
+/// Returns the ends of the links of a process. ZooKeeper's number 0 is all servers. Without Zab, one end stands for them.
+fn link_ends(world: &World<'_>, process: Named) -> Vec<Node> {
+    let config = world.config();
+    match process {
+        Named::Node(id) => vec![link_end(world, id.0)],
+        Named::ZooKeeper(0) if config.ensemble.is_none() && config.has_zookeeper() => vec![Node::ZooKeeper],
+        Named::ZooKeeper(number) => {
+            let is_meant = |id: &ServerId| [0, u32::from(id.0)].contains(&number);
+            config.servers().filter(is_meant).map(Node::Server).collect()
+        }
+    }
+}
+
+/// Returns each link from some processes to others. `None` is all other processes.
+pub(crate) fn links_between(world: &World<'_>, from: &[Named], to: Option<&[Named]>) -> Vec<(Node, Node)> {
+    let ends = |side: &[Named]| -> Vec<Node> { side.iter().flat_map(|one| link_ends(world, *one)).collect() };
+    let from = ends(from);
+    let all = || world.config().nodes().filter(|node| !matches!(node, Node::Client(_)));
+    let mut to = to.map_or_else(|| all().collect(), ends);
+    to.retain(|node| !from.contains(node));
+    let pairs = from.iter().flat_map(|one| to.iter().map(|other| (*one, *other)));
+    pairs.collect()
+}
+
+/// Returns the events that change one link.
+fn link_events(world: &World<'_>, change: LinkChange, (from, to): (Node, Node)) -> Vec<Event> {
+    match change {
+        LinkChange::Cut => vec![Event::Cut(from, to)],
+        LinkChange::CutOneWay => vec![Event::CutOneWay(from, to)],
+        LinkChange::Heal => vec![Event::Heal(from.min(to), from.max(to))],
+        LinkChange::Reset => {
+            let lanes = lanes_between(world.config(), from, to);
+            lanes.map(|(from, to, lane)| Event::Reset(from, to, lane)).collect()
+        }
+        LinkChange::Slow(_) => Vec::new(),
+    }
+}
+
 /// Returns the events of the model that a command causes now. A slow link has none, and a restart only its stops.
 pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
     let config = world.config();
@@ -105,16 +143,25 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
         ProcessCommand::Disk(DiskChange::Full, id) => vec![Event::FillDisk(*id)],
         ProcessCommand::Disk(DiskChange::Stall, id) => vec![Event::Stall(*id)],
         ProcessCommand::Disk(DiskChange::Resume, id) => vec![Event::Unstall(*id)],
-        ProcessCommand::Link(change, from, to) => match (change, link_end(world, from.0), link_end(world, to.0)) {
-            (LinkChange::Cut, from, to) => vec![Event::Cut(from, to)],
-            (LinkChange::CutOneWay, from, to) => vec![Event::CutOneWay(from, to)],
-            (LinkChange::Heal, from, to) => vec![Event::Heal(from.min(to), from.max(to))],
-            (LinkChange::Reset, from, to) => {
-                let lanes = lanes_between(config, from, to);
-                lanes.map(|(from, to, lane)| Event::Reset(from, to, lane)).collect()
-            }
-            (LinkChange::Slow(_), ..) => Vec::new(),
-        },
+        ProcessCommand::Disks(change, processes) => {
+            let one = |process: &Named| match process {
+                Named::Node(id) => events_of(world, &ProcessCommand::Disk(*change, *id)),
+                Named::ZooKeeper(_) => Vec::new(),
+            };
+            processes.iter().flat_map(one).collect()
+        }
+        ProcessCommand::Link(change, from, to) => {
+            link_events(world, *change, (link_end(world, from.0), link_end(world, to.0)))
+        }
+        ProcessCommand::Between(change, from, to) => {
+            let links = links_between(world, from, to.as_deref()).into_iter();
+            links.flat_map(|link| link_events(world, *change, link)).collect()
+        }
+        // The model restores the link to each ZooKeeper server separately.
+        ProcessCommand::Links(LinkChange::Heal, id) if config.ensemble.is_some() => events_of(
+            world,
+            &ProcessCommand::Between(LinkChange::Heal, vec![Named::Node(*id)], None),
+        ),
         ProcessCommand::Links(change, id) => {
             let controllers = config
                 .quorum
@@ -149,7 +196,12 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
 /// Returns the event that starts or ends a server of ZooKeeper. Number 0 ends the leader, or starts the first one that is down.
 fn server_event(world: &World<'_>, change: ProcessChange, number: u32) -> Option<Event> {
     let starts = change == ProcessChange::Start;
-    if !starts && !matches!(change, ProcessChange::Stop | ProcessChange::Kill) {
+    if !starts
+        && !matches!(
+            change,
+            ProcessChange::Stop | ProcessChange::Kill | ProcessChange::PowerLoss
+        )
+    {
         return None;
     }
     if world.config().ensemble.is_none() {
@@ -168,9 +220,9 @@ fn server_event(world: &World<'_>, change: ProcessChange, number: u32) -> Option
         _ => None,
     });
     let (_, id) = possible.min()?;
-    Some(if starts {
-        Event::StartZooKeeper(id)
-    } else {
-        Event::KillZooKeeper(id)
+    Some(match change {
+        ProcessChange::Start => Event::StartZooKeeper(id),
+        ProcessChange::PowerLoss => Event::PowerZooKeeper(id),
+        _ => Event::KillZooKeeper(id),
     })
 }

@@ -9,6 +9,7 @@ use models::consensus::net::NodeId as Member;
 use models::consensus::raft::member::Role as Raft;
 use models::control::kraft::quorum::roster::Voters;
 use models::message::Code;
+use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
 use models::replication::Role;
 use models::rules::Switch;
@@ -130,32 +131,32 @@ pub fn quorum(world: &World<'_>, cluster_id: &str, address: impl Fn(i32) -> Stri
     };
     let offset = |offset: models::terms::ids::Offset| i64::from(offset.0);
     let log = &manager(leader).log;
-    let end_of = |id: Member| match id == leader {
-        true => Some(offset(log.end())),
-        false => leading
-            .ends
-            .get(&id)
-            .or(leading.parked.get(&id).map(|parked| &parked.offset))
-            .map(|end| offset(*end)),
-    };
-    let row = |id: Member, node: u32| {
-        let disk = manager(id).member.directory.0;
-        let directory = (roster.voters == Voters::Logged).then(|| DirectoryId::of_node(node, disk));
-        let node = node as i32;
-        let address = address(node);
-        let log_end = end_of(id);
-        tools::quorum::Member {
-            id: node,
-            directory,
-            address,
-            log_end,
+    let mut voters = roster.voters(log);
+    voters.sort_by_key(|voter| voter.id);
+    // Observers are the members without a vote that follow this leader. A voter with a new disk is one of them.
+    // Kafka: `LeaderState.getOrCreateReplicaState`.
+    let epoch = manager(leader).member.epoch();
+    let keys = roster.members().map(|id| manager(id).member.key(id));
+    let follows = |key: &VoterKey| manager(key.id).member.state().leader_in(epoch) == Some(leader);
+    let observers: Vec<VoterKey> = keys.filter(|key| !roster.is_voter(log, *key) && follows(key)).collect();
+    let end_of = |key: VoterKey| {
+        let parked = leading.parked.get(&key.id).map(|parked| parked.offset);
+        let has_two_rows = [&voters, &observers]
+            .iter()
+            .all(|keys| keys.iter().any(|other| other.id == key.id));
+        match has_two_rows {
+            _ if key.id == leader => Some(log.end()),
+            // Differs from Kafka: there the old directory keeps its last offset until the next election, and idle records make it lag.
+            true => parked.filter(|_| observers.contains(&key)),
+            false => leading.ends.get(&key.id).copied().or(parked),
         }
     };
-    let of_log = roster.voters(log);
-    let votes = |id: &Member| of_log.iter().any(|voter| voter.id == *id);
-    // Observers are the members without a vote that follow this leader.
-    let epoch = manager(leader).member.epoch();
-    let observes = |id: &Member| !votes(id) && manager(*id).member.state().leader_in(epoch) == Some(leader);
+    let row = |key: VoterKey, node: u32| tools::quorum::Member {
+        id: node as i32,
+        directory: (roster.voters == Voters::Logged).then(|| DirectoryId::of_node(node, key.directory.0)),
+        address: address(node as i32),
+        log_end: end_of(key).map(offset),
+    };
     let number = |id: Member| match roster.node(id) {
         Node::Voter(controller) => controller.0,
         node => {
@@ -170,12 +171,8 @@ pub fn quorum(world: &World<'_>, cluster_id: &str, address: impl Fn(i32) -> Stri
         leader: (controller.0 as i32, u32::from(manager(leader).member.epoch().0)),
         high_watermark: offset(log.high_watermark()),
         log_end: offset(log.end()),
-        voters: roster.members().filter(votes).map(|id| row(id, number(id))).collect(),
-        observers: roster
-            .members()
-            .filter(observes)
-            .map(|id| row(id, number(id)))
-            .collect(),
+        voters: voters.iter().map(|key| row(*key, number(key.id))).collect(),
+        observers: observers.iter().map(|key| row(*key, number(key.id))).collect(),
     })
 }
 

@@ -1,6 +1,8 @@
 //! Simulates `kafka-reassign-partitions --generate`. The tool reads the current assignment and places the replicas itself.
 
-use models::decisions::placement::{Choose, shifted, striped};
+use std::collections::BTreeMap;
+
+use models::decisions::placement::{Algorithm, Choose, Placer, shifted, striped};
 use models::metadata::Cluster;
 use models::terms::ids::{BrokerId, Brokers, Partition};
 use sim_tools::tools;
@@ -37,6 +39,17 @@ pub fn proposal(
     choose: Choose<'_>,
     folder: fn(tools::BrokerId) -> String,
 ) -> ToolOutput {
+    proposal_by_racks(cluster, wish, &BTreeMap::new(), choose, folder)
+}
+
+/// Like [`proposal`], for brokers in these racks.
+pub(crate) fn proposal_by_racks(
+    cluster: &Cluster,
+    wish: &ProposalRequest<'_>,
+    racks: &BTreeMap<BrokerId, String>,
+    choose: Choose<'_>,
+    folder: fn(tools::BrokerId) -> String,
+) -> ToolOutput {
     let usable: Vec<BrokerId> = usable(cluster, wish.among);
     let (mut current, mut proposed): (Vec<Row>, Vec<Row>) = (Vec::new(), Vec::new());
     for topic in wish.topics {
@@ -49,7 +62,7 @@ pub fn proposal(
         if copies > usable.len() {
             return too_few_brokers(wish.edition, copies, usable.len());
         }
-        let placed = place(wish.edition, &usable, rows.len(), copies, choose);
+        let placed = place(wish.edition, racks, &usable, rows.len(), copies, choose);
         let names = rows.iter().map(|(name, _)| name.clone());
         proposed.extend(names.zip(placed.iter().map(brokers)));
         current.extend(rows);
@@ -74,10 +87,21 @@ pub fn usable(cluster: &Cluster, among: &[BrokerId]) -> Vec<BrokerId> {
 }
 
 /// Places replicas like the tool: up to 4.0 as a controller with ZooKeeper, later as a KRaft controller (KAFKA-18798).
-fn place(edition: KafkaRelease, usable: &[BrokerId], count: usize, copies: usize, choose: Choose<'_>) -> Vec<Brokers> {
-    if edition.release() >= Release::V4_1 {
-        striped(usable, count, copies, choose)
-    } else {
-        shifted(usable, 0, count, copies, choose)
-    }
+fn place(
+    edition: KafkaRelease,
+    racks: &BTreeMap<BrokerId, String>,
+    usable: &[BrokerId],
+    count: usize,
+    copies: usize,
+    choose: Choose<'_>,
+) -> Vec<Brokers> {
+    let algorithm = match edition.release() >= Release::V4_1 {
+        true => Algorithm::Striped,
+        false => Algorithm::Alternating,
+    };
+    let rows = Placer { algorithm, racks }.across_racks(usable, &[], 0..count, copies, choose);
+    rows.unwrap_or_else(|| match algorithm {
+        Algorithm::Striped => striped(usable, count, copies, choose),
+        Algorithm::Alternating => shifted(usable, 0, count, copies, choose),
+    })
 }

@@ -134,6 +134,10 @@ impl<'b> Choices<'b> for RecordingGuide {
         self.append(timed, room)
     }
 
+    fn has_real_ids(&self) -> bool {
+        true
+    }
+
     fn has_placements(&self) -> bool {
         true
     }

@@ -327,7 +327,10 @@ fn nearby(scenario: &Scenario, rack: &str) -> Brokers {
     if !scenario.settings.contains_key(SELECTOR) {
         return Brokers::new();
     }
-    let there = scenario.racks.iter().filter(|(_, of_broker)| *of_broker == rack);
+    let there = scenario
+        .racks
+        .iter()
+        .filter(|(id, own)| *own == rack && scenario.brokers.contains(id));
     there.map(|(node, _)| BrokerId(node.0)).collect()
 }
 

@@ -16,17 +16,12 @@ pub(super) fn has_servers(scenario: &Scenario) -> bool {
         Control::ZooKeeper { protocol, .. } => *protocol,
         Control::Kraft { .. } | Control::KraftCombined { .. } => None,
     };
-    protocol == Some(Protocol::Zab)
+    protocol == Some(Protocol::Zab) || !scenario.zookeeper_racks.is_empty()
 }
 
 /// The servers of ZooKeeper, where they are real ones.
 pub(super) fn of(scenario: &Scenario) -> Result<Option<Config>, Refusal> {
-    let Control::ZooKeeper {
-        ensemble,
-        protocol: Some(Protocol::Zab),
-        ..
-    } = &scenario.control
-    else {
+    let (Control::ZooKeeper { ensemble, .. }, true) = (&scenario.control, has_servers(scenario)) else {
         return nothing_to_switch(scenario).map(|()| None);
     };
     let servers = byte("control", "an ensemble of", u64::from(*ensemble))?;

@@ -22,7 +22,7 @@ use checker::explore::{Found, Plan};
 use checker::properties::Liveness;
 use checker::properties::applies::NotApplicable;
 use checker::watch::{Violation, Watch};
-use models::config::{BrokerConfig, Config, TimeModel};
+use models::config::{BrokerConfig, Config, Placement, TimeModel};
 use models::rules::Reads;
 use models::settle::settled;
 use models::state::slots::{Slot, Value};
@@ -115,6 +115,35 @@ pub fn build_session(scenario: &Scenario) -> Result<ClusterSetup, Refusal> {
     build(scenario, Some(TimeModel::Clock))
 }
 
+/// Returns true if some partition of a scenario may get other replicas because of the racks.
+pub fn racks_decide_placement(scenario: &Scenario) -> bool {
+    if scenario.placement_racks().is_empty() {
+        return false;
+    }
+    let mut unaware = scenario.clone();
+    unaware.ignore_racks_in_placement();
+    let (Ok(with), Ok(without)) = (build(scenario, None), build(&unaware, None)) else {
+        return true;
+    };
+    let mut pairs = with.config.partitions.iter().zip(&without.config.partitions);
+    pairs.any(|(one, other)| one.placement == Placement::Chosen || one.assignment != other.assignment)
+}
+
+/// Returns a text that differs for any two scenarios. It identifies the search in a checkpoint.
+///
+/// It omits the fields that stored checkpoints lack, as long as these have no effect.
+pub fn description(scenario: &Scenario) -> String {
+    let text = format!("{scenario:?}");
+    match racks_decide_placement(scenario) {
+        true => text,
+        false => text.replacen(
+            &format!(", zookeeper_racks: {{}}, placement: {:?}", scenario.placement),
+            "",
+            1,
+        ),
+    }
+}
+
 fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Refusal> {
     let scenario = &*coordination::with_internal_topics(scenario, pace)?;
     script::check(scenario)?;
@@ -135,6 +164,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
             .into_iter()
             .map(|(id, features)| BrokerConfig { id, features })
             .collect(),
+        racks: scenario.placement_racks(),
         controller,
         quorum,
         ensemble: ensemble::of(scenario)?,

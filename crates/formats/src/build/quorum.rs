@@ -9,12 +9,13 @@ use models::terms::ids::{BrokerId, ControllerId};
 
 use super::{Refusal, refuse};
 use crate::scenario::names::switch_value;
+use crate::scenario::nodes::has_quorum;
 use crate::scenario::schema::{Control, NodeId, Scenario};
 
-/// The quorum, where the scenario has one. A single controller on a node of its own is none: it never fails.
+/// The quorum, where the scenario has one. A single controller without a broker and a rack is none: it never fails.
 pub(super) fn of(scenario: &Scenario, brokers: &[(BrokerId, Features)]) -> Result<Option<Roster>, Refusal> {
     let (nodes, path): (&[NodeId], _) = match &scenario.control {
-        Control::Kraft { controllers } if controllers.len() > 1 => (controllers, "control.controllers"),
+        Control::Kraft { controllers } if has_quorum(scenario) => (controllers, "control.controllers"),
         Control::KraftCombined { nodes } => (nodes, "control.nodes"),
         Control::Kraft { .. } | Control::ZooKeeper { .. } => return nothing_to_switch(scenario).map(|()| None),
     };

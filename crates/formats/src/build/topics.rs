@@ -1,10 +1,12 @@
 //! Builds topics and partitions with their settings, and places the replicas that the file does not assign.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use models::config::{
     Config, Creation, Flush, MessageFormat, PartitionConfig, TopicConfig, TopicSettings, UncleanElection,
 };
+use models::decisions::placement::{Algorithm, Placer};
 use models::message::{Command, Election};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use sim_tools::tools::configs::ClusterConfigs;
@@ -15,7 +17,7 @@ use crate::internal_topics::{GROUP_OFFSETS, STATE_PARTITIONS, TRANSACTION_STATE}
 use crate::names::topic as topic_index;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, ElectionKind, Event, Transacting};
-use crate::scenario::schema::{Client, NodeId, PartitionIndex, Scenario, Topic};
+use crate::scenario::schema::{Client, Control, NodeId, PartitionIndex, Scenario, Topic};
 use crate::scenario::settings::{Scope, Support, node_setting};
 
 pub const MIN_ISR: &str = "min.insync.replicas";
@@ -84,7 +86,14 @@ pub(super) fn place(scenario: &Scenario) -> Result<Placed, Refusal> {
             assignment,
         } = command
         {
-            grow(&brokers, &topic, partitions, assignment.as_deref(), &mut placed)?;
+            grow(
+                scenario,
+                &brokers,
+                &topic,
+                partitions,
+                assignment.as_deref(),
+                &mut placed,
+            )?;
         }
     }
     for command in scenario.admin_commands() {
@@ -227,6 +236,7 @@ fn place_later(scenario: &Scenario, brokers: &[BrokerId], placed: &mut Placed) {
 
 /// Partitions that a topic gets later: placed as given, or by the controller when it creates them.
 fn grow(
+    scenario: &Scenario,
     brokers: &[BrokerId],
     topic: &str,
     count: u32,
@@ -246,7 +256,7 @@ fn grow(
         };
         (have + 1, first)
     });
-    let free = striped(brokers, count.saturating_sub(have), copies);
+    let free = spread(scenario, brokers, have..count, copies);
     for number in have..count {
         let at = (number - have) as usize;
         let assignment = match rows {
@@ -315,14 +325,18 @@ fn assignment(scenario: &Scenario, topic: &Topic, when: Existence) -> Result<Vec
         let sentence = format!("topic `{}` asks for replication {replication}", topic.name);
         return Err(refuse("topics", format!("{sentence} with {} brokers", brokers.len())));
     }
-    Ok(striped(&brokers, partitions, replication as usize))
+    Ok(spread(scenario, &brokers, 0..partitions, replication as usize))
 }
 
-/// Kafka: `StripedReplicaPlacer` with one rack.
-///
-/// Differs from Kafka: it begins with the first broker, and further rounds go along ascending ids, too.
-fn striped(brokers: &[BrokerId], partitions: u32, replication: usize) -> Vec<Brokers> {
-    models::decisions::placement::striped(brokers, partitions as usize, replication, &mut |_, _| 0)
+/// Places the partitions with these numbers as the controller does while all brokers run.
+fn spread(scenario: &Scenario, brokers: &[BrokerId], numbers: Range<u32>, replication: usize) -> Vec<Brokers> {
+    let algorithm = match scenario.control {
+        Control::ZooKeeper { .. } => Algorithm::Alternating,
+        Control::Kraft { .. } | Control::KraftCombined { .. } => Algorithm::Striped,
+    };
+    let racks = &scenario.placement_racks();
+    let numbers = numbers.start as usize..numbers.end as usize;
+    Placer { algorithm, racks }.place(brokers, &[], numbers, replication)
 }
 
 /// Every setting of a topic that the scenario names, for the topic or for all of them.

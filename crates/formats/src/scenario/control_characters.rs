@@ -15,6 +15,9 @@ pub(super) fn control_characters(scenario: &Scenario) -> Vec<Finding> {
     let ids = clients.map(|(at, client)| (Path::field("clients").index(at).child("id"), "this id", client.id()));
     let racks = scenario.racks.iter();
     let racks = racks.map(|(node, rack)| (Path::field("racks").key(node), "this rack", rack.as_str()));
+    let servers = scenario.zookeeper_racks.iter();
+    let servers =
+        servers.map(|(number, rack)| (Path::field("zookeeper_racks").key(number), "this rack", rack.as_str()));
     let labels = scenario.script.iter().enumerate().filter_map(|(at, event)| {
         let path = Path::field("script").index(at);
         match event {
@@ -23,7 +26,7 @@ pub(super) fn control_characters(scenario: &Scenario) -> Vec<Finding> {
             _ => None,
         }
     });
-    let names = ids.chain(racks).chain(labels).filter_map(finding);
+    let names = ids.chain(racks).chain(servers).chain(labels).filter_map(finding);
     names.chain(settings(scenario)).collect()
 }
 

@@ -1,8 +1,11 @@
-//! The nodes of a scenario, and whether they form a quorum.
+//! The nodes of a scenario, their racks, and whether they form a quorum.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_tools::command::process::Process;
 use sim_tools::command::{HasNodes, Nodes};
 
-use crate::scenario::schema::{Control, Scenario};
+use crate::scenario::schema::{Control, NodeId, RackAwareness, Scenario};
 
 impl HasNodes for Scenario {
     fn nodes(&self) -> Nodes {
@@ -11,14 +14,60 @@ impl HasNodes for Scenario {
             Control::KraftCombined { .. } => Some(&[][..]),
             Control::ZooKeeper { .. } => None,
         };
-        Nodes::new(&self.brokers, controllers)
+        let nodes = self.racks.iter().map(|(id, rack)| (Process::Node(*id), rack));
+        let servers = self.zookeeper_racks.iter();
+        let servers = servers.map(|(number, rack)| (Process::ZooKeeper(*number), rack));
+        Nodes::new(&self.brokers, controllers).with_racks(nodes.chain(servers))
     }
 }
 
-/// Whether several controllers decide, or one that is a broker.
+impl Scenario {
+    /// Returns the racks that the placement of replicas follows. Returns none if all brokers have the same rack.
+    pub fn placement_racks(&self) -> BTreeMap<NodeId, String> {
+        let different: BTreeSet<_> = self.brokers.iter().map(|id| self.racks.get(id)).collect();
+        let mut racks = self.racks.clone();
+        let is_followed = self.placement == RackAwareness::ByRacks && different.len() > 1;
+        racks.retain(|id, _| is_followed && self.brokers.contains(id));
+        racks
+    }
+
+    /// Keeps the placement of a run that was recorded by a build whose placement ignored racks.
+    pub fn ignore_racks_in_placement(&mut self) {
+        if !self.placement_racks().is_empty() {
+            self.placement = RackAwareness::IgnoreRacks;
+        }
+    }
+
+    /// Replaces the control plane. The new voters get the racks of the old ones if they are as many and are not brokers.
+    pub fn replace_control(&mut self, control: Control) -> Control {
+        let racks: Vec<String> = match &self.control {
+            Control::Kraft { controllers: ids } | Control::KraftCombined { nodes: ids } => {
+                ids.iter().filter_map(|id| self.racks.get(id).cloned()).collect()
+            }
+            Control::ZooKeeper { .. } => std::mem::take(&mut self.zookeeper_racks).into_values().collect(),
+        };
+        let had_own_racks = self.racks.keys().any(|id| !self.brokers.contains(id));
+        let is_carried = had_own_racks || matches!(self.control, Control::ZooKeeper { .. });
+        self.racks.retain(|id, _| self.brokers.contains(id));
+        match &control {
+            Control::Kraft { controllers } if is_carried && controllers.len() == racks.len() => {
+                self.racks.extend(controllers.iter().copied().zip(racks));
+            }
+            Control::ZooKeeper { ensemble, .. } if is_carried && *ensemble as usize == racks.len() => {
+                self.zookeeper_racks = (1..).zip(racks).collect();
+            }
+            Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => {}
+        }
+        std::mem::replace(&mut self.control, control)
+    }
+}
+
+/// Whether several controllers decide, or one that can fail because it is a broker or has a rack.
 pub fn has_quorum(scenario: &Scenario) -> bool {
     match &scenario.control {
-        Control::Kraft { controllers } => controllers.len() > 1,
+        Control::Kraft { controllers } => {
+            controllers.len() > 1 || controllers.iter().any(|id| scenario.racks.contains_key(id))
+        }
         Control::KraftCombined { .. } => true,
         Control::ZooKeeper { .. } => false,
     }

@@ -85,9 +85,15 @@ pub struct Scenario {
     /// Brokers with another preset than the rest.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub broker_presets: BTreeMap<NodeId, String>,
-    /// The rack of each broker (Kafka: `broker.rack`). Only consumers with a rack use it.
+    /// The rack or site of each broker and controller (Kafka: `broker.rack`).
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub racks: BTreeMap<NodeId, String>,
+    /// The rack of each ZooKeeper server, by its number from 1. These servers speak Zab.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub zookeeper_racks: BTreeMap<u32, String>,
+    /// How the cluster places the replicas of topics without an assignment.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub placement: RackAwareness,
     /// The initial voters (`kafka-storage format --initial-controllers`). `AddController` adds others.
     /// Default: all controllers vote, and the voters never change (`controller.quorum.voters`).
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -167,6 +173,16 @@ pub enum Control {
 pub enum Protocol {
     /// Zab. Each server has its own log and tree.
     Zab,
+}
+
+/// Whether the placement of replicas follows the racks of the brokers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RackAwareness {
+    /// The replicas of a partition are in as many racks as possible, as in Kafka.
+    #[default]
+    ByRacks,
+    /// Replicas are placed as if no broker had a rack.
+    IgnoreRacks,
 }
 
 /// State of the cluster at step 1.

@@ -17,8 +17,8 @@ use sim_text::input::outline::{Flaw, Outline};
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
-use super::{FORMAT_VERSION, Header, TraceFile, TraceStep, Violated};
-use crate::build::names;
+use super::{FORMAT_VERSION, Header, RACK_AWARE_REVISION, TraceFile, TraceStep, Violated};
+use crate::build::{names, racks_decide_placement};
 use crate::scenario::control_characters::control_character;
 use crate::scenario::load::{check, check_names};
 use crate::scenario::ron_options;
@@ -67,7 +67,7 @@ impl TraceFile {
                 problem
             });
         }
-        let Whole(trace) = ron_options()
+        let Whole(mut trace) = ron_options()
             .from_str(text)
             .map_err(|why| unreadable(file, text, &why))?;
         if let Some(problem) = check(&trace.scenario, &names())
@@ -82,6 +82,9 @@ impl TraceFile {
         if let Some(sentence) = control_character_in(&trace) {
             let problem = Diagnostic::error(Kind::Trace, sentence).in_file(file);
             return Err(Box::new(problem.help(&say::HELP_CONTROL)));
+        }
+        if trace.header.rules_revision < RACK_AWARE_REVISION && racks_decide_placement(&trace.scenario) {
+            trace.scenario.ignore_racks_in_placement();
         }
         match trace.built() {
             Ok(_) => Ok(trace),

@@ -143,6 +143,8 @@ messages! {
     CLIENT_TWICE "client-twice" "there are two clients `{id}`";
     RACK_UNKNOWN "rack-unknown" "no broker is in rack `{rack}`";
     HELP_RACKS "help-racks" "set the racks of brokers in `racks`: `1: \"a\"`";
+    HELP_SERVER_RACKS "help-server-racks" "the racks of ZooKeeper servers are in `zookeeper_racks`";
+    SERVER_UNKNOWN "server-unknown" "zookeeper_racks names server {number}, but the servers are 1 to {count}";
     RACK_WITHOUT_SELECTOR "rack-without-selector" "`rack` has no effect: without `replica.selector.class` consumers read from \
         the leader";
     HELP_SELECTOR "help-selector" "write `\"replica.selector.class\": \"{class}\"` in `settings`";

@@ -17,6 +17,8 @@ pub struct Nodes {
     is_kraft: bool,
     /// The processes of brokers in pasted output.
     processes: BTreeMap<u32, NodeId>,
+    /// The processes in each rack.
+    racks: BTreeMap<String, Vec<Process>>,
 }
 
 /// A description of a cluster that names its nodes. The scenario, which a higher crate defines, is one.
@@ -47,7 +49,43 @@ impl Nodes {
             brokers,
             is_kraft: controllers.is_some(),
             processes: BTreeMap::new(),
+            racks: BTreeMap::new(),
         }
+    }
+
+    /// Adds the racks of processes, so that a command can name a rack.
+    #[must_use]
+    pub fn with_racks<'r>(mut self, racks: impl IntoIterator<Item = (Process, &'r String)>) -> Self {
+        for (process, rack) in racks {
+            self.racks.entry(rack.clone()).or_default().push(process);
+        }
+        self
+    }
+
+    /// Returns the processes of the rack with this name. A rack that is called as the id of a node needs the form `rack:1`.
+    pub(super) fn rack(&self, word: &str) -> Option<&[Process]> {
+        let is_id = word.parse().is_ok_and(|id| self.all.contains(&id));
+        let plain = self.racks.get(word).filter(|_| !is_id);
+        let found = plain.or_else(|| self.racks.get(word.strip_prefix("rack:")?));
+        found.map(Vec::as_slice)
+    }
+
+    /// Returns the processes that a word means: a rack, a node, a ZooKeeper server, or several of them with commas.
+    pub(super) fn group(&self, word: &str) -> Result<Vec<Process>, String> {
+        let mut group = Vec::new();
+        for name in word.split(',') {
+            let named = match (self.rack(name), self.process(name)) {
+                (Some(rack), _) => rack.to_vec(),
+                (None, Ok(process)) => vec![process],
+                (None, Err(_)) => vec![Process::Node(self.id(name)?)],
+            };
+            for process in named {
+                if !group.contains(&process) {
+                    group.push(process);
+                }
+            }
+        }
+        Ok(group)
     }
 
     /// Returns the brokers, then the dedicated controllers.
@@ -98,8 +136,14 @@ impl Nodes {
 
     fn unknown(&self, name: &str) -> String {
         let ids: Vec<String> = self.all.iter().map(ToString::to_string).collect();
+        let racks: Vec<&str> = self.racks.keys().map(String::as_str).collect();
         match ids.is_empty() {
             true => format!("no node of the cluster is called {name}: write a name such as kafka1"),
+            false if !racks.is_empty() => format!(
+                "no node or rack of the cluster is called {name}: the nodes are {}, and the racks are {}",
+                ids.join(", "),
+                racks.join(", ")
+            ),
             false => format!(
                 "no node of the cluster is called {name}: the nodes are {}",
                 ids.join(", ")

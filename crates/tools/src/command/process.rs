@@ -75,6 +75,10 @@ pub enum ProcessCommand {
     HealAll,
     /// `.snapshot kafka1`: replaces the start of a node's metadata log by a snapshot.
     Snapshot(NodeId),
+    /// `.cut east west`: changes each link from the first processes to the second ones, or else to all others.
+    Between(LinkChange, Vec<Process>, Option<Vec<Process>>),
+    /// `.disk full east`: changes the disks of the brokers among these processes.
+    Disks(DiskChange, Vec<Process>),
 }
 
 /// The verbs of Docker.
@@ -95,7 +99,10 @@ const DISKS: [(&str, DiskChange); 4] = [
 
 /// The faults that no program of a shell causes, each with an example and its effect.
 pub const FAULTS: [(&str, &str); 7] = [
-    (".power kafka1", "a host loses power; `.power all` for all hosts"),
+    (
+        ".power kafka1",
+        "a host or a rack loses power; `.power all` for all hosts",
+    ),
     (".disk full kafka1", "also fail, stall, resume and wipe"),
     (
         ".cut kafka1 kafka2",
@@ -146,13 +153,16 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
 
 /// Parses one of [`FAULTS`]. Returns `None` if the arguments have another form.
 fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String> {
-    let link = |change, from, to| match (nodes.id(from)?, nodes.id(to)?) {
-        (from, to) if from == to => Err(format!("{} needs two different nodes", words.program)),
-        (from, to) => Ok(ProcessCommand::Link(change, from, to)),
+    let link = |change, from, to| {
+        let (from, to) = (nodes.group(from)?, nodes.group(to)?);
+        match (&from[..], &to[..]) {
+            _ if from.iter().any(|one| to.contains(one)) => Err(format!("{} needs two different nodes", words.program)),
+            ([Process::Node(from)], [Process::Node(to)]) => Ok(ProcessCommand::Link(change, *from, *to)),
+            _ => Ok(ProcessCommand::Between(change, from, Some(to))),
+        }
     };
     let all = |change, names: &[&str]| {
-        let named = names.iter().map(|name| nodes.id(name).map(Process::Node));
-        let named: Result<_, String> = named.collect();
+        let named = nodes.group(&names.join(","));
         named.map(|named| ProcessCommand::Change(change, named, Vec::new()))
     };
     let args: Vec<&str> = words.args.iter().map(String::as_str).collect();
@@ -161,13 +171,16 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
         (".power", [_, ..]) => all(ProcessChange::PowerLoss, &args)?,
         (".disk", ["wipe", _, ..]) => all(ProcessChange::Wipe, &args[1..])?,
         (".disk", [word, name]) => match DISKS.iter().find(|(known, _)| known == word) {
-            Some((_, change)) => ProcessCommand::Disk(*change, nodes.id(name)?),
+            Some((_, change)) => match &nodes.group(name)?[..] {
+                [Process::Node(id)] => ProcessCommand::Disk(*change, *id),
+                several => ProcessCommand::Disks(*change, several.to_vec()),
+            },
             None => return Ok(None),
         },
         (".cut", [from, to]) => link(LinkChange::Cut, from, to)?,
         (".cut", [from, to, "one-way"]) => link(LinkChange::CutOneWay, from, to)?,
-        (".cut", [name]) => ProcessCommand::Links(LinkChange::Cut, nodes.id(name)?),
-        (".heal", [name]) => ProcessCommand::Links(LinkChange::Heal, nodes.id(name)?),
+        (".cut", [name]) => all_links(LinkChange::Cut, name, nodes)?,
+        (".heal", [name]) => all_links(LinkChange::Heal, name, nodes)?,
         (".heal", []) => ProcessCommand::HealAll,
         (".heal", [from, to]) => link(LinkChange::Heal, from, to)?,
         (".reset", [from, to]) => link(LinkChange::Reset, from, to)?,
@@ -178,6 +191,14 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
         (".snapshot", [name]) => ProcessCommand::Snapshot(nodes.id(name)?),
         _ => return Ok(None),
     }))
+}
+
+/// Returns the change of the links between a node or a rack and all other nodes.
+fn all_links(change: LinkChange, name: &str, nodes: &Nodes) -> Result<ProcessCommand, String> {
+    Ok(match &nodes.group(name)?[..] {
+        [Process::Node(id)] => ProcessCommand::Links(change, *id),
+        several => ProcessCommand::Between(change, several.to_vec(), None),
+    })
 }
 
 /// Returns the node that a command means: by the file that it starts with, its comment, a process id, or a name.
@@ -250,10 +271,10 @@ fn container_command(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, Str
         (None, "up" | "restart", _) => ProcessChange::Start,
         (None, "down", []) => ProcessChange::Stop,
         (None, "network", ["disconnect", .., name]) => {
-            return Ok(ProcessCommand::Links(LinkChange::Cut, nodes.id(name)?));
+            return all_links(LinkChange::Cut, name, nodes);
         }
         (None, "network", ["connect", .., name]) => {
-            return Ok(ProcessCommand::Links(LinkChange::Heal, nodes.id(name)?));
+            return all_links(LinkChange::Heal, name, nodes);
         }
         (None, "down" | "rm" | "volume", _) => {
             return refusal("`docker compose stop` stops all brokers, and `.disk wipe kafka1` empties a disk");
@@ -270,10 +291,17 @@ fn container_command(words: &Words, nodes: &Nodes) -> Result<ProcessCommand, Str
             "-s" | "--signal" if verb == "kill" => change = signal(&[format!("-{}", args.next().unwrap_or_default())])?,
             flag if flag.starts_with('-') => return Err(format!("{program} {verb} {flag} is not modelled")),
             name => {
-                processes.push(nodes.process(name)?);
-                names.extend((!is_compose).then(|| name.to_owned()));
+                match nodes.rack(name) {
+                    Some(rack) => processes.extend(rack),
+                    None => processes.push(nodes.process(name)?),
+                }
+                names.push(name.to_owned());
             }
         }
+    }
+    // The text of a command must not depend on racks, so a command with a rack gets the form of Compose.
+    if is_compose || names.iter().any(|name| nodes.rack(name).is_some()) {
+        names.clear();
     }
     if processes.is_empty() && (verb == "up" || is_compose) {
         processes.extend(nodes.all().iter().copied().map(Process::Node));
@@ -305,6 +333,11 @@ fn containers(processes: &[Process]) -> String {
     processes.iter().map(name).collect::<Vec<_>>().join(" ")
 }
 
+/// Returns the names of containers as one word.
+fn group(processes: &[Process]) -> String {
+    containers(processes).replace(' ', ",")
+}
+
 impl fmt::Display for ProcessCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Compose prints no names.
@@ -330,6 +363,18 @@ impl fmt::Display for ProcessCommand {
             Self::Links(_, id) => format!(".cut kafka{id}"),
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
+            Self::Between(change, from, to) => {
+                let sides = [Some(from), to.as_ref()].into_iter().flatten();
+                let sides = sides.map(|side| group(side)).collect::<Vec<_>>().join(" ");
+                match change {
+                    LinkChange::Cut => format!(".cut {sides}"),
+                    LinkChange::CutOneWay => format!(".cut {sides} one-way"),
+                    LinkChange::Heal => format!(".heal {sides}"),
+                    LinkChange::Reset => format!(".reset {sides}"),
+                    LinkChange::Slow(by) => format!(".slow {sides} {}", TimeSpan::from_micros(by.as_us())),
+                }
+            }
+            Self::Disks(change, processes) => format!(".disk {} {}", word(&DISKS, change), group(processes)),
         })
     }
 }

@@ -136,6 +136,18 @@ pub fn metadata_version_name(level: u16) -> String {
 /// Returns the output of `kafka-features describe` for a new cluster. `epoch` is the metadata offset of the responding
 /// broker.
 pub fn describe(edition: KafkaRelease, epoch: i64) -> ToolOutput {
+    describe_with(edition, epoch, 0)
+}
+
+/// Like [`describe`], with this level of `kraft.version`. It is 1 if the voters can change (KIP-853).
+pub fn describe_with(edition: KafkaRelease, epoch: i64, kraft_version: u16) -> ToolOutput {
+    let finalized = |feature: &Feature| match feature.name {
+        KRAFT_VERSION => Feature {
+            finalized_level: kraft_version,
+            ..*feature
+        },
+        _ => *feature,
+    };
     match (edition.control_plane(), edition.release()) {
         (ControlPlane::ZooKeeper, Release::V2_5) => ToolOutput::no_such_script("kafka-features.sh"),
         // Kafka: a broker with ZooKeeper reports no features. From Kafka's source, not recorded.
@@ -145,7 +157,7 @@ pub fn describe(edition: KafkaRelease, epoch: i64) -> ToolOutput {
             ToolOutput::success(
                 features
                     .iter()
-                    .map(|feature| describe_line(release, feature, epoch))
+                    .map(|feature| describe_line(release, &finalized(feature), epoch))
                     .collect(),
             )
         }

@@ -96,6 +96,11 @@ impl Quorum {
 
     /// Like [`Self::replication`], with the times of a run.
     pub fn replication_at(&self, times: &FetchTimes) -> ToolOutput {
+        self.replication_with(times, times)
+    }
+
+    /// Like [`Self::replication_at`], with separate times of observers. A voter with a new disk has a row of each kind.
+    pub fn replication_with(&self, of_voters: &FetchTimes, of_observers: &FetchTimes) -> ToolOutput {
         let mut rows: Vec<Vec<String>> = vec![
             [
                 "NodeId",
@@ -110,6 +115,7 @@ impl Quorum {
             .to_vec(),
         ];
         let row = |member: &Member, status: &str| {
+            let times = if status == "Observer" { of_observers } else { of_voters };
             let times = times.get(&member.id);
             vec![
                 member.id.to_string(),
@@ -165,14 +171,41 @@ pub enum VoterChangeError {
 impl Quorum {
     /// Returns the output of `add-controller` or `remove-controller`. This quorum is the state before the command.
     pub fn changed(&self, change: VoterChange, id: i32, result: Result<(), VoterChangeError>) -> ToolOutput {
-        let known = self.voters.iter().chain(&self.observers).find(|member| member.id == id);
-        let directory = known.map_or(DirectoryId::UNASSIGNED, Member::directory);
+        // After a new disk, the id is in both lists: the observer is added, and the voter is removed.
+        let lists = match change {
+            VoterChange::Add => [&self.observers, &self.voters],
+            VoterChange::Remove => [&self.voters, &self.observers],
+        };
+        let known = lists.into_iter().flatten().find(|member| member.id == id);
+        let directory = known.map_or(DirectoryId::UNASSIGNED, Member::directory).to_string();
         let address = known.map_or("", |member| &member.address);
-        let key = |id: i32, directory: DirectoryId| format!("ReplicaKey(id={id}, directoryId={directory})");
+        self.change_output(change, (id, &directory, address), result)
+    }
+
+    /// Returns the refusal of `remove-controller` if the voter with this id has another directory. Kafka: `RemoveVoterHandler`.
+    pub fn refuse_other_directory(&self, id: i32, directory: &str) -> Option<ToolOutput> {
+        let own = self.voters.iter().find(|voter| voter.id == id)?.directory?;
+        let refusal = || {
+            self.change_output(
+                VoterChange::Remove,
+                (id, directory, ""),
+                Err(VoterChangeError::NotFound),
+            )
+        };
+        (own.to_string() != directory).then(refusal)
+    }
+
+    fn change_output(
+        &self,
+        change: VoterChange,
+        (id, directory, address): (i32, &str, &str),
+        result: Result<(), VoterChangeError>,
+    ) -> ToolOutput {
+        let key = |id: i32, directory: &str| format!("ReplicaKey(id={id}, directoryId={directory})");
         let voters: Vec<String> = self
             .voters
             .iter()
-            .map(|voter| key(voter.id, voter.directory()))
+            .map(|voter| key(voter.id, &voter.directory().to_string()))
             .collect();
         let (me, voters) = (key(id, directory), voters.join(", "));
         let (class, message) = match (result, change) {

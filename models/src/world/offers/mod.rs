@@ -156,6 +156,7 @@ pub fn scripted(config: &Config, action: &Action<Kafka>) -> Option<Offer<Kafka>>
         Action::Environment(Event::CutOneWay(from, to)) => {
             Some(cut(config, Offer::new(action.clone()), &[(*from, *to)]))
         }
+        Action::Environment(Event::Reset(from, to, lane)) => zookeeper::timed_out(config, (*from, *to, *lane)),
         Action::Environment(Event::AddReplica(id, partition)) => first_use::of_replica(config, *id, *partition),
         Action::Environment(Event::AddClient(id)) => first_use::of_client(config, *id),
         Action::Environment(Event::AddBroker(id)) => first_use::of_broker(config, *id),

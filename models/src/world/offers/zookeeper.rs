@@ -106,6 +106,14 @@ pub(super) fn of_connection(config: &Config, (from, to, lane): (Node, Node, Lane
     });
 }
 
+/// With a clock, a connection of a server can also break while it is idle, because its pings time out.
+pub(super) fn timed_out(config: &Config, connection: (Node, Node, Lane)) -> Option<Offer<Kafka>> {
+    let (from, to, lane) = connection;
+    let has_server = [from, to].iter().any(|node| matches!(node, Node::Server(_)));
+    let is_possible = config.pace == TimeModel::Clock && has_server && lanes(config).contains(&connection);
+    is_possible.then(|| broken(config, environment(Event::Reset(from, to, lane)), connection))
+}
+
 fn broken(config: &Config, reset: Offer<Kafka>, (from, to, lane): (Node, Node, Lane)) -> Offer<Kafka> {
     let between = lanes(config).into_iter();
     let between = between.filter(|(a, b, _)| [(from, to), (to, from)].contains(&(*a, *b)));

@@ -55,7 +55,7 @@ pub const SETTINGS: &[Setting] = &[
     own(Node, "delete.topic.enable", Flag, Same("true"), NotModelled,
         "topics can be deleted"),
     own(Node, "broker.rack", Text, Same("none"), NotModelled,
-        "rack for reading from followers; scenarios: `racks`; the placement of replicas ignores it"),
+        "rack for the placement of replicas and for reading from followers; scenarios: `racks`"),
     own(Node, SELECTOR, Word(&[RACK_AWARE]), Same("none"), Modelled,
         "selects the replica from which a consumer reads (default: the leader)"),
     own(Node, "log.dirs", Text, Same("none"), Modelled,

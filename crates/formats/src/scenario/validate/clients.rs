@@ -151,7 +151,14 @@ fn workload(client: &Client, path: &Path) -> Option<Finding> {
 
 /// Reports a rack without a broker, and a rack that has no effect because there is no replica selector.
 fn near(judge: &Judge<'_>, rack: &str, path: Path) -> Option<Finding> {
-    let racks: Vec<&str> = judge.scenario.racks.values().map(String::as_str).collect();
+    let is_broker = |(id, _): &(&_, _)| judge.scenario.brokers.contains(id) || !judge.gaps.is_complete("brokers");
+    let racks: Vec<&str> = judge
+        .scenario
+        .racks
+        .iter()
+        .filter(is_broker)
+        .map(|(_, rack)| rack.as_str())
+        .collect();
     if !racks.contains(&rack) {
         let complete = judge.gaps.is_complete("racks");
         let finding = || error(path, say::RACK_UNKNOWN.with(&[("rack", &rack)]));

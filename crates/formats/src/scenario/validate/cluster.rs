@@ -129,9 +129,28 @@ fn ids(nodes: &[NodeId], list: &Path, findings: &mut Vec<Finding>) {
 }
 
 fn racks(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
-    for broker in judge.scenario.racks.keys() {
-        let path = Path::field("racks").key(broker);
-        findings.extend(judge.broker("racks names", *broker, path).map(Finding::at_key));
+    let servers = match judge.scenario.control {
+        Control::ZooKeeper { ensemble, .. } => Some(ensemble),
+        Control::Kraft { .. } | Control::KraftCombined { .. } => None,
+    };
+    for node in judge.scenario.racks.keys() {
+        let path = Path::field("racks").key(node);
+        let unknown = match servers {
+            Some(_) => judge
+                .broker("racks names", *node, path)
+                .map(|unknown| unknown.help(&say::HELP_SERVER_RACKS)),
+            None => judge.node("racks names", *node, path),
+        };
+        findings.extend(unknown.map(Finding::at_key));
+    }
+    let count = servers.unwrap_or(0);
+    let numbers = judge.scenario.zookeeper_racks.keys();
+    for number in numbers.filter(|number| !(1..=count).contains(number) && judge.gaps.is_complete("control")) {
+        let message = match servers {
+            Some(_) => say::SERVER_UNKNOWN.with(&[("number", number), ("count", &count)]),
+            None => say::NO_ENSEMBLE.with(&[("event", &"zookeeper_racks")]),
+        };
+        findings.push(error(Path::field("zookeeper_racks").key(number), message).at_key());
     }
 }
 

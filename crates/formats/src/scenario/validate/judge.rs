@@ -13,6 +13,7 @@ use super::finding::Finding;
 use super::finding::error;
 use crate::scenario::gaps::Gaps;
 use crate::scenario::names::Names;
+use crate::scenario::nodes::has_quorum;
 use crate::scenario::resolved::Size;
 use crate::scenario::schema::{Control, NodeId, Scenario};
 
@@ -49,7 +50,7 @@ impl<'a> Judge<'a> {
     /// Returns all nodes that are separate processes.
     pub(super) fn processes(&self) -> impl Iterator<Item = NodeId> + '_ {
         let controllers = match &self.scenario.control {
-            Control::Kraft { controllers } if controllers.len() > 1 => &controllers[..],
+            Control::Kraft { controllers } if has_quorum(self.scenario) => &controllers[..],
             Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => &[],
         };
         self.scenario.brokers.iter().chain(controllers).copied()

@@ -187,7 +187,7 @@ fn election_type(text: &str) -> Result<ElectionType, String> {
 /// `kafka-reassign-partitions`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 #[command(group = one_of("verb", ["generate", "execute", "verify", "cancel", "list"]))]
-#[command(args = no_effect("timeout= disable-rack-aware"))]
+#[command(args = no_effect("timeout="))]
 #[command(args = refused("disallow-replication-factor-change", "compare the plan with the printed assignment"))]
 pub struct ReassignPartitions {
     /// Proposes a plan.
@@ -214,6 +214,9 @@ pub struct ReassignPartitions {
     /// The brokers of a proposal.
     #[arg(long, value_delimiter = ',')]
     pub broker_list: Vec<NodeId>,
+    /// The proposal ignores the racks of the brokers.
+    #[arg(long)]
+    pub disable_rack_aware: bool,
     /// Starts while another reassignment is in progress.
     #[arg(long)]
     pub additional: bool,

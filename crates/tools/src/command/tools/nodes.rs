@@ -24,12 +24,15 @@ pub struct LogDirs {
 
 /// `kafka-metadata-quorum`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("human-readable controller-directory-id="))]
+#[command(args = no_effect("human-readable"))]
 #[command(args = refused("dry-run", "run the command, and undo it with `.back`"))]
 pub struct MetadataQuorum {
     /// For add-controller, the properties file of the controller. Its name has the id, as in node-4.properties.
     #[arg(long, global = true)]
     command_config: Option<String>,
+    /// For remove-controller, the directory id of the voter, as describe prints it.
+    #[arg(long, global = true, allow_hyphen_values = true)]
+    pub controller_directory_id: Option<String>,
     /// The first word that is no flag.
     #[command(subcommand)]
     pub verb: QuorumVerb,
