@@ -103,6 +103,13 @@ impl SettleDetector {
         }
     }
 
+    /// Like [`Self::note`], for an action that does not keep the cluster from settling, such as a step of a throttled copy.
+    pub fn note_background(&mut self, timed: &Timed<'_, Kafka>) {
+        let changed = self.changed;
+        self.note(timed);
+        self.changed = changed;
+    }
+
     /// Returns the slots that the last action has changed.
     pub fn last_changes(&self) -> &[Slot] {
         &self.last_changes

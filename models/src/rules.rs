@@ -332,6 +332,12 @@ features! {
     failover_trims_isr: Switch = Off, ZooKeeper, "no release";
     /// A ZooKeeper-mode broker stops leading a partition when its metadata shows that it has no replica any more.
     removed_leader_stops: Switch = Off, ZooKeeper, "no release";
+    /// With a clock: a new controller starts no session for a fenced broker, so that the broker can register at once.
+    activation_skips_fenced: Switch = On, Kraft, "KAFKA-19130";
+    /// With a clock: a follower appends a fetch response that is larger than `segment.bytes`.
+    large_follower_append: Switch = Off, Both, "no release, KAFKA-17375";
+    /// With a clock: a replica that moves to another log directory keeps its leader epochs without records.
+    moved_epochs: Switch = Off, Both, "no release, KAFKA-20961";
 }
 
 /// Whether a switch has an effect under this control plane.

@@ -25,7 +25,15 @@ pub struct Choice {
 pub trait Chooser {
     /// Returns an alternative less than `of`.
     fn choose(&mut self, what: &'static str, of: u32) -> u32;
+
+    /// Returns a value that depends on data outside the world, such as sizes in bytes. Only a driver with that data has one.
+    fn supply(&mut self, _what: &'static str) -> Option<u32> {
+        None
+    }
 }
+
+/// A supplied value is recorded as an answer with this offset, which distinguishes it from the answers to choices.
+pub(crate) const SUPPLIED: u32 = 1_000_000_000;
 
 /// Always selects the harmless alternative.
 #[derive(Clone, Copy, Default, Debug)]
@@ -72,6 +80,12 @@ impl Chooser for Recorded<'_> {
                 0
             }
         }
+    }
+
+    fn supply(&mut self, _what: &'static str) -> Option<u32> {
+        let value = self.answers.get(self.next)?.checked_sub(SUPPLIED)?;
+        self.next += 1;
+        Some(value)
     }
 }
 

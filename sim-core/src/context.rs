@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use crate::chooser::{Choice, Chooser};
+use crate::chooser::{Choice, Chooser, SUPPLIED};
 use crate::model::{Arrival, Model};
 use crate::offer::Op;
 use crate::time::Span;
@@ -138,6 +138,17 @@ impl<'s, M: Model> Context<'s, M> {
         assert!(taken < of, "the chooser took alternative {taken} of {of}: {what}");
         self.effects.choices.push(Choice { what, taken, of });
         taken
+    }
+
+    /// Asks the driver for a value that depends on data outside the world. A trace records it with the choices of the step.
+    ///
+    /// Searches and samplers supply nothing, and neither does a trace without the value.
+    pub fn supplied(&mut self, what: &'static str) -> Option<u32> {
+        let value = self.chooser.supply(what)?.min(SUPPLIED);
+        let taken = SUPPLIED + value;
+        let of = taken + 1;
+        self.effects.choices.push(Choice { what, taken, of });
+        Some(value)
     }
 
     /// Arms a timer of this node. A timer that is already armed restarts.

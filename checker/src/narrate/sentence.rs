@@ -304,6 +304,10 @@ impl StepFormatter<'_, '_> {
                 }
             }
             Command::DeleteTopic(topic) => format!("operator deletes topic {}", self.topic(*topic)),
+            Command::MoveLog(partition) => {
+                let name = self.replayed.config().partition_name(*partition);
+                format!("operator moves a replica of {name} to another log directory")
+            }
             Command::Restore(_) => "the run begins in another state".to_owned(),
             Command::Elect(partition, election) => {
                 let kind = match election {

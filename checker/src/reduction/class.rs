@@ -235,7 +235,7 @@ fn removes_replicas(command: &Command) -> bool {
         | Command::Refresh
         | Command::Relay(..) => false,
         Command::CreateTopic(_) | Command::AlterTopic(..) | Command::SetMinIsr { .. } => false,
-        Command::Elect(..) | Command::AddPartitions(..) | Command::DeleteRecords(..) => false,
+        Command::Elect(..) | Command::AddPartitions(..) | Command::DeleteRecords(..) | Command::MoveLog(_) => false,
         Command::AddController(_) | Command::RemoveController(_) | Command::Restore(_) => false,
     }
 }

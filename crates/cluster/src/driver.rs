@@ -19,6 +19,8 @@ pub enum Goal {
     Time,
     /// Only periodic work happens.
     Settled,
+    /// The same, but replicas may still copy under a throttle.
+    SettledOrThrottled,
     Possible(Action<Kafka>),
     /// The last admin request has its response.
     AdminResponded,

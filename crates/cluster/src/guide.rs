@@ -15,6 +15,20 @@ use crate::execution::NotModelled;
 /// The reason why the cluster of a script refuses an extension.
 pub(crate) const CANNOT_GROW: &str = "this cluster has only the topics, partitions and clients that its events name";
 
+/// The decision about an action that is due, from data that the world does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Admission {
+    /// The action happens.
+    Now,
+    /// The action happens, and its handler gets this value if it asks for it by this name.
+    With(&'static str, u32),
+    /// The action is postponed.
+    After(Span),
+}
+
+/// Decides about each action that is due.
+pub type Admit<'a, 'c> = dyn FnMut(&Timed<'c, Kafka>, &Action<Kafka>) -> Admission + 'a;
+
 /// Decides everything that the model leaves open: the order of actions, random draws, and the replicas of new partitions.
 ///
 /// A journal draws from a seed. The comparison with a recording repeats what the real cluster did, and overrides the defaults.
@@ -24,6 +38,17 @@ pub trait Choices<'c> {
 
     /// Performs the next action that is due up to `limit`, and returns it.
     fn advance(&mut self, timed: &mut Timed<'c, Kafka>, limit: Instant) -> Option<Action<Kafka>>;
+
+    /// Like [`Self::advance`], with the cluster's decision about each action. A guide that repeats a recorded run has its times from
+    /// the recording, and ignores `admit`.
+    fn advance_admitted(
+        &mut self,
+        timed: &mut Timed<'c, Kafka>,
+        limit: Instant,
+        _admit: &mut Admit<'_, 'c>,
+    ) -> Option<Action<Kafka>> {
+        self.advance(timed, limit)
+    }
 
     /// Returns the setup and the scenario of the cluster, if the cluster can grow.
     fn setup(&self) -> Option<(&ClusterSetup, &Scenario)>;

@@ -192,6 +192,18 @@ impl Records {
         self.bytes
     }
 
+    /// Returns the size of a batch as it was written.
+    pub(crate) fn batch_bytes(&self, batch: &Batch) -> u64 {
+        if let Some(external) = batch.records.first().and_then(|first| self.external(*first)) {
+            return external.bytes.into();
+        }
+        let bytes = |(number, record): (i64, &RecordId)| match self.content(*record) {
+            Some(content) => record_bytes(number, content.key.as_deref(), content.value.as_deref()),
+            None => record_bytes(number, None, Some(&record.to_string())),
+        };
+        BATCH_BYTES + (0..).zip(&batch.records).map(bytes).sum::<u64>()
+    }
+
     /// Converts a batch to the form in which files have it. `time` is in milliseconds.
     pub(crate) fn stored(&self, batch: &Batch, time: i64) -> StoredBatch {
         let first = batch.offsets().next().map(|(_, record)| record);

@@ -163,7 +163,7 @@ impl Machine for Terminal {
     fn execute(&mut self, command: &Command) -> Result<ToolOutput, String> {
         let output = self.cluster.execute(command).map_err(|why| why.0)?;
         if self.pause == Pause::UntilSettled && !is_quick(command) {
-            self.cluster.settle();
+            self.cluster.settle_except_throttled();
         }
         if matches!(command, Command::Process(_)) && output.exit_code == 0 {
             self.after = After::Fault;

@@ -71,12 +71,14 @@ pub enum Command {
     Relay(ClientId, BrokerId, Partition, Relayed),
     /// An application calls its producer, which has the rules of a library.
     Write(Write),
+    /// A broker moves its replica to another of its log directories (`AlterReplicaLogDirs`).
+    MoveLog(Partition),
 }
 
 impl Command {
-    /// Whether the command goes to the controller. Only `DeleteRecords` goes to a partition leader.
+    /// Whether the command goes to the controller. `DeleteRecords` and `MoveLog` go to a broker with a replica.
     pub fn is_for_controller(&self) -> bool {
-        !matches!(self, Self::DeleteRecords(..))
+        !matches!(self, Self::DeleteRecords(..) | Self::MoveLog(_))
     }
 }
 
@@ -123,6 +125,7 @@ impl fmt::Display for Command {
             Self::RemoveController(id) => write!(f, "remove controller {id}"),
             Self::DeleteRecords(partition, Some(offset)) => write!(f, "delete records of {partition} below {offset}"),
             Self::DeleteRecords(partition, None) => write!(f, "delete the records of {partition}"),
+            Self::MoveLog(partition) => write!(f, "move {partition} to another log directory"),
             Self::Restore(states) => {
                 f.write_str("restore")?;
                 let mut states = states.iter();

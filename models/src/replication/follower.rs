@@ -12,7 +12,7 @@ use crate::decisions::producers;
 use crate::message::{Fetch, FetchResult, Fetched, Msg};
 use crate::rules::{LongerFollower, TruncateOn, Truncation};
 use crate::state::replica::{FetchState, Role};
-use crate::terms::{BrokerId, Node, Offset, Timer, UncleanElection};
+use crate::terms::{BrokerId, Node, Offset, Timer, UncleanElection, supplied};
 
 /// Handles a fetch response. Kafka: `AbstractFetcherThread.processFetchRequest`.
 ///
@@ -50,6 +50,9 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
             start,
         } => {
             if let Some(first) = batches.first() {
+                if exceeds_segment(cx, at.me) {
+                    return at.stop_fetching();
+                }
                 at.make_room(cx, first.base);
             }
             for batch in batches {
@@ -80,6 +83,12 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
         FetchResult::Fenced(_) => at.back_off(cx),
         FetchResult::Error(_) | FetchResult::OutOfRange { .. } => at.back_off(cx),
     }
+}
+
+/// Returns true if the append of a response fails, because it is larger than a segment. The partition then counts as failed
+/// until the next leader epoch. Kafka: `UnifiedLog.append`.
+fn exceeds_segment(cx: &mut Context<'_>, me: BrokerId) -> bool {
+    cx.supplied(supplied::LARGER_THAN_SEGMENT).is_some() && !cx.config().rules(me).large_follower_append().is_on()
 }
 
 /// Retries after the backoff.
@@ -129,6 +138,12 @@ impl PartitionSide<'_> {
             self.log.begin_at(start);
             self.save_high_watermark(cx);
             return self.fetch(cx);
+        }
+        // A moved leader lacks the follower's last epoch. The follower truncates nothing, so its next fetch fails too (KAFKA-20961).
+        //
+        // Differs from Kafka: there the follower repeats the fetch without a backoff.
+        if end == self.log.end() && cx.supplied(supplied::LEADER_MOVED).is_some() {
+            return self.back_off(cx);
         }
         // Up to 2.0.0, a follower ahead of its leader halts the whole broker: without unclean elections it suggests a
         // loss of committed records.

@@ -18,7 +18,7 @@ use crate::state::log::Log;
 use crate::state::replica::{Leading, Role, Waiting};
 use crate::terms::{
     Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset,
-    Partition, PartitionResult, RecordId, Records, Timer, TopicId,
+    Partition, PartitionResult, RecordId, Records, Timer, TopicId, supplied,
 };
 
 /// Appends a producer's batch. Kafka: `Partition.appendRecordsToLeader`, `ReplicaManager.appendRecords`.
@@ -155,7 +155,17 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
         return cx.reply(Node::Broker(follower), fetched(fetch, result));
     }
     let (told, start) = (at.log.high_watermark(), at.log.start());
-    let batches = at.log.read(fetch.from, cx.config().fetch_batches);
+    let batches = match cx.supplied(supplied::FETCH_BATCHES) {
+        // Kafka returns the first batch even if it exceeds the limit (KIP-74).
+        Some(count) => at
+            .log
+            .read_from(fetch.from)
+            .iter()
+            .take(count.max(1) as usize)
+            .cloned()
+            .collect(),
+        None => at.log.read(fetch.from, cx.config().fetch_batches),
+    };
     let is_late = cx.arrival() == Arrival::Overdue;
     let of_another_life = is_late && at.life_of(follower) != fetch.broker_epoch;
     at.count_fetch(cx, follower, fetch);
@@ -213,6 +223,14 @@ pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below:
         at.await_news(cx);
     }
     cx.announce(Fact::Ordered(result));
+}
+
+/// Replaces the log by its copy in another log directory. The copy has only the leader epochs of its records (KAFKA-20961).
+/// Kafka: `Partition.maybeReplaceCurrentWithFutureReplica`.
+pub fn on_move_log(at: PartitionSide<'_>, cx: &mut Context<'_>) {
+    if at.replica.role != Role::Offline && !cx.config().rules(at.me).moved_epochs().is_on() {
+        at.log.drop_empty_epochs();
+    }
 }
 
 /// Completes a delayed fetch without records. The response may carry a new high watermark.

@@ -25,7 +25,7 @@ use crate::terms::{Batch, BrokerId, Partition};
 pub use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
 pub use leader::{
     on_alter_lane_lost, on_alter_partition_response, on_checkpoint, on_delete_records, on_fetch, on_fetch_lane_lost,
-    on_fetch_wait, on_isr_check, on_isr_retry, on_lag, on_produce, on_produce_wait, on_propose,
+    on_fetch_wait, on_isr_check, on_isr_retry, on_lag, on_move_log, on_produce, on_produce_wait, on_propose,
 };
 pub use ordered::{OrderedSide, on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};

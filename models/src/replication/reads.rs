@@ -15,7 +15,8 @@ use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 
 /// Serves a consumer's fetch up to the high watermark. Kafka: `ReplicaManager.readFromLog`, `Partition.fetchRecords`.
 ///
-/// Differs from Kafka: the response never waits for new records; the consumer polls again.
+/// Differs from Kafka: the response never waits for new records. With a clock, the consumer fetches again as soon as the high
+/// watermark moves, which is when Kafka completes a `DelayedFetch`.
 pub fn on_consumer_fetch(
     mut at: PartitionSide<'_>,
     cx: &mut Context<'_>,

@@ -31,6 +31,7 @@ impl Features {
     pub const KRAFT_4_0: Self = Self {
         elr: Switch::Off,
         last_known_acceptable: Switch::Off,
+        activation_skips_fenced: Switch::Off,
         ..Self::KRAFT_4_1
     };
 
@@ -39,6 +40,7 @@ impl Features {
         unclean_shutdown: UncleanShutdown::Ignored,
         fenced_sessions: Switch::Off,
         periodic_tasks: Switch::Off,
+        activation_skips_fenced: Switch::On,
         ..Self::KRAFT_4_0
     };
 

@@ -206,9 +206,13 @@ impl Log {
     ///
     /// Differs from Kafka: a read of unreadable batches returns nothing, instead of an error that triggers a retry.
     pub fn read(&self, from: Offset, most: u8) -> SmallVec<[Batch; 1]> {
+        self.read_from(from).iter().take(usize::from(most)).cloned().collect()
+    }
+
+    /// Returns all readable batches, starting with the one that contains `from`.
+    pub fn read_from(&self, from: Offset) -> &[Batch] {
         let readable = self.journal.readable();
-        let at = readable.partition_point(|batch| batch.end() <= from);
-        readable[at..].iter().take(usize::from(most)).cloned().collect()
+        &readable[readable.partition_point(|batch| batch.end() <= from)..]
     }
 
     /// The records between two offsets, with their offsets and leader epochs.
@@ -376,9 +380,14 @@ impl Log {
         if self.end() < self.start {
             self.begin_at(self.start);
         }
+        self.drop_empty_epochs();
+        self.set_high_watermark(self.checkpoint());
+    }
+
+    /// Removes the leader epochs without records.
+    pub fn drop_empty_epochs(&mut self) {
         let end = self.end();
         self.epochs.retain(|(_, begun)| *begun < end);
-        self.set_high_watermark(self.checkpoint());
     }
 
     /// Resets the values in memory to those on disk, because the process has ended.

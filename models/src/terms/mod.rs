@@ -8,6 +8,7 @@ pub mod lanes;
 pub mod members;
 pub mod records;
 pub mod settings;
+pub mod supplied;
 
 pub use actions::{BatchTimer, CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};
 pub use codes::Code;

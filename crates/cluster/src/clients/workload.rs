@@ -1,19 +1,22 @@
 //! The workload of a scenario's clients: each continues after a pause.
 
-use models::config::{ClientKind, Config};
+use std::collections::BTreeMap;
+
+use models::client::Work;
+use models::config::{ClientKind, Config, Wants};
 use models::message::Lane;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::Timer;
-use models::terms::ids::{ClientId, Node};
+use models::terms::ids::{BrokerId, ClientId, Node, Offset};
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Span};
 
-use crate::state::client_state;
+use crate::state::{client_state, replica_log};
 
 /// The interval between two batches of a workload.
 pub(crate) const PRODUCER_PAUSE: Span = Span::from_ms(100);
 
-/// The interval between two fetches of a workload (Kafka: `fetch.max.wait.ms`).
+/// The longest interval between two fetches of a workload (Kafka: `fetch.max.wait.ms`).
 const CONSUMER_PAUSE: Span = Span::from_ms(500);
 
 #[derive(Clone, Debug, Default)]
@@ -22,6 +25,8 @@ pub(crate) struct Workload {
     times: Vec<Instant>,
     /// The earliest of these times.
     next: Instant,
+    /// The consumers that fetch records, each with the broker and the high watermark that ended its last wait.
+    consumers: BTreeMap<ClientId, Option<(BrokerId, Offset)>>,
 }
 
 impl Workload {
@@ -30,6 +35,7 @@ impl Workload {
         Self {
             times: vec![begin; clients],
             next: begin,
+            consumers: BTreeMap::new(),
         }
     }
 
@@ -53,9 +59,14 @@ impl Workload {
             return due;
         }
         for (at, time) in self.times.iter_mut().enumerate().filter(|(_, time)| **time <= now) {
-            let pause = match config.clients[at].kind {
+            let pause = match &config.clients[at].kind {
                 ClientKind::Producer(_) => PRODUCER_PAUSE,
-                ClientKind::Consumer(_) => CONSUMER_PAUSE,
+                ClientKind::Consumer(consumer) => {
+                    if consumer.wants == Wants::Records {
+                        self.consumers.entry(ClientId(at as u16)).or_default();
+                    }
+                    CONSUMER_PAUSE
+                }
             };
             *time = now + pause;
             due.push(ClientId(at as u16));
@@ -63,6 +74,35 @@ impl Workload {
         self.next = self.times.iter().copied().min().unwrap_or(now);
         due
     }
+
+    /// Returns the consumers whose pause ends early, because the high watermark of their broker has passed their position. The
+    /// pause stands for a fetch that waits at that broker. Kafka: `DelayedFetch`.
+    pub(crate) fn take_woken(&mut self, world: &World<'_>, now: Instant) -> Vec<ClientId> {
+        let mut woken = Vec::new();
+        for (client, last) in &mut self.consumers {
+            let news = unread_end(world, *client);
+            if news.is_some() && news != *last {
+                *last = news;
+                self.times[usize::from(client.0)] = now + CONSUMER_PAUSE;
+                woken.push(*client);
+            }
+        }
+        if !woken.is_empty() {
+            self.next = self.times.iter().copied().min().unwrap_or(now);
+        }
+        woken
+    }
+}
+
+/// Returns the broker that an idle consumer reads from, and its high watermark if that is beyond the consumer's position.
+fn unread_end(world: &World<'_>, client: ClientId) -> Option<(BrokerId, Offset)> {
+    let state = client_state(world, client);
+    let Work::Consumer(consuming) = &state.work else {
+        return None;
+    };
+    let broker = consuming.preferred.unwrap_or(state.leader?.0);
+    let end = replica_log(world, broker, world.config().target(client))?.high_watermark();
+    (consuming.is_idle() && end > consuming.position).then_some((broker, end))
 }
 
 /// Returns the action with which a client continues its workload. The request to a broker that is down fails.

@@ -98,7 +98,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             }
         }
         self.simulation.guide.on_timeout(self.simulation.core.now());
-        if matches!(goal, Goal::Settled) {
+        if matches!(goal, Goal::Settled | Goal::SettledOrThrottled) {
             self.simulation.guide.on_unsettled();
         }
         false
@@ -109,7 +109,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         let now = self.now();
         let simulation = &self.simulation;
         let goal_check = match goal {
-            Goal::Settled => simulation.quiescence.next_check(&simulation.core.timed),
+            Goal::Settled | Goal::SettledOrThrottled => simulation.quiescence.next_check(&simulation.core.timed),
             _ => None,
         };
         let times = (simulation.agenda.times())
@@ -129,6 +129,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         match goal {
             Goal::Time => false,
             Goal::Settled => {
+                !simulation.fetchers.is_throttling(self.now()) && self.is_reached(&Goal::SettledOrThrottled)
+            }
+            Goal::SettledOrThrottled => {
                 simulation.quiescence.is_settled(&simulation.core.timed)
                     && simulation.agenda.has_only_planned_events()
                     && !has_records_to_send(world)
@@ -210,7 +213,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Lets the clients of the scenario continue whose pause is over.
     fn continue_workload(&mut self) {
         let core = &self.simulation.core;
-        for client in self.workload.take_due(core.world().config(), core.now()) {
+        let mut due = self.workload.take_due(core.world().config(), core.now());
+        due.extend(self.workload.take_woken(core.world(), core.now()));
+        for client in due {
             if self.simulation.guide.is_over() {
                 return;
             }

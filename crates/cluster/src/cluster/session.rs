@@ -299,7 +299,16 @@ impl<'c> Cluster<'c> {
 
     /// Waits until only periodic work happens. Returns false if the cluster does not settle.
     pub fn settle(&mut self) -> bool {
-        let settled = self.run(self.settled_by(), &Goal::Settled);
+        self.settle_to(&Goal::Settled)
+    }
+
+    /// Like [`Cluster::settle`], but does not wait for replicas that copy under a throttle, which can take hours.
+    pub fn settle_except_throttled(&mut self) -> bool {
+        self.settle_to(&Goal::SettledOrThrottled)
+    }
+
+    fn settle_to(&mut self, goal: &Goal) -> bool {
+        let settled = self.run(self.settled_by(), goal);
         if !settled {
             self.simulation.guide.resume();
         }

@@ -12,6 +12,7 @@ use crate::clients::Producers;
 use crate::context::{Context, Core};
 use crate::coordinators::{CoordinatorContext, Coordinators};
 use crate::external::Relay;
+use crate::fetches::{Fetchers, Sizes};
 use crate::files::Files;
 use crate::guide::{Choices, Observer};
 use crate::operator::Operator;
@@ -31,6 +32,7 @@ pub(super) struct Simulation<'c, G> {
     pub(super) quiescence: Quiescence,
     pub(super) processes: Processes,
     pub(super) files: Files,
+    pub(super) fetchers: Fetchers,
     pub(super) operator: Operator,
     pub(super) producers: Producers,
     pub(super) relay: Relay,
@@ -50,6 +52,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             replies: Replies::default(),
             processes: Processes::default(),
             files: Files::default(),
+            fetchers: Fetchers::default(),
             operator,
             producers: Producers::default(),
             relay: Relay::default(),
@@ -60,7 +63,20 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
 
     /// Performs the next action that is due up to `limit`, and returns it.
     pub(super) fn advance(&mut self, coordinators: &mut Coordinators, limit: Instant) -> Option<Action<Kafka>> {
-        let action = self.guide.advance(&mut self.core.timed, limit)?;
+        let has_sizes = self.has_sizes();
+        let Core {
+            timed,
+            settings,
+            records,
+            ..
+        } = &mut self.core;
+        let (fetchers, sizes) = (&mut self.fetchers, Sizes { settings, records });
+        let action = match has_sizes {
+            true => {
+                (self.guide).advance_admitted(timed, limit, &mut |timed, action| fetchers.admit(timed, sizes, action))
+            }
+            false => self.guide.advance(timed, limit),
+        }?;
         self.after_step(coordinators, &action);
         Some(action)
     }
@@ -70,10 +86,15 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         self.agenda.schedule(self.core.now() + after, task);
     }
 
+    /// Returns false for a session of format 1, which has no keys and sizes.
+    fn has_sizes(&self) -> bool {
+        !self.relay.is_active() || self.core.settings.has_external_clients()
+    }
+
     /// Returns the next time at which segments may be deleted or compacted.
     pub(super) fn next_log_task(&self) -> Option<Instant> {
-        // A session of format 1 has no keys and sizes. It has the deletions of its server as inputs.
-        if self.relay.is_active() && !self.core.settings.has_external_clients() {
+        // A session without sizes has the deletions of its server as inputs.
+        if !self.has_sizes() {
             return None;
         }
         self.files.next_task(self.core.records.bytes())
@@ -86,13 +107,21 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         }
         // The steps of a play keep their numbers, so only a cluster that grows suspends timers.
         let may_suspend = self.guide.setup().is_some();
-        self.quiescence.on_step(&mut self.core.timed, action, may_suspend);
+        let is_background = self.fetchers.is_throttled_copy(action);
+        (self.quiescence).on_step(&mut self.core.timed, action, may_suspend, is_background);
         self.files.manager(&self.core).on_step();
         self.operator.on_step(&self.core, action);
         coordinators.on_step(&self.core);
         self.relay.on_step(self.core.world(), action);
         self.producers.on_step(&mut self.core, &mut self.replies);
         self.guide.on_step(&self.core.timed, action);
+        for sentence in self.fetchers.on_step(&self.core, &mut self.files, action) {
+            // A shell shows notes below its commands, and a play shows its journal.
+            match self.guide.setup() {
+                Some(_) => self.core.notes.note(&sentence),
+                None => self.note(sentence),
+            }
+        }
         self.schedule_queued_batches();
         // The recorders come last, because they read the other parts.
         if let Some(mut recorder) = self.recorder.take() {

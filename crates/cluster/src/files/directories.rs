@@ -84,8 +84,14 @@ impl LogManager<'_, '_> {
         names
     }
 
-    /// Moves replicas to other log directories, as `kafka-reassign-partitions` does with `log_dirs`.
-    pub(crate) fn move_between_folders(&mut self, mut output: ToolOutput, moves: &[FolderMove]) -> ToolOutput {
+    /// Moves replicas to other log directories, as `kafka-reassign-partitions` does with `log_dirs`. Returns those that
+    /// were in another one.
+    pub(crate) fn move_between_folders(
+        &mut self,
+        output: &mut ToolOutput,
+        moves: &[FolderMove],
+    ) -> Vec<(BrokerId, Partition)> {
+        let mut moved = Vec::new();
         for (topic_partition, node, folder) in moves {
             let name = topic_partition.clone();
             let (id, Some(place)) = (*node, partition(self.core.world().config(), &name)) else {
@@ -98,14 +104,21 @@ impl LogManager<'_, '_> {
                     .stdout
                     .extend(log_dirs::not_moved(self.core.settings.release(), &name, id));
                 output.exit_code = 1;
-                return output;
+                return moved;
             };
-            self.files.places.insert((id, place), at);
+            if self
+                .files
+                .places
+                .insert((id, place), at)
+                .is_some_and(|before| before != at)
+            {
+                moved.push((id, place));
+            }
             output
                 .stdout
                 .push(log_dirs::moved(self.core.settings.release(), &name, id, &folders[at]));
         }
-        output
+        moved
     }
 
     /// `kafka-log-dirs --describe`. Without brokers or topics, it lists all of them.

@@ -202,6 +202,23 @@ impl LogManager<'_, '_> {
         }
     }
 
+    /// Returns the bytes of the whole batches in a read from this offset. It ends at the limit or with its segment, but not before one batch.
+    pub(crate) fn response_bytes(&mut self, (id, partition): (BrokerId, Partition), from: Offset, limit: u64) -> u64 {
+        let from = i64::from(from.0);
+        let mut segments = self.segments(id, partition).unwrap_or_default().iter();
+        let has_more = |segment: &&Segment| segment.batches().last().is_some_and(|batch| batch.last >= from);
+        let batches = segments.find(has_more).map(Segment::batches).unwrap_or_default();
+        let mut total = 0;
+        for batch in &batches[batches.partition_point(|batch| batch.last < from)..] {
+            let bytes = batch.bytes();
+            if total > 0 && total + bytes > limit {
+                break;
+            }
+            total += bytes;
+        }
+        total
+    }
+
     /// Returns the segments of a replica. `None` if the broker has no such replica.
     pub(super) fn segments(&mut self, id: BrokerId, partition: Partition) -> Option<&[Segment]> {
         let log = replica_log(self.core.world(), id, partition)?;

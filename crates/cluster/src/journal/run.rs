@@ -1,5 +1,6 @@
 //! The journal of a run: makes the random choices of a seed, and observes each step.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use checker::losses::Acknowledged;
@@ -28,7 +29,7 @@ use super::sessions::SessionOrder;
 use super::stalls::Stalls;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
-use crate::guide::{Choices, Observer};
+use crate::guide::{Admission, Admit, Choices, Observer};
 
 /// Makes the choices of a run.
 #[derive(Clone)]
@@ -45,6 +46,25 @@ impl Chooser for SeededChooser {
             _ if what == DRAW => self.draws.as_mut().map_or(0, |draws| draws.below(of.into()) as u32),
             PowerLoss::Worst if what == "unflushed batches lost" => of - 1,
             PowerLoss::Worst | PowerLoss::Random => Seeded(&mut self.stream).choose(what, of),
+        }
+    }
+}
+
+/// Adds the value that the cluster has supplied for the next action.
+struct Supplying<'s> {
+    choices: &'s mut SeededChooser,
+    admission: &'s Cell<Admission>,
+}
+
+impl Chooser for Supplying<'_> {
+    fn choose(&mut self, what: &'static str, of: u32) -> u32 {
+        self.choices.choose(what, of)
+    }
+
+    fn supply(&mut self, what: &'static str) -> Option<u32> {
+        match self.admission.get() {
+            Admission::With(name, value) => (name == what).then_some(value),
+            Admission::Now | Admission::After(_) => None,
         }
     }
 }
@@ -278,9 +298,29 @@ impl<'c> Choices<'c> for Journal<'c, '_> {
     }
 
     fn advance(&mut self, timed: &mut Timed<'c, Kafka>, limit: Instant) -> Option<Action<Kafka>> {
+        self.advance_admitted(timed, limit, &mut |_, _| Admission::Now)
+    }
+
+    fn advance_admitted(
+        &mut self,
+        timed: &mut Timed<'c, Kafka>,
+        limit: Instant,
+        admit: &mut Admit<'_, 'c>,
+    ) -> Option<Action<Kafka>> {
         self.before = self.watching.0.is_some().then(|| timed.world.clone());
-        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| self.sessions.put_off(timed, action);
-        clock::advance(timed, limit, &mut self.choices, &mut put_off)
+        let admission = Cell::new(Admission::Now);
+        let mut put_off = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| {
+            admission.set(admit(timed, action));
+            match admission.get() {
+                Admission::After(span) => Some(span),
+                Admission::Now | Admission::With(..) => self.sessions.put_off(timed, action),
+            }
+        };
+        let mut chooser = Supplying {
+            choices: &mut self.choices,
+            admission: &admission,
+        };
+        clock::advance(timed, limit, &mut chooser, &mut put_off)
     }
 
     fn setup(&self) -> Option<(&ClusterSetup, &Scenario)> {

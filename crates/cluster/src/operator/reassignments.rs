@@ -3,7 +3,8 @@
 use models::World;
 use models::decisions::reassignment::difference;
 use models::message::{Code, Command};
-use models::terms::ids::Brokers;
+use models::terms::ids::{Brokers, Node};
+use sim_core::Action;
 use sim_formats::names::{name, partition, topic};
 use sim_tools::command::tools::admin::ReassignPartitions;
 use sim_tools::command::tools::values::{FolderMove, Plan};
@@ -20,7 +21,7 @@ use crate::context::Context;
 use crate::driver::Driver;
 use crate::execution::Origin;
 use crate::growth;
-use crate::state::{controlled, image, live};
+use crate::state::{controlled, image, is_working, live};
 use crate::view::proposal::{ProposalRequest, answering, proposal_by_racks, usable};
 use crate::view::{brokers, moving, unmoved, unreverted};
 
@@ -44,11 +45,15 @@ pub(crate) fn run_reassign_partitions(
             between_brokers: flags.throttle.clone(),
             between_folders: flags.replica_alter_log_dirs_throttle.clone(),
         };
-        let output = reassign(context, targets, flags.additional, &limits);
-        match output.exit_code {
-            0 => context.log_manager().move_between_folders(output, folders),
-            _ => output,
+        let mut output = reassign(context, targets, flags.additional, &limits);
+        if output.exit_code == 0 {
+            for (id, partition) in context.log_manager().move_between_folders(&mut output, folders) {
+                if is_working(context.world(), id) {
+                    context.perform(&Action::Command(Node::Broker(id), Command::MoveLog(partition)));
+                }
+            }
         }
+        output
     } else if flags.verify {
         verify_replicas(context, targets, folders, throttles)
     } else if flags.cancel {

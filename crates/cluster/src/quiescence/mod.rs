@@ -37,11 +37,21 @@ impl Quiescence {
     }
 
     /// Follows the last action. Timers are suspended only if `may_suspend`, because that changes the numbers of later steps.
-    pub(crate) fn on_step(&mut self, timed: &mut Timed<'_, Kafka>, action: &Action<Kafka>, may_suspend: bool) {
+    /// The changes of an action that `is_background` do not keep the cluster from settling.
+    pub(crate) fn on_step(
+        &mut self,
+        timed: &mut Timed<'_, Kafka>,
+        action: &Action<Kafka>,
+        may_suspend: bool,
+        is_background: bool,
+    ) {
         let Some(detector) = &mut self.detector else {
             return;
         };
-        detector.note(timed);
+        match is_background {
+            true => detector.note_background(timed),
+            false => detector.note(timed),
+        }
         if may_suspend {
             self.suspended.on_step(timed, action, detector.last_changes());
         }

@@ -195,7 +195,7 @@ pub enum Event {
         /// Whether the reassignment may start while another one is in progress (`--additional`).
         #[serde(default, skip_serializing_if = "is_default")]
         additional: bool,
-        /// Bytes per second (`--throttle`). The simulator shows this limit, but does not apply it.
+        /// Bytes per second (`--throttle`). It limits each broker that sends or receives the new replicas.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         throttle: Option<u64>,
         /// Earliest virtual time.

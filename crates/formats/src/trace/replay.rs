@@ -216,6 +216,9 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                 Command::CancelReassignment(partition) => has_partition(partition),
                 Command::Elect(partition, _) | Command::Send { partition, .. } => has_partition(partition),
                 Command::DeleteRecords(partition, _) => has_partition(partition),
+                Command::MoveLog(partition) => {
+                    matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
+                }
                 Command::Write(write) => can_write(config, *node, write),
                 Command::SendNext | Command::Poll | Command::Refresh => true,
                 Command::Relay(relay, to, partition, request) => {
@@ -225,7 +228,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                 // No part of a run.
                 Command::Restore(_) => false,
             };
-            let to_leader = matches!((node, command), (Node::Broker(_), Command::DeleteRecords(..)));
+            let to_replica = matches!(node, Node::Broker(_)) && !command.is_for_controller();
             let at = if *node == Node::Controller {
                 config.keeper()
             } else {
@@ -233,7 +236,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
             };
             (
                 at,
-                fits && (to_leader || !matches!(node, Node::Broker(_) | Node::ZooKeeper)),
+                fits && (to_replica || !matches!(node, Node::Broker(_) | Node::ZooKeeper)),
             )
         }
         Action::Environment(

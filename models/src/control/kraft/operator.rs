@@ -31,8 +31,8 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         Command::Restore(states) => at.restore(cx, states),
         // The voter list of a single controller is fixed. A quorum handles these commands before this point.
         Command::AddController(_) | Command::RemoveController(_) => Err(Code::UnsupportedVersion),
-        // The partition leader handles this command.
-        Command::DeleteRecords(..) => Err(Code::InvalidRequest),
+        // A broker with a replica handles these commands.
+        Command::DeleteRecords(..) | Command::MoveLog(_) => Err(Code::InvalidRequest),
         Command::SendNext
         | Command::Send { .. }
         | Command::Write(_)

@@ -20,7 +20,7 @@ use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
 use crate::state::raft_host::{Committed, Pending, RaftManager};
 use crate::state::{Slot, Value};
 use crate::terms::members::{Epoch, NodeId};
-use crate::terms::{BrokerId, Mark, Moment, Node, Offset, Partition, Timer};
+use crate::terms::{BrokerId, Mark, Moment, Node, Offset, Partition, Timer, supplied};
 use crate::{Context, Kafka};
 
 pub use crate::state::raft_host::QuorumController;
@@ -156,6 +156,18 @@ pub fn on_queued_requests(mut at: ActiveSide<'_>, cx: &mut Context<'_>) {
     }
 }
 
+/// Returns true if a new controller starts sessions for fenced brokers too, as in 4.0 (KAFKA-19130). Such a broker cannot register
+/// again before that session ends.
+///
+/// Differs from Kafka: searches and samplers start no such sessions, because these only delay a registration.
+fn starts_fenced_sessions(cx: &mut Context<'_>) -> bool {
+    let rules = cx.config().controller_rules();
+    cx.config().pace == TimeModel::Clock
+        && rules.fenced_sessions().is_on()
+        && !rules.activation_skips_fenced().is_on()
+        && cx.supplied(supplied::FENCED_SESSIONS).is_some()
+}
+
 /// Clears the state in memory when the process ends.
 pub fn on_end(at: QuorumControllerSide<'_>, cx: &mut Context<'_>) {
     let silent = core::mem::take(&mut at.controller.controller.silent);
@@ -196,8 +208,9 @@ impl QuorumController {
         cx.stamp(Moment::Active);
         self.stable = Some(Box::new(self.controller.cluster.clone()));
         let brokers = self.controller.cluster.brokers().iter().copied();
+        let includes_fenced = brokers.clone().any(|(_, known)| known.is_fenced()) && starts_fenced_sessions(cx);
         let in_use: Vec<BrokerId> = brokers
-            .filter(|(_, known)| !known.is_fenced())
+            .filter(|(_, known)| includes_fenced || !known.is_fenced())
             .map(|(id, _)| id)
             .collect();
         for id in in_use {

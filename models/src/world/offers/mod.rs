@@ -69,7 +69,9 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
             Timer::Session(_) | Timer::Balance | Timer::Idle => Slot::QuorumController(config.roster().controller(*id)),
             _ => Slot::RaftManager(config.roster().controller(*id)),
         },
-        Action::Command(Node::Broker(id), Command::DeleteRecords(partition, _)) => Slot::Replica(*id, *partition),
+        Action::Command(Node::Broker(id), Command::DeleteRecords(partition, _) | Command::MoveLog(partition)) => {
+            Slot::Replica(*id, *partition)
+        }
         Action::Command(Node::Controller | Node::Broker(_) | Node::Voter(_) | Node::Server(_), _) => {
             match config.control {
                 Control::Kraft => Slot::Controller,

@@ -69,6 +69,9 @@ pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage
                 replication::on_delete_records(at, cx, *below);
             });
         }
+        (Node::Broker(me), Input::Commanded(Command::MoveLog(partition))) => {
+            stage.run::<PartitionSide>((me, *partition), replication::on_move_log);
+        }
         (Node::Broker(me), Input::Commanded(Command::Relay(relay, _, partition, request))) => {
             stage.run::<PartitionSide>((me, *partition), |at, cx| {
                 replication::on_relayed(at, cx, *relay, *request);

@@ -223,7 +223,7 @@ pub struct ReassignPartitions {
     /// Keeps the throttles after --verify and --cancel.
     #[arg(long)]
     pub preserve_throttles: bool,
-    /// Bytes per second between brokers. The limit is stored, but not applied.
+    /// Bytes per second that each broker sends to the new replicas, and that each receives for them.
     #[arg(long)]
     pub throttle: Option<String>,
     /// Bytes per second between log directories. The limit is shown, but not applied.

@@ -196,8 +196,6 @@ impl ClusterConfigs {
 
     /// Throttles a reassignment to a rate in bytes per second. Each participating broker gets the rate. Each topic gets the
     /// lists of throttled replicas.
-    ///
-    /// Differs from Kafka: the throttles are shown, but have no effect.
     pub fn limit(&mut self, rate: &str, moves: &[Move]) {
         for id in moves.iter().flat_map(|(_, from, to)| from.iter().chain(to)) {
             let settings = self.brokers.entry(*id).or_default();
@@ -310,7 +308,7 @@ impl ClusterConfigs {
 
     /// Returns the effective value for a topic on all brokers. `None` means Kafka's default.
     ///
-    /// Differs from Kafka: a setting of a single broker is shown, but has no effect.
+    /// Differs from Kafka: the default of a single broker for its topics is shown, but has no effect.
     pub fn effective(&self, topic: &str, name: &str) -> Option<&str> {
         let own = self.topics.get(topic).and_then(|settings| settings.get(name));
         let below = || {

@@ -1,0 +1,443 @@
+//! Decides when a leader serves the fetch of a follower, and how many batches the response has.
+//!
+//! The model fetches each partition separately. The fetches of a follower that reach a leader at the same time stand for one request
+//! of Kafka. They share its limit of bytes, and one check of each quota.
+//!
+//! Differs from Kafka: a throttled fetch waits in its queue, where Kafka leaves the partition out or responds without records.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use models::message::{Command, Fetch, FetchResult, Lane, Msg};
+use models::replication::Role;
+use models::state::log::Batch;
+use models::state::slots::Slot;
+use models::terms::actions::Event;
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
+use models::terms::supplied;
+use models::{Kafka, World};
+use sim_core::{Action, Instant, Op, Span, Timed};
+
+use super::limits::Side;
+use super::rate::Rate;
+use crate::context::Core;
+use crate::files::Files;
+use crate::guide::Admission;
+use crate::records::Records;
+use crate::settings::ClusterSettings;
+use crate::state::{Place, log, next_message, replica};
+
+/// The tool moves all partitions with one request, and the model with one command each. Throttled fetches wait so long for the next one.
+const NEXT_COMMAND: Span = Span::from_ms(50);
+
+/// On a slow link, a backlog above this size is fetched in Kafka's portions.
+const SMALL_BACKLOG: u64 = 16 << 10;
+
+/// The data from which the bytes of a fetch and its limits follow.
+#[derive(Clone, Copy)]
+pub(crate) struct Sizes<'a> {
+    pub(crate) settings: &'a ClusterSettings,
+    pub(crate) records: &'a Records,
+}
+
+/// The way of one partition from its leader to a follower.
+#[derive(Clone, Copy)]
+struct Route {
+    leader: BrokerId,
+    follower: BrokerId,
+    partition: Partition,
+}
+
+impl Route {
+    fn broker(self, side: Side) -> BrokerId {
+        match side {
+            Side::Leader => self.leader,
+            Side::Follower => self.follower,
+        }
+    }
+
+    fn place(self, side: Side) -> Place {
+        (self.broker(side), self.partition)
+    }
+}
+
+/// One request of a follower to a leader.
+#[derive(Clone, Debug, Default)]
+struct Request {
+    time: Instant,
+    /// The bytes of its response so far.
+    bytes: u64,
+    /// The quotas that were checked for it, and whether each was exceeded.
+    exceeded: BTreeMap<Side, bool>,
+}
+
+/// The part of a log that a response carries.
+#[derive(Clone, Copy)]
+struct Portion {
+    batches: usize,
+    /// Includes the beginning of the next batch, which Kafka sends up to the limit and the follower drops.
+    bytes: u64,
+}
+
+/// The replica fetchers and the replication quotas of all brokers.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Fetchers {
+    /// The last request of each follower to each leader.
+    requests: BTreeMap<(BrokerId, BrokerId), Request>,
+    rates: BTreeMap<(BrokerId, Side), Rate>,
+    /// The leader's high watermark in the last response to a throttled follower.
+    high_watermarks: BTreeMap<Place, Offset>,
+    /// The bytes of the responses in flight that count for the quota of their follower.
+    unrecorded: BTreeMap<Place, u64>,
+    /// The followers whose response in flight is larger than a segment.
+    oversized: BTreeSet<Place>,
+    /// The replicas that have moved to another log directory.
+    moved: BTreeSet<Place>,
+    /// The followers outside the ISR that copy under a throttle, with the time of their first fetch and whether one had to wait.
+    copies: BTreeMap<Place, (Instant, bool)>,
+    /// The latest time at which a throttled fetch is checked again.
+    held_until: Option<Instant>,
+    /// The time up to which throttled fetches wait for further partitions of a reassignment.
+    gathers_until: Instant,
+}
+
+impl Fetchers {
+    /// Returns true while a throttle holds a fetch back.
+    pub(crate) fn is_throttling(&self, now: Instant) -> bool {
+        self.held_until.is_some_and(|until| now <= until)
+    }
+
+    /// Returns true if the action belongs to a copy under a throttle.
+    pub(crate) fn is_throttled_copy(&self, action: &Action<Kafka>) -> bool {
+        matches!(action, Action::Deliver(Slot::Queue(_, Node::Broker(to), Lane::Fetch(partition)))
+            if self.copies.contains_key(&(*to, *partition)))
+    }
+
+    /// Decides whether an action that is due happens now, and with which value.
+    pub(crate) fn admit(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, action: &Action<Kafka>) -> Admission {
+        let Action::Deliver(lane @ Slot::Queue(Node::Broker(from), Node::Broker(to), Lane::Fetch(partition))) = *action
+        else {
+            return Admission::With(supplied::FENCED_SESSIONS, 1);
+        };
+        let route = |leader, follower| Route {
+            leader,
+            follower,
+            partition,
+        };
+        match next_message(&timed.world, lane) {
+            Some(Msg::Fetch(fetch)) => self.admit_fetch(timed, sizes, route(to, from), fetch, timed.detour(lane)),
+            Some(Msg::Fetched(fetched)) => self.admit_response(timed.now(), sizes, route(from, to), &fetched.result),
+            _ => Admission::Now,
+        }
+    }
+
+    fn admit_response(&mut self, now: Instant, sizes: Sizes<'_>, route: Route, result: &FetchResult) -> Admission {
+        let follower = route.place(Side::Follower);
+        if let Some(bytes) = self.unrecorded.remove(&follower) {
+            let rate = self.rates.entry((route.follower, Side::Follower));
+            let rate = rate.or_insert_with(|| Rate::new(now));
+            rate.record(sizes.settings.quota_windows(), bytes, now);
+        }
+        match result {
+            FetchResult::Records { .. } if self.oversized.remove(&follower) => {
+                Admission::With(supplied::LARGER_THAN_SEGMENT, 1)
+            }
+            FetchResult::OutOfRange { .. } if self.moved.contains(&route.place(Side::Leader)) => {
+                Admission::With(supplied::LEADER_MOVED, 1)
+            }
+            _ => Admission::Now,
+        }
+    }
+
+    fn admit_fetch(
+        &mut self,
+        timed: &Timed<'_, Kafka>,
+        sizes: Sizes<'_>,
+        route: Route,
+        fetch: &Fetch,
+        link_delay: Span,
+    ) -> Admission {
+        let (world, now) = (&timed.world, timed.now());
+        let config = world.config();
+        let backlog = backlog(world, route, fetch);
+        let throttle = |side| {
+            sizes
+                .settings
+                .throttle(config, side, route.broker(side), route.partition)
+        };
+        if backlog.is_empty() {
+            self.high_watermarks.remove(&route.place(Side::Follower));
+            return Admission::Now;
+        }
+        let quotas = [Side::Follower, Side::Leader].map(|side| Some((side, throttle(side)?)));
+        let is_throttled = quotas.iter().any(Option::is_some);
+        if !is_throttled && (backlog.len() == 1 || sizes.settings.has_external_clients()) {
+            return Admission::Now;
+        }
+        if let Some(wait) = self.wait_for_quotas(timed, sizes, route, fetch.from, quotas) {
+            self.held_until = self.held_until.max(Some(now + wait));
+            return Admission::After(wait);
+        }
+        let request = self.request(route, now);
+        let room = sizes.settings.response_fetch_bytes().saturating_sub(request.bytes);
+        let limit = sizes.settings.partition_fetch_bytes().min(room);
+        // Only the first partition of a response gets a batch above the limit (KIP-74). The others lead the next request.
+        if request.bytes > 0 && sizes.records.batch_bytes(&backlog[0]) > room {
+            let one_way = Span::from_us(config.times.latency.base_us.into()) + link_delay;
+            return Admission::After(one_way * 2);
+        }
+        // Differs from Kafka: where a round trip costs next to nothing, a response has at most `fetch_batches` batches.
+        let usual = backlog.len().min(config.fetch_batches.into());
+        let is_slow = link_delay > Span::ZERO && portion(sizes.records, backlog, SMALL_BACKLOG).batches < backlog.len();
+        let offered = if is_throttled || is_slow {
+            backlog
+        } else {
+            &backlog[..usual]
+        };
+        let portion = portion(sizes.records, offered, limit);
+        request.bytes += portion.bytes;
+        for (side, _) in quotas.into_iter().flatten() {
+            self.charge(timed, sizes, route, side, portion.bytes);
+        }
+        match portion.batches == usual {
+            true => Admission::Now,
+            false => Admission::With(supplied::FETCH_BATCHES, portion.batches as u32),
+        }
+    }
+
+    /// Returns the request that a fetch belongs to.
+    fn request(&mut self, route: Route, now: Instant) -> &mut Request {
+        let request = self.requests.entry((route.follower, route.leader)).or_default();
+        if request.time != now {
+            *request = Request {
+                time: now,
+                ..Request::default()
+            };
+        }
+        request
+    }
+
+    /// Returns the time until the next attempt if a quota holds the fetch back. A replica in sync is exempt, but its bytes count.
+    ///
+    /// Kafka: `RemoteLeaderEndPoint.shouldFollowerThrottle`, `ReplicaManager.shouldLeaderThrottle`.
+    fn wait_for_quotas(
+        &mut self,
+        timed: &Timed<'_, Kafka>,
+        sizes: Sizes<'_>,
+        route: Route,
+        from: Offset,
+        quotas: [Option<(Side, u64)>; 2],
+    ) -> Option<Span> {
+        let (world, now) = (&timed.world, timed.now());
+        let follower = route.place(Side::Follower);
+        let in_isr = is_in_isr(world, route);
+        for (side, bound) in quotas.into_iter().flatten() {
+            let is_in_sync = match side {
+                // The follower has no ISR. It compares its log with the high watermark of its last response.
+                Side::Follower => self.high_watermarks.get(&follower).map_or(in_isr, |last| from >= *last),
+                // A fetch at the high watermark brings its follower into the ISR.
+                Side::Leader => in_isr || from >= log(world, route.leader, route.partition).high_watermark(),
+            };
+            if is_in_sync {
+                continue;
+            }
+            if !in_isr {
+                self.copies.entry(follower).or_insert((now, false));
+            }
+            if now < self.gathers_until {
+                return Some(self.gathers_until.saturating_since(now));
+            }
+            if self.is_exceeded(timed, sizes, route, side, bound) {
+                self.copies
+                    .entry(follower)
+                    .and_modify(|(_, has_waited)| *has_waited = true);
+                let times = &world.config().times;
+                // A fetcher without a partition to fetch backs off. Any other request waits at the leader.
+                let is_idle = side == Side::Follower && !has_partition_in_sync(world, route);
+                return Some(if is_idle { times.fetch_backoff } else { times.fetch_wait }.max(Span::from_ms(1)));
+            }
+        }
+        None
+    }
+
+    /// Checks a quota, once for each request.
+    fn is_exceeded(
+        &mut self,
+        timed: &Timed<'_, Kafka>,
+        sizes: Sizes<'_>,
+        route: Route,
+        side: Side,
+        bound: u64,
+    ) -> bool {
+        let now = timed.now();
+        if let Some(known) = self.request(route, now).exceeded.get(&side) {
+            return *known;
+        }
+        let windows = sizes.settings.quota_windows();
+        let rate = self.rate(timed, sizes, route, side);
+        let is_exceeded = rate.exceeds(windows, bound, now);
+        if side == Side::Leader {
+            // The leader records each response, also one without records.
+            rate.record(windows, 0, now);
+        }
+        self.request(route, now).exceeded.insert(side, is_exceeded);
+        is_exceeded
+    }
+
+    /// Returns the measurement of a broker. That of a leader has run before the throttle, with the empty responses to its followers.
+    fn rate(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, route: Route, side: Side) -> &mut Rate {
+        let (now, windows) = (timed.now(), sizes.settings.quota_windows());
+        self.rates.entry((route.broker(side), side)).or_insert_with(|| {
+            if side == Side::Follower || !has_follower_in_sync(&timed.world, route.leader) {
+                return Rate::new(now);
+            }
+            let mut time = Instant::from_us(now.as_us().saturating_sub(windows.total().as_us()));
+            let mut rate = Rate::new(time);
+            while time < now {
+                rate.record(windows, 0, time);
+                time += windows.length;
+            }
+            rate
+        })
+    }
+
+    /// Counts the bytes of a response for a quota: at once for the leader, and on arrival for the follower.
+    fn charge(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, route: Route, side: Side, bytes: u64) {
+        match side {
+            Side::Leader => {
+                let windows = sizes.settings.quota_windows();
+                self.rate(timed, sizes, route, side).record(windows, bytes, timed.now());
+            }
+            Side::Follower => {
+                let high_watermark = log(&timed.world, route.leader, route.partition).high_watermark();
+                self.high_watermarks.insert(route.place(side), high_watermark);
+                self.unrecorded.insert(route.place(side), bytes);
+            }
+        }
+    }
+
+    /// Follows the last action. Returns a sentence for each copy that a throttle has delayed, and that is now complete.
+    pub(crate) fn on_step(&mut self, core: &Core<'_>, files: &mut Files, action: &Action<Kafka>) -> Vec<String> {
+        match action {
+            Action::Command(_, Command::Reassign(..)) => self.gathers_until = core.now() + NEXT_COMMAND,
+            Action::Command(Node::Broker(id), Command::MoveLog(partition)) => {
+                self.moved.insert((*id, *partition));
+            }
+            Action::Environment(Event::Start(id)) => {
+                self.rates.retain(|(broker, _), _| broker != id);
+                self.high_watermarks.retain(|(broker, _), _| broker != id);
+                self.copies.retain(|(broker, _), _| broker != id);
+            }
+            _ => {}
+        }
+        let mut sentences = Vec::new();
+        for (slot, op) in &core.timed.scratch.ops {
+            let (Slot::Queue(Node::Broker(leader), Node::Broker(follower), _), Op::Push(Msg::Fetched(fetched))) =
+                (*slot, op)
+            else {
+                continue;
+            };
+            let route = Route {
+                leader,
+                follower,
+                partition: fetched.partition,
+            };
+            if let Some(rate) = self.rates.get_mut(&(leader, Side::Leader)) {
+                rate.record(core.settings.quota_windows(), 0, core.now());
+            }
+            let has_records = matches!(&fetched.result, FetchResult::Records { batches, .. } if !batches.is_empty());
+            match has_records && exceeds_segment(core, files, route, fetched.from) {
+                true => self.oversized.insert(route.place(Side::Follower)),
+                false => self.oversized.remove(&route.place(Side::Follower)),
+            };
+        }
+        if let Action::Deliver(Slot::Queue(Node::Broker(follower), Node::Broker(leader), Lane::Fetch(partition))) =
+            *action
+        {
+            sentences.extend(self.end_copy(core, leader, (follower, partition)));
+        }
+        sentences
+    }
+
+    /// Ends the copy of a follower that its leader has just proposed for the ISR, and describes it if it had to wait.
+    fn end_copy(&mut self, core: &Core<'_>, leader: BrokerId, place: Place) -> Option<String> {
+        let (since, has_waited) = *self.copies.get(&place)?;
+        let (follower, partition) = place;
+        let role = &replica(core.world(), leader, partition).role;
+        if !matches!(role, Role::Leader(leading) if leading.maximal_isr().contains(&follower)) {
+            return None;
+        }
+        self.copies.remove(&place);
+        let tenths = (core.now().saturating_since(since).as_us() + 50_000) / 100_000;
+        let name = core.world().config().partition_name(partition);
+        let time = format!("{}.{} s", tenths / 10, tenths % 10);
+        has_waited.then(|| format!("broker {follower} has caught up with {name} after {time} under a throttle"))
+    }
+}
+
+/// Returns the batches that a leader has for a fetch. Returns none if it rejects the fetch for its role, its epoch or its offset.
+fn backlog<'w>(world: &'w World<'_>, route: Route, fetch: &Fetch) -> &'w [Batch] {
+    let own = replica(world, route.leader, route.partition);
+    let log = log(world, route.leader, route.partition);
+    let is_replica = matches!(&own.role, Role::Leader(leading) if leading.peer(route.follower).is_some());
+    let is_current = fetch.epoch.is_none_or(|epoch| epoch == own.leader_epoch);
+    match is_replica && is_current && fetch.from >= log.start() {
+        true => log.read_from(fetch.from),
+        false => &[],
+    }
+}
+
+/// Returns the first batches that fit into a limit of bytes, and at least one.
+fn portion(records: &Records, batches: &[Batch], limit: u64) -> Portion {
+    let mut taken = Portion { batches: 0, bytes: 0 };
+    for batch in batches {
+        let bytes = taken.bytes + records.batch_bytes(batch);
+        if taken.batches > 0 && bytes > limit {
+            taken.bytes = taken.bytes.max(limit);
+            break;
+        }
+        taken = Portion {
+            batches: taken.batches + 1,
+            bytes,
+        };
+    }
+    taken
+}
+
+fn is_in_isr(world: &World<'_>, route: Route) -> bool {
+    let role = &replica(world, route.leader, route.partition).role;
+    matches!(role, Role::Leader(leading) if leading.isr.contains(&route.follower))
+}
+
+/// Returns true if the follower is in sync with this leader in any partition.
+fn has_partition_in_sync(world: &World<'_>, route: Route) -> bool {
+    let mut hosted = world.config().hosted(route.leader);
+    hosted.any(|partition| is_in_isr(world, Route { partition, ..route }))
+}
+
+/// Returns true if a broker leads any partition with a follower in its ISR.
+fn has_follower_in_sync(world: &World<'_>, id: BrokerId) -> bool {
+    let mut roles = world
+        .config()
+        .hosted(id)
+        .map(|partition| &replica(world, id, partition).role);
+    roles.any(|role| matches!(role, Role::Leader(leading) if leading.isr.len() > 1))
+}
+
+/// Returns true if Kafka's response from this offset has more bytes than `segment.bytes`. A response ends with the leader's
+/// segment, so this needs a segment from before the setting was lowered.
+fn exceeds_segment(core: &Core<'_>, files: &mut Files, route: Route, from: Offset) -> bool {
+    let topic = &core.world().config().topic_of(route.partition).name;
+    let given = core.settings.configs().effective(topic, "segment.bytes");
+    let Some(segment_bytes) = given.and_then(|bytes| bytes.parse::<u64>().ok()) else {
+        return false;
+    };
+    let backlog = log(core.world(), route.leader, route.partition).read_from(from);
+    if portion(&core.records, backlog, segment_bytes.saturating_add(1)).bytes <= segment_bytes {
+        return false;
+    }
+    let limit = core.settings.partition_fetch_bytes();
+    files
+        .manager(core)
+        .response_bytes(route.place(Side::Leader), from, limit)
+        > segment_bytes
+}

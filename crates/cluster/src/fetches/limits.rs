@@ -1,0 +1,66 @@
+//! The settings that limit the fetches of followers.
+
+use models::config::Config;
+use models::terms::ids::{BrokerId, Partition};
+use sim_core::Span;
+use sim_tools::tools::configs::Entity;
+
+use super::rate::Windows;
+use crate::settings::ClusterSettings;
+
+/// The end of a fetch at which a broker has a quota.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Side {
+    Leader,
+    Follower,
+}
+
+impl ClusterSettings {
+    fn static_number(&self, name: &str, default: u64) -> u64 {
+        let given = self.configs().of_file(name).and_then(|value| value.parse().ok());
+        given.unwrap_or(default)
+    }
+
+    /// Returns the limit of a response for one partition.
+    pub(super) fn partition_fetch_bytes(&self) -> u64 {
+        self.static_number("replica.fetch.max.bytes", 1 << 20)
+    }
+
+    /// Returns the limit of a response for all its partitions.
+    pub(super) fn response_fetch_bytes(&self) -> u64 {
+        self.static_number("replica.fetch.response.max.bytes", 10 << 20)
+    }
+
+    pub(super) fn quota_windows(&self) -> Windows {
+        let seconds = self.static_number("replication.quota.window.size.seconds", 1);
+        Windows {
+            count: self.static_number("replication.quota.window.num", 11).max(1),
+            length: Span::from_s(seconds.max(1)),
+            keeps_overlap: self.version() >= (3, 8),
+        }
+    }
+
+    /// Returns the quota of a broker in bytes per second. A default for all brokers counts from 3.7 on (KAFKA-10190).
+    pub(super) fn throttled_rate(&self, side: Side, broker: BrokerId) -> Option<u64> {
+        let name = match side {
+            Side::Leader => "leader.replication.throttled.rate",
+            Side::Follower => "follower.replication.throttled.rate",
+        };
+        let value = |entity| self.configs().of(&entity)?.get(name);
+        let default = || value(Entity::BrokerDefault).filter(|_| self.version() >= (3, 7));
+        value(Entity::Broker(broker)).or_else(default)?.parse().ok()
+    }
+
+    /// Returns the quota of a broker if it applies to its replica of this partition.
+    pub(super) fn throttle(&self, config: &Config, side: Side, broker: BrokerId, partition: Partition) -> Option<u64> {
+        let rate = self.throttled_rate(side, broker)?;
+        let name = match side {
+            Side::Leader => "leader.replication.throttled.replicas",
+            Side::Follower => "follower.replication.throttled.replicas",
+        };
+        let listed = self.configs().effective(&config.topic_of(partition).name, name)?;
+        let own = format!("{}:{broker}", config.placed(partition).number);
+        let mut entries = listed.trim_matches(['[', ']']).split(',').map(str::trim);
+        entries.any(|entry| entry == "*" || entry == own).then_some(rate)
+    }
+}

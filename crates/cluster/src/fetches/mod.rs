@@ -1,0 +1,16 @@
+//! The bytes of followers' fetches: the size of a response, replication throttles (KIP-73), and responses that exceed a segment.
+//!
+//! The world has no bytes. This part delays the fetches that a quota holds back, and supplies the results that depend on sizes
+//! to the handlers. A trace records both, so its replay needs no sizes.
+//!
+//! | module | job |
+//! |---|---|
+//! | `fetchers` | decides when a fetch is served, and how many batches it gets |
+//! | `limits` | reads the settings |
+//! | `rate` | measures a rate in Kafka's windows |
+
+mod fetchers;
+mod limits;
+mod rate;
+
+pub(crate) use fetchers::{Fetchers, Sizes};
