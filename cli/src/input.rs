@@ -62,6 +62,7 @@ pub fn apply_overrides(
         overrides::set(&mut scenario, word)?;
     }
     change(&mut scenario)?;
+    out.gaps.extend(scenario.gaps());
     if scenario == before {
         return Ok(scenario);
     }

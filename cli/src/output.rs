@@ -1,6 +1,7 @@
 //! Writes the answer to stdout and messages to stderr. Applies colours, `--ascii` and the width of the terminal. In pipes and
 //! files, the same input gives the same bytes.
 
+use std::collections::BTreeSet;
 use std::fmt::{self, Display};
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::Path;
@@ -12,6 +13,7 @@ pub use sim_args::{ColorMode, Format};
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::render::{Color, render_all};
 use sim_text::terminal::{stacked, wrap};
+use sim_tools::coverage::{Gap, first_line};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
@@ -90,6 +92,10 @@ pub struct Output {
     width: Option<usize>,
     /// How much is printed to stderr.
     pub verbosity: Verbosity,
+    /// The parts of the inputs that are not modelled, and that can change the answer.
+    pub gaps: BTreeSet<Gap>,
+    /// The answer so far, while its first line is still open.
+    held: Option<String>,
     closed: Closed,
 }
 
@@ -119,8 +125,24 @@ impl Output {
             characters,
             width: width(&io::stdout()),
             verbosity,
+            gaps: BTreeSet::new(),
+            held: None,
             closed: Closed::No,
         }
+    }
+
+    /// Holds the answer back until [`name_gaps`](Self::name_gaps).
+    pub fn hold(&mut self) {
+        self.held = Some(String::new());
+    }
+
+    /// Writes the line that names the gaps, if there are any, and then the answer that was held back.
+    pub fn name_gaps(&mut self, prefix: &str) {
+        let held = self.held.take();
+        if let Some(line) = first_line(&std::mem::take(&mut self.gaps)) {
+            self.line(format_args!("{prefix}{line}"));
+        }
+        held.into_iter().for_each(|text| self.verbatim(text));
     }
 
     /// Writes text of the answer. On a terminal, wraps its lines.
@@ -135,6 +157,9 @@ impl Output {
 
     /// Writes text with its own line ends, such as a file or a script.
     pub fn verbatim(&mut self, text: impl Display) {
+        if let Some(held) = &mut self.held {
+            return held.push_str(&text.to_string());
+        }
         let text = without_controls(text.to_string(), self.stdout_color);
         let text = match self.characters {
             Characters::Unicode => text,

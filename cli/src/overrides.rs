@@ -7,6 +7,7 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Bounds, Clock, Faults, Scenario, Start};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
 use sim_text::input::spelling::did_you_mean;
+use sim_tools::coverage::{Owner, is_listed};
 
 use crate::exit::{CallError, known};
 use crate::settings::Settings;
@@ -58,13 +59,13 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
         scenario.switches.insert(switch, ConfigValue::of_text(value));
         return Ok(());
     }
-    if topic_setting(key).is_some() {
+    if is_listed(Owner::Topic, key) {
         for topic in &mut scenario.topics {
             topic.config.insert(key.to_owned(), ConfigValue::of_text(value));
         }
         return Ok(());
     }
-    if node_setting(key).is_some() {
+    if node_setting(key).is_some() || is_listed(Owner::Broker, key) {
         scenario.settings.insert(key.to_owned(), ConfigValue::of_text(value));
         return Ok(());
     }
@@ -109,7 +110,7 @@ fn unknown(key: &str) -> CallError {
     match did_you_mean(key, names) {
         Some(name) => refusal.help(format!("did you mean `{name}`?")),
         None => refusal.help(format!(
-            "write `sim list settings --preset {}` or `sim list switches` for all of them",
+            "a setting that is not listed is not modelled: write `sim list settings --preset {}` or `sim list switches` for all of them",
             models::rules::NEWEST
         )),
     }

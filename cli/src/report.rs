@@ -1,6 +1,6 @@
 //! The answer of a command: one type that has its text and its JSON.
 
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use crate::exit::Exit;
 use crate::output::{Format, Output};
@@ -21,13 +21,31 @@ pub trait Report {
     }
 }
 
+/// The answers about a user's cluster. They begin with the parts of their inputs that are not modelled.
+const WITH_GAPS: [&str; 4] = ["sim.audit/", "sim.plan.", "sim.run/", "sim.new.scenario/"];
+
 /// Prints a report in the format of the output. A report of a command that goes on has no exit code.
-pub fn print(out: &mut Output, report: &impl Report, exit: Option<Exit>) {
+pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
+    if !WITH_GAPS.iter().any(|start| R::SCHEMA.starts_with(start)) {
+        out.gaps.clear();
+    }
+    let gaps = (!out.gaps.is_empty()).then(|| json!(out.gaps));
+    let whole = || {
+        let mut whole = object(report, exit);
+        gaps.iter().for_each(|gaps| whole["not_modelled"] = gaps.clone());
+        whole
+    };
     match out.format {
-        Format::Human => report.text(out),
-        Format::Json => out.json(&object(report, exit)),
+        Format::Human => {
+            out.name_gaps("");
+            report.text(out);
+        }
+        Format::Json => out.json(&whole()),
         Format::Jsonl => {
-            let lines = report.lines().unwrap_or_else(|| vec![object(report, exit)]);
+            let first = gaps.iter().map(|gaps| json!({ "not_modelled": gaps }));
+            let lines = report
+                .lines()
+                .map_or_else(|| vec![whole()], |lines| first.chain(lines).collect());
             lines.iter().for_each(|line| out.json(line));
         }
     }

@@ -119,6 +119,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         brokers: (1..=brokers).map(NodeId).collect(),
         topics: vec![topic],
         first_partition: Default::default(),
+        not_modelled: Default::default(),
         grown: Vec::new(),
         clients,
         script: Vec::new(),

@@ -66,6 +66,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     let played = match (args.watch, call.out.format) {
         (true, Format::Human) => {
             let out = &mut *call.out;
+            out.name_gaps("");
             let mut print = |step: &sim_cluster::play::Watched| {
                 writeln!(out, "{:>5}  {:>8}  {}", step.step, seconds(step.time), step.what);
             };
@@ -74,6 +75,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         _ => play_and(after_violation, &scenario, &options, None),
     };
     let played = played.map_err(|problem| input::with_position(*problem, &args.scenario))?;
+    call.out.gaps.extend(played.gaps.iter().cloned());
     let show = Show(args.show.iter().map(|table| shown(*table)).collect());
     let differences = stored.map(|stored| differences(&stored, &played.tables(&show), &Stored::ALL));
     let ran = PlayReport {

@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`command`] | one value for a typed line, a line of a recording, an event of a script, and a fault of a plan |
+//! | [`coverage`] | the one table of settings, flags and files: modelled, harmless, or able to change an answer |
 //! | [`tools`] | prints the output of each tool, and reads pasted output |
 //! | [`groups`] | consumer groups: their settings, pasted tables, and lag |
 //! | [`ids`] | nodes, partitions, offsets and epochs |
@@ -10,6 +11,7 @@
 extern crate alloc;
 
 pub mod command;
+pub mod coverage;
 pub mod groups;
 pub mod ids;
 pub mod tools;

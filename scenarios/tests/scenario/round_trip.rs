@@ -410,6 +410,7 @@ prop_compose! {
             zookeeper_racks: BTreeMap::new(),
             placement: Default::default(),
             first_partition: BTreeMap::new(),
+            not_modelled: BTreeMap::new(),
             initial_controllers: Vec::new(),
             properties: Vec::new(),
             omit: Vec::new(),

@@ -32,6 +32,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
     let layout = layout(call, args)?;
+    call.out.gaps.extend(sim_tools::coverage::of_topics(&layout.topics));
     let voters = voters(args, &layout)?;
     let single = single_failures_with(
         &layout.base,

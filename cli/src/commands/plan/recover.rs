@@ -115,6 +115,7 @@ fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportRes
         };
         call.autopsy = Some(Answer::of(&History::of_table(given, &text, &options)?));
     }
+    call.out.gaps.extend(imported.scenario.gaps());
     Ok((topics.collect(), imported))
 }
 

@@ -41,6 +41,10 @@ impl Session {
     /// Runs all lines of a source.
     pub fn run(mut self, out: &mut Output, mut source: Source) -> CommandResult {
         let mut undo = Undo::Possible;
+        match source.is_notes() {
+            true => out.hold(),
+            false => out.name_gaps("# "),
+        }
         if let Source::Notes(lines) = &mut source {
             self.pending = std::mem::take(lines);
             hint_outputs(out, self.pending.iter());
@@ -52,7 +56,12 @@ impl Session {
                 undo = Undo::Never;
             }
         }
-        let exit = self.run_lines(out, &mut source, undo)?;
+        let exit = self.run_lines(out, &mut source, undo);
+        if source.is_notes() {
+            out.gaps.extend(self.history.terminal().cluster().gaps().cloned());
+            out.name_gaps("# ");
+        }
+        let exit = exit?;
         let losses = self.history.terminal().losses();
         let losses: Vec<String> = losses.iter().map(|line| format!("# {line}")).collect();
         if !self.last_lines.ends_with(&losses) {

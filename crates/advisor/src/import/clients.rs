@@ -12,9 +12,11 @@ use sim_text::input::given::Document;
 use sim_text::input::properties;
 use sim_text::input::spelling::listed;
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::coverage::Owner;
 use sim_tools::groups::coordinator::Protocol;
 
 use super::commands::declared_topic;
+use super::gate::Gate;
 use super::limits::NAMES_MAX;
 
 /// Records that an imported producer writes.
@@ -62,8 +64,8 @@ impl Settings {
         })
     }
 
-    /// Adds the client to a scenario with topics. Returns the names of settings without an effect.
-    pub(super) fn add(&self, scenario: &mut Scenario, assumed: &mut Vec<String>) -> Vec<String> {
+    /// Adds the client to a scenario with topics. The gate gets its other settings.
+    pub(super) fn add(&self, scenario: &mut Scenario, assumed: &mut Vec<String>, gate: &mut Gate) {
         let mut rest = self.clone();
         if scenario.topics.is_empty() {
             assumed.push("a topic `my-topic` with 3 partitions".to_owned());
@@ -98,7 +100,10 @@ impl Settings {
             });
         }
         rest.values.remove("bootstrap.servers");
-        rest.values.into_keys().collect()
+        let owner = if is_producer { Owner::Producer } else { Owner::Consumer };
+        rest.values
+            .iter()
+            .for_each(|(name, value)| gate.drop_setting(owner, name, value));
     }
 
     fn span(&mut self, name: &str) -> Option<TimeSpan> {

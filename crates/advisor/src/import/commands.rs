@@ -2,7 +2,7 @@
 
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Topic;
-use sim_formats::scenario::settings::{Support, topic_setting};
+use sim_formats::scenario::settings::topic_setting;
 
 use super::release::known_format;
 use super::shell_words::{Token, tokenize};
@@ -205,17 +205,12 @@ pub(super) fn declared_topic(name: &str, partitions: Option<u32>, replication: O
     topic
 }
 
-/// Adds settings of a topic. Returns the names of those without an effect in the simulator.
-pub(super) fn add_configs<'c>(topic: &mut Topic, configs: impl IntoIterator<Item = (&'c str, &'c str)>) -> Vec<String> {
-    let mut without_effect = Vec::new();
+/// Adds settings of a topic. `Gate::close` removes those that are not modelled.
+pub(super) fn add_configs<'c>(topic: &mut Topic, configs: impl IntoIterator<Item = (&'c str, &'c str)>) {
     for (name, value) in configs {
-        match topic_setting(name).filter(|setting| setting.support == Support::Modelled) {
-            Some(setting) => {
-                let value = known_format(setting, value).unwrap_or(value);
-                topic.config.insert(name.to_owned(), ConfigValue::of_text(value));
-            }
-            None => without_effect.push(name.to_owned()),
-        }
+        let format = topic_setting(name).and_then(|setting| known_format(setting, value));
+        topic
+            .config
+            .insert(name.to_owned(), ConfigValue::of_text(format.unwrap_or(value)));
     }
-    without_effect
 }

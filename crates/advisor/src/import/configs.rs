@@ -80,7 +80,8 @@ pub(super) fn read(document: &Rc<Document>, found: &mut Inventory) -> Result<(),
                 let pairs = settings.into_iter().map(|(name, given)| (name, given.text));
                 found.topic_configs.entry(topic).or_default().extend(pairs);
             }
-            Subject::Other => {}
+            Subject::Other if settings.is_empty() => {}
+            Subject::Other => found.gate.drop_part(&document.name, "settings of users and clients"),
         }
     }
     Ok(())

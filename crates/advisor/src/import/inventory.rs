@@ -8,6 +8,7 @@ use sim_text::input::given::Given;
 
 use super::clients::Settings;
 use super::container::Container;
+use super::gate::Gate;
 use super::nodes::{Node, REPLICAS_MAX};
 use super::racks::Zones;
 use super::strimzi::Strimzi;
@@ -29,7 +30,7 @@ pub(super) struct Inventory {
     pub zones: Zones,
     pub clients: Vec<Settings>,
     pub assumed: Vec<String>,
-    pub without_effect: Vec<String>,
+    pub gate: Gate,
 }
 
 impl Inventory {

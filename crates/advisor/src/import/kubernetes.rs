@@ -54,7 +54,15 @@ pub(super) fn read(documents: &[Rc<Yaml>], found: &mut Inventory) -> Result<(), 
         match kind(resource).as_str() {
             "Kafka" if is_of("platform.confluent.io") => confluent(resource, "broker", found)?,
             "KRaftController" => confluent(resource, "controller", found)?,
-            "Kafka" => found.strimzi.add_cluster(resource, &mut found.assumed)?,
+            "Kafka" => {
+                found.strimzi.add_cluster(resource, &mut found.assumed)?;
+                let parts = ["tieredStorage", "quotas"].into_iter();
+                for part in parts.filter(|part| resource.at(&["spec", "kafka", part]).is_some()) {
+                    found
+                        .gate
+                        .drop_part(&name(resource), &format!("{part} of a Kafka resource"));
+                }
+            }
             "KafkaNodePool" => found.strimzi.pools.push(Pool::of(resource)?),
             "KafkaTopic" => topic(resource, found)?,
             "Pod" => has_node |= containers(&name(resource), resource.get("spec"), None, &maps, found)?,
@@ -231,7 +239,7 @@ fn topic(resource: &Yaml, found: &mut Inventory) -> Result<(), Box<Diagnostic>> 
     let configs = ["config", "configs"].iter().find_map(|key| resource.at(&["spec", key]));
     let configs = configs.map(texts).unwrap_or_default();
     let pairs = configs.iter().map(|(name, given)| (name.as_str(), given.text.as_str()));
-    found.without_effect.extend(add_configs(&mut topic, pairs));
+    add_configs(&mut topic, pairs);
     found.topics.push(topic);
     Ok(())
 }

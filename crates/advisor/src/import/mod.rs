@@ -10,6 +10,7 @@ mod compose;
 mod configs;
 mod container;
 mod environment;
+mod gate;
 mod inspect;
 mod inventory;
 mod kubernetes;
@@ -79,7 +80,7 @@ pub struct ImportResult {
     pub release: Option<String>,
     /// Assumptions, one sentence each.
     pub assumed: Vec<String>,
-    /// Settings that change nothing in the simulator.
+    /// Harmless settings. Those that can change an answer are in `not_modelled` of the scenario.
     pub without_effect: Vec<String>,
 }
 
@@ -151,22 +152,15 @@ impl Files {
         let release = self.add_preset(&nodes, &mut scenario, &mut assumed);
         racks::add(&nodes, &self.found.zones, &mut scenario);
         let own: Vec<&Node> = nodes.iter().map(|(_, node)| node).collect();
-        let mut without_effect = self.found.without_effect.clone();
-        without_effect.extend(nodes::settings(&own, &mut scenario, &mut assumed));
-        without_effect.extend(topics::add(
-            &self.topics,
-            &self.found,
-            &self.moves,
-            &mut scenario,
-            &mut assumed,
-        ));
+        let mut gate = self.found.gate.clone();
+        nodes::settings(&own, &mut scenario, &mut assumed, &mut gate);
+        topics::add(&self.topics, &self.found, &self.moves, &mut scenario, &mut assumed);
         state::add(&self.topics, &mut scenario, &mut assumed);
         self.add_script(&mut scenario);
         for client in &self.found.clients {
-            without_effect.extend(client.add(&mut scenario, &mut assumed));
+            client.add(&mut scenario, &mut assumed, &mut gate);
         }
-        without_effect.sort_unstable();
-        without_effect.dedup();
+        let without_effect = gate.close(&mut scenario);
         Ok(ImportResult {
             scenario,
             release,

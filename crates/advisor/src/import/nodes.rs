@@ -4,27 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_formats::preset::INTER_BROKER_PROTOCOL;
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::Scenario;
-use sim_formats::scenario::settings::{self, Support, Unit, node_setting};
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_formats::scenario::settings::{self, Unit, node_setting};
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Given;
 use sim_text::input::spelling::listed;
+use sim_tools::coverage::{Class, Owner, has_class};
 
+use super::gate::Gate;
 use super::limits::NAMES_MAX;
 use super::release::{self, Release};
 use super::yaml::Yaml;
-
-/// Settings that [`Node`] and the scenario use in another way.
-const USED: [&str; 8] = [
-    "node.id",
-    "broker.id",
-    "broker.rack",
-    "process.roles",
-    "controller.quorum.voters",
-    "controller.quorum.bootstrap.servers",
-    "zookeeper.connect",
-    INTER_BROKER_PROTOCOL,
-];
 
 /// The first id that Kafka gives to a broker without one: `reserved.broker.max.id` is 1000.
 const FIRST_GENERATED: u32 = 1001;
@@ -202,8 +192,13 @@ fn is_placeholder(value: &str) -> bool {
 
 /// Returns true if the scenario depends on a setting. The ids of nodes have messages of their own.
 fn is_needed(property: &str) -> bool {
-    let is_modelled = || node_setting(property).is_some_and(|setting| setting.support == Support::Modelled);
-    !matches!(property, "node.id" | "broker.id") && (USED.contains(&property) || is_modelled())
+    let is_structure = has_class(Owner::Broker, property, Class::Structure);
+    !matches!(property, "node.id" | "broker.id") && (is_structure || modelled(property).is_some())
+}
+
+/// Returns a setting of nodes if it is modelled.
+fn modelled(property: &str) -> Option<&'static settings::Setting> {
+    node_setting(property).filter(|_| has_class(Owner::Broker, property, Class::Modelled))
 }
 
 /// Returns a value as Kafka reads it.
@@ -243,7 +238,7 @@ fn parse_value(property: &str, given: &Given) -> Result<String, Box<Diagnostic>>
             }
         }
         _ => {
-            let Some(setting) = node_setting(property).filter(|setting| setting.support == Support::Modelled) else {
+            let Some(setting) = modelled(property) else {
                 return Ok(value.to_owned());
             };
             // Kafka: ConfigDef.parseType ignores the case of a boolean.
@@ -312,24 +307,28 @@ pub(super) fn ids(nodes: &[Node], brokers: &BTreeSet<u32>, assumed: &mut Vec<Str
     ids
 }
 
-/// Adds the settings of all nodes to those of a scenario. Returns the names of settings without effect in the simulator.
-pub(super) fn settings(nodes: &[&Node], scenario: &mut Scenario, assumed: &mut Vec<String>) -> Vec<String> {
+/// Adds the settings of all nodes to those of a scenario. The gate gets those that it cannot have.
+pub(super) fn settings(nodes: &[&Node], scenario: &mut Scenario, assumed: &mut Vec<String>, gate: &mut Gate) {
+    if matches!(scenario.control, Control::ZooKeeper { .. }) {
+        let controllers = nodes.iter().filter(|node| node.is_controller());
+        controllers.for_each(|node| gate.drop_part(&node.name, "a controller beside ZooKeeper"));
+    }
     let release = settings::Release::of_preset(&scenario.preset);
     let settings = &mut scenario.settings;
-    let mut without_effect = BTreeSet::new();
     let mut differing: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     // Where a broker and a controller differ, the broker counts.
     let brokers = nodes.iter().filter(|node| node.is_broker());
     let controllers = nodes.iter().filter(|node| !node.is_broker());
     for (name, value) in brokers.chain(controllers).flat_map(|node| &node.settings) {
-        if USED.contains(&name.as_str()) {
+        if has_class(Owner::Broker, name, Class::Structure) {
             continue;
         }
-        let is_single = name == "log.dirs" && !value.contains(',');
-        let is_known = node_setting(name)
-            .is_some_and(|setting| setting.support == Support::Modelled && setting.default_in(release).is_some());
-        if is_single || !is_known {
-            without_effect.insert(name.clone());
+        let Some(setting) = modelled(name) else {
+            gate.drop_setting(Owner::Broker, name, value);
+            continue;
+        };
+        if name == "log.dirs" && !value.contains(',') || setting.default_in(release).is_none() {
+            gate.drop_harmless(name);
             continue;
         }
         let typed = ConfigValue::of_text(value);
@@ -345,7 +344,6 @@ pub(super) fn settings(nodes: &[&Node], scenario: &mut Scenario, assumed: &mut V
             listed(&others, NAMES_MAX)
         ));
     }
-    without_effect.into_iter().collect()
 }
 
 /// Returns the controllers in the output of `kafka-metadata-quorum describe`.

@@ -12,15 +12,14 @@ use super::inventory::Inventory;
 use super::limits::NAMES_MAX;
 use super::state;
 
-/// Adds all topics to a scenario. Returns the names of settings without effect in the simulator.
+/// Adds all topics to a scenario.
 pub(super) fn add(
     topics: &[TopicView],
     found: &Inventory,
     moves: &[(TopicPartition, Vec<NodeId>)],
     scenario: &mut Scenario,
     assumed: &mut Vec<String>,
-) -> Vec<String> {
-    let mut without_effect = Vec::new();
+) {
     for view in topics {
         let view = view.clone().in_table_order();
         let is_whole = view
@@ -40,7 +39,7 @@ pub(super) fn add(
             .configs
             .iter()
             .map(|config| (config.name.as_str(), config.value.as_str()));
-        without_effect.extend(add_configs(&mut topic, shown));
+        add_configs(&mut topic, shown);
         scenario.topics.push(topic);
     }
     let mut planned: BTreeMap<&str, BTreeMap<u32, &[NodeId]>> = BTreeMap::new();
@@ -68,13 +67,12 @@ pub(super) fn add(
     for (name, configs) in &found.topic_configs {
         let configs = configs.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         match scenario.topics.iter_mut().find(|topic| topic.name == *name) {
-            Some(topic) => without_effect.extend(add_configs(topic, configs)),
+            Some(topic) => add_configs(topic, configs),
             None => assumed.push(format!(
                 "without {name}: its settings are there, and its partitions are not"
             )),
         }
     }
-    without_effect
 }
 
 /// Adds topics whose partitions the cluster places.

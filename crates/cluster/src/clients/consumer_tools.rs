@@ -7,6 +7,7 @@ use sim_core::Span;
 use sim_tools::command::client::Properties;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::clients::{ConsoleConsumer, First, VerifiableConsumer};
+use sim_tools::coverage::Owner;
 use sim_tools::groups::{Library, Protocol};
 use sim_tools::tools::records::{RecordForm, consumer_timeout, protocol_notice};
 use sim_tools::tools::verifiable::Events;
@@ -35,9 +36,7 @@ fn settings_with(
     let mut settings = ConsumerSettings::new(client, group, "");
     let all = with_consumer_defaults(context.settings(), set);
     for name in settings.set_all(&all).map_err(NotModelled)? {
-        context
-            .notes_mut()
-            .note_ignored(&format!("the consumer property {name}"));
+        context.notes_mut().note_property(Owner::Consumer, name, &all);
     }
     Ok(settings)
 }

@@ -17,6 +17,7 @@ use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::producer::{Configured, configured};
 use sim_tools::command::ProduceResult;
 use sim_tools::command::client::{Produce, Properties};
+use sim_tools::coverage::Owner;
 use sim_tools::tools::partitioner::KeyHash;
 use sim_tools::tools::{Offset, ToolOutput, TopicPartition};
 
@@ -193,9 +194,7 @@ pub(super) fn open_producer<'t>(
         context.settings().require("enable.idempotence", (0, 11))?;
     }
     for property in &ignored {
-        context
-            .notes_mut()
-            .note_ignored(&format!("the producer property {property}"));
+        context.notes_mut().note_property(Owner::Producer, property, set);
     }
     let mut properties: Properties = set
         .iter()

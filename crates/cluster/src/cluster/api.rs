@@ -17,6 +17,7 @@ use sim_tools::command::ProduceResult;
 use sim_tools::command::client::{Produce, Properties};
 use sim_tools::command::process::ProcessChange;
 use sim_tools::command::tools::Tool;
+use sim_tools::coverage::Gap;
 use sim_tools::groups::Library;
 use sim_tools::tools::election::{ElectionResult, ElectionType};
 use sim_tools::tools::groups::GroupView;
@@ -161,6 +162,11 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Returns sentences about the flags and properties without an effect that commands had for the first time.
     pub fn notes(&mut self) -> Vec<String> {
         self.simulation.core.notes.take()
+    }
+
+    /// Returns the flags and settings of all commands so far that are not modelled, and that can change an answer.
+    pub fn gaps(&self) -> impl Iterator<Item = &Gap> {
+        self.simulation.core.notes.gaps().iter()
     }
 }
 

@@ -5,6 +5,7 @@ use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::inspect::Target;
 use sim_tools::command::tools::{Tool, ToolCall};
+use sim_tools::coverage::{Owner, gap};
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::records::renamed_flags;
 
@@ -51,9 +52,15 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Executes a command as a person starts it. Returns `None` if a tool gets no response.
     pub fn response(&mut self, command: &Command) -> Result<Option<ToolOutput>, NotModelled> {
         if let Command::Tool(call) = command {
-            call.ignored.iter().for_each(|flag| self.notes_mut().note_ignored(flag));
-            if call.tool.is_admin() {
-                return self.run_admin_tool(call);
+            let harmless = call.ignored.iter().filter(|flag| gap(Owner::Flag, flag, "").is_none());
+            harmless.for_each(|flag| self.notes_mut().note_ignored(flag));
+            let output = call.tool.is_admin().then(|| self.run_admin_tool(call)).transpose()?;
+            // A command that the cluster has rejected changes no answer.
+            if output.iter().flatten().all(|output| output.exit_code == 0) {
+                call.gaps().into_iter().for_each(|gap| self.notes_mut().note_gap(gap));
+            }
+            if let Some(output) = output {
+                return Ok(output);
             }
         }
         match self.apply(command, Origin::default()) {

@@ -41,6 +41,8 @@ impl ClusterSettings {
     }
 
     /// Returns the quota of a broker in bytes per second. A default for all brokers counts from 3.7 on (KAFKA-10190).
+    ///
+    /// Differs from Kafka: a rate is only dynamic there. Here the `settings` of a scenario can give all brokers one from the start.
     pub(super) fn throttled_rate(&self, side: Side, broker: BrokerId) -> Option<u64> {
         let name = match side {
             Side::Leader => "leader.replication.throttled.rate",
@@ -48,7 +50,8 @@ impl ClusterSettings {
         };
         let value = |entity| self.configs().of(&entity)?.get(name);
         let default = || value(Entity::BrokerDefault).filter(|_| self.version() >= (3, 7));
-        value(Entity::Broker(broker)).or_else(default)?.parse().ok()
+        let dynamic = value(Entity::Broker(broker)).or_else(default).map(String::as_str);
+        dynamic.or_else(|| self.configs().of_file(name))?.parse().ok()
     }
 
     /// Returns the quota of a broker if it applies to its replica of this partition.

@@ -1,12 +1,12 @@
 //! `kafka-configs`: changes and describes the settings of topics and brokers.
 
-use models::config::{TopicSettings, UncleanElection};
 use models::message::Command;
 use models::terms::ids::{BrokerId, Node, TopicIndex};
 use sim_core::Action;
 use sim_formats::build::{MIN_ISR, UNCLEAN, holding, is_followed, min_isr_order};
 use sim_formats::names::topic;
 use sim_tools::command::tools::admin::Configs;
+use sim_tools::coverage::{Class, Owner, has_class, is_refused};
 use sim_tools::tools::configs::{ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
 use sim_tools::tools::java_hash::{InitialTable, hash_map_order, string_hash};
 use sim_tools::tools::release::Release;
@@ -21,53 +21,24 @@ use crate::state::controlled;
 /// The topic setting for the number of records between two flushes.
 pub(crate) const FLUSH: &str = "flush.messages";
 
-/// Settings that would change a cluster in a way that is not modelled.
-const NOT_FOLLOWED: [(&str, &str); 2] = [
-    ("message.timestamp.type", "LogAppendTime"),
-    ("remote.storage.enable", "true"),
-];
-
-/// Returns these settings after a change.
-///
-/// # Errors
-/// If a setting is not modelled.
-fn topic_settings(from: TopicSettings, set: &[(String, String)]) -> Result<TopicSettings, NotModelled> {
-    let mut settings = from;
-    for (name, value) in set {
-        let not_modelled = || NotModelled(format!("the topic setting {name}={value} is not modelled"));
-        match name.as_str() {
-            MIN_ISR => settings.min_isr = value.parse().map_err(|_| not_modelled())?,
-            FLUSH if value == "1" => {}
-            UNCLEAN => {
-                settings.unclean = match value.to_lowercase().as_str() {
-                    "true" => UncleanElection::Allowed,
-                    "false" => UncleanElection::Refused,
-                    _ => return Err(not_modelled()),
-                };
-            }
-            name if !is_topic_setting(name) || NOT_FOLLOWED.contains(&(name, value)) => return Err(not_modelled()),
-            "flush.messages" | "message.format.version" => return Err(not_modelled()),
-            // They concern files, or change nothing here.
-            _ => {}
-        }
-    }
-    Ok(settings)
-}
-
-/// Checks that the model has these settings, or does not need them. Ignores settings that the cluster refuses.
+/// Checks that the model has these settings, or accepts them with a warning. Ignores settings that the cluster refuses.
 pub(crate) fn check_settings(entity: &Entity, set: &[(String, String)]) -> Result<(), NotModelled> {
-    if matches!(entity, Entity::Topic(_)) {
-        let is_refused = |(name, value): &&(String, String)| {
-            !is_topic_setting(name) || name == MIN_ISR && value.parse::<i32>().is_err()
-        };
-        let accepted: Vec<(String, String)> = set.iter().filter(|pair| !is_refused(pair)).cloned().collect();
-        return topic_settings(TopicSettings::STOCK, &accepted).map(|_| ());
-    }
-    let unknown = set.iter().find(|(name, _)| is_dynamic(name) && !is_followed(name));
-    match unknown {
-        Some((name, value)) => Err(NotModelled(format!(
-            "the broker setting {name}={value} is not modelled"
-        ))),
+    let is_topic = matches!(entity, Entity::Topic(_));
+    let is_missing = |(name, value): &&(String, String)| match (is_topic, name.as_str()) {
+        (true, MIN_ISR) => value.parse::<i32>().is_ok() && value.parse::<u8>().is_err(),
+        (true, UNCLEAN) => value.to_lowercase().parse::<bool>().is_err(),
+        (true, FLUSH) => value != "1",
+        (true, name) if has_class(Owner::Topic, name, Class::Refused) => is_refused(Owner::Topic, name, value),
+        (true, name) => is_topic_setting(name) && !is_followed(name),
+        (false, name) => is_dynamic(name) && !is_followed(name),
+    };
+    match set.iter().find(is_missing) {
+        Some((name, value)) => {
+            let owner = if is_topic { "topic" } else { "broker" };
+            Err(NotModelled(format!(
+                "the {owner} setting {name}={value} is not modelled"
+            )))
+        }
         None => Ok(()),
     }
 }

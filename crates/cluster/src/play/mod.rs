@@ -28,6 +28,7 @@ use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_formats::trace::{Run, TraceFile};
 use sim_stream::Stream;
+use sim_tools::coverage::Gap;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::groups::GroupView;
 
@@ -121,6 +122,8 @@ pub struct Played {
     pub ended: Ended,
     /// The number of script events after the bound of the scenario or the step limit.
     pub not_played: usize,
+    /// The flags and settings in command lines of the script that are not modelled, and that can change the result.
+    pub gaps: Vec<Gap>,
 }
 
 impl Played {
@@ -344,6 +347,7 @@ impl<'p, 'w> Player<'p, 'w> {
         let losses = self.cluster.losses();
         let time = self.cluster.now().saturating_since(self.cluster.guide().begin());
         let given = self.cluster.cluster_settings().configs().of_brokers();
+        let gaps = self.cluster.gaps().cloned().collect();
         let (run, world) = self.cluster.finish();
         let ended = run.ended;
         let is_asked_for = ended == Ended::Violated || ended == Ended::Bound && self.until != Until::Quiet;
@@ -354,6 +358,7 @@ impl<'p, 'w> Player<'p, 'w> {
             seed,
             violation: run.violations.first().map(|(_, violation)| violation.clone()),
             not_played: if is_asked_for { 0 } else { left },
+            gaps,
             given,
             groups,
             time,

@@ -9,7 +9,8 @@ use models::config::{
 use models::decisions::placement::{Algorithm, Placer};
 use models::message::{Command, Election};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
-use sim_tools::tools::configs::ClusterConfigs;
+use sim_tools::coverage::{Class, Owner, has_class, is_listed};
+use sim_tools::tools::configs::{ClusterConfigs, is_dynamic, on_topics};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use super::{Refusal, refuse};
@@ -18,7 +19,7 @@ use crate::names::topic as topic_index;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, ElectionKind, Event, Transacting};
 use crate::scenario::schema::{Client, Control, NodeId, PartitionIndex, Scenario, Topic};
-use crate::scenario::settings::{Scope, Support, node_setting};
+use crate::scenario::settings::{Scope, node_setting};
 
 pub const MIN_ISR: &str = "min.insync.replicas";
 pub const UNCLEAN: &str = "unclean.leader.election.enable";
@@ -412,14 +413,11 @@ pub fn holding(given: &ClusterConfigs, topic: &str) -> TopicSettings {
     }
 }
 
-/// Returns true if a broker setting that changes while brokers run has the effect that it has in Kafka, or none in both.
+/// Returns true if a setting of topics or brokers may change while brokers run. The format and the flushes of a log are fixed.
 pub fn is_followed(name: &str) -> bool {
-    match node_setting(name).filter(|setting| setting.scope == Scope::Topic) {
-        Some(setting) => setting.support != Support::NotModelled && ![FLUSH, FORMAT].contains(&setting.name),
-        None => {
-            name.starts_with("log.cleaner.") || name.ends_with(".throttled.rate") || name.ends_with(".bytes.per.second")
-        }
-    }
+    let name = on_topics(name).unwrap_or(name);
+    let is_accepted = |owner| is_listed(owner, name) && !has_class(owner, name, Class::Refused);
+    ![FLUSH, FORMAT].contains(&name) && (is_accepted(Owner::Topic) || is_dynamic(name) && is_accepted(Owner::Broker))
 }
 
 /// Returns the format of batches with this `message.format.version`. Formats up to 0.10 have no leader epochs.

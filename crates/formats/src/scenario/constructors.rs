@@ -20,6 +20,7 @@ impl Scenario {
             brokers: brokers.into_iter().map(NodeId).collect(),
             topics: Vec::new(),
             first_partition: BTreeMap::new(),
+            not_modelled: BTreeMap::new(),
             clients: Vec::new(),
             script: Vec::new(),
             meanwhile: Vec::new(),

@@ -1,11 +1,14 @@
 //! Applies the defaults and the aliases of settings to a scenario. Validation and building both read it through these functions.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_tools::coverage::{Gap, Owner, gap};
+use sim_tools::tools::configs::on_topics;
 
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, Event};
 use crate::scenario::schema::{Scenario, Topic};
-use crate::scenario::settings::{Release, node_setting};
+use crate::scenario::settings::{Release, node_setting, topic_setting};
 
 /// The number of partitions of a topic over time.
 #[derive(Clone, Copy)]
@@ -19,6 +22,39 @@ pub(crate) struct Size {
 }
 
 impl Scenario {
+    /// Returns everything in the scenario, or in the files behind it, that is not modelled and can change an answer.
+    pub fn gaps(&self) -> BTreeSet<Gap> {
+        let of = |owner, name: &str, value: &ConfigValue| gap(owner, name, &value.to_string());
+        // `settings` also takes a default for topics under the name that it has on a topic.
+        let of_nodes = |name: &str, value| {
+            let own = node_setting(name).and_then(|setting| setting.broker_name);
+            let is_of_topics = own.is_none() && topic_setting(name).is_some();
+            of(
+                if is_of_topics { Owner::Topic } else { Owner::Broker },
+                own.unwrap_or(name),
+                value,
+            )
+        };
+        let of_events = self.events().filter_map(|event| match event {
+            Event::AlterConfig { key, value, .. } => of(Owner::Topic, key, value),
+            Event::AlterBrokerConfig {
+                broker: Some(_), key, ..
+            } if on_topics(key).is_some() => gap(Owner::File, "a default for topics on one broker", ""),
+            Event::AlterBrokerConfig { key, value, .. } => of_nodes(key, value.as_ref()?),
+            _ => None,
+        });
+        let imported = self.not_modelled.iter().map(|(name, reason)| Gap {
+            name: name.clone(),
+            reason: reason.clone(),
+        });
+        let of_topics = self.all_topics().flat_map(|topic| &topic.config);
+        (self.settings.iter().filter_map(|(name, value)| of_nodes(name, value)))
+            .chain(of_topics.filter_map(|(name, value)| of(Owner::Topic, name, value)))
+            .chain(of_events)
+            .chain(imported)
+            .collect()
+    }
+
     /// Returns the value that the scenario gives a setting of nodes, under any of its names.
     pub(crate) fn setting(&self, name: &str) -> Option<&ConfigValue> {
         let setting = node_setting(name)?;

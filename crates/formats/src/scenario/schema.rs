@@ -70,6 +70,9 @@ pub struct Scenario {
     /// Kafka settings of all nodes, by property name, where they differ from the preset's defaults.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub settings: BTreeMap<String, ConfigValue>,
+    /// Settings and files of the real cluster that this scenario lacks, each with its reason. Answers name them first.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub not_modelled: BTreeMap<String, String>,
     /// State of the cluster at step 1.
     #[serde(default, skip_serializing_if = "is_default")]
     pub start: Start,

@@ -14,7 +14,7 @@ pub use cluster::{ClusterConfigs, Move, Settings};
 pub use described::broker_default;
 pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 pub use names::MESSAGE_FORMAT;
-pub use names::{is_dynamic, is_topic_setting, type_number};
+pub use names::{is_dynamic, is_topic_setting, on_topics, type_number};
 
 #[doc(hidden)]
 pub use self::ClusterConfigs as Given;

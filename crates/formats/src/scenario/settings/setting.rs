@@ -204,9 +204,9 @@ pub enum Defaults {
 pub enum Support {
     /// The simulator implements the setting.
     Modelled,
-    /// Not implemented yet. A scenario may set it, with a warning, because earlier releases of `sim` accepted it.
+    /// Not implemented yet. A scenario may set it, with a warning if it can change an answer.
     Ignored,
-    /// Not implemented yet. The loader refuses a scenario that sets it.
+    /// Not implemented yet. The loader refuses a scenario that changes it.
     NotModelled,
 }
 

@@ -5,20 +5,19 @@ use std::collections::BTreeMap;
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_text::input::text::Text;
+use sim_tools::coverage::{self, Class, Owner};
 
 use super::{Finding, Judge, error, meant, warning};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::Topic;
-use crate::scenario::settings::{
-    Release, SETTINGS, Scope, Setting, Support, Unit, client_setting, node_setting, topic_setting,
-};
+use crate::scenario::settings::{Release, SETTINGS, Scope, Setting, Unit, client_setting, node_setting, topic_setting};
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let settings = &judge.scenario.settings;
     for (word, value) in settings {
         let path = Path::field("settings").key(word);
         let Some(setting) = node_setting(word) else {
-            findings.push(not_a_node_setting(word, path));
+            findings.extend(other_node_setting(word, Some(value), path));
             continue;
         };
         let other = settings
@@ -47,6 +46,24 @@ fn fetch_wait_beyond_lag(judge: &Judge<'_>) -> Option<Finding> {
     (waits > lags).then(|| warning(path, say::SETTINGS_NO_START.with(&args)))
 }
 
+/// Checks a setting of nodes that has no unit and no default here.
+fn other_node_setting(word: &str, value: Option<&ConfigValue>, path: Path) -> Option<Finding> {
+    if !coverage::is_listed(Owner::Broker, word) || coverage::has_class(Owner::Broker, word, Class::Structure) {
+        return Some(not_a_node_setting(word, path));
+    }
+    not_modelled(Owner::Broker, word, value?, path)
+}
+
+/// Refuses a setting that is not modelled, or warns about it, as the table of `coverage` says.
+fn not_modelled(owner: Owner, word: &str, value: &ConfigValue, path: Path) -> Option<Finding> {
+    let value = value.to_string();
+    let message = say::SETTING_NOT_MODELLED.with(&[("word", &word)]);
+    if coverage::is_refused(owner, word, &value) || coverage::has_class(owner, word, Class::Structure) {
+        return Some(error(path, message).at_key());
+    }
+    coverage::gap(owner, word, &value).map(|_| warning(path, message).at_key())
+}
+
 fn not_a_node_setting(word: &str, path: Path) -> Finding {
     let finding = error(path, say::SETTING_NOT_NODE.with(&[("word", &word)])).at_key();
     if client_setting(word).is_some() {
@@ -55,12 +72,8 @@ fn not_a_node_setting(word: &str, path: Path) -> Finding {
     let names = SETTINGS
         .iter()
         .filter(|setting| matches!(setting.scope, Scope::Node | Scope::Topic));
-    finding.help(setting_help(
-        word,
-        names
-            .flat_map(|setting| [Some(setting.name), setting.broker_name])
-            .flatten(),
-    ))
+    let names = names.flat_map(|setting| [Some(setting.name), setting.broker_name]);
+    unlisted(finding, word, names.flatten())
 }
 
 /// Checks the settings of a topic. `path` is the path of its `config`.
@@ -86,6 +99,7 @@ pub(super) fn topic_entry(
 ) -> Option<Finding> {
     match topic_setting(word) {
         Some(setting) => judge_value(judge, setting, word, value, value_path),
+        None if coverage::is_listed(Owner::Topic, word) => not_modelled(Owner::Topic, word, value, name_path),
         None => Some(not_a_topic_setting(word, name_path)),
     }
 }
@@ -98,7 +112,7 @@ pub(super) fn broker_entry(
     event: &Path,
 ) -> Option<Finding> {
     let Some(setting) = node_setting(word) else {
-        return Some(not_a_node_setting(word, event.child("key")));
+        return other_node_setting(word, value, event.child("key"));
     };
     judge_value(judge, setting, word, value?, event.child("value"))
 }
@@ -113,19 +127,30 @@ fn not_a_topic_setting(word: &str, path: Path) -> Finding {
         None if client_setting(word).is_some() => finding.help(&say::HELP_CLIENT_SETTING),
         None => {
             let names = SETTINGS.iter().filter(|setting| setting.scope == Scope::Topic);
-            finding.help(setting_help(word, names.map(|setting| setting.name)))
+            unlisted(finding, word, names.map(|setting| setting.name))
         }
     }
 }
 
-/// Suggests the nearest name, or the command that lists all names.
-fn setting_help<'n>(word: &str, valid: impl Iterator<Item = &'n str>) -> Text {
-    meant(word, valid).unwrap_or_else(|| say::HELP_LIST.with(&[("list", &"settings"), ("what", &"settings")]))
+/// Suggests the nearest name. Without one, the name may be a setting of another release or of a vendor.
+fn unlisted<'n>(finding: Finding, word: &str, valid: impl Iterator<Item = &'n str>) -> Finding {
+    match meant(word, valid) {
+        Some(help) => finding.help(help),
+        None => finding
+            .note(Text::from("if your Kafka has this setting, it is not modelled"))
+            .help(say::HELP_LIST.with(&[("list", &"settings"), ("what", &"settings")])),
+    }
 }
 
 fn judge_value(judge: &Judge<'_>, setting: &Setting, word: &str, value: &ConfigValue, path: Path) -> Option<Finding> {
-    if setting.support == Support::NotModelled {
-        return Some(error(path, say::SETTING_NOT_MODELLED.with(&[("word", &word)])).at_key());
+    let owner = if setting.scope == Scope::Topic {
+        Owner::Topic
+    } else {
+        Owner::Broker
+    };
+    let text = value.to_string();
+    if coverage::is_refused(owner, setting.name, &text) || coverage::has_class(owner, setting.name, Class::Structure) {
+        return not_modelled(owner, setting.name, value, path);
     }
     if let Some(expected) = setting.refusal(value) {
         let args: [(&str, &dyn std::fmt::Display); 3] = [("word", &word), ("expected", &expected), ("value", value)];
@@ -138,7 +163,7 @@ fn judge_value(judge: &Judge<'_>, setting: &Setting, word: &str, value: &ConfigV
         return Some(warning(path, message).at_key());
     }
     let default = setting.default_in(release)?;
-    (setting.support == Support::Ignored && value.to_string() != default).then(|| {
+    coverage::gap(owner, setting.name, &text).map(|_| {
         let message = say::SETTING_IGNORED.with(&[("word", &word), ("default", &default)]);
         warning(path, message).at_key()
     })

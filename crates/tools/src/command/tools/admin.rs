@@ -2,8 +2,8 @@
 
 use clap::{ArgGroup, Args};
 
+use super::FILE;
 use super::values::{self, List, PartitionPattern, Pattern, Plan};
-use super::{FILE, no_effect, refused};
 use crate::command::client::Properties;
 use crate::ids::{NodeId, TopicPartition};
 use crate::tools::describe::Filter;
@@ -17,9 +17,6 @@ pub(super) fn one_of<const N: usize>(name: &'static str, flags: [&'static str; N
 /// `kafka-topics`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 #[command(group = one_of("verb", ["create", "alter", "delete", "describe", "list"]))]
-#[command(args = no_effect("partition-size-limit-per-response= disable-rack-aware force"))]
-#[command(args = refused("topic-id=", "name the topic with --topic"))]
-#[command(args = refused("delete-config=", "use kafka-configs --alter --delete-config"))]
 pub struct Topics {
     /// Creates a topic.
     #[arg(long, requires = "topic")]
@@ -101,11 +98,6 @@ impl Topics {
 #[command(group = one_of("verb", ["alter", "describe"]))]
 #[command(group = one_of("entity", ["entity_type", "topic", "broker", "broker_defaults"]))]
 #[command(group = ArgGroup::new("change").args(["add_config", "add_config_file", "delete_config"]).multiple(true))]
-#[command(args = no_effect("force"))]
-#[command(args = refused(
-    "client= client-defaults client-metrics= user= user-defaults ip= ip-defaults group= broker-logger=",
-    "only topics and brokers have settings here"
-))]
 pub struct Configs {
     /// Changes settings.
     #[arg(long, requires = "change")]
@@ -148,7 +140,6 @@ pub struct Configs {
 /// `kafka-leader-election`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 #[command(group = one_of("partitions", ["topic", "path_to_json_file", "all_topic_partitions"]))]
-#[command(args = no_effect("admin.config="))]
 pub struct LeaderElection {
     /// Either preferred or unclean.
     #[arg(long, value_parser = election_type)]
@@ -187,8 +178,6 @@ fn election_type(text: &str) -> Result<ElectionType, String> {
 /// `kafka-reassign-partitions`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 #[command(group = one_of("verb", ["generate", "execute", "verify", "cancel", "list"]))]
-#[command(args = no_effect("timeout="))]
-#[command(args = refused("disallow-replication-factor-change", "compare the plan with the printed assignment"))]
 pub struct ReassignPartitions {
     /// Proposes a plan.
     #[arg(long, requires_all = ["topics_to_move_json_file", "broker_list"])]
@@ -241,7 +230,6 @@ pub struct DeleteRecords {
 
 /// `kafka-get-offsets`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("offsets= max-wait-ms="))]
 pub struct GetOffsets {
     /// A name or a regular expression.
     #[arg(long, value_parser = Pattern::parse)]

@@ -3,9 +3,9 @@
 use clap::Args;
 use models::message::Acks;
 
+use super::FILE;
 use super::admin::{Position, one_of};
 use super::values::{self, Pattern};
-use super::{FILE, no_effect, refused};
 use crate::command::client::Properties;
 
 /// Maximum records of a command, and of all clients and events of a scenario together.
@@ -36,9 +36,6 @@ impl ClientProperties {
 
 /// `kafka-console-producer`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("max-memory-bytes= socket-buffer-size="))]
-#[command(args = no_effect("compression-codec=").map(|arg| arg.num_args(0..=1)))]
-#[command(args = refused("line-reader=", "each line is a record, and --property parse.key=true gives it a key"))]
 pub struct ConsoleProducer {
     /// The topic. It is created if it does not exist.
     #[arg(long)]
@@ -104,7 +101,6 @@ impl ConsoleProducer {
 /// `kafka-console-consumer`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 #[command(group = one_of("topics", ["topic", "include"]))]
-#[command(args = no_effect("skip-message-on-error enable-systest-events key-deserializer= value-deserializer= new-consumer"))]
 pub struct ConsoleConsumer {
     /// The topic. It is created if it does not exist.
     #[arg(long)]
@@ -193,7 +189,6 @@ impl First {
 
 /// `kafka-verifiable-producer`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("message-create-time="))]
 pub struct VerifiableProducer {
     /// The topic. It is created if it does not exist.
     #[arg(long)]

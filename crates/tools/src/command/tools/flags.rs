@@ -1,12 +1,14 @@
-//! Declares the flags that have no effect, that are refused, or that name a file.
+//! Declares the flags that the table of `coverage` lists, and those that name a file.
 
 use clap::{Arg, ArgAction};
 
+use crate::coverage::{Class, Owner, TABLE};
+
 /// The heading of the flags that change nothing in a simulation.
-pub(super) const NO_EFFECT: &str = "Without effect in a simulation";
+const NO_EFFECT: &str = "Without effect in a simulation";
 
 /// The heading of the flags that are not modelled.
-pub(super) const REFUSED: &str = "Not modelled";
+const REFUSED: &str = "Not modelled";
 
 /// The value name of a flag whose value is the content of a file.
 pub(super) const FILE: &str = "FILE";
@@ -21,13 +23,21 @@ pub(super) fn flag(name: &'static str) -> Arg {
     }
 }
 
-/// Returns flags that change nothing in a simulation. Spaces separate their names.
-pub(super) fn no_effect(names: &'static str) -> impl Iterator<Item = Arg> {
-    names.split_whitespace().map(|name| flag(name).help_heading(NO_EFFECT))
-}
-
-/// Returns flags that are not modelled, with the way that works instead.
-pub(super) fn refused(names: &'static str, instead: &'static str) -> impl Iterator<Item = Arg> {
-    let flags = names.split_whitespace().map(flag);
-    flags.map(move |arg| arg.help_heading(REFUSED).help(instead))
+/// Returns the flags of a tool that are not modelled. A refused one has the way that works as its help.
+pub(super) fn not_modelled(tool: &str) -> Vec<Arg> {
+    let mut args = Vec::new();
+    for row in TABLE.iter().filter(|row| row.owner == Owner::Flag) {
+        let entries = row.names.iter().filter_map(|entry| entry.split_once(" --"));
+        for (_, name) in entries.filter(|(own, _)| [tool, "*"].contains(own)) {
+            let arg = match name.strip_suffix('?') {
+                Some(name) => flag(name).num_args(0..=1),
+                None => flag(name),
+            };
+            args.push(match row.class {
+                Class::Refused => arg.help_heading(REFUSED).help(row.reason),
+                Class::Modelled | Class::Structure | Class::Harmless | Class::Warned => arg.help_heading(NO_EFFECT),
+            });
+        }
+    }
+    args
 }

@@ -2,16 +2,14 @@
 
 use clap::{Args, Subcommand};
 
+use super::FILE;
 use super::values::{Pattern, Scope};
-use super::{FILE, no_effect, refused};
 use crate::ids::NodeId;
 use crate::tools::Release;
 use crate::tools::groups::GroupTable;
 
 /// `kafka-consumer-groups`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("timeout= new-consumer"))]
-#[command(args = refused("validate-regex=", "try the pattern with kafka-topics --list --topic"))]
 pub struct ConsumerGroups {
     /// Prints the names of groups.
     #[arg(long)]
@@ -189,7 +187,6 @@ impl ResetTarget {
 /// `kafka-transactions`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 #[command(arg_required_else_help = false)]
-#[command(args = refused("producer-id= producer-epoch= coordinator-epoch=", "name the transaction with --start-offset"))]
 pub struct Transactions {
     /// The first word that is no flag.
     #[command(subcommand)]

@@ -1,7 +1,7 @@
 //! The flags of Kafka's tools, one struct for each tool.
 //!
-//! A field is a flag with an effect. `no_effect` lists the flags that change nothing in a simulation, and `refused` those
-//! that are not modelled. The value of a flag with the value name `FILE` is the content of that file.
+//! A field is a flag with an effect. The table of [`crate::coverage`] has all other flags.
+//! The value of a flag with the value name `FILE` is the content of that file.
 
 pub mod admin;
 pub mod clients;
@@ -18,8 +18,10 @@ use clap::{Arg, ArgMatches, FromArgMatches, Subcommand};
 
 use super::files::SegmentPath;
 use super::{Context, Input, Words, hints};
+use crate::coverage::{Gap, Owner, gap};
 use crate::ids::NodeId;
-use flags::{FILE, flag, no_effect, refused};
+use crate::tools::configs::on_topics;
+use flags::{FILE, flag, not_modelled};
 
 /// One of Kafka's tools with its flags.
 #[derive(Clone, Debug, PartialEq, Eq, Subcommand)]
@@ -113,6 +115,49 @@ pub struct ToolCall {
     pub ignored: Vec<String>,
 }
 
+impl ToolCall {
+    /// Returns the flags and the settings of this call that are not modelled, and that can change an answer.
+    pub fn gaps(&self) -> Vec<Gap> {
+        let mut gaps: Vec<Gap> = self
+            .ignored
+            .iter()
+            .filter_map(|flag| gap(Owner::Flag, flag, ""))
+            .collect();
+        match &self.tool {
+            Tool::Topics(flags) => {
+                gaps.extend(
+                    flags
+                        .config
+                        .iter()
+                        .filter_map(|(name, value)| gap(Owner::Topic, name, value)),
+                );
+            }
+            Tool::Configs(flags) => {
+                let is_topic = flags.topic.is_some() || flags.entity_type.as_deref() == Some("topics");
+                let is_one_broker = !is_topic && (flags.broker.is_some() || flags.entity_name.is_some());
+                for (name, value) in flags.add_config_file.iter().chain(&flags.add_config).flatten() {
+                    gaps.extend(match is_topic {
+                        true => gap(Owner::Topic, name, value),
+                        false if is_one_broker && on_topics(name).is_some() => {
+                            gap(Owner::File, "a default for topics on one broker", "")
+                        }
+                        false => gap(Owner::Broker, name, value),
+                    });
+                }
+            }
+            Tool::ReassignPartitions(flags) if flags.replica_alter_log_dirs_throttle.is_some() => {
+                gaps.extend(gap(
+                    Owner::Flag,
+                    "kafka-reassign-partitions --replica-alter-log-dirs-throttle",
+                    "",
+                ));
+            }
+            _ => {}
+        }
+        gaps
+    }
+}
+
 /// Any id is a node here, and any broker responds at `localhost`.
 impl TryFrom<Words> for ToolCall {
     type Error = String;
@@ -131,13 +176,14 @@ static TOOLS: LazyLock<clap::Command> = LazyLock::new(|| {
     all.mut_subcommands(with_common_flags)
 });
 
-/// Adds the flags that all tools have, unless a tool gives them another meaning.
+/// Adds the flags that all tools have, and those that are not modelled, unless a tool gives them another meaning.
 fn with_common_flags(tool: clap::Command) -> clap::Command {
     let is_free = |name: &&str| tool.get_arguments().all(|arg| arg.get_long() != Some(name));
     let aliases = ["bootstrap-controller", "broker-list"].into_iter().filter(is_free);
     let bootstrap = flag("bootstrap-server=").visible_aliases(aliases.collect::<Vec<_>>());
-    let config = no_effect("command-config=").filter(|_| is_free(&"command-config"));
-    let common: Vec<Arg> = [bootstrap, flag("zookeeper=")].into_iter().chain(config).collect();
+    let mut others = not_modelled(tool.get_name());
+    others.retain(|other| args_of(&tool).all(|arg| arg.get_long() != other.get_long()));
+    let common: Vec<Arg> = [bootstrap, flag("zookeeper=")].into_iter().chain(others).collect();
     let with_numbers = |arg: Arg| {
         let has_value = arg.get_action().takes_values();
         arg.allow_negative_numbers(has_value)

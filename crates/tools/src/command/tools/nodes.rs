@@ -3,7 +3,6 @@
 use clap::{Args, Subcommand};
 
 use super::admin::one_of;
-use super::{no_effect, refused};
 use crate::command::Context;
 use crate::command::files::SegmentPath;
 use crate::ids::NodeId;
@@ -24,8 +23,6 @@ pub struct LogDirs {
 
 /// `kafka-metadata-quorum`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("human-readable"))]
-#[command(args = refused("dry-run", "run the command, and undo it with `.back`"))]
 pub struct MetadataQuorum {
     /// For add-controller, the properties file of the controller. Its name has the id, as in node-4.properties.
     #[arg(long, global = true)]
@@ -97,8 +94,6 @@ fn feature_verb(verb: &str) -> Result<String, String> {
 
 /// `kafka-storage`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("no-initial-controllers add-scram="))]
-#[command(args = refused("release-version= feature=", "--preset selects the release and its features"))]
 pub struct Storage {
     /// The first word that is no flag.
     #[command(subcommand)]
@@ -153,14 +148,6 @@ impl Storage {
 
 /// `kafka-dump-log`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-#[command(args = no_effect("deep-iteration max-message-size= key-decoder-class= value-decoder-class="))]
-#[command(args = refused(
-    "verify-index-only index-sanity-check skip-record-metadata max-bytes=",
-    "the whole file is printed without this flag"
-))]
-#[command(args = refused("offsets-decoder", "kafka-consumer-groups --describe prints the offsets"))]
-#[command(args = refused("transaction-log-decoder", "kafka-transactions list prints the transactions"))]
-#[command(args = refused("cluster-metadata-decoder", "`.events` prints the decisions of the controller"))]
 pub struct DumpLog {
     /// Paths such as kafka-1/t-0/00000000000000000000.log.
     #[arg(long, value_delimiter = ',', required = true)]

@@ -39,7 +39,7 @@ pub(super) fn on_brokers(topic_config: &str) -> Option<&'static str> {
 }
 
 /// Returns the topic setting for a broker setting.
-pub(super) fn on_topics(broker_config: &str) -> Option<&'static str> {
+pub fn on_topics(broker_config: &str) -> Option<&'static str> {
     by_broker(broker_config).map(|setting| setting.name)
 }
 

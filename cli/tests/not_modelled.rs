@@ -1,0 +1,129 @@
+//! Tests the gate for what is not modelled: each reader names it in the first line of the answer, and in the JSON.
+
+use serde_json::{Value, json};
+
+use crate::folder::{Folder, root};
+
+const FIRST: &str = "Not modelled, and able to change this answer: ";
+const TIERS: &str = "local.retention.ms=60000, remote.storage.enable=true (tiered storage)";
+
+fn folder() -> Folder {
+    let folder = Folder::new();
+    folder.write("tiered.txt", include_str!("operators/tiered.txt"));
+    folder.write("tiered.sh", include_str!("operators/tiered.sh"));
+    folder.write("b.properties", include_str!("operators/migration/broker-1.properties"));
+    folder.write(
+        "c.properties",
+        include_str!("operators/migration/controller.properties"),
+    );
+    folder
+}
+
+/// Returns the gaps in the first line of an answer.
+#[track_caller]
+fn gaps(folder: &Folder, line: &str) -> Option<String> {
+    let ran = folder.line(line);
+    assert_eq!(ran.code, 0, "sim {line}: {}{}", ran.stdout, ran.stderr);
+    let first = ran.stdout.lines().next()?.trim_start_matches("# ");
+    first.strip_prefix(FIRST).map(str::to_owned)
+}
+
+#[test]
+fn a_pasted_table_with_tiers_is_named_first_by_each_adviser() {
+    let folder = folder();
+    for verb in [
+        "audit --max-faults 1",
+        "plan restart",
+        "plan recover",
+        "run",
+        "new scenario t --from",
+    ] {
+        assert_eq!(
+            gaps(&folder, &format!("{verb} tiered.txt")).as_deref(),
+            Some(TIERS),
+            "{verb}"
+        );
+    }
+    assert_eq!(
+        gaps(&folder, "run t.ron").as_deref(),
+        Some(TIERS),
+        "the scenario keeps them"
+    );
+    let answer: Value = serde_json::from_str(&folder.line("plan restart tiered.txt --format json").stdout).unwrap();
+    let expected = json!({ "name": "remote.storage.enable=true", "reason": "tiered storage" });
+    assert_eq!(answer["not_modelled"][1], expected);
+}
+
+#[test]
+fn a_topic_with_tiers_is_refused_as_not_modelled() {
+    let ran = folder().line("run tiered.sh");
+    assert_eq!(ran.code, 1);
+    let refusal = "`remote.storage.enable` is a Kafka setting that is not modelled";
+    assert!(ran.stdout.contains(refusal), "{}", ran.stdout);
+}
+
+#[test]
+fn a_migration_and_its_controller_are_named_first() {
+    let expected = "a controller beside ZooKeeper in c.properties, zookeeper.metadata.migration.enable=true \
+                    (the migration from ZooKeeper to KRaft)";
+    let found = gaps(&folder(), "new scenario m --from b.properties --from c.properties");
+    assert_eq!(found.as_deref(), Some(expected));
+}
+
+#[test]
+fn an_unlisted_setting_is_named_without_its_value_and_a_harmless_one_is_not() {
+    let folder = Folder::new();
+    let script = "docker run -e KAFKA_NODE_ID=1 -e KAFKA_PROCESS_ROLES=broker,controller -e KAFKA_NUM_IO_THREADS=2 \
+                  -e KAFKA_PLUGIN_PASSWORD=secret apache/kafka:4.1.0\n\
+                  kafka-topics.sh --create --topic t --config flush.ms=10\n";
+    folder.write("start.sh", script);
+    let expected = "flush.ms=10 (a flush by time); plugin.password (unknown to sim)";
+    assert_eq!(
+        gaps(&folder, "new scenario s --from start.sh").as_deref(),
+        Some(expected)
+    );
+    assert!(!folder.read("s.ron").contains("secret"));
+}
+
+#[test]
+fn set_follows_the_table() {
+    let folder = Folder::new();
+    let with = |setting: &str| gaps(&folder, &format!("run tour --until 1s --set {setting}"));
+    assert_eq!(with("num.io.threads=2"), None);
+    assert_eq!(with("remote.storage.enable=false"), None);
+    let expected = "controlled.shutdown.enable=false (other rules of the controlled shutdown)";
+    assert_eq!(with("controlled.shutdown.enable=false").as_deref(), Some(expected));
+    for setting in ["zookeeper.metadata.migration.enable=true", "vendor.feature=on"] {
+        let ran = folder.line(&format!("run tour --set {setting}"));
+        assert!(ran.code != 0 && ran.stderr.contains("not modelled"), "{}", ran.stderr);
+    }
+}
+
+#[test]
+fn commands_of_a_file_are_named_in_its_first_line() {
+    let folder = Folder::new();
+    let notes = "kafka-topics --create --topic t --force\n\
+                 kafka-configs --alter --topic t --add-config local.retention.ms=5\n\
+                 kafka-configs --alter --broker 1 --add-config log.retention.ms=5\n\
+                 echo a | kafka-console-producer --topic t --compression-codec lz4\n";
+    folder.write("notes.sh", notes);
+    let expected = "a default for topics on one broker (all brokers share their defaults for topics); \
+                    kafka-console-producer --compression-codec (the size of compressed batches); \
+                    local.retention.ms=5 (tiered storage)";
+    assert_eq!(gaps(&folder, "run notes.sh").as_deref(), Some(expected));
+}
+
+#[test]
+fn the_manual_has_the_current_table() {
+    let path = root().join("docs/not-modelled.md");
+    let page = std::fs::read_to_string(&path).unwrap();
+    let (introduction, _) = page.split_once("## ").expect("the page has sections");
+    let current = format!("{introduction}{}", sim_tools::coverage::markdown());
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
+        return std::fs::write(path, current).unwrap();
+    }
+    assert!(
+        page == current,
+        "docs/not-modelled.md is outdated. UPDATE_EXPECT=1 writes it"
+    );
+}

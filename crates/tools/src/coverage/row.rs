@@ -1,0 +1,80 @@
+//! A row of the table: some names, and what the simulator does with them.
+
+/// The kind of thing that a name belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Owner {
+    /// A setting of a topic.
+    Topic,
+    /// A setting of a broker or a controller. A default for topics has the row of its topic setting.
+    Broker,
+    /// A property of a producer.
+    Producer,
+    /// A property of a consumer.
+    Consumer,
+    /// A flag of one of Kafka's tools, behind the name of the tool.
+    Flag,
+    /// A file, or a part of one.
+    File,
+}
+
+/// What the simulator does with a name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Class {
+    /// It has the effect that it has in Kafka.
+    Modelled,
+    /// The same, but it describes the nodes. A scenario has fields for it instead of `settings`.
+    Structure,
+    /// It is not modelled, and cannot change an answer.
+    Harmless,
+    /// It is not modelled, and can change an answer. The answer names it first.
+    Warned,
+    /// The same, but scenarios and commands refuse it, as they did in each release. Files of a real cluster can still have it.
+    Refused,
+}
+
+/// Names with the same class and the same reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub owner: Owner,
+    pub class: Class,
+    /// Why the names are harmless, or what the model lacks. For a refused flag: the way that works.
+    pub reason: &'static str,
+    /// A setting that ends in `*` is a prefix, and `name!=a|b` is harmless with the values `a` and `b`.
+    ///
+    /// A flag that ends in `=` has a value, and `=?` an optional one. The tool `*` stands for all tools.
+    pub names: &'static [&'static str],
+}
+
+impl Row {
+    /// Returns the harmless values of a name, separated by `|`. Returns `None` if the row does not have the name.
+    pub(super) fn harmless_values(&self, name: &str) -> Option<&'static str> {
+        self.names.iter().find_map(|entry| {
+            let (pattern, values) = entry.split_once("!=").unwrap_or((entry, ""));
+            let pattern = pattern.trim_end_matches(['=', '?']);
+            let fits = match (pattern.strip_prefix('*'), pattern.strip_suffix('*')) {
+                (Some(end), _) => name.ends_with(end),
+                (_, Some(start)) => name.starts_with(start),
+                (None, None) => name == pattern,
+            };
+            fits.then_some(values)
+        })
+    }
+
+    /// Returns true if the row has exactly this name, with or without harmless values.
+    pub(super) const fn spells(&self, name: &str) -> bool {
+        let (name, mut at) = (name.as_bytes(), 0);
+        while at < self.names.len() {
+            let entry = self.names[at].as_bytes();
+            let ends_there = entry.len() == name.len() || entry.len() > name.len() && entry[name.len()] == b'!';
+            let mut equal = 0;
+            while ends_there && equal < name.len() && entry[equal] == name[equal] {
+                equal += 1;
+            }
+            if ends_there && equal == name.len() {
+                return true;
+            }
+            at += 1;
+        }
+        false
+    }
+}
