@@ -69,8 +69,19 @@ fn a_throttled_reassignment_is_in_progress_until_it_has_copied_its_bytes() {
 fn small_fetches_follow_the_rate_and_large_ones_are_limited_by_the_windows() {
     assert_within(seconds_of_move(50_000, "--set replica.fetch.max.bytes=50000"), 36..46);
     // The quota drops the first of two fetches of 1 MiB after its 11 windows.
-    assert_eq!(seconds_of_move(10_000, ""), 11);
-    assert_eq!(seconds_of_move(10_000, "--set replication.quota.window.num=30"), 30);
+    assert_within(seconds_of_move(10_000, ""), 11..13);
+    assert_within(seconds_of_move(10_000, "--set replication.quota.window.num=30"), 30..32);
+}
+
+/// Kafka 4.4.0 took 33.2 s for this move, although its 4 MB need 40.5 s at this rate.
+#[test]
+fn a_move_takes_as_long_as_on_real_kafka() {
+    let notes = throttled_move(100_000)
+        .replace("2000", "4000")
+        .replace("1:2", "1")
+        .replace("[1,3]", "[3]");
+    let output = run("n.sh", &format!("{notes}.settle\n"), "");
+    assert!(output.contains("caught up with big-0 after 33.1 s"), "{output}");
 }
 
 #[test]
@@ -95,7 +106,7 @@ const RESTART: &str = r#"(
 
 #[test]
 fn a_throttle_delays_a_replica_outside_the_isr_and_none_inside() {
-    assert_within(time_of(RESTART, "", "broker 2 has caught up"), 20_000..50_000);
+    assert_within(time_of(RESTART, "", "broker 2 has caught up"), 40_000..55_000);
     let in_sync = RESTART.replace(
         r#"Stop(broker: 2, how: Clean), Wait("5s"), Start(broker: 2)"#,
         r#"Wait("1s")"#,

@@ -94,16 +94,16 @@ pub(crate) struct Fetchers {
     moved: BTreeSet<Place>,
     /// The followers outside the ISR that copy under a throttle, with the time of their first fetch and whether one had to wait.
     copies: BTreeMap<Place, (Instant, bool)>,
-    /// The latest time at which a throttled fetch is checked again.
-    held_until: Option<Instant>,
+    /// The time by which each throttled fetch was checked again, and its successor has arrived.
+    busy_until: Option<Instant>,
     /// The time up to which throttled fetches wait for further partitions of a reassignment.
     gathers_until: Instant,
 }
 
 impl Fetchers {
-    /// Returns true while a throttle holds a fetch back.
+    /// Returns true while a throttle holds a fetch back, and between two such fetches.
     pub(crate) fn is_throttling(&self, now: Instant) -> bool {
-        self.held_until.is_some_and(|until| now <= until)
+        self.busy_until.is_some_and(|until| now <= until)
     }
 
     /// Returns true if the action belongs to a copy under a throttle.
@@ -174,7 +174,7 @@ impl Fetchers {
             return Admission::Now;
         }
         if let Some(wait) = self.wait_for_quotas(timed, sizes, route, fetch.from, quotas) {
-            self.held_until = self.held_until.max(Some(now + wait));
+            self.busy_until = self.busy_until.max(Some(now + wait + checker::settling::window(timed)));
             return Admission::After(wait);
         }
         let request = self.request(route, now);
