@@ -8,7 +8,7 @@ const LAYERS: &[&[&str]] = &[
     &["crates/search", "crates/http", "crates/judge"],
     &["models", "crates/text", "crates/specs"],
     &["checker", "crates/tools"],
-    &["crates/formats", "crates/explorer", "crates/stream"],
+    &["crates/formats", "crates/explorer", "crates/stream", "crates/fetches"],
     &["crates/cluster"],
     &["crates/advisor", "crates/diagnosis"],
     &["crates/conform", "crates/args"],

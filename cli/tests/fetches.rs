@@ -33,7 +33,7 @@ fn assert_within(value: u64, range: Range<u64>) {
     assert!(range.contains(&value), "{value} is not in {range:?}");
 }
 
-/// Returns commands that write about 2 MB to a topic on brokers 1 and 2, and then move it from 2 to 3 under a throttle.
+/// Returns commands that write about 2 MB to a topic, and then move one of its replicas under a throttle.
 fn throttled_move(rate: u32) -> String {
     let value = "x".repeat(1_000);
     format!(

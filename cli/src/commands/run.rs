@@ -58,23 +58,7 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         "{}, rules {}, seed {}",
         scenario.name, scenario.preset, args.seed
     ));
-    let options = Options { seed: args.seed, until };
-    let after_violation = match args.stop_at_violation {
-        true => AfterViolation::Stop,
-        false => AfterViolation::GoOn,
-    };
-    let played = match (args.watch, call.out.format) {
-        (true, Format::Human) => {
-            let out = &mut *call.out;
-            out.name_gaps("");
-            let mut print = |step: &sim_cluster::play::Watched| {
-                writeln!(out, "{:>5}  {:>8}  {}", step.step, seconds(step.time), step.what);
-            };
-            play_and(after_violation, &scenario, &options, Some(&mut print))
-        }
-        _ => play_and(after_violation, &scenario, &options, None),
-    };
-    let played = played.map_err(|problem| input::with_position(*problem, &args.scenario))?;
+    let played = play(call.out, args, &scenario, until)?;
     call.out.gaps.extend(played.gaps.iter().cloned());
     let show = Show(args.show.iter().map(|table| shown(*table)).collect());
     let differences = stored.map(|stored| differences(&stored, &played.tables(&show), &Stored::ALL));
@@ -103,6 +87,26 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
             .hint(format_args!("  see it      sim replay {} --diff", quoted(file)));
     }
     Ok(exit)
+}
+
+/// Plays the scenario. With `--watch`, prints each step.
+fn play(out: &mut Output, args: &Run, scenario: &Scenario, until: Until) -> Result<Played, CallError> {
+    let options = Options { seed: args.seed, until };
+    let after_violation = match args.stop_at_violation {
+        true => AfterViolation::Stop,
+        false => AfterViolation::GoOn,
+    };
+    let played = match (args.watch, out.format) {
+        (true, Format::Human) => {
+            out.name_gaps("");
+            let mut print = |step: &sim_cluster::play::Watched| {
+                writeln!(out, "{:>5}  {:>8}  {}", step.step, seconds(step.time), step.what);
+            };
+            play_and(after_violation, scenario, &options, Some(&mut print))
+        }
+        _ => play_and(after_violation, scenario, &options, None),
+    };
+    played.map_err(|problem| input::with_position(*problem, &args.scenario))
 }
 
 /// Reads the table of `--expect-file`.

@@ -4,6 +4,7 @@ use checker::losses::Acknowledged;
 use models::Kafka;
 use models::terms::ids::{BrokerId, ClientId, RecordId};
 use sim_core::{Action, Instant, Offer, Span, Timed};
+use sim_fetches::Admission;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
@@ -14,17 +15,6 @@ use crate::execution::NotModelled;
 
 /// The reason why the cluster of a script refuses an extension.
 pub(crate) const CANNOT_GROW: &str = "this cluster has only the topics, partitions and clients that its events name";
-
-/// The decision about an action that is due, from data that the world does not have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Admission {
-    /// The action happens.
-    Now,
-    /// The action happens, and its handler gets this value if it asks for it by this name.
-    With(&'static str, u32),
-    /// The action is postponed.
-    After(Span),
-}
 
 /// Decides about each action that is due.
 pub type Admit<'a, 'c> = dyn FnMut(&Timed<'c, Kafka>, &Action<Kafka>) -> Admission + 'a;

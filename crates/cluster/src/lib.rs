@@ -18,7 +18,6 @@
 //! | `processes` | starts and stops processes, cuts and slows links |
 //! | `driver` | the handle to the event loop, for the parts that wait |
 //! | `coordinators` | the coordinators on the leaders of the internal topics, and the requests to them |
-//! | `fetches` | the bytes of followers' fetches, and replication throttles |
 //! | `files` | the files of the logs, with retention and compaction |
 //! | `quiescence` | detects a settled cluster, and skips periodic work that changes nothing |
 //! | [`external`] | the relay for clients outside the simulation |
@@ -43,7 +42,6 @@ mod exchanges;
 mod execution;
 pub mod external;
 mod external_batch;
-mod fetches;
 mod files;
 mod growth;
 mod guide;
@@ -84,7 +82,7 @@ pub use agenda::ToolRequest;
 pub use clients::SentRecords;
 pub use driver::Goal;
 pub use execution::Origin;
-pub use guide::{Admission, Admit, Choices, Observer};
+pub use guide::{Admit, Choices, Observer};
 pub use operator::{CALL_TIMEOUT, SettingsWait, Timeouts};
 pub use processes::{events_of, link_end};
 pub use replies::{Reply, Ticket};

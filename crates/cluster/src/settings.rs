@@ -7,8 +7,10 @@ use models::coordinator::{group, txn};
 use models::replication::segments::{BATCH_BYTES, Intervals, LogSettings, record_bytes};
 use models::rules::Switch;
 use models::rules::coordination::{OffsetExpiry, Rules};
+use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Span;
+use sim_fetches::Sizes;
 use sim_formats::build::{NEVER, with_switches};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::KafkaRelease;
@@ -259,6 +261,16 @@ impl ClusterSettings {
 
     pub(crate) fn log_task_intervals(&self) -> Intervals {
         Intervals::read(|name| self.configs().of_file(name))
+    }
+
+    /// Returns the data from which the bytes of fetches and their limits follow.
+    pub(crate) fn sizes<'s>(&'s self, batch_bytes: &'s dyn Fn(&Batch) -> u64) -> Sizes<'s> {
+        Sizes {
+            configs: &self.configs,
+            version: self.version,
+            limits_all: !self.has_external_clients,
+            batch_bytes,
+        }
     }
 
     /// Returns `max.message.bytes` of a topic.

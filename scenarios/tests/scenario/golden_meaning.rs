@@ -351,12 +351,12 @@ fn settings_of_topics_and_brokers() {
     );
     check_sample(
         "\"flush.messages\": 1",
-        "\"flush.messages\": 1, \"log.flush.interval.messages\": 2",
+        "\"flush.messages\": 1, \"log.flush.interval.messages\": 1",
         expect![[r#"
             error[scenario]: `log.flush.interval.messages` and `flush.messages` are the same setting
              --> lab.ron:48:111
                |
-            48 | ...flush.messages": 1, "log.flush.interval.messages": 2},
+            48 | ...flush.messages": 1, "log.flush.interval.messages": 1},
                |                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
         "#]],
     );

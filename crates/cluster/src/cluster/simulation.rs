@@ -3,8 +3,10 @@
 //! The coordinators follow each step too. They are outside, because they also perform steps while they change their own state.
 
 use models::Kafka;
+use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Span};
+use sim_fetches::Fetchers;
 use sim_stream::{Clock, Recorder as StreamRecorder};
 
 use crate::agenda::{Agenda, Task};
@@ -12,7 +14,6 @@ use crate::clients::Producers;
 use crate::context::{Context, Core};
 use crate::coordinators::{CoordinatorContext, Coordinators};
 use crate::external::Relay;
-use crate::fetches::{Fetchers, Sizes};
 use crate::files::Files;
 use crate::guide::{Choices, Observer};
 use crate::operator::Operator;
@@ -70,7 +71,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             records,
             ..
         } = &mut self.core;
-        let (fetchers, sizes) = (&mut self.fetchers, Sizes { settings, records });
+        let batch_bytes = |batch: &Batch| records.batch_bytes(batch);
+        let (fetchers, sizes) = (&mut self.fetchers, settings.sizes(&batch_bytes));
         let action = match has_sizes {
             true => {
                 (self.guide).advance_admitted(timed, limit, &mut |timed, action| fetchers.admit(timed, sizes, action))
@@ -115,13 +117,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         self.relay.on_step(self.core.world(), action);
         self.producers.on_step(&mut self.core, &mut self.replies);
         self.guide.on_step(&self.core.timed, action);
-        for sentence in self.fetchers.on_step(&self.core, &mut self.files, action) {
-            // A shell shows notes below its commands, and a play shows its journal.
-            match self.guide.setup() {
-                Some(_) => self.core.notes.note(&sentence),
-                None => self.note(sentence),
-            }
-        }
+        self.follow_fetches(action);
         self.schedule_queued_batches();
         // The recorders come last, because they read the other parts.
         if let Some(mut recorder) = self.recorder.take() {
@@ -132,6 +128,21 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             let (timed, name) = (&self.core.timed, |record| record_name(self, record));
             stream.record(&timed.world, &timed.scratch, action, Some(self.clock()), &name);
             self.stream = Some(stream);
+        }
+    }
+
+    /// Lets the fetchers follow the last action, and reports the throttled copies that it has completed.
+    fn follow_fetches(&mut self, action: &Action<Kafka>) {
+        let (core, files) = (&self.core, &mut self.files);
+        let batch_bytes = |batch: &Batch| core.records.batch_bytes(batch);
+        let mut read = |place, from, limit| files.manager(core).response_bytes(place, from, limit);
+        let sizes = core.settings.sizes(&batch_bytes);
+        for sentence in self.fetchers.on_step(&core.timed, sizes, &mut read, action) {
+            // A shell shows notes below its commands, and a play shows its journal.
+            match self.guide.setup() {
+                Some(_) => self.core.notes.note(&sentence),
+                None => self.note(sentence),
+            }
         }
     }
 

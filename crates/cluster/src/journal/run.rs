@@ -13,6 +13,7 @@ use models::world::clock;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Chooser, Instant, Offer, Purpose, Scratch, Seeded, Shared, Span, Stream, Timed};
+use sim_fetches::Admission;
 use sim_formats::build::{ClusterSetup, NEVER};
 use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
 use sim_formats::scenario::event::Event;
@@ -29,7 +30,7 @@ use super::sessions::SessionOrder;
 use super::stalls::Stalls;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
-use crate::guide::{Admission, Admit, Choices, Observer};
+use crate::guide::{Admit, Choices, Observer};
 
 /// Makes the choices of a run.
 #[derive(Clone)]

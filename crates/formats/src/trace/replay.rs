@@ -229,15 +229,12 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                 Command::Restore(_) => false,
             };
             let to_replica = matches!(node, Node::Broker(_)) && !command.is_for_controller();
-            let at = if *node == Node::Controller {
-                config.keeper()
-            } else {
-                *node
+            let at = match node {
+                Node::Controller => config.keeper(),
+                other => *other,
             };
-            (
-                at,
-                fits && (to_replica || !matches!(node, Node::Broker(_) | Node::ZooKeeper)),
-            )
+            let takes_commands = to_replica || !matches!(node, Node::Broker(_) | Node::ZooKeeper);
+            (at, fits && takes_commands)
         }
         Action::Environment(
             Event::StartController(id)

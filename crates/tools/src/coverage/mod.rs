@@ -39,7 +39,7 @@ const NAMES_MAX: usize = 5;
 pub struct Gap {
     /// A setting with its value, a flag, or a part of a file. An unknown setting has no value here, because that may be a password.
     pub name: String,
-    /// What the model lacks.
+    /// The mechanism that the model lacks.
     pub reason: String,
 }
 

@@ -17,7 +17,7 @@ pub enum Owner {
     File,
 }
 
-/// What the simulator does with a name.
+/// The treatment of a name by the simulator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Class {
     /// It has the effect that it has in Kafka.

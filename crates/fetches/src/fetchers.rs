@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::fact::Fact;
 use models::message::{Command, Fetch, FetchResult, Lane, Msg};
 use models::replication::Role;
 use models::state::log::Batch;
@@ -17,14 +18,9 @@ use models::terms::supplied;
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Op, Span, Timed};
 
-use super::limits::Side;
+use super::limits::{Side, Sizes};
 use super::rate::Rate;
-use crate::context::Core;
-use crate::files::Files;
-use crate::guide::Admission;
-use crate::records::Records;
-use crate::settings::ClusterSettings;
-use crate::state::{Place, log, next_message, replica};
+use super::slots::{log, next_message, role};
 
 /// The tool moves all partitions with one request, and the model with one command each. Throttled fetches wait so long for the next one.
 const NEXT_COMMAND: Span = Span::from_ms(50);
@@ -32,11 +28,21 @@ const NEXT_COMMAND: Span = Span::from_ms(50);
 /// On a slow link, a backlog above this size is fetched in Kafka's portions.
 const SMALL_BACKLOG: u64 = 16 << 10;
 
-/// The data from which the bytes of a fetch and its limits follow.
-#[derive(Clone, Copy)]
-pub(crate) struct Sizes<'a> {
-    pub(crate) settings: &'a ClusterSettings,
-    pub(crate) records: &'a Records,
+/// A broker, and a partition that it has a replica of.
+type Place = (BrokerId, Partition);
+
+/// Returns the bytes of the whole batches that a replica reads from an offset, up to a limit and to the end of that segment.
+pub type SegmentRead<'r> = dyn FnMut(Place, Offset, u64) -> u64 + 'r;
+
+/// The decision about an action that is due, from data that the world does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Admission {
+    /// The action happens.
+    Now,
+    /// The action happens, and its handler gets this value if it asks for it by this name.
+    With(&'static str, u32),
+    /// The action is postponed.
+    After(Span),
 }
 
 /// The way of one partition from its leader to a follower.
@@ -80,7 +86,7 @@ struct Portion {
 
 /// The replica fetchers and the replication quotas of all brokers.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Fetchers {
+pub struct Fetchers {
     /// The last request of each follower to each leader.
     requests: BTreeMap<(BrokerId, BrokerId), Request>,
     rates: BTreeMap<(BrokerId, Side), Rate>,
@@ -102,18 +108,18 @@ pub(crate) struct Fetchers {
 
 impl Fetchers {
     /// Returns true while a throttle holds a fetch back, and between two such fetches.
-    pub(crate) fn is_throttling(&self, now: Instant) -> bool {
+    pub fn is_throttling(&self, now: Instant) -> bool {
         self.busy_until.is_some_and(|until| now <= until)
     }
 
     /// Returns true if the action belongs to a copy under a throttle.
-    pub(crate) fn is_throttled_copy(&self, action: &Action<Kafka>) -> bool {
+    pub fn is_throttled_copy(&self, action: &Action<Kafka>) -> bool {
         matches!(action, Action::Deliver(Slot::Queue(_, Node::Broker(to), Lane::Fetch(partition)))
             if self.copies.contains_key(&(*to, *partition)))
     }
 
     /// Decides whether an action that is due happens now, and with which value.
-    pub(crate) fn admit(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, action: &Action<Kafka>) -> Admission {
+    pub fn admit(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, action: &Action<Kafka>) -> Admission {
         let Action::Deliver(lane @ Slot::Queue(Node::Broker(from), Node::Broker(to), Lane::Fetch(partition))) = *action
         else {
             return Admission::With(supplied::FENCED_SESSIONS, 1);
@@ -135,7 +141,7 @@ impl Fetchers {
         if let Some(bytes) = self.unrecorded.remove(&follower) {
             let rate = self.rates.entry((route.follower, Side::Follower));
             let rate = rate.or_insert_with(|| Rate::new(now));
-            rate.record(sizes.settings.quota_windows(), bytes, now);
+            rate.record(sizes.quota_windows(), bytes, now);
         }
         match result {
             FetchResult::Records { .. } if self.oversized.remove(&follower) => {
@@ -159,18 +165,14 @@ impl Fetchers {
         let (world, now) = (&timed.world, timed.now());
         let config = world.config();
         let backlog = backlog(world, route, fetch);
-        let throttle = |side| {
-            sizes
-                .settings
-                .throttle(config, side, route.broker(side), route.partition)
-        };
+        let throttle = |side| sizes.throttle(config, side, route.broker(side), route.partition);
         if backlog.is_empty() {
             self.high_watermarks.remove(&route.place(Side::Follower));
             return Admission::Now;
         }
         let quotas = [Side::Follower, Side::Leader].map(|side| Some((side, throttle(side)?)));
         let is_throttled = quotas.iter().any(Option::is_some);
-        if !is_throttled && (backlog.len() == 1 || sizes.settings.has_external_clients()) {
+        if !is_throttled && (backlog.len() == 1 || !sizes.limits_all) {
             return Admission::Now;
         }
         if let Some(wait) = self.wait_for_quotas(timed, sizes, route, fetch.from, quotas) {
@@ -178,22 +180,22 @@ impl Fetchers {
             return Admission::After(wait);
         }
         let request = self.request(route, now);
-        let room = sizes.settings.response_fetch_bytes().saturating_sub(request.bytes);
-        let limit = sizes.settings.partition_fetch_bytes().min(room);
+        let room = sizes.response_fetch_bytes().saturating_sub(request.bytes);
+        let limit = sizes.partition_fetch_bytes().min(room);
         // Only the first partition of a response gets a batch above the limit (KIP-74). The others lead the next request.
-        if request.bytes > 0 && sizes.records.batch_bytes(&backlog[0]) > room {
+        if request.bytes > 0 && (sizes.batch_bytes)(&backlog[0]) > room {
             let one_way = Span::from_us(config.times.latency.base_us.into()) + link_delay;
             return Admission::After(one_way * 2);
         }
         // Differs from Kafka: where a round trip costs next to nothing, a response has at most `fetch_batches` batches.
         let usual = backlog.len().min(config.fetch_batches.into());
-        let is_slow = link_delay > Span::ZERO && portion(sizes.records, backlog, SMALL_BACKLOG).batches < backlog.len();
+        let is_slow = link_delay > Span::ZERO && portion(sizes, backlog, SMALL_BACKLOG).batches < backlog.len();
         let offered = if is_throttled || is_slow {
             backlog
         } else {
             &backlog[..usual]
         };
-        let portion = portion(sizes.records, offered, limit);
+        let portion = portion(sizes, offered, limit);
         request.bytes += portion.bytes;
         for (side, _) in quotas.into_iter().flatten() {
             self.charge(timed, sizes, route, side, portion.bytes);
@@ -272,7 +274,7 @@ impl Fetchers {
         if let Some(known) = self.request(route, now).exceeded.get(&side) {
             return *known;
         }
-        let windows = sizes.settings.quota_windows();
+        let windows = sizes.quota_windows();
         let rate = self.rate(timed, sizes, route, side);
         let is_exceeded = rate.exceeds(windows, bound, now);
         if side == Side::Leader {
@@ -283,9 +285,9 @@ impl Fetchers {
         is_exceeded
     }
 
-    /// Returns the measurement of a broker. That of a leader has run before the throttle, with the empty responses to its followers.
+    /// Returns the measurement of a broker. A leader has measured since before the throttle, with the empty responses to its followers.
     fn rate(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, route: Route, side: Side) -> &mut Rate {
-        let (now, windows) = (timed.now(), sizes.settings.quota_windows());
+        let (now, windows) = (timed.now(), sizes.quota_windows());
         self.rates.entry((route.broker(side), side)).or_insert_with(|| {
             if side == Side::Follower || !has_follower_in_sync(&timed.world, route.leader) {
                 return Rate::new(now);
@@ -304,7 +306,7 @@ impl Fetchers {
     fn charge(&mut self, timed: &Timed<'_, Kafka>, sizes: Sizes<'_>, route: Route, side: Side, bytes: u64) {
         match side {
             Side::Leader => {
-                let windows = sizes.settings.quota_windows();
+                let windows = sizes.quota_windows();
                 self.rate(timed, sizes, route, side).record(windows, bytes, timed.now());
             }
             Side::Follower => {
@@ -316,9 +318,15 @@ impl Fetchers {
     }
 
     /// Follows the last action. Returns a sentence for each copy that a throttle has delayed, and that is now complete.
-    pub(crate) fn on_step(&mut self, core: &Core<'_>, files: &mut Files, action: &Action<Kafka>) -> Vec<String> {
+    pub fn on_step(
+        &mut self,
+        timed: &Timed<'_, Kafka>,
+        sizes: Sizes<'_>,
+        read: &mut SegmentRead<'_>,
+        action: &Action<Kafka>,
+    ) -> Vec<String> {
         match action {
-            Action::Command(_, Command::Reassign(..)) => self.gathers_until = core.now() + NEXT_COMMAND,
+            Action::Command(_, Command::Reassign(..)) => self.gathers_until = timed.now() + NEXT_COMMAND,
             Action::Command(Node::Broker(id), Command::MoveLog(partition)) => {
                 self.moved.insert((*id, *partition));
             }
@@ -330,7 +338,13 @@ impl Fetchers {
             _ => {}
         }
         let mut sentences = Vec::new();
-        for (slot, op) in &core.timed.scratch.ops {
+        for (slot, op) in &timed.scratch.ops {
+            if let Op::Record(Node::Broker(id), Fact::Dropped(partition)) = op {
+                let place = (*id, *partition);
+                self.copies.remove(&place);
+                self.high_watermarks.remove(&place);
+                self.moved.remove(&place);
+            }
             let (Slot::Queue(Node::Broker(leader), Node::Broker(follower), _), Op::Push(Msg::Fetched(fetched))) =
                 (*slot, op)
             else {
@@ -342,10 +356,10 @@ impl Fetchers {
                 partition: fetched.partition,
             };
             if let Some(rate) = self.rates.get_mut(&(leader, Side::Leader)) {
-                rate.record(core.settings.quota_windows(), 0, core.now());
+                rate.record(sizes.quota_windows(), 0, timed.now());
             }
             let has_records = matches!(&fetched.result, FetchResult::Records { batches, .. } if !batches.is_empty());
-            match has_records && exceeds_segment(core, files, route, fetched.from) {
+            match has_records && exceeds_segment(timed, sizes, read, route, fetched.from) {
                 true => self.oversized.insert(route.place(Side::Follower)),
                 false => self.oversized.remove(&route.place(Side::Follower)),
             };
@@ -353,22 +367,22 @@ impl Fetchers {
         if let Action::Deliver(Slot::Queue(Node::Broker(follower), Node::Broker(leader), Lane::Fetch(partition))) =
             *action
         {
-            sentences.extend(self.end_copy(core, leader, (follower, partition)));
+            sentences.extend(self.end_copy(timed, leader, (follower, partition)));
         }
         sentences
     }
 
     /// Ends the copy of a follower that its leader has just proposed for the ISR, and describes it if it had to wait.
-    fn end_copy(&mut self, core: &Core<'_>, leader: BrokerId, place: Place) -> Option<String> {
+    fn end_copy(&mut self, timed: &Timed<'_, Kafka>, leader: BrokerId, place: Place) -> Option<String> {
         let (since, has_waited) = *self.copies.get(&place)?;
         let (follower, partition) = place;
-        let role = &replica(core.world(), leader, partition).role;
+        let (role, _) = role(&timed.world, leader, partition);
         if !matches!(role, Role::Leader(leading) if leading.maximal_isr().contains(&follower)) {
             return None;
         }
         self.copies.remove(&place);
-        let tenths = (core.now().saturating_since(since).as_us() + 50_000) / 100_000;
-        let name = core.world().config().partition_name(partition);
+        let tenths = (timed.now().saturating_since(since).as_us() + 50_000) / 100_000;
+        let name = timed.world.config().partition_name(partition);
         let time = format!("{}.{} s", tenths / 10, tenths % 10);
         has_waited.then(|| format!("broker {follower} has caught up with {name} after {time} under a throttle"))
     }
@@ -376,10 +390,10 @@ impl Fetchers {
 
 /// Returns the batches that a leader has for a fetch. Returns none if it rejects the fetch for its role, its epoch or its offset.
 fn backlog<'w>(world: &'w World<'_>, route: Route, fetch: &Fetch) -> &'w [Batch] {
-    let own = replica(world, route.leader, route.partition);
+    let (role, own_epoch) = role(world, route.leader, route.partition);
     let log = log(world, route.leader, route.partition);
-    let is_replica = matches!(&own.role, Role::Leader(leading) if leading.peer(route.follower).is_some());
-    let is_current = fetch.epoch.is_none_or(|epoch| epoch == own.leader_epoch);
+    let is_replica = matches!(role, Role::Leader(leading) if leading.peer(route.follower).is_some());
+    let is_current = fetch.epoch.is_none_or(|epoch| epoch == own_epoch);
     match is_replica && is_current && fetch.from >= log.start() {
         true => log.read_from(fetch.from),
         false => &[],
@@ -387,10 +401,10 @@ fn backlog<'w>(world: &'w World<'_>, route: Route, fetch: &Fetch) -> &'w [Batch]
 }
 
 /// Returns the first batches that fit into a limit of bytes, and at least one.
-fn portion(records: &Records, batches: &[Batch], limit: u64) -> Portion {
+fn portion(sizes: Sizes<'_>, batches: &[Batch], limit: u64) -> Portion {
     let mut taken = Portion { batches: 0, bytes: 0 };
     for batch in batches {
-        let bytes = taken.bytes + records.batch_bytes(batch);
+        let bytes = taken.bytes + (sizes.batch_bytes)(batch);
         if taken.batches > 0 && bytes > limit {
             taken.bytes = taken.bytes.max(limit);
             break;
@@ -404,7 +418,7 @@ fn portion(records: &Records, batches: &[Batch], limit: u64) -> Portion {
 }
 
 fn is_in_isr(world: &World<'_>, route: Route) -> bool {
-    let role = &replica(world, route.leader, route.partition).role;
+    let (role, _) = role(world, route.leader, route.partition);
     matches!(role, Role::Leader(leading) if leading.isr.contains(&route.follower))
 }
 
@@ -416,28 +430,28 @@ fn has_partition_in_sync(world: &World<'_>, route: Route) -> bool {
 
 /// Returns true if a broker leads any partition with a follower in its ISR.
 fn has_follower_in_sync(world: &World<'_>, id: BrokerId) -> bool {
-    let mut roles = world
-        .config()
-        .hosted(id)
-        .map(|partition| &replica(world, id, partition).role);
+    let mut roles = world.config().hosted(id).map(|partition| role(world, id, partition).0);
     roles.any(|role| matches!(role, Role::Leader(leading) if leading.isr.len() > 1))
 }
 
 /// Returns true if Kafka's response from this offset has more bytes than `segment.bytes`. A response ends with the leader's
 /// segment, so this needs a segment from before the setting was lowered.
-fn exceeds_segment(core: &Core<'_>, files: &mut Files, route: Route, from: Offset) -> bool {
-    let topic = &core.world().config().topic_of(route.partition).name;
-    let given = core.settings.configs().effective(topic, "segment.bytes");
+fn exceeds_segment(
+    timed: &Timed<'_, Kafka>,
+    sizes: Sizes<'_>,
+    read: &mut SegmentRead<'_>,
+    route: Route,
+    from: Offset,
+) -> bool {
+    let topic = &timed.world.config().topic_of(route.partition).name;
+    let given = sizes.configs.effective(topic, "segment.bytes");
     let Some(segment_bytes) = given.and_then(|bytes| bytes.parse::<u64>().ok()) else {
         return false;
     };
-    let backlog = log(core.world(), route.leader, route.partition).read_from(from);
-    if portion(&core.records, backlog, segment_bytes.saturating_add(1)).bytes <= segment_bytes {
+    let backlog = log(&timed.world, route.leader, route.partition).read_from(from);
+    if portion(sizes, backlog, segment_bytes.saturating_add(1)).bytes <= segment_bytes {
         return false;
     }
-    let limit = core.settings.partition_fetch_bytes();
-    files
-        .manager(core)
-        .response_bytes(route.place(Side::Leader), from, limit)
-        > segment_bytes
+    let limit = sizes.partition_fetch_bytes();
+    read(route.place(Side::Leader), from, limit) > segment_bytes
 }

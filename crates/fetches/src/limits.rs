@@ -1,12 +1,25 @@
 //! The settings that limit the fetches of followers.
 
 use models::config::Config;
+use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Span;
-use sim_tools::tools::configs::Entity;
+use sim_tools::tools::configs::{ClusterConfigs, Entity};
 
 use super::rate::Windows;
-use crate::settings::ClusterSettings;
+
+/// The data from which the bytes of a fetch and its limits follow.
+#[derive(Clone, Copy)]
+pub struct Sizes<'a> {
+    /// The settings of topics and brokers.
+    pub configs: &'a ClusterConfigs,
+    /// The major and the minor number of the brokers' release.
+    pub version: (u32, u32),
+    /// Whether a fetch without a throttle is limited by bytes too. Sessions of real clients were recorded without this limit.
+    pub limits_all: bool,
+    /// Returns the size of a batch.
+    pub batch_bytes: &'a dyn Fn(&Batch) -> u64,
+}
 
 /// The end of a fetch at which a broker has a quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,9 +28,9 @@ pub(super) enum Side {
     Follower,
 }
 
-impl ClusterSettings {
+impl Sizes<'_> {
     fn static_number(&self, name: &str, default: u64) -> u64 {
-        let given = self.configs().of_file(name).and_then(|value| value.parse().ok());
+        let given = self.configs.of_file(name).and_then(|value| value.parse().ok());
         given.unwrap_or(default)
     }
 
@@ -36,7 +49,7 @@ impl ClusterSettings {
         Windows {
             count: self.static_number("replication.quota.window.num", 11).max(1),
             length: Span::from_s(seconds.max(1)),
-            keeps_overlap: self.version() >= (3, 8),
+            keeps_overlap: self.version >= (3, 8),
         }
     }
 
@@ -48,10 +61,10 @@ impl ClusterSettings {
             Side::Leader => "leader.replication.throttled.rate",
             Side::Follower => "follower.replication.throttled.rate",
         };
-        let value = |entity| self.configs().of(&entity)?.get(name);
-        let default = || value(Entity::BrokerDefault).filter(|_| self.version() >= (3, 7));
+        let value = |entity| self.configs.of(&entity)?.get(name);
+        let default = || value(Entity::BrokerDefault).filter(|_| self.version >= (3, 7));
         let dynamic = value(Entity::Broker(broker)).or_else(default).map(String::as_str);
-        dynamic.or_else(|| self.configs().of_file(name))?.parse().ok()
+        dynamic.or_else(|| self.configs.of_file(name))?.parse().ok()
     }
 
     /// Returns the quota of a broker if it applies to its replica of this partition.
@@ -61,7 +74,7 @@ impl ClusterSettings {
             Side::Leader => "leader.replication.throttled.replicas",
             Side::Follower => "follower.replication.throttled.replicas",
         };
-        let listed = self.configs().effective(&config.topic_of(partition).name, name)?;
+        let listed = self.configs.effective(&config.topic_of(partition).name, name)?;
         let own = format!("{}:{broker}", config.placed(partition).number);
         let mut entries = listed.trim_matches(['[', ']']).split(',').map(str::trim);
         entries.any(|entry| entry == "*" || entry == own).then_some(rate)

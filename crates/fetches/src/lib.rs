@@ -1,6 +1,6 @@
 //! The bytes of followers' fetches: the size of a response, replication throttles (KIP-73), and responses that exceed a segment.
 //!
-//! The world has no bytes. This part delays the fetches that a quota holds back, and supplies the results that depend on sizes
+//! The world has no bytes. This crate delays the fetches that a quota holds back, and supplies the results that depend on sizes
 //! to the handlers. A trace records both, so its replay needs no sizes.
 //!
 //! | module | job |
@@ -8,9 +8,12 @@
 //! | `fetchers` | decides when a fetch is served, and how many batches it gets |
 //! | `limits` | reads the settings |
 //! | `rate` | measures a rate in Kafka's windows |
+//! | `slots` | reads the world |
 
 mod fetchers;
 mod limits;
 mod rate;
+mod slots;
 
-pub(crate) use fetchers::{Fetchers, Sizes};
+pub use fetchers::{Admission, Fetchers, SegmentRead};
+pub use limits::Sizes;

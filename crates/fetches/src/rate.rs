@@ -66,7 +66,7 @@ impl Rate {
         sample.last = now;
     }
 
-    /// Returns true if the bytes per second since the oldest sample are above the bound. That time counts as at least one window.
+    /// Returns true if the bytes per second since the oldest sample are above the bound. The time counts as at least one window.
     pub(super) fn exceeds(&mut self, windows: Windows, bound: u64, now: Instant) -> bool {
         for sample in &mut self.samples {
             let since = if windows.keeps_overlap {
