@@ -39,7 +39,10 @@ fn a_table_gives_topics_and_the_brokers_that_are_down() {
     let scenario = &imported.scenario;
     assert_eq!(scenario.brokers, [NodeId(1), NodeId(2), NodeId(3)]);
     assert_eq!(scenario.topics[0].config.len(), 1);
-    assert_eq!(imported.without_effect, ["compression.type"]);
+    assert_eq!(
+        Vec::from_iter(imported.scenario.not_modelled.keys()),
+        ["compression.type=zstd"]
+    );
     assert_eq!(scenario.state.down, [NodeId(1)]);
     assert_eq!(scenario.script, []);
 }
