@@ -333,3 +333,26 @@ fn the_lines_of_a_merged_log_go_to_their_writers_in_any_order() {
         );
     }
 }
+
+#[test]
+fn a_setting_that_is_not_modelled_stands_in_the_first_line() {
+    let mut table = files("15", &["describe"]);
+    edit(&mut table, "", |text| {
+        text.replace("Configs: ", "Configs: remote.storage.enable=true,")
+    });
+    let mut log = files("15", &["metadata-dump"]);
+    let unmodelled = r#""name":"remote.storage.enable","value":"true""#;
+    edit(&mut log, "", |text| {
+        text.replace(r#""name":"min.insync.replicas","value":"2""#, unmodelled)
+    });
+    for files in [table, log] {
+        let text = text(&files);
+        assert!(
+            text.lines()
+                .next()
+                .unwrap()
+                .ends_with("remote.storage.enable=true (tiered storage)"),
+            "{text}"
+        );
+    }
+}

@@ -45,6 +45,9 @@ impl Call<'_> {
         obstacle: fn(&Answer) -> Option<&'static str>,
     ) -> CommandResult {
         let autopsy = self.autopsy.take().filter(|_| exit != Exit::Interrupted);
+        self.out
+            .gaps
+            .extend(autopsy.iter().flat_map(|answer| &answer.not_modelled).cloned());
         match autopsy.as_ref().and_then(|answer| Some((obstacle(answer)?, answer))) {
             Some((reason, answer)) => self.answer(&Overruled(report, reason, answer), evidence::exit(answer)),
             None => self.answer(report, exit),

@@ -95,7 +95,10 @@ impl<R: Report> Report for Overruled<'_, R> {
 
     fn text(&self, out: &mut Output) {
         writeln!(out, "This is the answer of `sim autopsy`, because {}.\n", self.1);
-        out.text(self.2.text(LINES_MAX));
+        // The command has named the settings that are not modelled already.
+        let mut answer = self.2.clone();
+        answer.not_modelled.clear();
+        out.text(answer.text(LINES_MAX));
     }
 
     fn json(&self) -> Value {

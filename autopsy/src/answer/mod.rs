@@ -18,8 +18,11 @@ mod trial;
 mod verdict;
 mod words;
 
+use std::collections::BTreeSet;
+
 use models::terms::ids::BrokerId;
 use serde::Serialize;
+use sim_tools::coverage::Gap;
 
 use crate::file_kind::FileKind;
 use crate::history::{History, PartitionEntry};
@@ -52,6 +55,8 @@ pub struct Answer {
     pub unproven: Vec<String>,
     /// Whether the files are only outputs of Kafka's tools, and show all partitions with a leader and all replicas in sync.
     pub is_sound_snapshot: bool,
+    /// The settings of topics that the model lacks, and that can change this answer.
+    pub not_modelled: BTreeSet<Gap>,
     /// The troubles of the cluster as a whole and of its nodes, one sentence each.
     pub cluster: Vec<String>,
     /// Whether the metadata log has begun anew.
@@ -137,6 +142,12 @@ impl Answer {
             },
             unproven: [gaps.present, gaps.past].concat(),
             is_sound_snapshot: is_snapshot && history.control.has_table && found == Verdict::Healthy,
+            not_modelled: history
+                .topics
+                .values()
+                .flat_map(|topic| topic.not_modelled.values())
+                .cloned()
+                .collect(),
             cluster: overview.sentences(history, found),
             has_lost_metadata: overview.removed.trouble.is_some(),
             preset: history.preset(),

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use sim_core::words::plural;
+use sim_tools::coverage;
 
 use super::words::some;
 use super::{Answer, Certainty, Restart, Verdict};
@@ -12,6 +13,7 @@ impl Answer {
     /// Returns the answer as text, with at most `most` lines in each part.
     pub fn text(&self, most: usize) -> String {
         let mut text = String::new();
+        lines(&mut text, "", coverage::first_line(&self.not_modelled).as_slice(), 1);
         lines(&mut text, "", &self.cluster, most);
         lines(&mut text, "", self.doubt().as_slice(), 1);
         lines(&mut text, "", &self.causes(), most);

@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 use models::metadata::PartitionState;
 use models::terms::UncleanElection;
 use models::terms::ids::BrokerId;
+use sim_tools::coverage::{self, Gap, Owner};
 use sim_tools::tools::TopicId;
 
 use crate::evidence::Process;
@@ -125,11 +126,22 @@ pub(crate) struct Topic {
     pub settings: Settings,
     /// The settings in a table of topics. They include those of the configuration files.
     pub shown: Settings,
+    /// Its settings that the model lacks, by their names.
+    pub not_modelled: BTreeMap<String, Gap>,
     /// The last change of its retention after its creation.
     pub retention: Option<RetentionChange>,
     pub partitions: BTreeMap<u32, Partition>,
     /// Whether the snapshot that is being loaded has not named it yet.
     pub is_stale: bool,
+}
+
+impl Topic {
+    /// Hands a setting to the table of what is not modelled. `None` deletes it.
+    pub fn classify(&mut self, name: &str, value: Option<&str>) {
+        self.not_modelled.remove(name);
+        let gap = value.and_then(|value| coverage::gap(Owner::Topic, name, value));
+        self.not_modelled.extend(gap.map(|gap| (name.to_owned(), gap)));
+    }
 }
 
 /// A partition with its topic.

@@ -181,6 +181,7 @@ impl History {
     fn configure(&mut self, topic: &str, name: &str, value: Option<&str>, context: &Context) {
         let topic = self.topic(topic);
         topic.settings.set(name, value);
+        topic.classify(name, value);
         let is_change = context.record.is_some() && topic.created != Some(context.time);
         if let Some(value) = value.filter(|_| is_change && RetentionChange::is_about(name)) {
             topic.retention = Some(RetentionChange {

@@ -116,6 +116,7 @@ fn add_topic(view: &TopicView, shows_elr: bool, running: &BTreeSet<BrokerId>, hi
     topic.shown = Settings::default();
     for config in &view.configs {
         topic.shown.set(&config.name, Some(&config.value));
+        topic.classify(&config.name, Some(&config.value));
     }
     if !is_whole {
         topic.settings = topic.shown.or(topic.settings);
