@@ -128,7 +128,9 @@ impl Case {
             }
         }
         let mut switches = Features::values();
-        switches.retain(|(name, _)| is_readable(case.config.control, name));
+        // Searches never read these, because only a driver with a clock reaches their rules.
+        let of_clocks = ["activation_skips_fenced", "large_follower_append", "moved_epochs"];
+        switches.retain(|(name, _)| is_readable(case.config.control, name) && !of_clocks.contains(name));
         for _ in 0..random.below(4) {
             let (name, values) = random.pick(&switches).expect("there are switches");
             let value = random.pick(values).expect("a switch has values");
