@@ -58,8 +58,9 @@ fn seconds_of_move(rate: u32, flags: &str) -> u64 {
 
 #[test]
 fn a_throttled_reassignment_is_in_progress_until_it_has_copied_its_bytes() {
-    let notes = format!("{}sleep 5\n{VERIFY}.settle\n{VERIFY}", throttled_move(10_000));
-    let output = run("n.sh", &notes, "--set replica.fetch.max.bytes=500000");
+    // A fifth of the records still needs a second fetch.
+    let notes = include_str!("operators/throttle.sh").replace("1 2 3 4 5", "1");
+    let output = run("n.sh", &format!("{notes}.settle\n{VERIFY}"), "");
     let (first, second) = output.split_once("$ .settle").unwrap();
     assert!(first.contains("big-0 is still in progress"), "{output}");
     assert!(second.contains("big-0 is completed") && second.contains("Clearing broker-level throttles"));
