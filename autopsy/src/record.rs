@@ -95,7 +95,7 @@ pub enum Record {
     /// Clears the ELRs of a topic, or of all topics.
     ClearElr(Option<String>),
     Feature(String, i64),
-    /// The records up to the end of a transaction take effect together, or not at all (KIP-868).
+    /// The records up to the end of a transaction take effect together (KIP-868).
     BeginTransaction,
     EndTransaction,
     AbortTransaction,

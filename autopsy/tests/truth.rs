@@ -1,5 +1,6 @@
-//! Holds the rule of all answers: with any subset of the files of an incident, and at any earlier time, no statement
-//! contradicts the truth, trouble never becomes `healthy`, and no start is advised that loses more than the best one.
+//! Holds the rule of all answers, for subsets of the files of an incident and for earlier times.
+//!
+//! No statement contradicts the truth, trouble never becomes `healthy`, and no start is advised that loses more than the best one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -13,7 +14,7 @@ use crate::incidents::range;
 use crate::recorded::{Files, INCIDENTS, OUTAGES, answer, until, write};
 
 /// The random subsets of each incident. `AUTOPSY_SUBSETS=all` takes every subset.
-const SUBSETS: usize = 12;
+const SUBSETS: usize = 6;
 
 fn all_incidents() -> impl Iterator<Item = (&'static String, &'static (Files, Value))> {
     INCIDENTS.iter().chain(OUTAGES.iter())

@@ -7,6 +7,7 @@ use autopsy::world::{Moment, table};
 use autopsy::{Answer, Error, History, Options, Verdict};
 use serde_json::{Value, json};
 use sim_args::{PlanVerb, Verb};
+use sim_text::input::quote::quoted;
 
 use crate::exit::{CallError, Exit};
 use crate::output::Output;
@@ -39,7 +40,13 @@ fn history(given: &str) -> Result<Option<Arc<History>>, Error> {
 /// Returns the table of topics that such files show, or `None` for any other input.
 pub fn topics(given: &str, moment: Moment) -> Result<Option<String>, CallError> {
     match history(given) {
-        Ok(history) => Ok(history.and_then(|history| table(&history, moment).ok())),
+        Ok(None) => Ok(None),
+        Ok(Some(history)) => match table(&history, moment) {
+            Err(why) if !Answer::of(&history).cluster.is_empty() => {
+                Err(CallError::io(why.to_string()).help(format!("`sim autopsy {}` names the trouble", quoted(given))))
+            }
+            table => Ok(table.ok()),
+        },
         Err(why @ Error::TwoClusters(..)) => Err(why.into()),
         // The reader of tables has its own words for such input.
         Err(_) => Ok(None),

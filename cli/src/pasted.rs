@@ -38,6 +38,15 @@ pub fn unread(file: &str, lines: &[UnreadLine]) -> Vec<Diagnostic> {
 
 /// Parses a table of topics. Refuses a text with a row that cannot be read, with missing or impossible rows, or without a table.
 pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
+    let read = wanted_topics(file, text)?;
+    match autopsy::contradiction(read.topics.iter().map(|topic| &topic.view)) {
+        Some(words) => Err(Diagnostic::error(Kind::Layout, words).in_file(file).into()),
+        None => Ok(read),
+    }
+}
+
+/// Like [`topics`], for the goal of a search. An impossible row is accepted, because the search then has no result.
+pub fn wanted_topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     let read = pasted::parse(text);
     if !read.unread.is_empty() {
         return Err(unread(file, &read.unread).into());
@@ -45,10 +54,7 @@ pub fn topics(file: &str, text: &str) -> Result<PastedTopics, CallError> {
     if read.understood == 0 {
         return Err(no_table(file, text));
     }
-    match autopsy::contradiction(read.topics.iter().map(|topic| &topic.view)) {
-        Some(words) => Err(Diagnostic::error(Kind::Layout, words).in_file(file).into()),
-        None => Ok(read),
-    }
+    Ok(read)
 }
 
 /// Refuses a text with a row that cannot be read. Comparisons accept a part of a table, such as the output of a filter.

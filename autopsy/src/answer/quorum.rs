@@ -14,7 +14,7 @@ const ELECTION_TIME: i64 = 10 * SECOND;
 /// The command that shows the state of each voter.
 pub(super) const DESCRIBE: &str = "`kafka-metadata-quorum describe --replication`";
 
-/// The state of the quorum.
+/// Whether the quorum can elect leaders and register brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]

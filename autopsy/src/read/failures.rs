@@ -1,6 +1,7 @@
 //! Finds Kafka's own words for the reason why a process has ended.
 
-use crate::evidence::Failure;
+use super::log_event::LogEvent;
+use crate::evidence::{Failure, LogTime, Phase, Process, ProcessEvent};
 use crate::time::{SECOND, Time};
 
 /// Errors that follow each other within this time belong to one failure.
@@ -17,8 +18,43 @@ pub(super) struct Errors {
 }
 
 impl Errors {
+    /// Moves a process to the phase that a line about its start, its end or an error shows.
+    pub fn follow(&mut self, said: LogEvent<'_>, at: LogTime, process: &mut Process) {
+        let is_at_start = match process.phase.get() {
+            Some((_, Phase::Serving)) => false,
+            Some((_, Phase::Failed(failure))) => failure.is_at_start,
+            Some((_, Phase::Starting | Phase::Stopping)) | None => true,
+        };
+        match said {
+            LogEvent::Phase(phase) => {
+                if phase == Phase::Starting {
+                    *self = Self::default();
+                }
+                process.enter(at, phase);
+            }
+            LogEvent::Error(message) => {
+                let is_starting = matches!(process.phase.get(), Some((_, Phase::Starting)));
+                self.add_error(at.time, message, is_starting);
+            }
+            LogEvent::Exception(text) => {
+                let has_failed = matches!(process.phase.get(), Some((time, Phase::Failed(_))) if time == at.time);
+                if self.add_exception(at.time, text) && has_failed {
+                    process.enter(at, Phase::Failed(self.failure(is_at_start)));
+                }
+            }
+            LogEvent::Fatal(is_of_start) => {
+                // A broker whose start fails passes through the state STARTED.
+                if is_of_start && matches!(process.life.last(), Some((_, ProcessEvent::Serving))) {
+                    process.life.pop();
+                }
+                process.enter(at, Phase::Failed(self.failure(is_at_start || is_of_start)));
+            }
+            _ => {}
+        }
+    }
+
     /// Adds an error. A process that is starting retries for a minute, so all its errors are one burst.
-    pub fn add_error(&mut self, time: Time, message: &str, is_starting: bool) {
+    fn add_error(&mut self, time: Time, message: &str, is_starting: bool) {
         if time.since(self.last) > BURST_TIME && !is_starting {
             *self = Self::default();
         }
@@ -30,7 +66,7 @@ impl Errors {
     }
 
     /// Adds a line of a stack trace. Returns whether it is the deepest cause of the burst so far.
-    pub fn add_exception(&mut self, time: Time, line: &str) -> bool {
+    fn add_exception(&mut self, time: Time, line: &str) -> bool {
         let is_cause = self.is_first && time == self.last;
         if is_cause {
             self.quote = Some(quote(line));
@@ -38,7 +74,7 @@ impl Errors {
         is_cause
     }
 
-    pub fn failure(&self, is_at_start: bool) -> Failure {
+    fn failure(&self, is_at_start: bool) -> Failure {
         Failure {
             quote: self.quote().to_owned(),
             is_at_start,

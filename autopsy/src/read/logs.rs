@@ -16,7 +16,7 @@ use super::merged::{self, Writers};
 use super::owners::FileOwners;
 use super::zones::{Reference, ZoneOffsets, Zones};
 use crate::bounded;
-use crate::evidence::{FileIndex, LogTime, LoggedState, Phase, ProcessEvent, ReplicaEvent};
+use crate::evidence::{FileIndex, LogTime, LoggedState, ProcessEvent, ReplicaEvent};
 use crate::history::{History, Reason, Source, Stray};
 use crate::record::{Epochs, Record};
 use crate::time::{Time, Timestamp};
@@ -218,35 +218,9 @@ impl Reader<'_> {
     fn of_process(&mut self, said: LogEvent<'_>, id: BrokerId, at: LogTime, position: &mut Position) {
         let history = &mut *self.history;
         let process = history.processes.entry(id).or_default();
-        let is_at_start = match process.phase.get() {
-            Some((_, Phase::Serving)) => false,
-            Some((_, Phase::Failed(failure))) => failure.is_at_start,
-            Some((_, Phase::Starting | Phase::Stopping)) | None => true,
-        };
-        let errors = position.errors.entry(id).or_default();
         match said {
-            LogEvent::Phase(phase) => {
-                if phase == Phase::Starting {
-                    *errors = Errors::default();
-                }
-                process.enter(at, phase);
-            }
-            LogEvent::Error(message) => {
-                let is_starting = matches!(process.phase.get(), Some((_, Phase::Starting)));
-                errors.add_error(at.time, message, is_starting);
-            }
-            LogEvent::Exception(text) => {
-                let has_failed = matches!(process.phase.get(), Some((time, Phase::Failed(_))) if time == at.time);
-                if errors.add_exception(at.time, text) && has_failed {
-                    process.enter(at, Phase::Failed(errors.failure(is_at_start)));
-                }
-            }
-            LogEvent::Fatal(is_of_start) => {
-                // A broker whose start fails passes through the state STARTED.
-                if is_of_start && matches!(process.life.last(), Some((_, ProcessEvent::Serving))) {
-                    process.life.pop();
-                }
-                process.enter(at, Phase::Failed(errors.failure(is_at_start || is_of_start)));
+            LogEvent::Phase(_) | LogEvent::Error(_) | LogEvent::Exception(_) | LogEvent::Fatal(_) => {
+                position.errors.entry(id).or_default().follow(said, at, process);
             }
             LogEvent::Quorum(leader, voters) => {
                 // An election has many rounds. The time of interest is that at which the leader was lost.

@@ -227,15 +227,7 @@ fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
         .flat_map(|step| step.state.replicas.iter().chain(&step.state.elr))
         .map(|id| id.0)
         .collect();
-    let controller = (101..).find(|id| !brokers.contains(id)).expect("there are few brokers");
-    let control = match entry.history.control.has_zookeeper {
-        true => Control::ZooKeeper {
-            ensemble: 1,
-            protocol: None,
-            session: None,
-        },
-        false => Control::kraft([controller]),
-    };
+    let control = control(entry.history, &brokers);
     let mut scenario = Scenario::new("before", control, brokers.iter().copied());
     let preset = entry.history.release.preset();
     preset.name.clone_into(&mut scenario.preset);
@@ -291,4 +283,16 @@ fn cluster(entry: PartitionEntry<'_>, steps: &[Step]) -> Scenario {
     };
     scenario.state.stopped = brokers.into_iter().map(BrokerId).filter(was_down).collect();
     scenario
+}
+
+fn control(history: &History, brokers: &BTreeSet<u32>) -> Control {
+    let controller = (101..).find(|id| !brokers.contains(id)).expect("there are few brokers");
+    match history.control.has_zookeeper {
+        true => Control::ZooKeeper {
+            ensemble: 1,
+            protocol: None,
+            session: None,
+        },
+        false => Control::kraft([controller]),
+    }
 }

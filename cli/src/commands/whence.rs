@@ -24,6 +24,7 @@ const NAMES_MAX: usize = 8;
 pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
     let after_file = args.after.as_ref().unwrap_or(&args.before);
     let (before, after) = (first_table(args)?, table(after_file)?);
+    pasted::topics(&args.before, &before.0)?;
     let mut files = Files::default();
     if let Some(preset) = call.settings.preset() {
         files.set_preset(preset);
@@ -147,6 +148,6 @@ fn table(file: &str) -> Result<(String, Vec<TopicView>), CallError> {
 }
 
 fn parsed(file: &str, text: String) -> Result<(String, Vec<TopicView>), CallError> {
-    let read = pasted::topics(file, &text)?;
+    let read = pasted::wanted_topics(file, &text)?;
     Ok((text, read.topics.into_iter().map(|topic| topic.view).collect()))
 }

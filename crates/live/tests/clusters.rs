@@ -265,9 +265,11 @@ fn a_silent_quorum_is_a_gap_and_the_topics_are_still_read() {
     let parts: Vec<Part> = snapshot.gaps.iter().map(|gap| gap.part).collect();
     assert_eq!(parts, [Part::Quorum, Part::Reassignments]);
     assert!(snapshot.gaps[0].reason.starts_with("no response in time"));
-    assert_eq!(
-        (snapshot.topics().unwrap().len(), text(&snapshot, "quorum-status.txt")),
-        (2, None)
+    assert_eq!(snapshot.topics().unwrap().len(), 2);
+    assert!(
+        text(&snapshot, "quorum-status.txt")
+            .unwrap()
+            .starts_with("TimeoutException")
     );
 }
 

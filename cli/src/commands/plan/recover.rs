@@ -6,7 +6,7 @@ use autopsy::{Answer, History, Options};
 use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
-use sim_advisor::plan::recover::{Case, Recovery, Start, recover};
+use sim_advisor::plan::recover::{Case, Recovery, Start, recover, recover_by};
 use sim_args::Recover;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
@@ -33,18 +33,24 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
         }
         None => outage(call, &args.layout)?,
     };
-    let mut plan = recover(&topics, &imported.scenario)?;
-    let mut warnings = warnings(&plan);
-    if let Some(answer) = &call.autopsy {
-        if answer.obstacle_to_starts().is_some() {
-            plan.limit_to(&answer.start_first);
-        } else if !answer.check_first.is_empty() && answer.time.is_some() {
-            warnings.push(format!(
-                "check the disk before the start of broker {}: `sim autopsy` says how",
-                listed(&answer.check_first, usize::MAX)
-            ));
-        }
-    }
+    let overruling = call
+        .autopsy
+        .as_ref()
+        .filter(|answer| answer.obstacle_to_starts().is_some());
+    let plan = match overruling {
+        Some(answer) => recover_by(&topics, &imported.scenario, &answer.start_first),
+        None => recover(&topics, &imported.scenario)?,
+    };
+    let mut warnings = if overruling.is_some() {
+        Vec::new()
+    } else {
+        warnings(&plan)
+    };
+    // The plan for a table alone says already what a crash can have done.
+    let of_files = call.autopsy.iter().filter(|answer| answer.time.is_some());
+    let unchecked = of_files.flat_map(|answer| &answer.check_first);
+    warnings
+        .extend(unchecked.map(|id| format!("check the disk of broker {id} before its start: `sim autopsy` says how")));
     let exit = if plan.cases.is_empty() {
         Exit::Expected
     } else {

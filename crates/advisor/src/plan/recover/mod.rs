@@ -10,6 +10,7 @@ mod tests;
 mod trial;
 
 use std::cmp::Reverse;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::decisions::partition_change::Choice;
@@ -73,31 +74,53 @@ pub struct Recovery {
     pub forgets_elr: bool,
 }
 
-impl Recovery {
-    /// Leaves only the starts of these brokers, and no election, because other evidence than the table overrules it.
-    pub fn limit_to(&mut self, brokers: &[BrokerId]) {
-        for case in &mut self.cases {
-            case.starts.retain(|start| brokers.contains(&BrokerId(start.broker)));
-            (case.unclean, case.is_confirmed) = (None, false);
-        }
-        let helped = |id: u32| {
-            let cases = self.cases.iter().filter(|case| case.state.replicas.contains(&id));
-            cases.map(|case| case.partitions.len()).sum()
-        };
-        self.order = brokers.iter().map(|id| (id.0, helped(id.0))).collect();
-        self.later.clear();
-    }
-}
-
 /// Returns the way out of the outage that a table shows. `scenario` is the [import](crate::import) of this table.
 ///
 /// # Errors
 /// If a partition cannot be simulated.
 pub fn recover(topics: &[TopicView], scenario: &Scenario) -> Result<Recovery, Refusal> {
-    let controller = Controller {
+    let mut plan = by_rules(topics, scenario);
+    let mut known: BTreeMap<LeaderlessPartition, bool> = BTreeMap::new();
+    for case in &mut plan.cases {
+        case.is_confirmed = match known.entry(shape(&case.state)) {
+            Entry::Occupied(entry) => *entry.get(),
+            Entry::Vacant(entry) => {
+                let is_confirmed = trial::confirms(scenario, &controller(scenario), entry.key())?;
+                *entry.insert(is_confirmed)
+            }
+        };
+    }
+    Ok(plan)
+}
+
+/// Returns the partitions without a leader, with the starts of these brokers only and without any election.
+///
+/// It is for an outage in which other evidence overrules the table, so that a simulation of the table would mislead.
+pub fn recover_by(topics: &[TopicView], scenario: &Scenario, brokers: &[BrokerId]) -> Recovery {
+    let mut plan = by_rules(topics, scenario);
+    for case in &mut plan.cases {
+        case.starts.retain(|start| brokers.contains(&BrokerId(start.broker)));
+        case.unclean = None;
+    }
+    let helped = |id: u32| {
+        let cases = plan.cases.iter().filter(|case| case.state.replicas.contains(&id));
+        cases.map(|case| case.partitions.len()).sum()
+    };
+    plan.order = brokers.iter().map(|id| (id.0, helped(id.0))).collect();
+    plan.later.clear();
+    plan
+}
+
+fn controller(scenario: &Scenario) -> Controller {
+    Controller {
         features: features(scenario),
         has_zookeeper: matches!(scenario.control, Control::ZooKeeper { .. }),
-    };
+    }
+}
+
+/// Returns the plan before any simulation.
+fn by_rules(topics: &[TopicView], scenario: &Scenario) -> Recovery {
+    let controller = controller(scenario);
     let down: BTreeSet<u32> = scenario.state.offline().map(|id| id.0).collect();
     let mut groups: BTreeMap<LeaderlessPartition, Vec<String>> = BTreeMap::new();
     for topic in topics {
@@ -106,32 +129,21 @@ pub fn recover(topics: &[TopicView], scenario: &Scenario) -> Result<Recovery, Re
             groups.entry(leaderless(topic, row, &down)).or_default().push(name);
         }
     }
-    let mut known: BTreeMap<LeaderlessPartition, bool> = BTreeMap::new();
-    let mut cases = Vec::new();
-    for (state, partitions) in groups {
-        let mut case = case(&controller, state, partitions);
-        let shape = shape(&case.state);
-        case.is_confirmed = match known.get(&shape) {
-            Some(is_confirmed) => *is_confirmed,
-            None => {
-                let is_confirmed = trial::confirms(scenario, &controller, &shape)?;
-                known.insert(shape, is_confirmed);
-                is_confirmed
-            }
-        };
-        cases.push(case);
-    }
+    let cases = groups
+        .into_iter()
+        .map(|(state, partitions)| case(&controller, state, partitions));
+    let cases: Vec<Case> = cases.collect();
     let order = order(&cases);
     let needed: BTreeSet<u32> = order.iter().map(|(id, _)| *id).collect();
     let rules = &controller.features;
-    Ok(Recovery {
+    Recovery {
         partitions: topics.iter().map(|topic| topic.partitions.len()).sum(),
         order,
         later: down.difference(&needed).copied().collect(),
         below_min_isr: topics.iter().flat_map(below_min_isr).collect(),
         forgets_elr: !controller.has_zookeeper && rules.elr.is_on() && !rules.elr_leaderless.is_on(),
         cases,
-    })
+    }
 }
 
 fn below_min_isr(topic: &TopicView) -> impl Iterator<Item = String> + '_ {
