@@ -356,3 +356,21 @@ fn a_setting_that_is_not_modelled_stands_in_the_first_line() {
         );
     }
 }
+
+#[test]
+fn the_end_of_a_process_is_found_in_other_patterns_of_lines() {
+    let state = |log: &str| {
+        let answer = answer(&Files::from([("node-7/server.log".to_owned(), log.into())]));
+        (answer.nodes[0].state, answer.nodes[0].error.clone())
+    };
+    let without_logger =
+        "2026-12-22 10:40:02 INFO  [main] ControllerServer:66 - [ControllerServer id=7] shutting down\n";
+    assert_eq!(state(without_logger), (NodeState::Stopped, None));
+    let message = "Shutdown broker because all log dirs in /data have failed";
+    let json =
+        format!(r#"{{"timestamp":"2026-12-22T10:40:02.000Z","level":"ERROR","message":"{message}","logger":"x"}}"#);
+    assert_eq!(
+        state(&format!("{json}\n")),
+        (NodeState::Failed, Some(message.to_owned()))
+    );
+}

@@ -6,7 +6,7 @@ use sim_live::Gap;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::text::Text;
 
-use crate::evidence::{self, Overruled};
+use crate::evidence::{self, Overruled, WithCaveat};
 use crate::exit::{CallError, CommandResult, Exit};
 use crate::output::{Format, Output};
 use crate::report::{self, Report, each};
@@ -50,7 +50,10 @@ impl Call<'_> {
             .extend(autopsy.iter().flat_map(|answer| &answer.not_modelled).cloned());
         match autopsy.as_ref().and_then(|answer| Some((obstacle(answer)?, answer))) {
             Some((reason, answer)) => self.answer(&Overruled(report, reason, answer), evidence::exit(answer)),
-            None => self.answer(report, exit),
+            None => match autopsy.as_ref().and_then(Answer::caveat) {
+                Some(caveat) => self.answer(&WithCaveat(report, caveat), exit),
+                None => self.answer(report, exit),
+            },
         }
     }
 

@@ -114,3 +114,21 @@ impl<R: Report> Report for Overruled<'_, R> {
         json
     }
 }
+
+/// A report of an adviser that begins with a question which the files leave open.
+pub struct WithCaveat<'a, R>(pub &'a R, pub String);
+
+impl<R: Report> Report for WithCaveat<'_, R> {
+    const SCHEMA: &'static str = R::SCHEMA;
+
+    fn text(&self, out: &mut Output) {
+        out.line(&self.1);
+        self.0.text(out);
+    }
+
+    fn json(&self) -> Value {
+        let mut json = self.0.json();
+        json["caveat"] = json!(self.1);
+        json
+    }
+}

@@ -10,6 +10,7 @@ fn commands_for_tables_take_the_files_of_a_cluster() {
     let folder = Folder::with_scenarios();
     for (line, expected) in [
         ("audit docs/incident --max-faults 1", "clicks"),
+        ("plan restart docs/incident", "Not known: whether the quorum works"),
         ("new scenario real --from docs/incident", "3 brokers, 2 topics"),
         (
             "whence docs/incident",
@@ -151,6 +152,8 @@ fn no_adviser_contradicts_the_autopsy() {
             "{line}: {ran:?}"
         );
     }
+    let audited = folder.line("audit retention --max-faults 1 --racks 1=a,2=a,3=b");
+    assert!(audited.stdout.contains("it has 2 of the 3 voters"), "{audited:?}");
     let ran = folder.line("plan recover empty-disk --format json");
     let json: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(json["order"], serde_json::json!([]));

@@ -1,5 +1,6 @@
 //! Says why a plan or an audit of the rows of a table would mislead.
 
+use super::quorum::DESCRIBE;
 use super::{Answer, Quorum, QuorumState, Verdict};
 
 impl Answer {
@@ -17,6 +18,18 @@ impl Answer {
             Some("the quorum lacks a voter, and brokers are voters, too")
         } else {
             is_at_risk.then_some("an ordinary stop of a broker would lose records")
+        }
+    }
+
+    /// Returns the first line of a plan or an audit of logs that do not show a quorum with all its voters.
+    pub fn caveat(&self) -> Option<String> {
+        let quorum = self.quorum.as_ref().filter(|_| self.time.is_some())?;
+        match quorum.state {
+            QuorumState::Unknown => Some(format!(
+                "Not known: whether the quorum works. Restart nothing before {DESCRIBE} shows it."
+            )),
+            QuorumState::Degraded => Some(quorum.sentence.clone()),
+            QuorumState::Working | QuorumState::Leaderless | QuorumState::Unreachable => None,
         }
     }
 

@@ -177,7 +177,7 @@ fn new_beginning(history: &History) -> Option<Time> {
     // A cluster that was set up again with empty brokers has lost nothing that it still needs.
     let last = starts().max()?;
     let is_second = starts().any(|time| last.since(time) > SAME_START_TIME);
-    let has_no_new_topic = history.topics.values().all(|topic| topic.created.is_none());
+    let has_no_new_topic = history.log.start.is_some() && history.topics.is_empty();
     let has_stray = history
         .removals
         .strays

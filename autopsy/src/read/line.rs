@@ -8,7 +8,7 @@ use models::terms::ids::BrokerId;
 use sim_tools::tools::TopicId;
 
 use super::log_event::{Line, LogEvent, PartitionName, one, writer};
-use super::process_line::{error, exception, life, old_life, phase, quorum_state};
+use super::process_line::{error, exception, json_error, life, old_life, phase, quorum_state};
 use super::words::{after, broker, first_word, list, value, word};
 use super::zookeeper_line::{zookeeper_change, zookeeper_removal};
 use crate::evidence::{Phase, ProcessEvent, ReplicaEvent, Role, Trim};
@@ -58,9 +58,10 @@ const KINDS: &[(&str, Parser)] = &[
     // server.log: the life of a controller, and the end of any process.
     ("] Starting controller", |line| phase(line, "[ControllerServer id=", Phase::Starting)),
     ("] Kafka Server started", |line| phase(line, "[KafkaRaftServer nodeId=", Phase::Serving)),
-    ("] shutting down (", |line| phase(line, "[ControllerServer id=", Phase::Stopping).or_else(|| old_life(line, ProcessEvent::Stopping))),
+    ("] shutting down", |line| phase(line, "[ControllerServer id=", Phase::Stopping).or_else(|| old_life(line, ProcessEvent::Stopping))),
     (" ERROR ", error),
     (" FATAL ", error),
+    ("\"ERROR\",", json_error),
     ("Unable to register broker ", |line| one(LogEvent::Error(line.whole.get(line.before.len()..)?))),
     ("Exception: ", exception),
     ("Error: ", exception),
@@ -70,8 +71,8 @@ const KINDS: &[(&str, Parser)] = &[
     ("Unable to send a heartbeat because", |_| one(LogEvent::WithoutController)),
     // With ZooKeeper: `KafkaServer`, `ZkPartitionStateMachine`, `ZkReplicaStateMachine`.
     ("Connecting to zookeeper on ", |_| Some(vec![LogEvent::ZooKeeper, LogEvent::Life(ProcessEvent::Starting), LogEvent::Phase(Phase::Starting)])),
-    ("] started (", |line| old_life(line, ProcessEvent::Serving)),
-    ("] shut down completed (", |line| old_life(line, ProcessEvent::Stopped)),
+    ("] started", |line| old_life(line, ProcessEvent::Serving)),
+    ("] shut down completed", |line| old_life(line, ProcessEvent::Stopped)),
     ("Handling LeaderAndIsr request ", |_| one(LogEvent::ZooKeeper)),
     ("] Changed partition ", zookeeper_change),
     (" state changed to (Leader:", zookeeper_removal),

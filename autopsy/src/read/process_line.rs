@@ -1,7 +1,7 @@
 //! Parses the log lines about a process: its start and its end, its errors, and its state in the quorum.
 
 use super::log_event::{Line, LogEvent, one, writer};
-use super::words::{broker, first_word, list};
+use super::words::{after, broker, first_word, list};
 use crate::evidence::{Phase, ProcessEvent};
 
 /// The words of the errors after which a process ends.
@@ -45,6 +45,12 @@ pub(super) fn error(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
     let mut said = vec![LogEvent::Error(line.rest)];
     said.extend(is_fatal.then_some(LogEvent::Fatal(line.rest.contains("startup"))));
     Some(said)
+}
+
+/// Parses an error in a log with one JSON object for each line.
+pub(super) fn json_error(line: Line<'_>) -> Option<Vec<LogEvent<'_>>> {
+    let message = after(line.whole, "\"message\":\"")?.split("\",\"").next()?;
+    error(Line { rest: message, ..line })
 }
 
 /// Parses a line of a stack trace from the name of the class on. A line with a level is a message of its own.

@@ -33,7 +33,7 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     traces::check_folder(&call.settings)?;
     let layout = layout(call, args)?;
     call.out.gaps.extend(sim_tools::coverage::of_topics(&layout.topics));
-    let voters = voters(args, &layout)?;
+    let voters = voters(args, &layout, call.autopsy.as_ref())?;
     let single = single_failures_with(
         &layout.base,
         &layout.topics,
@@ -144,11 +144,17 @@ fn racks(args: &Audit, base: &Scenario) -> Result<BTreeMap<u32, String>, CallErr
 }
 
 /// Returns the voters of `--voters`, or else those of a scenario.
-fn voters(args: &Audit, layout: &Layout) -> Result<Option<Voters>, CallError> {
-    if args.voters.is_empty() {
+fn voters(args: &Audit, layout: &Layout, autopsy: Option<&autopsy::Answer>) -> Result<Option<Voters>, CallError> {
+    let seen = autopsy
+        .iter()
+        .flat_map(|answer| &answer.nodes)
+        .filter(|node| node.is_voter);
+    let seen: Vec<(u32, Option<String>)> = seen.map(|node| (node.id.0, None)).collect();
+    let given = if args.voters.is_empty() { &seen } else { &args.voters };
+    if given.is_empty() {
         return Ok((!layout.is_pasted).then(|| Voters::of(&layout.base, &layout.racks)));
     }
-    let named = Voters::named(&layout.base, &args.voters, &layout.topics, &layout.racks);
+    let named = Voters::named(&layout.base, given, &layout.topics, &layout.racks);
     named
         .map(Some)
         .map_err(|why| CallError::usage(format!("--voters: {why}")).help("name each voter once, with one rack"))
