@@ -23,7 +23,7 @@ fn scenarios_beyond_a_limit_are_refused_before_they_run() {
         (
             r#"Group(id: "g", topic: "t", members: 100000)"#,
             "",
-            "100000 clients are more than the 256 that can be simulated",
+            "100000 clients are more than the 4000 that can be simulated",
         ),
         (
             "",
@@ -43,6 +43,23 @@ fn scenarios_beyond_a_limit_are_refused_before_they_run() {
             assert!((ran.stdout + &ran.stderr).contains(message), "{message}");
         }
     }
+}
+
+#[test]
+fn a_group_may_have_hundreds_of_members() {
+    let folder = Folder::new();
+    let text = scenario(r#"Group(id: "g", topic: "t", members: 300)"#, r#"Wait("10s")"#);
+    folder.write(
+        "members.ron",
+        text.replace("partitions: 1, replication: 3", "partitions: 300, replication: 1"),
+    );
+    let ran = folder.line("run members.ron --show groups");
+    assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
+    let owners = ran
+        .stdout
+        .lines()
+        .filter(|line| line.starts_with("g ") && line.contains(" g-"));
+    assert_eq!(owners.count(), 300);
 }
 
 #[test]

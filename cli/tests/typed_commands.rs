@@ -87,6 +87,22 @@ fn a_command_can_be_undone_and_the_others_saved() {
     assert_eq!(folder.read("notes.sh"), "kafka-topics --list\n");
 }
 
+#[test]
+fn the_script_of_a_scenario_plays_first_unless_a_flag_leaves_it_out() {
+    let (folder, stored) = (Folder::new(), root().join("compat/75492f9/stored/scenarios/voters.ron"));
+    let scenario = stored.to_str().expect("the path is UTF-8");
+    for (args, leader) in [(&[scenario][..], 103), (&[scenario, "--no-script"], 101)] {
+        let ran = shell(&folder, args, "kafka-metadata-quorum describe --status\n");
+        let line = format!("LeaderId:               {leader}");
+        assert!(
+            ran.code == 0 && ran.stdout.contains(&line),
+            "{}{}",
+            ran.stdout,
+            ran.stderr
+        );
+    }
+}
+
 /// Checks the transcript of these lines.
 #[track_caller]
 fn check(lines: &str, expected: Expect) {

@@ -28,4 +28,7 @@ pub struct Shell {
     /// Do not wait after each command until the cluster has settled.
     #[arg(long)]
     pub no_wait: bool,
+    /// Start before the script of the scenario, and do not play it.
+    #[arg(long, requires = "scenario")]
+    pub no_script: bool,
 }

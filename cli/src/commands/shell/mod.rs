@@ -37,7 +37,8 @@ const NOTES_BYTES_MAX: u64 = 1 << 20;
 /// Runs the lines of standard input.
 pub fn run(call: &mut Call<'_>, args: &Shell) -> CommandResult {
     call.text_only("sim shell")?;
-    let scenario = cluster::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
+    let mut scenario = cluster::scenario(call, args.scenario.as_deref(), args.brokers.as_ref())?;
+    scenario.script.retain(|_| !args.no_script);
     let source = if std::io::stdin().is_terminal() {
         call.out
             .hint("`.help` lists the commands of the simulator, Ctrl-D ends it");

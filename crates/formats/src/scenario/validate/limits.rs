@@ -27,8 +27,8 @@ pub const EVENTS_MAX: u64 = 10_000;
 /// Maximum elements of each other list or map.
 pub const ELEMENTS_MAX: u64 = 256;
 
-/// Maximum clients, including the members of groups.
-pub const CLIENTS_MAX: u64 = ELEMENTS_MAX;
+/// Maximum clients, including the members of groups. A group may have a member for each partition.
+pub const CLIENTS_MAX: u64 = PARTITIONS_MAX;
 
 pub(super) fn check(scenario: &Scenario) -> Vec<Finding> {
     let controllers = match &scenario.control {
