@@ -27,7 +27,9 @@ pub fn install(command: String) {
     change(|under_way| under_way.command = command);
     std::panic::set_hook(Box::new(|info| {
         to_stderr(report(info));
-        std::process::exit(i32::from(Exit::Defect.code()));
+        if !sim_shell::panics::is_caught() {
+            std::process::exit(i32::from(Exit::Defect.code()));
+        }
     }));
 }
 

@@ -43,6 +43,8 @@ mod real_kafka;
 mod report;
 mod repository;
 mod same_bytes;
+#[cfg(target_os = "linux")]
+mod sandbox;
 mod saved_files;
 mod serve;
 mod shell;

@@ -264,6 +264,27 @@ fn a_cluster_for_real_clients_takes_faults_from_ctl_but_not_from_other_sites() {
 }
 
 #[test]
+fn a_command_beyond_the_budget_ends_only_itself() {
+    let served = Served::start(&["--kafka", "0"]);
+    let ctl = |command: &str| served.ask_at("POST", "/ctl", &format!("Host: {}\r\n", served.address), command);
+    let nested =
+        |depth: usize, inside: &str| format!("{}{inside}{}", "if true; then ".repeat(depth), "; fi".repeat(depth));
+    // The deepest parse on top of the deepest calls must fit into the stack of a connection.
+    let deepest = nested(30, &format!("let {}1", "-~".repeat(49)));
+    let recursive = format!("x='{deepest}'; y='(eval \"$x\"); eval \"$y\"'; eval \"$y\"");
+    for command in [
+        &nested(1_000, "echo a"),
+        &recursive,
+        "echo {99999999999999999999..20}",
+        ".save a.sh",
+    ] {
+        let answer = ctl(command);
+        assert!(answer.starts_with("HTTP/1.1 422"), "{answer}");
+    }
+    assert!(ctl("printf '%100000s' x | wc -c").ends_with("100000\n"));
+}
+
+#[test]
 fn each_command_for_traces_reads_a_session_or_a_window_of_it() {
     let folder = Folder::new();
     let session = include_str!("../../wire/tests/lost-record.session");

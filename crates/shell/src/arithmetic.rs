@@ -1,27 +1,33 @@
 //! Evaluates arithmetic, such as `$((i % 3))`.
 
-use brush_parser::arithmetic::parse;
 use brush_parser::ast::{ArithmeticExpr, ArithmeticTarget, BinaryOperator, UnaryAssignmentOperator, UnaryOperator};
 
-use super::Variables;
+use super::budget::Budget;
+use super::{Variables, parsing};
 
 /// Maximum depth of variables whose values are expressions with variables.
 const DEPTH_MAX: usize = 8;
 
 /// Evaluates an expression whose `$` are expanded already. Assignments change the variables.
-pub(super) fn evaluate(text: &str, variables: &mut Variables) -> Result<i64, String> {
-    Evaluation { variables, depth: 0 }.text(text)
+pub(super) fn evaluate(text: &str, variables: &mut Variables, budget: &Budget) -> Result<i64, String> {
+    Evaluation {
+        variables,
+        budget,
+        depth: 0,
+    }
+    .text(text)
 }
 
 struct Evaluation<'v> {
     variables: &'v mut Variables,
+    budget: &'v Budget,
     depth: usize,
 }
 
 impl Evaluation<'_> {
     fn text(&mut self, text: &str) -> Result<i64, String> {
         let refusal = || format!("`{text}` is no arithmetic");
-        let expression = parse(text).map_err(|_| refusal())?;
+        let expression = parsing::arithmetic(text, self.budget)?;
         self.depth += 1;
         if self.depth > DEPTH_MAX {
             return Err(refusal());
@@ -71,10 +77,10 @@ impl Evaluation<'_> {
             Expr::UnaryAssignment(operator, target) => {
                 let before = self.variable(target)?;
                 let (after, value) = match operator {
-                    UnaryAssignmentOperator::PrefixIncrement => (before + 1, before + 1),
-                    UnaryAssignmentOperator::PrefixDecrement => (before - 1, before - 1),
-                    UnaryAssignmentOperator::PostfixIncrement => (before + 1, before),
-                    UnaryAssignmentOperator::PostfixDecrement => (before - 1, before),
+                    UnaryAssignmentOperator::PrefixIncrement => (before.wrapping_add(1), before.wrapping_add(1)),
+                    UnaryAssignmentOperator::PrefixDecrement => (before.wrapping_sub(1), before.wrapping_sub(1)),
+                    UnaryAssignmentOperator::PostfixIncrement => (before.wrapping_add(1), before),
+                    UnaryAssignmentOperator::PostfixDecrement => (before.wrapping_sub(1), before),
                 };
                 self.assign(target, after)?;
                 Ok(value)
@@ -85,6 +91,7 @@ impl Evaluation<'_> {
     /// Returns the value of a variable. Its text may be an expression. Without a value it counts as 0.
     fn variable(&mut self, target: &ArithmeticTarget) -> Result<i64, String> {
         let text = self.variables.get(name(target)?).cloned().unwrap_or_default();
+        self.budget.spend(text.len())?;
         match text.trim() {
             "" => Ok(0),
             text => text.parse().or_else(|_| self.text(text)),
@@ -136,7 +143,8 @@ mod tests {
 
     #[test]
     fn expressions_read_and_change_variables() {
-        let mut variables = Variables::from([("i".to_owned(), "5".to_owned())]);
+        let (mut variables, budget) = (Variables::default(), Budget::default());
+        variables.insert("i".to_owned(), "5".to_owned());
         for (text, value) in [
             ("i % 2", 1),
             ("i++ + 1", 6),
@@ -144,10 +152,10 @@ mod tests {
             ("i > 5 && unset == 0", 1),
             ("2 ** 10 - (i -= 4)", 1022),
         ] {
-            assert_eq!(evaluate(text, &mut variables), Ok(value), "{text}");
+            assert_eq!(evaluate(text, &mut variables, &budget), Ok(value), "{text}");
         }
-        assert_eq!(variables["i"], "2");
-        assert!(evaluate("1 / 0", &mut variables).is_err());
-        assert!(evaluate("1 +", &mut variables).is_err());
+        assert_eq!(variables.get("i"), Some(&"2".to_owned()));
+        assert!(evaluate("1 / 0", &mut variables, &budget).is_err());
+        assert!(evaluate("1 +", &mut variables, &budget).is_err());
     }
 }

@@ -5,7 +5,9 @@ use std::sync::LazyLock;
 
 use regex_lite::Regex;
 
-use super::text_tool::{Call, FilterOutput, Read, input, regex};
+use super::budget::Budget;
+use super::pattern::Pattern;
+use super::text_tool::{Call, FilterOutput, Read, input};
 
 const REFUSAL: &str = "awk is modelled for `{print $1, $2}` and `{sum += $3} END {print sum}`, also after `/word/`, `NR>1` or `$2==\"word\"`";
 
@@ -20,18 +22,19 @@ fn pattern(text: &str) -> Regex {
 }
 
 /// The current line, and the variables of the program.
-#[derive(Default)]
 struct Awk<'t> {
     line: &'t str,
     number: usize,
     fields: Vec<&'t str>,
     sums: BTreeMap<String, i64>,
     printed: Vec<String>,
+    budget: &'t Budget,
 }
 
-pub(super) fn awk(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
+pub(super) fn awk(args: &[String], read: &Read<'_>, budget: &Budget) -> Result<FilterOutput, String> {
     let call = Call::of("awk", args, "", "Fv")?;
     let (program, files) = call.others.split_first().ok_or(REFUSAL)?;
+    budget.spend(program.len() * 64)?;
     let (mut rules, mut rest) = (Vec::new(), *program);
     while !rest.is_empty() {
         let rule = RULE.captures(rest).ok_or(REFUSAL)?;
@@ -40,11 +43,19 @@ pub(super) fn awk(args: &[String], read: &Read<'_>) -> Result<FilterOutput, Stri
         rest = &rest[rule[0].len()..];
     }
     let text = input(files, read)?;
-    let mut awk = Awk::default();
+    let mut awk = Awk {
+        line: "",
+        number: 0,
+        fields: Vec::new(),
+        sums: BTreeMap::new(),
+        printed: Vec::new(),
+        budget,
+    };
     let of = |when: &'static str| rules.iter().filter(move |(condition, _)| *condition == when);
     of("BEGIN").try_for_each(|(_, action)| awk.run(action))?;
     for line in text.lines() {
         (awk.line, awk.number) = (line, awk.number + 1);
+        budget.spend(program.len() * 8 + call.value('F').map_or(0, str::len))?;
         awk.fields = match call.value('F') {
             Some(separator) => line.split(&separator.replace(r"\t", "\t")).collect(),
             None => line.split_whitespace().collect(),
@@ -62,7 +73,7 @@ pub(super) fn awk(args: &[String], read: &Read<'_>) -> Result<FilterOutput, Stri
 impl Awk<'_> {
     fn holds(&self, condition: &str) -> Result<bool, String> {
         if let Some(word) = condition.strip_prefix('/').and_then(|rest| rest.strip_suffix('/')) {
-            return Ok(regex(word, false)?.is_match(self.line));
+            return Pattern::regex(word, false, self.budget)?.is_match(self.line);
         }
         if ["", "BEGIN", "END"].contains(&condition) {
             return Ok(condition.is_empty());
@@ -102,6 +113,12 @@ impl Awk<'_> {
     }
 
     fn value(&self, item: &str) -> Result<String, String> {
+        let value = self.item(item)?;
+        self.budget.spend(value.len())?;
+        Ok(value)
+    }
+
+    fn item(&self, item: &str) -> Result<String, String> {
         if let Some(text) = item.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
             return Ok(text.replace(r"\t", "\t"));
         }

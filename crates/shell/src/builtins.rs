@@ -4,6 +4,7 @@ use sim_tools::command::inspect::DataFile;
 use sim_tools::command::{Command, Context, Input, Words, is_for_cluster, program_name as name};
 use sim_tools::tools::ToolOutput;
 
+use super::budget::{Budget, STEP};
 use super::expand::with_escapes;
 use super::filters;
 use super::programs::{has_no_effect, is_simulator_command};
@@ -11,6 +12,12 @@ use super::script::{Flow, Script, Stop, Stream, refused};
 use super::stdin::Stdin;
 use super::{Place, Shell};
 
+/// The steps of a command for the cluster.
+const CLUSTER_STEPS: usize = 29;
+/// Maximum number of lines that `seq` prints.
+const NUMBERS_MAX: usize = 100_000;
+/// Maximum records of all console producers of an entered command. The cluster keeps each of them.
+const RECORDS_MAX: usize = 200_000;
 /// Programs that run the command behind them.
 const WRAPPERS: [&str; 12] = [
     "sudo", "nohup", "time", "exec", "winpty", "call", "env", "command", "nice", "stdbuf", "watch", "timeout",
@@ -63,7 +70,14 @@ fn typographic_dash(words: &[String]) -> Option<(&str, String)> {
 
 impl Script<'_> {
     /// Runs a program with its arguments.
-    pub(super) fn program(&mut self, mut words: Vec<String>, comment: &str) -> Flow<()> {
+    pub(super) fn program(&mut self, words: Vec<String>, comment: &str) -> Flow<()> {
+        let bytes = words.iter().map(String::len).sum();
+        self.budget.fits(bytes).map_err(refused)?;
+        self.budget.spend(bytes + words.len() * 8).map_err(refused)?;
+        self.nested(|script| script.wrapped_program(words, comment))
+    }
+
+    fn wrapped_program(&mut self, mut words: Vec<String>, comment: &str) -> Flow<()> {
         if let Some((name, args)) = words.split_first()
             && self.call_alias(name, args)?
         {
@@ -108,6 +122,7 @@ impl Script<'_> {
         if is_local? {
             return Ok(());
         }
+        self.budget.spend(CLUSTER_STEPS * STEP).map_err(refused)?;
         if let Some(output) = self.machine.prepare(&mut words).map_err(refused)? {
             self.show(output);
             return Ok(());
@@ -137,10 +152,11 @@ impl Script<'_> {
 
     /// Adds the text files of brokers that these arguments name to the files of the shell. Returns their paths.
     fn read_data_files(&mut self, args: &[String], comment: &str) -> Flow<Vec<String>> {
-        let is_new = |path: &&String| DataFile::at(path).is_some() && self.shell.file(path).is_err();
+        let is_new = |path: &&String| DataFile::at(path).is_some() && self.file(path).is_err();
         let paths: Vec<String> = args.iter().filter(is_new).cloned().collect();
         let mut texts = Vec::new();
         for path in &paths {
+            self.budget.spend(CLUSTER_STEPS * STEP).map_err(refused)?;
             let command = self.parse(Words::new("cat", [path]), comment);
             let output = command.and_then(|command| self.machine.execute(&command));
             texts.push(output.map_err(refused)?.stdout_text());
@@ -155,6 +171,10 @@ impl Script<'_> {
             let input = self.read_all();
             let input =
                 input.ok_or("kafka-console-producer needs its records: `echo hello | kafka-console-producer ...`")?;
+            self.budget.scan(&input)?;
+            self.records += input.lines().count();
+            self.budget
+                .limit(self.records, RECORDS_MAX, "records of console producers")?;
             words
                 .inputs
                 .extend(input.lines().map(|line| Input::Line(line.to_owned())));
@@ -165,14 +185,16 @@ impl Script<'_> {
             nodes: &shell.nodes,
             container: self.local_broker(),
             comment,
-            read_file: &|name| shell.file(name),
+            read_file: &|name| self.file(name),
         };
         Command::parse(words, &context)
     }
 
     /// Reads the rest of the standard input.
     pub(super) fn read_all(&mut self) -> Option<String> {
-        self.input.take().map(|input| input.rest().to_owned())
+        let text = self.input.take()?.rest().to_owned();
+        self.budget.add(text.len() / 4);
+        Some(text)
     }
 
     fn show(&mut self, output: ToolOutput) {
@@ -191,6 +213,7 @@ impl Script<'_> {
     fn strip_wrappers(&mut self, words: &mut Vec<String>) -> Flow<bool> {
         loop {
             let Some(first) = words.first() else { return Ok(true) };
+            self.budget.spend(words.len() * 8).map_err(refused)?;
             let program = name(first).to_owned();
             let is_assignment = first.split_once('=').is_some_and(|(name, _)| is_variable(name));
             if is_assignment {
@@ -229,11 +252,11 @@ impl Script<'_> {
 
     /// Removes a wrapper with its flags. `timeout 10` limits a console consumer.
     fn unwrap_flags(&mut self, program: &str, words: &mut Vec<String>) {
-        words.remove(0);
-        while words.first().is_some_and(|word| word.starts_with('-')) {
-            let has_value = ["-u", "-n", "-k", "-s", "-g"].contains(&words[0].as_str());
-            words.drain(..words.len().min(1 + usize::from(has_value)));
+        let mut end = 1;
+        while let Some(flag) = words.get(end).filter(|word| word.starts_with('-')) {
+            end += 1 + usize::from(["-u", "-n", "-k", "-s", "-g"].contains(&flag.as_str()));
         }
+        words.drain(..end.min(words.len()));
         if program != "timeout" || words.len() < 2 {
             return;
         }
@@ -244,7 +267,7 @@ impl Script<'_> {
             .iter()
             .any(|word| word == "--timeout-ms" || word == "--max-messages");
         if let Some(seconds) = seconds.filter(|_| is_consumer && !has_limit) {
-            words.extend(["--timeout-ms".to_owned(), (seconds * 1_000).to_string()]);
+            words.extend(["--timeout-ms".to_owned(), seconds.saturating_mul(1_000).to_string()]);
         }
     }
 
@@ -267,7 +290,7 @@ impl Script<'_> {
                     words.remove(0);
                     return Ok(true);
                 }
-                let text = self.shell.file(file).map_err(refused)?;
+                let text = self.file(file).map_err(refused)?;
                 self.run_script(&text, rest.cloned().collect())?;
             }
             _ => return Ok(true),
@@ -317,6 +340,7 @@ impl Script<'_> {
                     .and_then(|word| word.parse().ok())
                     .unwrap_or(1_usize)
                     .min(self.shell.arguments.len());
+                self.budget.add(self.shell.arguments.len() / 16);
                 self.shell.arguments.drain(..count);
             }
             "export" | "declare" | "local" | "readonly" | "typeset" => self.shell.variables.extend(assignments(args)),
@@ -326,7 +350,8 @@ impl Script<'_> {
             "unset" => args.iter().for_each(|name| drop(self.shell.variables.remove(name))),
             "let" => {
                 let text = args.join(",");
-                let value = super::arithmetic::evaluate(&text, &mut self.shell.variables).map_err(refused)?;
+                let value =
+                    super::arithmetic::evaluate(&text, &mut self.shell.variables, &self.budget).map_err(refused)?;
                 status = u8::from(value == 0);
             }
             "eval" => {
@@ -334,17 +359,17 @@ impl Script<'_> {
                 return Ok(true);
             }
             "source" | "." => {
-                let text = args.first().and_then(|file| self.shell.file(file).ok());
+                let text = args.first().and_then(|file| self.file(file).ok());
                 self.run(&text.unwrap_or_default())?;
                 return Ok(true);
             }
             "read" => status = self.read_line(args),
             "seq" => {
-                let lines = sequence(args).map_err(refused)?;
+                let lines = sequence(args, &self.budget).map_err(refused)?;
                 self.print(Stream::Output, lines.join("\n") + "\n");
             }
             "cat" | "type" => self.cat(args)?,
-            "tee" => self.tee(args),
+            "tee" => self.tee(args)?,
             "date" => {
                 let text = sim_tools::tools::files::clock(self.machine.time(), args.first().map(String::as_str));
                 self.print(Stream::Output, text + "\n");
@@ -380,6 +405,7 @@ impl Script<'_> {
         let format = with_escapes(format);
         let mut text = String::new();
         loop {
+            self.budget.spend(format.len() * 2).map_err(refused)?;
             let (before, mut letters) = (rest.len(), format.chars());
             while let Some(letter) = letters.next() {
                 if letter != '%' {
@@ -402,7 +428,7 @@ impl Script<'_> {
                     rest = others;
                     value.as_str()
                 });
-                let width: usize = spec.trim_start_matches(['-', '0']).parse().unwrap_or(0);
+                let width = field_width(&spec);
                 let value = match kind {
                     Some('s') => value.unwrap_or_default(),
                     Some('d' | 'i') => value.unwrap_or("0"),
@@ -413,9 +439,8 @@ impl Script<'_> {
                         ));
                     }
                 };
-                if width > WIDTH_MAX {
-                    return Err(refused(format!("a field of printf has at most {WIDTH_MAX} characters")));
-                }
+                let bytes = text.len().saturating_add(width.max(value.len()));
+                self.budget.fits(bytes).map_err(refused)?;
                 // `format!` panics at a width above 65,535.
                 let padding = |fill: &str| fill.repeat(width.saturating_sub(value.chars().count()));
                 text += &match (spec.starts_with('-'), spec.starts_with('0')) {
@@ -438,22 +463,25 @@ impl Script<'_> {
             && let Some(text) = self.shell.files.get(from).cloned()
         {
             let path = to.split_once(':').map_or(to.as_str(), |(_host, path)| path);
+            self.budget.add(text.len() / 4);
             let file = if path.ends_with('/') { from } else { "" };
             self.shell.files.insert(format!("{path}{file}"), text);
         }
     }
 
     /// `tee FILE`: writes the input to files, and prints it.
-    fn tee(&mut self, args: &[String]) {
+    fn tee(&mut self, args: &[String]) -> Flow<()> {
         let text = self.read_all().unwrap_or_default();
         let is_appended = args.iter().any(|word| word == "-a");
         for file in args.iter().filter(|word| !word.starts_with('-')) {
+            self.budget.copy(text.len()).map_err(refused)?;
             if !is_appended {
                 self.shell.files.insert(file.clone(), String::new());
             }
             self.shell.append(file, &text);
         }
         self.print(Stream::Output, text);
+        Ok(())
     }
 
     /// `read NAME`: stores the next line of the input. Returns 1 at its end.
@@ -461,6 +489,7 @@ impl Script<'_> {
         let Some(line) = self.input.as_mut().and_then(Stdin::line) else {
             return 1;
         };
+        self.budget.add(line.len());
         let names: Vec<&String> = args.iter().filter(|word| !word.starts_with('-')).collect();
         let mut words = line.trim();
         for (at, name) in names.iter().enumerate() {
@@ -479,7 +508,7 @@ impl Script<'_> {
         let text = match files.is_empty() {
             true => self.read_all().unwrap_or_default(),
             false => {
-                let texts: Result<Vec<String>, String> = files.iter().map(|file| self.shell.file(file)).collect();
+                let texts: Result<Vec<String>, String> = files.iter().map(|file| self.file(file)).collect();
                 texts.map_err(refused)?.concat()
             }
         };
@@ -491,8 +520,13 @@ impl Script<'_> {
     fn edit_in_place(&mut self, args: &[String], file: &str) -> Flow<()> {
         let unknown =
             |_| format!("{file} is no file of this session, so sed changes nothing: `--set` changes settings");
-        let text = self.shell.file(file).map_err(unknown).map_err(refused)?;
-        if let Some(filtered) = filters::run("sed", args, &|_| Ok(text.clone())) {
+        let text = self.file(file).map_err(unknown).map_err(refused)?;
+        if let Some(filtered) = filters::run(
+            "sed",
+            args,
+            &|_| self.budget.scan(&text).map(|()| text.clone()),
+            &self.budget,
+        ) {
             self.shell
                 .files
                 .insert(file.to_owned(), filtered.map_err(refused)?.text);
@@ -508,12 +542,11 @@ impl Script<'_> {
             return self.edit_in_place(rest, file).map(|()| true);
         }
         let input = self.input.clone().unwrap_or_default();
-        let shell: &Shell = self.shell;
-        let read = |file: Option<&str>| match file {
-            Some(file) => shell.file(file),
-            None => Ok(input.rest().to_owned()),
+        let read = |file: Option<&str>| {
+            let text = file.map_or_else(|| Ok(input.rest().to_owned()), |file| self.file(file))?;
+            self.budget.scan(&text).map(|()| text)
         };
-        let Some(filtered) = filters::run(name, args, &read) else {
+        let Some(filtered) = filters::run(name, args, &read, &self.budget) else {
             return Ok(false);
         };
         let filtered = filtered.map_err(refused)?;
@@ -523,13 +556,16 @@ impl Script<'_> {
     }
 }
 
-/// Maximum number of lines that `seq` prints.
-const NUMBERS_MAX: i64 = 100_000;
-/// Maximum width of a field of `printf`.
-const WIDTH_MAX: usize = 1 << 20;
+/// Returns the width in a format of `printf`, such as 8 for `-08`.
+fn field_width(spec: &str) -> usize {
+    match spec.trim_start_matches(['-', '0']).parse::<usize>() {
+        Err(why) if *why.kind() == std::num::IntErrorKind::PosOverflow => usize::MAX,
+        width => width.unwrap_or(0),
+    }
+}
 
 /// Returns the output of `seq`: `seq LAST`, `seq FIRST LAST` or `seq FIRST STEP LAST`.
-fn sequence(args: &[String]) -> Result<Vec<String>, String> {
+fn sequence(args: &[String], budget: &Budget) -> Result<Vec<String>, String> {
     let found: Option<Vec<i64>> = args.iter().map(|number| number.parse().ok()).collect();
     let (first, step, last) = match found.as_deref() {
         Some([last]) => (1, 1, *last),
@@ -537,9 +573,14 @@ fn sequence(args: &[String]) -> Result<Vec<String>, String> {
         Some([first, step, last]) if *step != 0 => (*first, *step, *last),
         _ => return Err(format!("seq {} is not modelled", args.join(" "))),
     };
-    let count = (last.saturating_sub(first) / step).saturating_add(1);
-    if count > NUMBERS_MAX {
-        return Err(format!("a list of numbers has at most {NUMBERS_MAX}"));
-    }
-    Ok((0..count.max(0)).map(|at| (first + at * step).to_string()).collect())
+    let count = last.saturating_sub(first).saturating_div(step).saturating_add(1).max(0);
+    budget.limit(
+        usize::try_from(count).unwrap_or(usize::MAX),
+        NUMBERS_MAX,
+        "numbers in a list",
+    )?;
+    budget.spend(count as usize * 32)?;
+    Ok((0..count)
+        .map(|at| first.wrapping_add(at.wrapping_mul(step)).to_string())
+        .collect())
 }

@@ -1,19 +1,17 @@
 //! Evaluates the conditions of `test`, `[ ... ]` and `[[ ... ]]`.
 
 use brush_parser::ast::{BinaryPredicate, ExtendedTestExpr, TestExpr, UnaryPredicate};
-use brush_parser::pattern::pattern_to_regex_str;
-use brush_parser::test_command;
-use regex_lite::Regex;
 
+use super::budget::Budget;
+use super::parsing;
+use super::pattern::Pattern;
 use super::script::UnsetExpansion;
 use super::script::{Flow, Script, refused};
 
 impl Script<'_> {
     /// Evaluates the words of `[ ... ]`.
     pub(super) fn test(&self, words: &[String]) -> Result<bool, String> {
-        let expression = test_command::parse(words);
-        let expression = expression.map_err(|_| format!("the condition `{}` is not modelled", words.join(" ")))?;
-        self.holds(&expression)
+        self.holds(&parsing::condition(words, &self.budget)?)
     }
 
     fn holds(&self, expression: &TestExpr) -> Result<bool, String> {
@@ -25,7 +23,7 @@ impl Script<'_> {
             TestExpr::Not(inner) => !self.holds(inner)?,
             TestExpr::Parenthesized(inner) => self.holds(inner)?,
             TestExpr::UnaryTest(predicate, operand) => self.is(predicate, operand)?,
-            TestExpr::BinaryTest(predicate, left, right) => compares(predicate, left, right)?,
+            TestExpr::BinaryTest(predicate, left, right) => compares(predicate, left, right, &self.budget)?,
         })
     }
 
@@ -43,7 +41,7 @@ impl Script<'_> {
             ExtendedTestExpr::BinaryTest(predicate, left, right) => {
                 let left = self.text(&left.value, UnsetExpansion::Nothing)?;
                 let right = self.text(&right.value, UnsetExpansion::Nothing)?;
-                compares(predicate, &left, &right).map_err(refused)?
+                compares(predicate, &left, &right, &self.budget).map_err(refused)?
             }
         })
     }
@@ -54,37 +52,33 @@ impl Script<'_> {
             Is::StringHasZeroLength => operand.is_empty(),
             Is::StringHasNonZeroLength => !operand.is_empty(),
             Is::ShellVariableIsSetAndAssigned => self.shell.variables.contains_key(operand),
-            Is::FileExistsAndIsNotZeroLength => self.shell.file(operand).is_ok_and(|text| !text.is_empty()),
+            Is::FileExistsAndIsNotZeroLength => self.file(operand).is_ok_and(|text| !text.is_empty()),
             Is::FileExists
             | Is::FileExistsAndIsRegularFile
             | Is::FileExistsAndIsReadable
             | Is::FileExistsAndIsWritable
-            | Is::FileExistsAndIsExecutable => self.shell.file(operand).is_ok(),
+            | Is::FileExistsAndIsExecutable => self.file(operand).is_ok(),
             Is::FileExistsAndIsDir => false,
             _ => return Err(format!("this condition about `{operand}` is not modelled")),
         })
     }
 }
 
-fn compares(predicate: &BinaryPredicate, left: &str, right: &str) -> Result<bool, String> {
+fn compares(predicate: &BinaryPredicate, left: &str, right: &str, budget: &Budget) -> Result<bool, String> {
     use BinaryPredicate as Is;
     let number = |text: &str| text.trim().parse::<i64>().map_err(|_| format!("`{text}` is no number"));
     let numbers = || Ok::<_, String>((number(left)?, number(right)?));
-    let pattern = || -> Result<Regex, String> {
-        let refusal = || format!("the pattern `{right}` is not modelled");
-        let pattern = pattern_to_regex_str(right, true).map_err(|_| refusal())?;
-        Regex::new(&format!("^(?s:{pattern})$")).map_err(|_| refusal())
+    let is_like = || match right.contains(['*', '?', '[', '(', '\\']) {
+        true => Pattern::glob(right, budget)?.is_match(left),
+        false => Ok(left == right),
     };
     Ok(match predicate {
         Is::StringExactlyMatchesString => left == right,
         Is::StringDoesNotExactlyMatchString => left != right,
-        Is::StringExactlyMatchesPattern => pattern()?.is_match(left),
-        Is::StringDoesNotExactlyMatchPattern => !pattern()?.is_match(left),
+        Is::StringExactlyMatchesPattern => is_like()?,
+        Is::StringDoesNotExactlyMatchPattern => !is_like()?,
         Is::StringContainsSubstring => left.contains(right),
-        Is::StringMatchesRegex => {
-            let regex = Regex::new(right).map_err(|_| format!("the pattern `{right}` is not modelled"))?;
-            regex.is_match(left)
-        }
+        Is::StringMatchesRegex => Pattern::regex(right, false, budget)?.is_match(left)?,
         Is::LeftSortsBeforeRight => left < right,
         Is::LeftSortsAfterRight => left > right,
         Is::ArithmeticEqualTo => numbers().map(|(left, right)| left == right)?,

@@ -1,20 +1,22 @@
 //! Expands the words of a command: braces, variables, arithmetic, the output of commands, and quotes.
 
-use brush_parser::ParserOptions;
+use std::rc::Rc;
+
 use brush_parser::ast::UnexpandedArithmeticExpr;
-use brush_parser::pattern::pattern_to_regex_str;
 use brush_parser::word::{
     BraceExpressionMember, BraceExpressionOrText, Parameter, ParameterExpr, ParameterTestType, SpecialParameter,
-    SubstringMatchKind, TildeExpr, WordPiece, WordPieceWithSource, parse, parse_brace_expansions, parse_heredoc,
+    SubstringMatchKind, TildeExpr, WordPiece, WordPieceWithSource,
 };
-use regex_lite::Regex;
 
 use super::arithmetic::evaluate;
+use super::budget::Budget;
+use super::parsing;
+use super::pattern::Pattern;
 use super::script::UnsetExpansion;
 use super::script::{Flow, Script, refused};
 
-/// Maximum number of words that braces such as `{1..600}` expand to.
-const WORDS_MAX: usize = 100_000;
+/// The work to make a word, beside its letters.
+const WORD: usize = 32;
 
 /// Letters that a backslash escapes. Before other letters it belongs to a path of Windows.
 const ESCAPED: &str = " \t\n\"'\\$|&;<>()#`!*?[]{}~=%,";
@@ -24,15 +26,18 @@ const ESCAPED: &str = " \t\n\"'\\$|&;<>()#`!*?[]{}~=%,";
 struct Fields {
     done: Vec<String>,
     open: Option<String>,
+    bytes: usize,
 }
 
 impl Fields {
     fn push(&mut self, text: &str) {
+        self.bytes += text.len();
         self.open.get_or_insert_default().push_str(text);
     }
 
     /// Adds text that spaces divide into words.
-    fn split(&mut self, text: &str) {
+    fn split(&mut self, text: &str, budget: &Budget) -> Result<(), String> {
+        budget.spend(text.len() * 2)?;
         if text.starts_with(char::is_whitespace) {
             self.done.extend(self.open.take());
         }
@@ -41,10 +46,13 @@ impl Fields {
                 self.done.extend(self.open.take());
             }
             self.push(word);
+            budget.add(WORD);
+            budget.words(self.done.len())?;
         }
         if text.ends_with(char::is_whitespace) {
             self.done.extend(self.open.take());
         }
+        Ok(())
     }
 
     fn finish(mut self) -> Vec<String> {
@@ -54,16 +62,15 @@ impl Fields {
 }
 
 /// Expands braces: `a{1,2}` to `a1 a2`, and `{1..3}` to `1 2 3`.
-fn braces(word: &str) -> Result<Vec<String>, String> {
-    let refusal = || format!("`{word}` is not modelled");
-    match parse_brace_expansions(word, &ParserOptions::default()) {
-        Ok(Some(parts)) => joined(&parts).ok_or_else(refusal),
-        Ok(None) | Err(_) => Ok(vec![word.to_owned()]),
+fn braces(word: &str, budget: &Budget) -> Result<Vec<String>, String> {
+    match parsing::braces(word, budget)? {
+        Some(parts) => joined(&parts, budget),
+        None => Ok(vec![word.to_owned()]),
     }
 }
 
-/// Returns all combinations of the parts. Returns `None` if there are too many.
-fn joined(parts: &[BraceExpressionOrText]) -> Option<Vec<String>> {
+/// Returns all combinations of the parts.
+fn joined(parts: &[BraceExpressionOrText], budget: &Budget) -> Result<Vec<String>, String> {
     let mut words = vec![String::new()];
     for part in parts {
         let choices = match part {
@@ -71,33 +78,36 @@ fn joined(parts: &[BraceExpressionOrText]) -> Option<Vec<String>> {
             BraceExpressionOrText::Expr(members) => {
                 let mut choices = Vec::new();
                 for member in members {
-                    choices.extend(choices_of(member)?);
+                    choices.extend(choices_of(member, budget)?);
+                    budget.words(choices.len())?;
                 }
                 choices
             }
         };
-        if words.len().saturating_mul(choices.len()) > WORDS_MAX {
-            return None;
-        }
+        budget.words(words.len().saturating_mul(choices.len()))?;
+        budget.spend(words.len() * choices.len() * WORD)?;
+        let bytes = |own: &[String], others: usize| own.iter().map(String::len).sum::<usize>().saturating_mul(others);
+        budget.copy(bytes(&words, choices.len()).saturating_add(bytes(&choices, words.len())))?;
         let longer = words
             .iter()
             .flat_map(|word| choices.iter().map(move |choice| format!("{word}{choice}")));
         words = longer.collect();
     }
-    Some(words)
+    Ok(words)
 }
 
-fn choices_of(member: &BraceExpressionMember) -> Option<Vec<String>> {
+fn choices_of(member: &BraceExpressionMember, budget: &Budget) -> Result<Vec<String>, String> {
     let steps = |start: i64, end: i64, increment: i64| {
         let step = increment.unsigned_abs().max(1);
-        let count = (start.abs_diff(end) / step + 1) as usize;
-        let at = move |turn: usize| match start <= end {
-            true => start + turn as i64 * step as i64,
-            false => start - turn as i64 * step as i64,
+        let count = (start.abs_diff(end) / step).saturating_add(1);
+        let at = move |turn: u64| match start <= end {
+            true => start.wrapping_add_unsigned(turn * step),
+            false => start.wrapping_sub_unsigned(turn * step),
         };
-        (count <= WORDS_MAX).then(|| (0..count).map(at))
+        let fits = budget.words(usize::try_from(count).unwrap_or(usize::MAX));
+        fits.map(|()| (0..count).map(at))
     };
-    Some(match member {
+    Ok(match member {
         BraceExpressionMember::NumberSequence { start, end, increment } => steps(*start, *end, *increment)?
             .map(|number| number.to_string())
             .collect(),
@@ -108,8 +118,16 @@ fn choices_of(member: &BraceExpressionMember) -> Option<Vec<String>> {
                 .map(String::from)
                 .collect()
         }
-        BraceExpressionMember::Child(parts) => joined(parts)?,
+        BraceExpressionMember::Child(parts) => joined(parts, budget)?,
     })
+}
+
+/// Returns true for a word that expands to itself, apart from braces.
+fn is_literal(word: &str) -> bool {
+    !word.is_empty()
+        && !word
+            .bytes()
+            .any(|byte| matches!(byte, b'$' | b'`' | b'\'' | b'"' | b'\\' | b'~'))
 }
 
 /// Returns the letter behind a backslash. Where it needs no escape, the backslash stays.
@@ -142,35 +160,50 @@ pub(super) fn with_escapes(text: &str) -> String {
 }
 
 /// Removes the shortest or longest beginning or end that a shell pattern matches.
-fn strip_pattern(text: &str, pattern: &str, is_suffix: bool, is_longest: bool) -> Result<String, String> {
-    let refusal = || format!("the pattern `{pattern}` is not modelled");
-    let pattern = pattern_to_regex_str(pattern, true).map_err(|_| refusal())?;
-    let pattern = Regex::new(&format!("^(?s:{pattern})$")).map_err(|_| refusal())?;
+fn strip_pattern(text: &str, pattern: &Pattern<'_>, is_suffix: bool, is_longest: bool) -> Result<String, String> {
     let mut places: Vec<usize> = text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
     if is_suffix != is_longest {
         places.reverse();
     }
-    let fits = |at: &usize| pattern.is_match(if is_suffix { &text[*at..] } else { &text[..*at] });
-    Ok(match places.into_iter().find(fits) {
-        Some(at) if is_suffix => text[..at].to_owned(),
-        Some(at) => text[at..].to_owned(),
-        None => text.to_owned(),
-    })
+    for at in places {
+        let (head, tail) = text.split_at(at);
+        let (removed, kept) = if is_suffix { (tail, head) } else { (head, tail) };
+        if pattern.is_match(removed)? {
+            return Ok(kept.to_owned());
+        }
+    }
+    Ok(text.to_owned())
 }
 
 impl Script<'_> {
-    /// Returns the words that a word of a command expands to.
-    pub(super) fn words(&mut self, word: &str) -> Flow<Vec<String>> {
+    /// Adds the words that a word of a command expands to.
+    pub(super) fn expand(&mut self, word: &str, words: &mut Vec<String>) -> Flow<()> {
         let mut fields = Fields::default();
-        for word in braces(word).map_err(refused)? {
-            let pieces = parse(&word, &ParserOptions::default());
-            let pieces = pieces.map_err(|_| refused(format!("`{word}` is not modelled")))?;
-            for piece in &pieces {
+        self.budget.spend(word.len()).map_err(refused)?;
+        for word in braces(word, &self.budget).map_err(refused)? {
+            if is_literal(&word) {
+                fields.done.push(word);
+                continue;
+            }
+            for piece in self.pieces(&word)?.iter() {
                 self.add(piece, &mut fields)?;
+                self.budget.fits(fields.bytes).map_err(refused)?;
+                self.budget.words(fields.done.len()).map_err(refused)?;
             }
             fields.done.extend(fields.open.take());
         }
-        Ok(fields.finish())
+        words.extend(fields.finish());
+        self.budget.words(words.len()).map_err(refused)
+    }
+
+    /// Parses a word. The rounds of a loop parse each word only once.
+    fn pieces(&mut self, word: &str) -> Flow<Rc<[WordPieceWithSource]>> {
+        if let Some(pieces) = self.parsed_words.get(word) {
+            return Ok(Rc::clone(pieces));
+        }
+        let pieces: Rc<[_]> = parsing::word(word, &self.budget).map_err(refused)?.into();
+        self.parsed_words.insert(word.to_owned(), Rc::clone(&pieces));
+        Ok(pieces)
     }
 
     fn add(&mut self, piece: &WordPieceWithSource, fields: &mut Fields) -> Flow<()> {
@@ -179,7 +212,7 @@ impl Script<'_> {
             | WordPiece::CommandSubstitution(_)
             | WordPiece::BackquotedCommandSubstitution(_) => {
                 let text = self.piece(&piece.piece, UnsetExpansion::Name)?;
-                fields.split(&text);
+                fields.split(&text, &self.budget).map_err(refused)?;
             }
             WordPiece::DoubleQuotedSequence(inner) if is_all_arguments(inner) => {
                 let arguments = self.shell.arguments.clone();
@@ -187,6 +220,7 @@ impl Script<'_> {
                     if at > 0 {
                         fields.done.extend(fields.open.take());
                     }
+                    self.budget.spend(WORD + argument.len()).map_err(refused)?;
                     fields.push(argument);
                 }
             }
@@ -200,37 +234,41 @@ impl Script<'_> {
 
     /// Returns the text of a word that spaces do not divide, such as the value of a variable.
     pub(super) fn text(&mut self, word: &str, unset: UnsetExpansion) -> Flow<String> {
-        let pieces = parse(word, &ParserOptions::default());
-        let pieces = pieces.map_err(|_| refused(format!("`{word}` is not modelled")))?;
+        let pieces = self.pieces(word)?;
         self.joined(&pieces, unset)
     }
 
     /// Returns the text of a here-document.
     pub(super) fn document(&mut self, text: &str) -> Flow<String> {
-        let pieces = parse_heredoc(text, &ParserOptions::default());
-        let pieces = pieces.map_err(|_| refused("the here-document is not modelled".to_owned()))?;
+        if !text.contains(['$', '`', '\\']) {
+            return Ok(text.to_owned());
+        }
+        let pieces = parsing::document(text, &self.budget).map_err(refused)?;
         self.joined(&pieces, UnsetExpansion::Name)
     }
 
     fn joined(&mut self, pieces: &[WordPieceWithSource], unset: UnsetExpansion) -> Flow<String> {
         let mut text = String::new();
         for piece in pieces {
-            text += &self.piece(&piece.piece, unset)?;
+            let part = self.piece(&piece.piece, unset)?;
+            self.budget.append(&mut text, &part).map_err(refused)?;
         }
         Ok(text)
     }
 
     fn piece(&mut self, piece: &WordPiece, unset: UnsetExpansion) -> Flow<String> {
+        self.budget.spend(WORD / 2).map_err(refused)?;
         Ok(match piece {
             WordPiece::Text(text) | WordPiece::SingleQuotedText(text) => text.clone(),
             WordPiece::AnsiCQuotedText(text) => with_escapes(text),
             WordPiece::DoubleQuotedSequence(inner) | WordPiece::GettextDoubleQuotedSequence(inner) => {
                 let mut text = String::new();
                 for piece in inner {
-                    text += &match &piece.piece {
+                    let part = match &piece.piece {
                         WordPiece::EscapeSequence(sequence) => unescape(sequence, "\"\\$`\n"),
                         piece => self.piece(piece, unset)?,
                     };
+                    self.budget.append(&mut text, &part).map_err(refused)?;
                 }
                 text
             }
@@ -241,25 +279,34 @@ impl Script<'_> {
             WordPiece::CommandSubstitution(command) | WordPiece::BackquotedCommandSubstitution(command) => {
                 self.output_of(command)?.trim_end_matches('\n').to_owned()
             }
-            WordPiece::ParameterExpansion(expression) => self.parameter(expression, unset)?,
+            WordPiece::ParameterExpansion(expression) => self.nested(|script| script.parameter(expression, unset))?,
         })
     }
 
     /// Returns the value of an arithmetic expression.
     pub(super) fn number(&mut self, expression: &UnexpandedArithmeticExpr) -> Flow<i64> {
         let text = self.text(&expression.value, UnsetExpansion::Nothing)?;
-        evaluate(&text, &mut self.shell.variables).map_err(refused)
+        evaluate(&text, &mut self.shell.variables, &self.budget).map_err(refused)
     }
 
     /// Returns the value of a variable or an argument, if it has one.
     fn value(&self, parameter: &Parameter) -> Option<String> {
+        let value = self.stored_value(parameter)?;
+        self.budget.add(value.len() / 4);
+        Some(value)
+    }
+
+    fn stored_value(&self, parameter: &Parameter) -> Option<String> {
         let shell = &self.shell;
         match parameter {
             Parameter::Named(name) => shell.variables.get(name).cloned(),
             Parameter::Positional(0) | Parameter::Special(SpecialParameter::ShellName) => Some("bash".to_owned()),
             Parameter::Positional(number) => shell.arguments.get(*number as usize - 1).cloned(),
             Parameter::Special(special) => Some(match special {
-                SpecialParameter::AllPositionalParameters { .. } => shell.arguments.join(" "),
+                SpecialParameter::AllPositionalParameters { .. } => {
+                    self.budget.add(shell.arguments.len() * 4);
+                    shell.arguments.join(" ")
+                }
                 SpecialParameter::PositionalParameterCount => shell.arguments.len().to_string(),
                 SpecialParameter::LastExitStatus => shell.status.to_string(),
                 SpecialParameter::ProcessId | SpecialParameter::LastBackgroundProcessId => "1000".to_owned(),
@@ -376,7 +423,9 @@ impl Script<'_> {
                 length,
                 ..
             } => {
-                let letters: Vec<char> = self.value(parameter).unwrap_or_default().chars().collect();
+                let value = self.value(parameter).unwrap_or_default();
+                self.budget.spend(value.len() * 2).map_err(refused)?;
+                let letters: Vec<char> = value.chars().collect();
                 let (first, count) = (self.number(offset)?, length.as_ref().map(|length| self.number(length)));
                 let first = match usize::try_from(first) {
                     Ok(first) => first.min(letters.len()),
@@ -395,15 +444,22 @@ impl Script<'_> {
                 let value = self.value(parameter).unwrap_or_default();
                 let pattern = self.text(pattern, UnsetExpansion::Nothing)?;
                 let replacement = self.text(replacement.as_deref().unwrap_or_default(), UnsetExpansion::Nothing)?;
-                return Ok(match match_kind {
-                    SubstringMatchKind::Anywhere => value.replace(&pattern, &replacement),
-                    _ => value.replacen(&pattern, &replacement, 1),
-                });
+                let most = if matches!(match_kind, SubstringMatchKind::Anywhere) {
+                    usize::MAX
+                } else {
+                    1
+                };
+                return self
+                    .budget
+                    .replace(&value, &pattern, &replacement, most)
+                    .map_err(refused);
             }
             _ => return Err(refused("this form of `${...}` is not modelled".to_owned())),
         };
         let value = self.value(parameter).unwrap_or_default();
         let pattern = self.text(pattern.as_deref().unwrap_or_default(), UnsetExpansion::Nothing)?;
+        self.budget.spend(value.len() * 4).map_err(refused)?;
+        let pattern = Pattern::glob(&pattern, &self.budget).map_err(refused)?;
         strip_pattern(&value, &pattern, is_suffix, is_longest).map_err(refused)
     }
 }
@@ -426,6 +482,7 @@ mod tests {
 
     #[test]
     fn braces_expand_to_words() {
+        let braces = |word| braces(word, &Budget::default());
         assert_eq!(braces("a{1..3}"), Ok(["a1", "a2", "a3"].map(str::to_owned).to_vec()));
         assert_eq!(braces("{x,y}{1,2}").map(|words| words.len()), Ok(4));
         assert_eq!(braces("{\"a\": 1}"), Ok(vec!["{\"a\": 1}".to_owned()]));
@@ -434,6 +491,10 @@ mod tests {
 
     #[test]
     fn patterns_remove_ends_of_values() {
+        let budget = Budget::default();
+        let strip_pattern = |text, pattern, is_suffix, is_longest| {
+            strip_pattern(text, &Pattern::glob(pattern, &budget)?, is_suffix, is_longest)
+        };
         assert_eq!(strip_pattern("a.b.c", ".*", true, false), Ok("a.b".to_owned()));
         assert_eq!(strip_pattern("a.b.c", ".*", true, true), Ok("a".to_owned()));
         assert_eq!(strip_pattern("a/b/c", "*/", false, true), Ok("c".to_owned()));

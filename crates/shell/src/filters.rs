@@ -1,24 +1,34 @@
 //! Text tools that people put behind commands: `grep`, `head`, `wc`, `awk` and others, as functions of their input.
 
+use std::collections::BTreeMap;
+use std::fmt::{self, Write};
+
 use serde_json::Value;
 
 use super::awk::awk;
+use super::budget::Budget;
+use super::pattern::Pattern;
 use super::text_tool::to_extended_regex;
-use super::text_tool::{Call, FilterOutput, Read, input, regex};
+use super::text_tool::{Call, FilterOutput, Read, input};
 
 /// Runs a text tool. Returns `None` if this program is none.
-pub(super) fn run(program: &str, args: &[String], read: &Read<'_>) -> Option<Result<FilterOutput, String>> {
+pub(super) fn run(
+    program: &str,
+    args: &[String],
+    read: &Read<'_>,
+    budget: &Budget,
+) -> Option<Result<FilterOutput, String>> {
     Some(match program {
-        "grep" | "egrep" | "fgrep" | "findstr" => grep(program, args, read),
+        "grep" | "egrep" | "fgrep" | "findstr" => grep(program, args, read, budget),
         "head" | "tail" => head_or_tail(program, args, read),
         "wc" => count(args, read),
         "sort" => sort(args, read),
         "uniq" => unique(args, read),
-        "cut" => cut(args, read),
-        "tr" => translate(args, read),
-        "awk" | "gawk" => awk(args, read),
-        "jq" => jq(args, read),
-        "sed" => sed(args, read),
+        "cut" => cut(args, read, budget),
+        "tr" => translate(args, read, budget),
+        "awk" | "gawk" => awk(args, read, budget),
+        "jq" => jq(args, read, budget),
+        "sed" => sed(args, read, budget),
         "less" | "more" | "column" | "tac" | "rev" => pages(program, args, read),
         _ => return None,
     })
@@ -26,7 +36,7 @@ pub(super) fn run(program: &str, args: &[String], read: &Read<'_>) -> Option<Res
 
 /// Returns true if a program is a text tool.
 pub(super) fn is_tool(program: &str) -> bool {
-    run(program, &[], &|_| Ok(String::new())).is_some()
+    run(program, &[], &|_| Ok(String::new()), &Budget::default()).is_some()
 }
 
 fn pages(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
@@ -41,7 +51,7 @@ fn pages(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput
     Ok(FilterOutput::lines(lines))
 }
 
-fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
+fn grep(program: &str, args: &[String], read: &Read<'_>, budget: &Budget) -> Result<FilterOutput, String> {
     let call = Call::of(program, args, "ivcnoqEFwhHsPr", "emABC")?;
     let mut others = call.others.iter().copied();
     let given: Vec<&str> = call
@@ -61,52 +71,58 @@ fn grep(program: &str, args: &[String], read: &Read<'_>) -> Result<FilterOutput,
     };
     let all = patterns.iter().map(form).collect::<Vec<_>>().join("|");
     let all = if call.has('w') { format!(r"\b(?:{all})\b") } else { all };
-    let pattern = regex(&all, call.has('i'))?;
+    let pattern = Pattern::regex(&all, call.has('i'), budget)?;
     let text = input(&others.collect::<Vec<_>>(), read)?;
     let lines: Vec<&str> = text.lines().collect();
-    let passes = |line: &str| pattern.is_match(line) != call.has('v');
-    let most = call.number('m', usize::MAX)?;
-    let found: Vec<usize> = (0..lines.len()).filter(|at| passes(lines[*at])).take(most).collect();
-    let status = u8::from(found.is_empty());
+    let (most, is_inverted) = (call.number('m', usize::MAX)?, call.has('v'));
+    let mut found = Vec::new();
+    for (at, line) in lines.iter().enumerate() {
+        if found.len() < most && pattern.is_match(line)? != is_inverted {
+            found.push(at);
+        }
+    }
+    Ok(FilterOutput {
+        status: u8::from(found.is_empty()),
+        ..grep_output(&call, &pattern, &lines, &found)?
+    })
+}
+
+/// Returns the output of `grep` for the ascending numbers of the lines that it has found.
+fn grep_output(
+    call: &Call<'_>,
+    pattern: &Pattern<'_>,
+    lines: &[&str],
+    found: &[usize],
+) -> Result<FilterOutput, String> {
     if call.has('q') {
-        return Ok(FilterOutput {
-            text: String::new(),
-            status,
-        });
+        return Ok(FilterOutput::lines([""; 0]));
     }
     if call.has('c') {
-        return Ok(FilterOutput {
-            status,
-            ..FilterOutput::lines([found.len().to_string()])
-        });
+        return Ok(FilterOutput::lines([found.len().to_string()]));
     }
     if call.has('o') {
-        let matches = found
-            .iter()
-            .flat_map(|at| pattern.find_iter(lines[*at]).map(|found| found.as_str()));
-        return Ok(FilterOutput {
-            status,
-            ..FilterOutput::lines(matches)
-        });
+        let mut matches = Vec::new();
+        for at in found {
+            pattern.each(lines[*at], usize::MAX, |whole, _| {
+                matches.push(whole.as_str());
+                Ok(())
+            })?;
+        }
+        return Ok(FilterOutput::lines(matches));
     }
     let around = call.number('C', 0)?;
     let (before, after) = (call.number('B', around)?, call.number('A', around)?);
     let is_near = |at: &usize| {
-        found
-            .iter()
-            .any(|hit| *at + before >= *hit && *at <= hit.saturating_add(after))
+        let next = found.get(found.partition_point(|hit| hit.saturating_add(after) < *at));
+        next.is_some_and(|hit| *hit <= at.saturating_add(before))
     };
     let line = |at: usize| match call.has('n') {
         true => format!("{}:{}", at + 1, lines[at]),
         false => lines[at].to_owned(),
     };
-    let shown: Vec<usize> = match (before, after) {
-        (0, 0) => found,
-        _ => (0..lines.len()).filter(is_near).collect(),
-    };
-    Ok(FilterOutput {
-        status,
-        ..FilterOutput::lines(shown.into_iter().map(line))
+    Ok(match (before, after) {
+        (0, 0) => FilterOutput::lines(found.iter().copied().map(line)),
+        _ => FilterOutput::lines((0..lines.len()).filter(is_near).map(line)),
     })
 }
 
@@ -174,15 +190,9 @@ fn sort(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
         text[..end.map_or(text.len(), |(at, _)| at)].parse().unwrap_or(0)
     };
     let mut lines: Vec<&str> = text.lines().collect();
-    lines.sort_by(|one, other| {
-        let (one_key, other_key) = (key(one), key(other));
-        let by_number = number(&one_key).cmp(&number(&other_key));
-        let order = if is_numeric {
-            by_number
-        } else {
-            std::cmp::Ordering::Equal
-        };
-        order.then_with(|| one_key.cmp(&other_key)).then_with(|| one.cmp(other))
+    lines.sort_by_cached_key(|line| {
+        let key = key(line);
+        (is_numeric.then(|| number(&key)), key, *line)
     });
     if call.has('r') {
         lines.reverse();
@@ -219,10 +229,17 @@ fn lists(list: &str, number: usize) -> bool {
     })
 }
 
-fn cut(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
+fn cut(args: &[String], read: &Read<'_>, budget: &Budget) -> Result<FilterOutput, String> {
     let call = Call::of("cut", args, "s", "dfc")?;
     let text = input(&call.others, read)?;
     let separator = call.value('d').unwrap_or("\t");
+    let list = call.value('f').or(call.value('c')).unwrap_or_default();
+    let items = if call.has('f') {
+        text.matches(separator).count() + text.lines().count()
+    } else {
+        text.len()
+    };
+    budget.spend(items.saturating_mul(list.len()).saturating_mul(2))?;
     let line = |line: &str| match (call.value('f'), call.value('c')) {
         (Some(list), _) => {
             let parts = line.split(separator).enumerate().filter(|(at, _)| lists(list, at + 1));
@@ -238,7 +255,8 @@ fn cut(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
 }
 
 /// Returns the letters of a set such as `a-z`, `\n` or `[:upper:]`.
-fn letters(set: &str) -> Vec<char> {
+fn letters(set: &str, budget: &Budget) -> Result<Vec<char>, String> {
+    budget.spend(set.len() * 64)?;
     let set = set
         .replace("[:upper:]", "A-Z")
         .replace("[:lower:]", "a-z")
@@ -251,6 +269,7 @@ fn letters(set: &str) -> Vec<char> {
     while at < all.len() {
         match all.get(at + 1..at + 3) {
             Some(['-', last]) => {
+                budget.spend((*last as usize).saturating_sub(all[at] as usize) * 64)?;
                 found.extend(all[at]..=*last);
                 at += 3;
             }
@@ -260,17 +279,24 @@ fn letters(set: &str) -> Vec<char> {
             }
         }
     }
-    found
+    Ok(found)
 }
 
-fn translate(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
+fn translate(args: &[String], read: &Read<'_>, budget: &Budget) -> Result<FilterOutput, String> {
     let call = Call::of("tr", args, "ds", "")?;
     let text = read(None)?;
-    let from = letters(call.others.first().copied().unwrap_or_default());
-    let to = letters(call.others.get(1).copied().unwrap_or_default());
+    let from = letters(call.others.first().copied().unwrap_or_default(), budget)?;
+    let to = letters(call.others.get(1).copied().unwrap_or_default(), budget)?;
+    let places: BTreeMap<char, usize> = from
+        .iter()
+        .enumerate()
+        .rev()
+        .map(|(at, letter)| (*letter, at))
+        .collect();
+    budget.spend(text.len() * 8)?;
     let mut translated = String::new();
     for letter in text.chars() {
-        match from.iter().position(|known| *known == letter) {
+        match places.get(&letter).copied() {
             Some(_) if call.has('d') => {}
             Some(_) if call.has('s') && translated.ends_with(*to.last().unwrap_or(&letter)) => {}
             Some(at) => translated.push(to.get(at).or(to.last()).copied().unwrap_or(letter)),
@@ -284,7 +310,7 @@ fn translate(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
 }
 
 /// Runs `jq` with a path such as `.` or `.brokers[0].logDirs[]`.
-fn jq(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
+fn jq(args: &[String], read: &Read<'_>, budget: &Budget) -> Result<FilterOutput, String> {
     let call = Call::of("jq", args, "rcM", "")?;
     let (path, files) = call.others.split_first().unwrap_or((&".", &[]));
     let is_plain = |letter: char| letter.is_alphanumeric() || "._[]".contains(letter);
@@ -292,27 +318,73 @@ fn jq(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
         return Err("jq is modelled for paths such as `.` and `.brokers[0].logDirs[]`".to_owned());
     }
     let text = input(files, read)?;
+    // A parsed value takes far more memory than its text.
+    budget.spend(text.len().saturating_mul(32))?;
     let parsed: Result<Vec<Value>, _> = serde_json::Deserializer::from_str(&text).into_iter().collect();
-    let mut values = parsed.map_err(|why| format!("jq gets no JSON: {why}"))?;
+    let parsed = parsed.map_err(|why| format!("jq gets no JSON: {why}"))?;
+    let mut values: Vec<&Value> = parsed.iter().collect();
     for step in path.split(['.', '[']).filter(|step| !step.is_empty()) {
-        let inner = |value: Value| match (step.strip_suffix(']').map(str::parse::<usize>), value) {
-            (None, value) => vec![value[step].clone()],
-            (Some(Ok(at)), value) => vec![value[at].clone()],
-            (Some(Err(_)), Value::Array(items)) => items,
-            (Some(Err(_)), Value::Object(fields)) => fields.into_values().collect(),
-            (Some(Err(_)), _) => Vec::new(),
-        };
-        values = values.into_iter().flat_map(inner).collect();
+        budget.spend(values.len().saturating_mul(16 + step.len()))?;
+        values = values.into_iter().flat_map(|value| json_step(value, step)).collect();
     }
-    Ok(FilterOutput::lines(values.iter().map(|value| match value {
-        Value::String(text) if call.has('r') => text.clone(),
-        _ if call.has('c') => value.to_string(),
-        _ => format!("{value:#}"),
-    })))
+    let mut output = BoundedText(String::new(), budget);
+    let written = values.iter().try_for_each(|value| match value {
+        Value::String(text) if call.has('r') => writeln!(output, "{text}"),
+        _ if call.has('c') => writeln!(output, "{value}"),
+        _ => writeln!(output, "{value:#}"),
+    });
+    written.or_else(|fmt::Error| budget.check())?;
+    Ok(FilterOutput {
+        text: output.0,
+        status: 0,
+    })
+}
+
+/// Returns the values that one step of a path selects: `name`, `0]` or `]`.
+fn json_step<'v>(value: &'v Value, step: &str) -> Vec<&'v Value> {
+    match (step.strip_suffix(']').map(str::parse::<usize>), value) {
+        (None, value) => vec![&value[step]],
+        (Some(Ok(at)), value) => vec![&value[at]],
+        (Some(Err(_)), Value::Array(items)) => items.iter().collect(),
+        (Some(Err(_)), Value::Object(fields)) => fields.values().collect(),
+        (Some(Err(_)), _) => Vec::new(),
+    }
+}
+
+/// A text that takes no more than the budget allows.
+struct BoundedText<'b>(String, &'b Budget);
+
+impl Write for BoundedText<'_> {
+    fn write_str(&mut self, part: &str) -> fmt::Result {
+        self.1.add(8);
+        self.1.append(&mut self.0, part).map_err(|_| fmt::Error)
+    }
+}
+
+/// Replaces the first matches in each line. `\1` in the replacement is the first group.
+fn substitute(text: &str, pattern: &Pattern<'_>, to: &str, most: usize, budget: &Budget) -> Result<String, String> {
+    let to = (1..=9).fold(to.to_owned(), |to, group| {
+        to.replace(&format!("\\{group}"), &format!("${{{group}}}"))
+    });
+    let (mut replaced, references) = (String::new(), to.matches('$').count());
+    for line in text.lines() {
+        let mut end = 0;
+        pattern.each(line, most, |whole, groups| {
+            budget.append(&mut replaced, &line[end..whole.start()])?;
+            budget.fits(references.saturating_mul(whole.len()))?;
+            budget.spend(to.len())?;
+            groups.expand(&to, &mut replaced);
+            end = whole.end();
+            Ok(())
+        })?;
+        budget.append(&mut replaced, &line[end..])?;
+        replaced.push('\n');
+    }
+    Ok(replaced)
 }
 
 /// Runs `sed s/one/two/g`, `sed -n 2,5p` and `sed 1d`.
-fn sed(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
+fn sed(args: &[String], read: &Read<'_>, budget: &Budget) -> Result<FilterOutput, String> {
     let call = Call::of("sed", args, "nEr", "e")?;
     let refusal = || "sed is modelled for `s/one/two/g`, `-n 2,5p` and `1d`".to_owned();
     let mut others = call.others.iter().copied();
@@ -330,17 +402,17 @@ fn sed(args: &[String], read: &Read<'_>) -> Result<FilterOutput, String> {
         } else {
             to_extended_regex(from)
         };
-        let pattern = regex(&from, flags.contains('i') || flags.contains('I'))?;
-        let to = regex(r"\\([1-9])", false)?.replace_all(to, "$${$1}").into_owned();
-        let line = |line: &str| match flags.contains('g') {
-            true => pattern.replace_all(line, to.as_str()).into_owned(),
-            false => pattern.replace(line, to.as_str()).into_owned(),
-        };
-        return Ok(FilterOutput::lines(text.lines().map(line)));
+        let pattern = Pattern::regex(&from, flags.contains('i') || flags.contains('I'), budget)?;
+        let most = if flags.contains('g') { usize::MAX } else { 1 };
+        let text = substitute(&text, &pattern, to, most, budget)?;
+        return Ok(FilterOutput { text, status: 0 });
     }
-    let (lines, action) = script.split_at(script.len().saturating_sub(1));
-    let last = text.lines().count().to_string();
-    let list = lines.replace('$', &last).replace(',', "-");
+    let (lines, action) = script
+        .split_at_checked(script.len().saturating_sub(1))
+        .ok_or_else(refusal)?;
+    let last = text.lines().count();
+    let list = lines.replace('$', &last.to_string()).replace(',', "-");
+    budget.spend(last.saturating_mul(list.len()))?;
     let is_listed = |(at, _): &(usize, &str)| lists(&list, at + 1);
     let numbered = text.lines().enumerate();
     let shown: Vec<&str> = match action {
@@ -360,7 +432,7 @@ mod tests {
         let mut words = command.split(' ').map(|word| word.replace('_', " "));
         let program = words.next().unwrap_or_default();
         let args: Vec<String> = words.collect();
-        let filtered = run(&program, &args, &|_| Ok(text.to_owned())).expect("it is a text tool");
+        let filtered = run(&program, &args, &|_| Ok(text.to_owned()), &Budget::default()).expect("it is a text tool");
         assert_eq!(
             filtered.map(|filtered| filtered.text),
             Ok(expected.to_owned()),
@@ -399,13 +471,24 @@ mod tests {
 
     #[test]
     fn grep_fails_if_it_finds_nothing() {
-        let found = run("grep", &["-q".to_owned(), "x".to_owned()], &|_| Ok("a\n".to_owned()));
+        let found = run(
+            "grep",
+            &["-q".to_owned(), "x".to_owned()],
+            &|_| Ok("a\n".to_owned()),
+            &Budget::default(),
+        );
         let nothing = FilterOutput {
             text: String::new(),
             status: 1,
         };
         assert_eq!(found, Some(Ok(nothing)));
-        assert!(run("grep", &["-z".to_owned()], &|_| Ok(String::new())).is_some_and(|refused| refused.is_err()));
-        assert_eq!(run("kafka-topics", &[], &|_| Ok(String::new())), None);
+        assert!(
+            run("grep", &["-z".to_owned()], &|_| Ok(String::new()), &Budget::default())
+                .is_some_and(|refused| refused.is_err())
+        );
+        assert_eq!(
+            run("kafka-topics", &[], &|_| Ok(String::new()), &Budget::default()),
+            None
+        );
     }
 }

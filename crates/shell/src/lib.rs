@@ -12,28 +12,39 @@
 //! | `hosts` | lists and signals the processes of brokers |
 //! | `programs` | the names of programs that notes contain |
 //! | `stdin` | the unread input of a command |
+//! | `budget`, `store` | the limits of a command, and of the texts that a shell keeps |
+//! | `parsing`, `pattern` | parse scripts, words and patterns within the budget |
+//! | [`panics`] | ends only the command that panics |
+//! | `save` | writes the commands of a session to a new file |
 //! | [`terminal`] | executes the commands on a simulated cluster |
 
 mod arithmetic;
 mod awk;
+mod budget;
 mod builtins;
 mod conditions;
 mod expand;
 mod filters;
 mod hosts;
 mod notes;
+pub mod panics;
+mod parsing;
+mod pattern;
 mod programs;
 mod rewrite;
+mod save;
 mod script;
 mod shown_files;
 mod state;
 mod stdin;
+mod store;
 pub mod terminal;
 mod text_tool;
 
-use script::{Script, Stop, Stream};
+use script::{Script, Stop};
 
 pub use notes::{EnteredCommand, Lines, commands};
+pub use save::save;
 use state::{Container, Place, Variables};
 pub use state::{Machine, Shell};
 
@@ -42,6 +53,11 @@ pub use self::ShellOutput as Shown;
 
 #[doc(hidden)]
 pub use self::EnteredCommand as Entered;
+
+/// Maximum bytes of all output of a shell, which its owner may keep.
+pub const OUTPUT_BYTES_MAX: usize = 64 << 20;
+/// The memory of a line of output beside its text.
+const LINE_BYTES: usize = 32;
 
 /// The output of a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -55,49 +71,71 @@ pub struct ShellOutput {
 }
 
 impl Shell {
-    /// Runs a command.
+    /// Runs a command. A limit of the budget or a panic ends it, and it then counts as not understood.
     pub fn run(&mut self, entered: &EnteredCommand, machine: &mut dyn Machine) -> ShellOutput {
-        entered.outputs().iter().for_each(|line| self.nodes.learn(line));
+        let arguments = self.arguments.clone();
         let mut script = Script::new(self, machine);
-        script.input = entered.records.clone().map(Into::into);
-        let result = match placeholder(&entered.script) {
+        let result = panics::catch(|| script.run_entered(entered)).unwrap_or_else(|why| Err(Stop::Refused(why)));
+        let is_end = matches!(result, Err(Stop::Exit));
+        let mut refusal = match result {
+            Err(Stop::Refused(why)) => Some(why),
+            Ok(()) | Err(Stop::Exit | Stop::Break(_) | Stop::Continue(_) | Stop::Return) => None,
+        };
+        if script.budget.check().is_err() {
+            script.shell.status = 1;
+        }
+        let is_understood = script.is_understood;
+        let mut text: String = script.printed.into_iter().map(|(_, text)| text).collect();
+        self.arguments = arguments;
+        let bytes = self.output_bytes + text.len() + text.matches('\n').count() * LINE_BYTES;
+        if bytes > OUTPUT_BYTES_MAX {
+            text.clear();
+            refusal = Some(format!("the output exceeds the limit of {OUTPUT_BYTES_MAX} bytes"));
+        } else {
+            self.output_bytes = bytes;
+        }
+        text.extend(refusal.iter().map(|why| script::refusal_line(why)));
+        ShellOutput {
+            lines: text.lines().map(str::to_owned).collect(),
+            is_understood: is_understood && refusal.is_none(),
+            is_end,
+        }
+    }
+
+    /// Counts the output from zero again, for an owner that has not kept it.
+    pub fn reset_output(&mut self) {
+        self.output_bytes = 0;
+    }
+}
+
+impl Script<'_> {
+    fn run_entered(&mut self, entered: &EnteredCommand) -> Result<(), Stop> {
+        entered.outputs().iter().for_each(|line| self.shell.nodes.learn(line));
+        self.input = entered.records.clone().map(Into::into);
+        if let Some(why) = &entered.refusal {
+            return Err(Stop::Refused(self.budget.exceed(why.clone())));
+        }
+        match placeholder(&entered.script) {
             Some(name) => Err(Stop::Refused(format!(
                 "`{name}` is a placeholder: put your own name there"
             ))),
-            None => script.run(&entered.script),
-        };
-        let is_end = match result {
-            Err(Stop::Refused(why)) => {
-                script.is_understood = false;
-                script.print(Stream::Terminal, format!("sim: {why}\n"));
-                false
-            }
-            Err(Stop::Exit) => true,
-            Ok(()) | Err(Stop::Break(_) | Stop::Continue(_) | Stop::Return) => false,
-        };
-        let text: String = script.printed.into_iter().map(|(_, text)| text).collect();
-        ShellOutput {
-            lines: text.lines().map(str::to_owned).collect(),
-            is_understood: script.is_understood,
-            is_end,
+            None => self.run(&entered.script),
         }
     }
 }
 
 /// Returns a placeholder such as `<group>`, which a shell takes for redirections.
 fn placeholder(script: &str) -> Option<&str> {
-    let (at, _) = script.match_indices('<').find(|(at, _)| {
-        let (before, rest) = (&script[..*at], &script[at + 1..]);
-        let inside = rest.split('>').next().filter(|inside| inside.len() < rest.len());
-        let is_name = |inside: &str| {
-            let letters = inside
-                .chars()
-                .all(|letter| letter.is_alphanumeric() || " -_.".contains(letter));
-            letters && !inside.is_empty() && inside.trim() == inside
-        };
-        before.ends_with([' ', '=', ':', ','])
-            && inside.is_some_and(is_name)
-            && before.matches(['"', '\'']).count() % 2 == 0
+    let mut is_quoted = false;
+    let (at, _) = script.match_indices(['<', '"', '\'']).find(|(at, sign)| {
+        is_quoted ^= *sign != "<";
+        if is_quoted || *sign != "<" || !script[..*at].ends_with([' ', '=', ':', ',']) {
+            return false;
+        }
+        let rest = &script[at + 1..];
+        let behind = rest.trim_start_matches(|letter: char| letter.is_alphanumeric() || " -_.".contains(letter));
+        let inside = &rest[..rest.len() - behind.len()];
+        behind.starts_with('>') && !inside.is_empty() && inside.trim() == inside
     })?;
     let end = script[at..].find('>')?;
     Some(&script[at..=at + end])

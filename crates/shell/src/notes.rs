@@ -4,9 +4,13 @@ use brush_parser::ParseError;
 use brush_parser::ast::{Command, CommandPrefixOrSuffixItem as Item, CompoundList, IoRedirect, Program};
 use sim_tools::command::program_name as name;
 
+use super::budget::Budget;
 use super::programs::is_known;
-use super::script::parse_script;
 use super::shown_files::to_here_documents;
+use super::{panics, parsing};
+
+/// The number of lines up to which an open command is parsed again after each line.
+const SHORT_LINES_MAX: usize = 32;
 
 /// A complete command as it was typed, with its continuation lines and its input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,6 +25,8 @@ pub struct EnteredCommand {
     pub(super) outputs: Vec<String>,
     /// The number of the code block or file. `exit` ends only its block.
     pub(super) block: usize,
+    /// The reason why it could not be parsed, such as a limit of the budget.
+    pub(super) refusal: Option<String>,
 }
 
 impl EnteredCommand {
@@ -38,6 +44,22 @@ impl EnteredCommand {
     /// Returns the lines before it that are output of earlier commands, and so do not run.
     pub fn outputs(&self) -> &[String] {
         &self.outputs
+    }
+
+    /// Returns its lines with prompts, for a transcript. Comments and empty lines have none.
+    pub fn with_prompts(&self) -> String {
+        let mut text = String::new();
+        for (at, line) in self.lines.iter().enumerate() {
+            let is_command = !line.trim().is_empty() && !line.trim_start().starts_with('#');
+            text.push_str(match at {
+                0 if is_command => "$ ",
+                0 => "",
+                _ => "> ",
+            });
+            text.push_str(line);
+            text.push('\n');
+        }
+        text
     }
 
     /// Returns true for a comment or an empty line.
@@ -83,6 +105,10 @@ pub struct Lines {
     /// Whether the open command is complete, and gets its records.
     is_reading: bool,
     outputs: Vec<String>,
+    /// The work of parsing the open command.
+    work: usize,
+    /// Whether the parser has asked for more lines of the open command.
+    is_incomplete: bool,
 }
 
 impl Lines {
@@ -191,7 +217,8 @@ impl Lines {
             self.open.lines.push(line.to_owned());
             self.open.script.push_str(if is_end { end } else { line });
             self.open.script.push('\n');
-            return is_end.then(|| self.take_complete()).flatten();
+            let parsed = is_end.then(|| self.parse())?;
+            return self.take_complete(parsed);
         }
         // The prompt of a continuation line, unless it is a redirection.
         let typed = line.trim_start().strip_prefix('>').map(str::trim_start);
@@ -206,22 +233,42 @@ impl Lines {
             self.open.script.push_str(begin);
             return None;
         }
+        let mut earlier = self.open.lines.iter().rev().skip(1).take(SHORT_LINES_MAX);
+        let was_joined = earlier.any(|line| line.trim_end().ends_with(['|', '&', '\\']));
         self.open.script.push_str(line);
         self.open.script.push('\n');
-        match parse_script(&self.open.script) {
-            Err(ParseError::Tokenizing { .. }) => {
-                self.end = document_end(line);
-                None
-            }
-            Err(ParseError::ParsingAtEndOfInput) if is_continued(&self.open.script) => None,
-            _ => self.take_complete(),
+        if self.open.lines.len() > SHORT_LINES_MAX && !was_joined && !may_end_command(line) && self.is_incomplete {
+            return None;
         }
+        let parsed = self.parse();
+        match &parsed {
+            Some(Err(ParseError::Tokenizing { .. })) => self.end = document_end(line),
+            Some(Err(ParseError::ParsingAtEndOfInput)) if is_continued(&self.open.script) => {}
+            // The end of the refused command is unknown, and its remaining lines must not run as commands of their own.
+            None if self.is_incomplete => {}
+            _ => return self.take_complete(parsed),
+        }
+        self.is_incomplete = true;
+        None
+    }
+
+    /// Parses the open command. Returns `None` if it is refused.
+    fn parse(&mut self) -> Option<Result<Program, ParseError>> {
+        if self.open.refusal.is_some() {
+            return None;
+        }
+        // Each line parses the earlier ones again. Half of that work counts, so that long functions still fit.
+        let budget = Budget::default();
+        budget.add(self.work / 2);
+        let parsed = panics::catch(|| parsing::script(&self.open.script, &budget)).and_then(|parsed| parsed);
+        self.work = self.work.saturating_add(budget.work() - self.work / 2);
+        parsed.map_err(|why| self.open.refusal = Some(why)).ok()
     }
 
     /// Returns the open command, unless it is a console producer that waits for records.
-    fn take_complete(&mut self) -> Option<EnteredCommand> {
+    fn take_complete(&mut self, parsed: Option<Result<Program, ParseError>>) -> Option<EnteredCommand> {
         self.end = None;
-        self.is_reading = parse_script(&self.open.script).is_ok_and(|program| waits_for_records(&program));
+        self.is_reading = matches!(parsed, Some(Ok(program)) if waits_for_records(&program));
         match self.is_reading {
             true => None,
             false => self.finish(),
@@ -231,11 +278,18 @@ impl Lines {
     /// Returns the command that the last line leaves open.
     pub fn finish(&mut self) -> Option<EnteredCommand> {
         (self.end, self.is_reading) = (None, false);
+        (self.work, self.is_incomplete) = (0, false);
         let mut entered = std::mem::take(&mut self.open);
         entered.outputs = std::mem::take(&mut self.outputs);
         entered.block = self.block;
         (!entered.lines.is_empty()).then_some(entered)
     }
+}
+
+/// Returns true if a line has a sign or a word that can complete a command, or begin a here-document.
+fn may_end_command(line: &str) -> bool {
+    let mut words = line.split(|letter: char| !letter.is_alphanumeric());
+    line.contains(['}', ')', ']', '\'', '"', '`', '<']) || words.any(|word| ["fi", "done", "esac"].contains(&word))
 }
 
 /// Returns a line without the sign that continues it on the next line. A comment may stand behind the sign.

@@ -3,6 +3,7 @@
 use sim_text::input::quote::quoted;
 
 use super::Place;
+use super::budget::STEP;
 use super::script::{Flow, Script, refused};
 
 impl Script<'_> {
@@ -74,15 +75,23 @@ impl Script<'_> {
         }
         let text = self.read_all().unwrap_or_default();
         let program = if args.is_empty() { &["echo".to_owned()] } else { args };
+        self.budget.scan(&text).map_err(refused)?;
+        if let Some(mark) = mark {
+            return text.lines().try_for_each(|line| {
+                self.budget.spend(STEP).map_err(refused)?;
+                let with_line = |word: &String| self.budget.replace(word, mark, line.trim(), usize::MAX);
+                let words: Result<Vec<String>, String> = program.iter().map(with_line).collect();
+                self.program(words.map_err(refused)?, comment)
+            });
+        }
+        let count = text.split_whitespace().count();
+        self.budget.words(count).map_err(refused)?;
+        self.budget.spend(count * 32).map_err(refused)?;
         let words: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
-        let commands: Vec<Vec<String>> = match mark {
-            Some(mark) => {
-                let with = |line: &str| program.iter().map(|word| word.replace(mark, line.trim())).collect();
-                text.lines().map(with).collect()
-            }
-            None => words.chunks(most).map(|more| [program, more].concat()).collect(),
-        };
-        commands.into_iter().try_for_each(|words| self.program(words, comment))
+        words.chunks(most).try_for_each(|more| {
+            self.budget.spend(STEP).map_err(refused)?;
+            self.program([program, more].concat(), comment)
+        })
     }
 
     /// Converts `systemctl stop kafka2` and `service kafka2 stop` to the command for containers. Other units are not in the cluster.

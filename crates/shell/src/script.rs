@@ -1,26 +1,31 @@
 //! Executes the commands of a script: lists, pipes, redirections, loops, conditions and functions.
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use std::sync::Arc;
 
+use brush_parser::ParseError;
 use brush_parser::ast::{
     AndOr, AndOrList, Assignment, AssignmentName, AssignmentValue, Command, CommandPrefixOrSuffixItem as Item,
     CompoundCommand, CompoundList, CompoundListItem, IoFileRedirectKind, IoFileRedirectTarget, IoRedirect, Pipeline,
-    Program, SeparatorOperator, SimpleCommand, Word,
+    SeparatorOperator, SimpleCommand, Word,
 };
-use brush_parser::{ParseError, Parser, ParserOptions};
+use brush_parser::word::WordPieceWithSource;
 use sim_tools::ids::NodeId;
 
+use super::budget::{Budget, DEPTH_MAX, STEP};
+use super::pattern::Pattern;
 use super::stdin::Stdin;
-use super::{Container, Machine, Shell};
+use super::{Container, Machine, Shell, parsing};
 
-/// Maximum number of commands that one line or script executes.
-const COMMANDS_MAX: usize = 1_000_000;
-/// Maximum number of scripts and functions that call each other.
-const DEPTH_MAX: usize = 32;
-/// Rounds of a loop that nothing ends, such as `while true`.
+/// Maximum number of commands, programs and expansions that run inside each other. It bounds the stack.
+const LEVELS_MAX: usize = 5 * DEPTH_MAX;
+/// Maximum number of shells that are open in containers and on hosts.
+const SHELLS_MAX: usize = 1_000;
+/// Rounds of a loop that nothing ends, such as `while true` without `break`.
 const ENDLESS_ROUNDS: usize = 5;
-/// Maximum rounds of a loop that waits for a condition.
-const ROUNDS_MAX: usize = 1_000;
+/// Maximum letters of a refusal, which may quote a long word.
+const REFUSAL_LETTERS_MAX: usize = 2_000;
 
 /// The reason why the next command does not run.
 #[derive(Debug)]
@@ -42,6 +47,14 @@ pub(super) type Flow<T> = Result<T, Stop>;
 /// Returns the reason that skips one command.
 pub(super) fn refused(why: String) -> Stop {
     Stop::Refused(why)
+}
+
+/// Returns the line that the terminal shows for a refusal.
+pub(super) fn refusal_line(why: &str) -> String {
+    match why.char_indices().nth(REFUSAL_LETTERS_MAX) {
+        Some((end, _)) => format!("sim: {}...\n", &why[..end]),
+        None => format!("sim: {why}\n"),
+    }
 }
 
 /// The destination of printed text.
@@ -83,33 +96,11 @@ pub(super) struct Script<'s> {
     /// The comment of each line.
     comments: Vec<String>,
     pub(super) depth: usize,
-    commands: usize,
-}
-
-pub(super) fn parse_script(text: &str) -> Result<Program, ParseError> {
-    // The parser is recursive, so it never sees such a text. It counts as complete, and its run refuses it.
-    let text = if is_nested_too_deeply(text) { "" } else { text };
-    Parser::new(text.as_bytes(), &ParserOptions::default()).parse_program()
-}
-
-/// Returns true if more than [`DEPTH_MAX`] compound commands are open at some point of a text.
-fn is_nested_too_deeply(text: &str) -> bool {
-    let mut depth = 0_usize;
-    for command in text.split([';', '\n', '&', '|']) {
-        for word in command.split_whitespace() {
-            match word {
-                "if" | "while" | "until" | "for" | "case" | "{" => depth += 1,
-                "fi" | "done" | "esac" | "}" => depth = depth.saturating_sub(1),
-                "then" | "do" | "else" | "elif" | "!" => {}
-                // A keyword counts only at the beginning of a command.
-                _ => break,
-            }
-            if depth > DEPTH_MAX {
-                return true;
-            }
-        }
-    }
-    false
+    levels: usize,
+    /// The number of records that console producers have read.
+    pub(super) records: usize,
+    pub(super) budget: Budget,
+    pub(super) parsed_words: BTreeMap<String, Rc<[WordPieceWithSource]>>,
 }
 
 /// Returns the comment of each line, without the sign.
@@ -164,7 +155,10 @@ impl<'s> Script<'s> {
             is_understood: true,
             comments: Vec::new(),
             depth: 0,
-            commands: 0,
+            levels: 0,
+            records: 0,
+            budget: Budget::default(),
+            parsed_words: BTreeMap::new(),
         }
     }
 
@@ -176,17 +170,48 @@ impl<'s> Script<'s> {
     /// Adds text to a stream.
     pub(super) fn print(&mut self, stream: Stream, text: impl Into<String>) {
         let text = text.into();
-        if !text.is_empty() {
+        // The check after the command reports an exceeded limit.
+        if !text.is_empty() && self.budget.copy(text.len()).is_ok() {
             self.printed.push((stream, text));
         }
     }
 
+    /// Returns the content of a file.
+    pub(super) fn file(&self, name: &str) -> Result<String, String> {
+        let text = self.shell.file(name)?;
+        self.budget.copy(text.len())?;
+        Ok(text)
+    }
+
+    /// Runs a part of a command one level deeper, and then checks the budget.
+    pub(super) fn nested<T>(&mut self, run: impl FnOnce(&mut Self) -> Flow<T>) -> Flow<T> {
+        self.budget
+            .limit(self.levels, LEVELS_MAX, "levels of commands that run each other")
+            .map_err(refused)?;
+        self.levels += 1;
+        let result = run(self);
+        self.levels -= 1;
+        self.check_budget().map_err(refused)?;
+        result
+    }
+
+    fn check_budget(&mut self) -> Result<(), String> {
+        let (shell, budget) = (&mut *self.shell, &self.budget);
+        let shells = shell.inside.len();
+        shell.inside.truncate(SHELLS_MAX);
+        // Each check resets its store for the next command, so all of them run. The budget keeps the first refusal.
+        shell.variables.check(budget, "variables");
+        shell.files.check(budget, "files");
+        shell.aliases.check(budget, "aliases");
+        shell.function_texts.check(budget, "functions");
+        budget.limit(shells, SHELLS_MAX, "open shells")?;
+        budget.spend(0)
+    }
+
     /// Executes the commands of a text.
     pub(super) fn run(&mut self, text: &str) -> Flow<()> {
-        if is_nested_too_deeply(text) {
-            return Err(refused(format!("more than {DEPTH_MAX} commands are nested")));
-        }
-        let program = parse_script(text).map_err(|why| refused(syntax_error(text, &why)))?;
+        let program = parsing::script(text, &self.budget).map_err(refused)?;
+        let program = program.map_err(|why| refused(syntax_error(text, &why)))?;
         let outer = std::mem::replace(&mut self.comments, comments(text));
         let result = program.complete_commands.iter().try_for_each(|list| self.list(list));
         self.comments = outer;
@@ -202,9 +227,9 @@ impl<'s> Script<'s> {
     }
 
     fn with_arguments(&mut self, arguments: Vec<String>, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
-        if self.depth >= DEPTH_MAX {
-            return Err(refused(format!("more than {DEPTH_MAX} scripts call each other")));
-        }
+        self.budget
+            .limit(self.depth + 1, DEPTH_MAX, "scripts that call each other")
+            .map_err(refused)?;
         let outer = std::mem::replace(&mut self.shell.arguments, arguments);
         self.depth += 1;
         let result = run(self);
@@ -230,7 +255,7 @@ impl<'s> Script<'s> {
         let mut text = String::new();
         for (stream, part) in own {
             match stream {
-                Stream::Output => text += &part,
+                Stream::Output => self.budget.append(&mut text, &part).map_err(refused)?,
                 Stream::Errors | Stream::Terminal => self.printed.push((stream, part)),
             }
         }
@@ -242,10 +267,12 @@ impl<'s> Script<'s> {
         for CompoundListItem(commands, separator) in &list.0 {
             self.is_background = matches!(separator, SeparatorOperator::Async) && prints_to_terminal(commands);
             match self.and_or(commands) {
-                Err(Stop::Refused(why)) => {
+                // An exceeded limit ends the whole entered command, with its loops.
+                Err(Stop::Refused(why)) if self.budget.check().is_ok() => {
+                    self.budget.add(why.len().min(REFUSAL_LETTERS_MAX) * 2 + STEP);
                     self.is_understood = false;
                     self.shell.status = 127;
-                    self.print(Stream::Terminal, format!("sim: {why}\n"));
+                    self.print(Stream::Terminal, refusal_line(&why));
                 }
                 result => result?,
             }
@@ -286,10 +313,11 @@ impl<'s> Script<'s> {
     }
 
     fn command(&mut self, command: &Command) -> Flow<()> {
-        self.commands += 1;
-        if self.commands > COMMANDS_MAX {
-            return Err(refused(format!("a script has at most {COMMANDS_MAX} commands")));
-        }
+        self.budget.spend(STEP).map_err(refused)?;
+        self.nested(|script| script.dispatch(command))
+    }
+
+    fn dispatch(&mut self, command: &Command) -> Flow<()> {
         match command {
             Command::Simple(simple) => self.simple(simple),
             Command::Compound(compound, None) => self.compound(compound),
@@ -298,8 +326,13 @@ impl<'s> Script<'s> {
                 self.redirect(redirected, |script| script.compound(compound))
             }
             Command::Function(function) => {
-                let body = Arc::new(function.body.clone());
-                self.shell.functions.insert(function.fname.value.clone(), body);
+                let (name, text) = (&function.fname.value, function.body.to_string());
+                self.budget.spend(text.len() * 32).map_err(refused)?;
+                self.shell.function_texts.insert(name.clone(), text);
+                self.check_budget().map_err(refused)?;
+                self.shell
+                    .functions
+                    .insert(name.clone(), Arc::new(function.body.clone()));
                 Ok(())
             }
             Command::ExtendedTest(test, _) => {
@@ -316,26 +349,27 @@ impl<'s> Script<'s> {
             match item {
                 Item::AssignmentWord(assignment, _) => self.assign(assignment)?,
                 Item::IoRedirect(redirect) => redirects.push(redirect.clone()),
-                Item::Word(word) => words.extend(self.words(&word.value)?),
+                Item::Word(word) => self.expand(&word.value, &mut words)?,
                 Item::ProcessSubstitution(..) => return Err(refused("`<(...)` is not modelled".to_owned())),
             }
         }
         let line_of = |word: &Word| word.loc.as_ref().map_or(1, |place| place.start.line);
         if let Some(word) = &command.word_or_name {
             line = line_of(word);
-            words.extend(self.words(&word.value)?);
+            self.expand(&word.value, &mut words)?;
         }
         for item in command.suffix.iter().flat_map(|suffix| &suffix.0) {
             match item {
                 Item::Word(word) | Item::AssignmentWord(_, word) => {
                     line = line_of(word);
-                    words.extend(self.words(&word.value)?);
+                    self.expand(&word.value, &mut words)?;
                 }
                 Item::IoRedirect(redirect) => redirects.push(redirect.clone()),
                 Item::ProcessSubstitution(..) => return Err(refused("`<(...)` is not modelled".to_owned())),
             }
         }
         let comment = self.comments.get(line - 1).cloned().unwrap_or_default();
+        self.budget.add(comment.len() / 4);
         if redirects.is_empty() {
             return self.program(words, &comment);
         }
@@ -352,16 +386,15 @@ impl<'s> Script<'s> {
             AssignmentValue::Array(items) => {
                 let mut words = Vec::new();
                 for (_, word) in items {
-                    words.extend(self.words(&word.value)?);
+                    self.expand(&word.value, &mut words)?;
                 }
                 words.join(" ")
             }
         };
-        let value = match self.shell.variables.get(name).filter(|_| assignment.append) {
-            Some(before) => before.clone() + &value,
-            None => value,
-        };
-        self.shell.variables.insert(name.clone(), value);
+        match assignment.append {
+            true => self.shell.variables.append(name, &value),
+            false => self.shell.variables.insert(name.clone(), value),
+        }
         self.shell.status = 0;
         Ok(())
     }
@@ -375,6 +408,7 @@ impl<'s> Script<'s> {
         for redirect in redirects {
             match redirect {
                 IoRedirect::HereDocument(_, document) => {
+                    self.budget.spend(document.doc.value.len()).map_err(refused)?;
                     let text = match document.requires_expansion {
                         true => self.document(&document.doc.value)?,
                         false => document.doc.value.clone(),
@@ -404,7 +438,7 @@ impl<'s> Script<'s> {
                 let name = self.text(&word.value, UnsetExpansion::Name)?;
                 found.input = Some(match name.as_str() {
                     "/dev/null" => String::new(),
-                    name => self.shell.file(name).map_err(refused)?,
+                    name => self.file(name).map_err(refused)?,
                 });
                 return Ok(());
             }
@@ -465,7 +499,10 @@ impl<'s> Script<'s> {
             };
             match target {
                 Target::Stream(stream) => self.printed.push((*stream, text)),
-                Target::File { name, .. } => self.shell.append(name, &text),
+                Target::File { name, .. } => {
+                    self.budget.spend(name.len()).map_err(refused)?;
+                    self.shell.append(name, &text);
+                }
                 Target::Nothing => {}
             }
         }
@@ -493,17 +530,7 @@ impl<'s> Script<'s> {
                 Ok(())
             }
             CompoundCommand::ForClause(clause) => {
-                let values = match &clause.values {
-                    None => self.shell.arguments.clone(),
-                    Some(words) => {
-                        let mut values = Vec::new();
-                        for word in words {
-                            values.extend(self.words(&word.value)?);
-                        }
-                        values
-                    }
-                };
-                for value in values {
+                for value in self.loop_values(clause.values.as_deref())? {
                     self.shell.variables.insert(clause.variable_name.clone(), value);
                     if !self.round(&clause.body.list)? {
                         break;
@@ -515,12 +542,9 @@ impl<'s> Script<'s> {
                 if let Some(first) = &clause.initializer {
                     self.number(first)?;
                 }
-                while clause
-                    .condition
-                    .as_ref()
-                    .map_or(Ok(1), |condition| self.number(condition))?
-                    != 0
-                {
+                // An empty condition is true.
+                let condition = clause.condition.as_ref().filter(|text| !text.value.trim().is_empty());
+                while condition.map_or(Ok(1), |condition| self.number(condition))? != 0 {
                     if !self.round(&clause.body.list)? {
                         break;
                     }
@@ -542,6 +566,20 @@ impl<'s> Script<'s> {
         }
     }
 
+    /// Returns the values of a `for` loop. Without a list, they are the arguments.
+    fn loop_values(&mut self, words: Option<&[Word]>) -> Flow<Vec<String>> {
+        let Some(words) = words else {
+            self.budget
+                .add(self.shell.arguments.iter().map(|word| word.len() + 32).sum());
+            return Ok(self.shell.arguments.clone());
+        };
+        let mut values = Vec::new();
+        words
+            .iter()
+            .try_for_each(|word| self.expand(&word.value, &mut values))?;
+        Ok(values)
+    }
+
     fn condition(&mut self, list: &CompoundList) -> Flow<bool> {
         self.list(list)?;
         Ok(self.shell.status == 0)
@@ -549,7 +587,6 @@ impl<'s> Script<'s> {
 
     /// Runs the body of a loop once. Returns false if the loop ends.
     fn round(&mut self, body: &CompoundList) -> Flow<bool> {
-        self.commands += 1;
         match self.list(body) {
             Ok(()) | Err(Stop::Continue(0 | 1)) => Ok(true),
             Err(Stop::Break(0 | 1)) => Ok(false),
@@ -559,15 +596,12 @@ impl<'s> Script<'s> {
         }
     }
 
-    /// Runs a `while` or `until` loop. A loop that does not end by itself ends as with Ctrl-C.
+    /// Runs a `while` or `until` loop. A loop that only Ctrl-C can end ends as with Ctrl-C. Others have the budget.
     fn repeat(&mut self, condition: &CompoundList, body: &CompoundList, wanted: bool) -> Flow<()> {
-        let is_endless = ["true", ":", "[ 1 ]", "((1))"].contains(&condition.to_string().trim());
-        let most = if is_endless { ENDLESS_ROUNDS } else { ROUNDS_MAX };
-        let reads = condition.to_string().contains("read ");
         let mut rounds = 0;
         while self.condition(condition)? == wanted {
-            if rounds == most && !reads {
-                let sentence = format!("sim: the loop ended after {most} rounds, as with Ctrl-C\n");
+            if rounds == ENDLESS_ROUNDS && self.is_endless(condition, body) {
+                let sentence = format!("sim: the loop ended after {rounds} rounds, as with Ctrl-C\n");
                 self.print(Stream::Terminal, sentence);
                 self.shell.status = 130;
                 return Ok(());
@@ -581,15 +615,38 @@ impl<'s> Script<'s> {
         Ok(())
     }
 
+    /// Returns true if a condition is constant, and neither the body nor a function that it calls can leave the loop.
+    fn is_endless(&self, condition: &CompoundList, body: &CompoundList) -> bool {
+        const EXITS: [&str; 7] = ["break", "exit", "logout", "return", "eval", "source", "."];
+        let condition = condition.to_string();
+        self.budget.add(condition.len() * 8);
+        if !["true", ":", "[ 1 ]", "((1))", "false"].contains(&condition.trim()) {
+            return false;
+        }
+        let (mut texts, mut seen) = (vec![body.to_string()], BTreeSet::new());
+        while let Some(text) = texts.pop() {
+            self.budget.add(text.len() * 8);
+            for command in text.split([';', '\n', '&', '|', '(', ')']) {
+                let is_prefix = |word: &&str| ["if", "then", "elif", "else", "do", "{", "!"].contains(word);
+                let mut words = command.split_whitespace().skip_while(is_prefix);
+                let Some(name) = words.next() else { continue };
+                if EXITS.contains(&name) || (name == "continue" && words.next().is_some()) {
+                    return false;
+                }
+                let called = self.shell.function_texts.get(name).or(self.shell.aliases.get(name));
+                texts.extend(called.filter(|_| seen.insert(name.to_owned())).cloned());
+            }
+        }
+        true
+    }
+
     fn case(&mut self, clause: &brush_parser::ast::CaseClauseCommand) -> Flow<()> {
         let value = self.text(&clause.value.value, UnsetExpansion::Nothing)?;
         for case in &clause.cases {
             for pattern in &case.patterns {
                 let pattern = self.text(&pattern.value, UnsetExpansion::Nothing)?;
-                let regex = brush_parser::pattern::pattern_to_regex_str(&pattern, true).ok();
-                let regex = regex.and_then(|regex| regex_lite::Regex::new(&format!("^(?s:{regex})$")).ok());
-                let regex = regex.ok_or_else(|| refused(format!("the pattern `{pattern}` is not modelled")))?;
-                if regex.is_match(&value) {
+                let is_match = Pattern::glob(&pattern, &self.budget).and_then(|pattern| pattern.is_match(&value));
+                if is_match.map_err(refused)? {
                     return case.cmd.as_ref().map_or(Ok(()), |list| self.list(list));
                 }
             }

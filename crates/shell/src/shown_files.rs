@@ -6,6 +6,8 @@ use sim_text::input::quote::quoted;
 const NAME_DISTANCE_MAX: usize = 4;
 /// Maximum lines of a shown file.
 const LINES_MAX: usize = 2_000;
+/// Maximum number of lines that all searches read together. Each content searches the rest of the notes for its name.
+const SEARCHED_MAX: usize = 1_000_000;
 /// Programs that show or edit the file behind them.
 const VIEWERS: [&str; 6] = ["cat", "vi", "vim", "nano", "type", "notepad"];
 
@@ -13,8 +15,9 @@ const VIEWERS: [&str; 6] = ["cat", "vi", "vim", "nano", "type", "notepad"];
 pub(super) fn to_here_documents(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let (mut out, mut at): (Vec<String>, usize) = (Vec::new(), 0);
+    let mut searched = 0;
     while at < lines.len() {
-        let Some((path, count)) = shown_file(&lines, at) else {
+        let Some((path, count)) = shown_file(&lines, at, &mut searched) else {
             out.push(lines[at].to_owned());
             at += 1;
             continue;
@@ -29,7 +32,7 @@ pub(super) fn to_here_documents(text: &str) -> String {
 }
 
 /// Returns the path and the number of lines of the file whose content begins at this line.
-fn shown_file<'t>(lines: &[&'t str], at: usize) -> Option<(&'t str, usize)> {
+fn shown_file<'t>(lines: &[&'t str], at: usize, searched: &mut usize) -> Option<(&'t str, usize)> {
     let before = lines[at.checked_sub(1)?].trim_start();
     let is_introduced = is_fence(before) || (before.starts_with(['#', '/']) && file_name(before).is_some());
     if !is_introduced && viewed_file(before).is_none() {
@@ -37,6 +40,10 @@ fn shown_file<'t>(lines: &[&'t str], at: usize) -> Option<(&'t str, usize)> {
     }
     let above = lines[..at].iter().rev().filter(|line| !line.trim().is_empty());
     let name = above.take(NAME_DISTANCE_MAX).find_map(|line| file_name(line))?;
+    *searched = searched.saturating_add(lines.len() - at);
+    if *searched > SEARCHED_MAX {
+        return None;
+    }
     let rest = &lines[at..lines.len().min(at + LINES_MAX)];
     let count = match name.ends_with(".json") {
         true => json_lines(rest)?,
@@ -44,6 +51,7 @@ fn shown_file<'t>(lines: &[&'t str], at: usize) -> Option<(&'t str, usize)> {
     };
     let path = lines[at + count..]
         .iter()
+        .filter(|line| line.contains(name))
         .find_map(|line| path_after_flag(line, name))?;
     Some((path, count))
 }

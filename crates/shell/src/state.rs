@@ -9,8 +9,13 @@ use sim_tools::command::{Command, Nodes};
 use sim_tools::ids::NodeId;
 use sim_tools::tools::ToolOutput;
 
+use super::store::Store;
+
 /// Shell variables with their values.
-pub(super) type Variables = BTreeMap<String, String>;
+pub(super) type Variables = Store;
+
+/// Maximum bytes of all functions. A parsed function takes some hundred times the memory of its text.
+const FUNCTION_BYTES_MAX: usize = 128 << 10;
 
 /// The container or the host of a broker.
 #[derive(Clone)]
@@ -62,15 +67,17 @@ pub struct Shell {
     pub(super) nodes: Nodes,
     /// Reads a file that no line has written.
     pub(super) read_file: fn(&str) -> Option<String>,
-    pub(super) files: BTreeMap<String, String>,
+    pub(super) files: Store,
     pub(super) variables: Variables,
     pub(super) functions: BTreeMap<String, Arc<FunctionBody>>,
-    pub(super) aliases: BTreeMap<String, String>,
+    pub(super) function_texts: Store<FUNCTION_BYTES_MAX>,
+    pub(super) aliases: Store,
     pub(super) arguments: Vec<String>,
     /// The exit status of the last command.
     pub(super) status: u8,
     /// The shells that are open in containers (`docker exec -it kafka1 bash`) and on hosts (`ssh kafka1`).
     pub(super) inside: Vec<Container>,
+    pub(super) output_bytes: usize,
 }
 
 impl Shell {
@@ -79,14 +86,21 @@ impl Shell {
         Self {
             nodes: Nodes::of(scenario),
             read_file,
-            files: BTreeMap::new(),
-            variables: Variables::new(),
+            files: Store::default(),
+            variables: Store::default(),
             functions: BTreeMap::new(),
-            aliases: BTreeMap::new(),
+            function_texts: Store::default(),
+            aliases: Store::default(),
             arguments: Vec::new(),
             status: 0,
             inside: Vec::new(),
+            output_bytes: 0,
         }
+    }
+
+    /// Returns the size of the variables, files and aliases, which a clone copies.
+    pub fn bytes(&self) -> usize {
+        self.files.bytes() + self.variables.bytes() + self.aliases.bytes() + self.function_texts.bytes()
     }
 
     /// Returns the content of a file.
@@ -118,10 +132,8 @@ impl Shell {
         let name = name.trim_start_matches("./");
         if !self.files.contains_key(name) {
             let before = (self.read_file)(name).unwrap_or_default();
-            self.files.insert(name.to_owned(), before);
+            return self.files.insert(name.to_owned(), before + text);
         }
-        if let Some(file) = self.files.get_mut(name) {
-            file.push_str(text);
-        }
+        self.files.append(name, text);
     }
 }

@@ -1,6 +1,7 @@
 //! The arguments, the input and the output of a text tool.
 
-use regex_lite::Regex;
+/// Maximum flags of a call.
+const FLAGS_MAX: usize = 100;
 
 /// The output of a text tool.
 #[derive(Debug, PartialEq, Eq)]
@@ -58,6 +59,10 @@ impl<'a> Call<'a> {
                 }
             }
         }
+        // The tools look up their flags for each line.
+        if flags.len() > FLAGS_MAX {
+            return Err(format!("{program} takes at most {FLAGS_MAX} flags"));
+        }
         Ok(Self { program, flags, others })
     }
 
@@ -106,9 +111,4 @@ pub(super) fn to_extended_regex(pattern: &str) -> String {
         }
     }
     converted
-}
-
-pub(super) fn regex(pattern: &str, ignores_case: bool) -> Result<Regex, String> {
-    let prefix = if ignores_case { "(?i)" } else { "" };
-    Regex::new(&format!("{prefix}{pattern}")).map_err(|_| format!("the pattern `{pattern}` is not modelled"))
 }

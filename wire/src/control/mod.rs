@@ -14,7 +14,7 @@ use std::thread::{self, JoinHandle};
 use sim_cluster::losses::Loss;
 use sim_core::Span;
 use sim_formats::scenario::schema::Scenario;
-use sim_shell::Shell;
+use sim_shell::{Shell, panics};
 
 use crate::Error;
 use crate::arguments::parse_span;
@@ -79,10 +79,15 @@ impl Control {
         mut poll: impl FnMut(&mut Server) -> Option<T> + Send + 'static,
     ) -> Result<T, Error> {
         let (result, has_result) = channel();
-        let task = move |server: &mut Server| poll(server).map(|value| result.send(value)).is_some();
+        let task = move |server: &mut Server| {
+            let polled = panics::catch(|| poll(server)).map_err(Error).transpose();
+            polled.map(|value| result.send(value)).is_some()
+        };
         // A server that has ended drops the task.
         let _ = self.events.send(ServerMessage::Task(Box::new(task)));
-        has_result.recv().map_err(|_| Error("the cluster has ended".to_owned()))
+        has_result
+            .recv()
+            .map_err(|_| Error("the cluster has ended".to_owned()))?
     }
 
     /// Calls a function on the server's thread.

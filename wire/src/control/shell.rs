@@ -2,7 +2,7 @@
 
 use std::sync::PoisonError;
 
-use sim_shell::{EnteredCommand, Lines, Machine};
+use sim_shell::{EnteredCommand, Lines, Machine, OUTPUT_BYTES_MAX};
 use sim_tools::command::Command;
 use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
 use sim_tools::command::tools::Tool;
@@ -23,6 +23,11 @@ impl Control {
         let mut output = String::new();
         for one in &entered {
             output += &self.run_one(one).map_err(|why| Error(format!("{output}{why}")))?;
+            if output.len() > OUTPUT_BYTES_MAX {
+                return Err(Error(format!(
+                    "the output exceeds the limit of {OUTPUT_BYTES_MAX} bytes"
+                )));
+            }
         }
         Ok(output)
     }
@@ -36,6 +41,7 @@ impl Control {
             has_failed: false,
         };
         let shown = shell.run(entered, &mut remote);
+        shell.reset_output();
         *shared() = shell;
         match shown.is_understood && !remote.has_failed {
             true => Ok(shown.lines.into_iter().map(|line| line + "\n").collect()),

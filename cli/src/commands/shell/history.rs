@@ -10,6 +10,8 @@ use crate::exit::CallError;
 
 /// The number of commands that can be undone in a row.
 const UNDO_MAX: usize = 100;
+/// Maximum bytes of variables and files in the states before them.
+const UNDO_BYTES_MAX: usize = 64 << 20;
 
 /// Whether a line may be undone later. Saving a state takes a time that grows with the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -63,7 +65,8 @@ impl History {
     /// Runs a line. Its output ends with the outages and losses since the last one.
     pub fn run(&mut self, line: EnteredCommand, undo: Undo) -> ShellOutput {
         if undo == Undo::Possible && !line.is_remark() {
-            if self.before.len() == UNDO_MAX {
+            let bytes = |all: &VecDeque<Snapshot>| all.iter().map(|one| one.shell.bytes()).sum::<usize>();
+            while self.before.len() == UNDO_MAX || bytes(&self.before) > UNDO_BYTES_MAX {
                 self.before.pop_front();
             }
             self.before.push_back(Snapshot {

@@ -46,7 +46,7 @@ pub fn run(call: &mut Call<'_>, args: &Shell) -> CommandResult {
     } else {
         Source::notes(commands(&input::text("-", Kind::Io, NOTES_BYTES_MAX)?, false))
     };
-    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, source)
+    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, source, ".")
 }
 
 fn pause(no_wait: bool) -> Pause {
@@ -78,7 +78,8 @@ pub fn run_after_script(call: &mut Call<'_>, args: &Run) -> CommandResult {
     }
     let entered = commands(&args.then.join("\n"), false);
     let scenario = input::scenario(&args.scenario, &call.settings, |_| Ok(()), call.out)?;
-    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, Source::notes(entered))
+    let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
+    session.run(call.out, Source::notes(entered), call.settings.out())
 }
 
 /// Returns the flags that concern the tables and the properties of a scenario, and whether they are set.
@@ -126,5 +127,6 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> CommandResult {
         return Err(refusal.help("a .md file needs a code block with commands, such as ```sh"));
     }
     let scenario = cluster::scenario(call, None, args.brokers.as_ref())?;
-    Session::new(scenario, args.seed, pause(args.no_wait))?.run(call.out, Source::notes(entered))
+    let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
+    session.run(call.out, Source::notes(entered), call.settings.out())
 }

@@ -7,7 +7,6 @@ use sim_formats::scenario::schema::Scenario;
 use sim_shell::EnteredCommand;
 use sim_shell::terminal::Pause;
 use sim_text::input::diagnostic::Kind;
-use sim_text::whole_file;
 
 use super::history::{History, Undo};
 use super::lines::Source;
@@ -38,8 +37,8 @@ impl Session {
         })
     }
 
-    /// Runs all lines of a source.
-    pub fn run(mut self, out: &mut Output, mut source: Source) -> CommandResult {
+    /// Runs all lines of a source. `.save` writes into `folder`.
+    pub fn run(mut self, out: &mut Output, mut source: Source, folder: &str) -> CommandResult {
         let mut undo = Undo::Possible;
         match source.is_notes() {
             true => out.hold(),
@@ -56,7 +55,7 @@ impl Session {
                 undo = Undo::Never;
             }
         }
-        let exit = self.run_lines(out, &mut source, undo);
+        let exit = self.run_lines(out, &mut source, undo, folder);
         if source.is_notes() {
             out.gaps.extend(self.history.terminal().cluster().gaps().cloned());
             out.name_gaps("# ");
@@ -78,7 +77,7 @@ impl Session {
     }
 
     /// Runs lines until the source or the session ends.
-    fn run_lines(&mut self, out: &mut Output, source: &mut Source, undo: Undo) -> CommandResult {
+    fn run_lines(&mut self, out: &mut Output, source: &mut Source, undo: Undo, folder: &str) -> CommandResult {
         while let Some(line) = self.next(source)? {
             if interrupt::is_requested() {
                 return Ok(Exit::Interrupted);
@@ -91,7 +90,7 @@ impl Session {
                 Some([".exit"]) => break,
                 Some([".back"]) if self.history.undo() => {}
                 Some([".save", file]) => {
-                    if let Err(refusal) = self.save(file) {
+                    if let Err(refusal) = self.save(out, folder, file) {
                         out.problems(&refusal.0);
                         if source.is_notes() {
                             self.exit = refusal.exit();
@@ -122,16 +121,17 @@ impl Session {
     /// Prints a command of a file, or of several that were pasted together.
     fn repeat(&self, out: &mut Output, source: &Source, line: &EnteredCommand) {
         if source.is_notes() || source.is_pasted() {
-            out.verbatim(with_prompts(line));
+            out.verbatim(line.with_prompts());
         }
     }
 
-    /// Writes the lines of the session to a file, for `sim run`.
-    fn save(&self, file: &str) -> Result<(), CallError> {
-        let lines = self.history.done().iter().flat_map(|line| &line.lines);
-        let text: String = lines.flat_map(|line| [line.as_str(), "\n"]).collect();
-        let written = whole_file::write(Path::new(file), text);
-        written.map_err(|why| CallError::unwritten(file, &why))
+    /// Writes the lines of the session to a new file, for `sim run`.
+    fn save(&self, out: &mut Output, folder: &str, file: &str) -> Result<(), CallError> {
+        let path = sim_shell::save(self.history.done(), Path::new(folder), file).map_err(CallError::io)?;
+        if folder != "." {
+            out.hint(format_args!("saved as {}", path.display()));
+        }
+        Ok(())
     }
 }
 
@@ -152,20 +152,4 @@ fn hint_outputs<'e>(out: &mut Output, lines: impl Iterator<Item = &'e EnteredCom
 fn file(name: &str) -> Option<String> {
     let is_file = std::path::Path::new(name).is_file();
     is_file.then(|| input::text(name, Kind::Io, input::TABLE_BYTES_MAX).ok())?
-}
-
-/// Returns the lines of a command with prompts. Comments and empty lines have none.
-fn with_prompts(entered: &EnteredCommand) -> String {
-    let mut text = String::new();
-    for (at, line) in entered.lines.iter().enumerate() {
-        let is_command = !line.trim().is_empty() && !line.trim_start().starts_with('#');
-        text.push_str(match at {
-            0 if is_command => "$ ",
-            0 => "",
-            _ => "> ",
-        });
-        text.push_str(line);
-        text.push('\n');
-    }
-    text
 }
