@@ -164,6 +164,6 @@ fn a_wide_or_deeply_nested_command_leaves_the_cluster_running() {
     let cluster = Cluster::start();
     assert_eq!(cluster.run("printf '%100000s' x | wc -c").unwrap().trim(), "100000");
     let nested = "if true; then ".repeat(1_000) + "echo a" + &"; fi".repeat(1_000);
-    assert!(cluster.run(&nested).unwrap_err().0.contains("nested"));
+    assert!(cluster.run(&nested).unwrap_err().0.contains("limit of nesting"));
     assert!(cluster.status().is_ok());
 }
