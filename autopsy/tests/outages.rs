@@ -58,6 +58,12 @@ fn a_replica_with_a_new_disk_or_a_shorter_log_stays_stopped() {
             &["without a loss"],
         );
     }
+    let lost_tail = answer(&OUTAGES["21-lost-tail"].0);
+    assert_says(
+        &lost_tail,
+        &["no record that these files show"],
+        &["No other replica has them"],
+    );
     assert_says(
         &answer(&new_disk),
         &["stock-0: offsets 12 to"],

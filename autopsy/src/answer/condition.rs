@@ -117,6 +117,22 @@ impl<'h> PartitionHealth<'h> {
         seen.is_some_and(|seen| seen.isr && (has_isr || seen.elr && self.basis == Basis::Seen))
     }
 
+    /// Whether a file from the disk of a broker shows that it still has this replica.
+    pub fn shows_disk(&self, id: BrokerId) -> bool {
+        let (partition, history) = (self.entry.partition, self.entry.history);
+        let has_files = partition.replicas.get(&id).is_some_and(|replica| {
+            replica.checkpoint.is_some() || replica.epochs.is_some() || replica.data_end.is_some()
+        });
+        let on_disk = history
+            .processes
+            .get(&id)
+            .map_or(&[][..], |process| &process.directories);
+        has_files
+            || partition
+                .directory(id)
+                .is_some_and(|directory| on_disk.contains(&directory))
+    }
+
     pub fn has_stopped_cleanly(&self, id: BrokerId) -> bool {
         let stop = self
             .entry
@@ -343,7 +359,8 @@ impl<'h> PartitionHealth<'h> {
             return format!("{} has led it last, and has not been elected again", brokers(&eligible));
         }
         let verb = |one, several| plural(eligible.len(), one, several);
-        let has = if self.complete().len() == eligible.len() {
+        let is_whole = |id: &BrokerId| self.shows_disk(*id) && self.has_stopped_cleanly(*id);
+        let has = if self.complete().len() == eligible.len() && eligible.iter().all(is_whole) {
             "all committed records"
         } else {
             "the right to lead"

@@ -39,15 +39,23 @@ impl PartitionHealth<'_> {
             return None;
         }
         let (label, damaged) = (self.entry.label(), brokers(&eligible));
-        let loses = self.best().first().map(|id| self.election(*id).loses);
-        match loses.as_deref() {
-            Some("nothing") => None,
-            Some(records) => Some(format!(
-                "{label}: {records}, unless the data of {damaged} is restored. No other replica has them."
+        let Some(best) = self.best().first().map(|id| self.election(*id)) else {
+            return Some(format!(
+                "{label}: any records that only {damaged} had, unless its data is restored."
+            ));
+        };
+        match (best.first, best.last) {
+            _ if best.loses == "nothing" => None,
+            (_, Some(_)) => Some(format!(
+                "{label}: {}, unless the data of {damaged} is restored. No other replica has them.",
+                best.loses
             )),
-            None => Some(format!(
-                "{label}: the records that only {damaged} had, unless its data is restored."
-            )),
+            (first, None) => {
+                let from = first.map_or(String::new(), |first| format!(" from offset {first} on"));
+                Some(format!(
+                    "{label}: no record that these files show. Only {damaged} can have had later ones{from}."
+                ))
+            }
         }
     }
 

@@ -230,7 +230,7 @@ impl Quorum {
             }
         } else if !stopped.is_empty() {
             steps.push(format!(
-                "Start {}, to give the quorum all voters again.",
+                "Start {} last, to give the quorum all voters again.",
                 controllers(&stopped)
             ));
         } else if self.state == QuorumState::Degraded && self.missing.is_empty() {

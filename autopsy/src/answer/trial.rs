@@ -127,20 +127,4 @@ impl PartitionHealth<'_> {
             .map(|(_, is_clean, damage)| Possibility { is_clean, damage })
             .collect()
     }
-
-    /// Whether a file from the disk of a broker shows that it still has this replica.
-    fn shows_disk(&self, id: BrokerId) -> bool {
-        let (partition, history) = (self.entry.partition, self.entry.history);
-        let has_files = partition.replicas.get(&id).is_some_and(|replica| {
-            replica.checkpoint.is_some() || replica.epochs.is_some() || replica.data_end.is_some()
-        });
-        let on_disk = history
-            .processes
-            .get(&id)
-            .map_or(&[][..], |process| &process.directories);
-        has_files
-            || partition
-                .directory(id)
-                .is_some_and(|directory| on_disk.contains(&directory))
-    }
 }
