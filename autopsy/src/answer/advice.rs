@@ -147,7 +147,6 @@ impl Advice {
     pub fn start(&mut self, health: &PartitionHealth<'_>, rank: Urgency, ids: &[BrokerId]) -> String {
         let history = health.entry.history;
         let is_cut_off = |id: &BrokerId| history.activity(*id).known() == Some(Activity::CutOff);
-        let has_failed = |id: &BrokerId| matches!(history.activity(*id).known(), Some(Activity::Failed(..)));
         if ids.iter().all(is_cut_off) {
             return format!("Reconnect {}", brokers(ids));
         }
@@ -156,7 +155,7 @@ impl Advice {
         }
         match ids
             .iter()
-            .all(|id| health.entry.has_failed_directory(*id) && !has_failed(id))
+            .all(|id| health.entry.has_failed_directory(*id) && !history.has_failed(*id))
         {
             true => format!(
                 "Repair the log directory of {} with its data, and restart the broker",

@@ -387,10 +387,7 @@ impl<'h> PartitionHealth<'h> {
         let is = plural(absent.len(), "is", "are");
         let activity = |id: &BrokerId| self.entry.history.activity(*id).known();
         match self.down(absent) {
-            _ if absent
-                .iter()
-                .all(|id| matches!(activity(id), Some(Activity::Failed(..)))) =>
-            {
+            _ if absent.iter().all(|id| self.entry.history.has_failed(*id)) => {
                 format!("{}, which {is} down", brokers(absent))
             }
             _ if absent.iter().all(|id| activity(id) == Some(Activity::CutOff)) => {

@@ -195,8 +195,7 @@ impl Quorum {
             .as_ref()
             .map_or(&[][..], |status| &status.replaced);
         let is_plain = |id: &BrokerId| {
-            let has_failed = matches!(history.activity(*id).known(), Some(Activity::Failed(..)));
-            !has_failed && !replaced.contains(id) && !kept.contains(id) && !history.has_new_disk(*id)
+            !history.has_failed(*id) && !replaced.contains(id) && !kept.contains(id) && !history.has_new_disk(*id)
         };
         let stopped: Brokers = self.missing.iter().copied().filter(is_plain).collect();
         let emptied: Brokers = self

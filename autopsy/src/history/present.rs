@@ -126,6 +126,11 @@ impl History {
         self.processes.get(&id).is_some_and(|process| process.has_state_changes)
     }
 
+    /// Whether a process has ended with a fatal error, and has not served since.
+    pub(crate) fn has_failed(&self, id: BrokerId) -> bool {
+        matches!(self.activity(id).known(), Some(Activity::Failed(..)))
+    }
+
     /// Whether a node has been formatted since its last registration.
     pub(crate) fn has_new_disk(&self, id: BrokerId) -> bool {
         self.processes.get(&id).is_some_and(|process| process.has_new_disk)

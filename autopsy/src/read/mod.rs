@@ -29,7 +29,7 @@ use std::path::{Path, PathBuf};
 use models::rules::Preset;
 
 use crate::file_kind::{FileKind, METADATA};
-use crate::history::{Activity, History, OlderLog};
+use crate::history::{History, OlderLog};
 use cluster_ids::ClusterIds;
 pub(crate) use detect::kind;
 pub use error::Error;
@@ -121,8 +121,7 @@ impl History {
             }
         }
         history.compare_directories();
-        let has_failed = |id| matches!(history.activity(id).known(), Some(Activity::Failed(..)));
-        clusters.check(|path| owners.of(path).is_some_and(has_failed))?;
+        clusters.check(|path| owners.of(path).is_some_and(|id| history.has_failed(id)))?;
         if let Some(newest) = newest {
             history.add_older_log(newest, &older, &owners, &clusters)?;
         }
