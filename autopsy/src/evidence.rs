@@ -189,7 +189,7 @@ pub(crate) struct Process {
     pub without_controller: Latest<()>,
     /// The last time at which another process could not connect to it.
     pub refused: Latest<()>,
-    /// The last time at which another process has found it as the leader of the quorum.
+    /// The last time at which another process has logged it as a leader, or in the ISR of one.
     pub followed: Latest<()>,
     /// The ids in its files `meta.properties`.
     pub directories: Vec<DirectoryId>,

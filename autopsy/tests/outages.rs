@@ -380,3 +380,17 @@ fn the_end_of_a_process_is_found_in_other_patterns_of_lines() {
         (NodeState::Failed, Some(message.to_owned()))
     );
 }
+
+#[test]
+fn a_refused_connection_is_over_when_that_broker_leads_again() {
+    let state_after_refusal_at = |clock: &str| {
+        let mut files = files("12", &["broker-2/"]);
+        let line = format!(
+            "[2026-12-22 {clock},000] WARN [ReplicaFetcher replicaId=2, leaderId=1] Connection to node 1 (/h:1) could not be established.\n"
+        );
+        files.insert("broker-2/more.log".to_owned(), line.into());
+        answer(&files).nodes.iter().find(|node| node.id.0 == 1).unwrap().state
+    };
+    assert_eq!(state_after_refusal_at("11:09:13"), NodeState::Unknown);
+    assert_eq!(state_after_refusal_at("11:09:20"), NodeState::Silent);
+}

@@ -10,6 +10,8 @@ use crate::time::{MINUTE, SECOND, Time};
 
 /// A process repeats its complaint about a connection every few seconds, so an older one is over.
 const COMPLAINT_TIME: i64 = 15 * SECOND;
+/// A client of a node connects again each second, so an older refusal says nothing about now.
+const REFUSAL_TIME: i64 = 5 * SECOND;
 /// The time between the record that unfences a broker and a line of the process before it.
 const SKEW: i64 = 2 * SECOND;
 
@@ -61,9 +63,9 @@ impl History {
             None => {}
         }
         let process = self.processes.get(&id);
-        let is_recent = |latest: fn(&Process) -> &Latest<()>| {
+        let is_recent = |latest: fn(&Process) -> &Latest<()>, limit: i64| {
             let time = process.and_then(|process| latest(process).time());
-            time.is_some_and(|time| self.end().since(time) <= COMPLAINT_TIME && !self.is_alive_after(id, time))
+            time.is_some_and(|time| self.end().since(time) <= limit && !self.is_alive_after(id, time))
         };
         let status = self.control.status.as_ref();
         let is_fetching = status.is_some_and(|status| {
@@ -72,7 +74,7 @@ impl History {
             status.leader == Some(id) || is_voter && (!status.has_lagging_voter || is_named)
         });
         let has_answer = status.is_some() || self.control.has_table;
-        let is_cut_off = is_recent(|process| &process.without_controller);
+        let is_cut_off = is_recent(|process| &process.without_controller, COMPLAINT_TIME);
         match self.is_up(id) {
             // Without an active controller, the tables of brokers stand still.
             _ if self.running.contains(&id) && self.control.unanswered().is_none() => Fact::Seen(Activity::Running),
@@ -82,7 +84,7 @@ impl History {
             _ if is_cut_off => Fact::Seen(Activity::CutOff),
             Some(false) => Fact::Bounded(Activity::Silent),
             _ if is_fetching => Fact::Bounded(Activity::Running),
-            _ if is_recent(|process| &process.refused) => Fact::Bounded(Activity::Silent),
+            _ if is_recent(|process| &process.refused, REFUSAL_TIME) => Fact::Bounded(Activity::Silent),
             _ if status.is_some_and(|status| status.lagging.contains(&id)) => Fact::Bounded(Activity::Silent),
             Some(true) | None => Fact::Unknown,
         }

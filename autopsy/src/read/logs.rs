@@ -196,7 +196,10 @@ impl Reader<'_> {
                     self.history.processes.entry(id).or_default().has_server_log |= !log.is_state_changes;
                     self.life(id, at, life);
                 }
-                (LogEvent::State(subject, epochs, fields), _) => self.state(&subject, at, epochs, *fields, position),
+                (LogEvent::State(subject, epochs, fields), _) => {
+                    self.note_members(&fields, at);
+                    self.state(&subject, at, epochs, *fields, position);
+                }
                 (LogEvent::Recovering(partition), _) => drop(position.recovering.insert(partition.to_owned())),
                 (LogEvent::Registered(epoch), Some(id)) => self.registration(id, epoch, at),
                 (LogEvent::Replayed(record, epoch), _) => self.replayed(record, epoch, at, position),
@@ -260,6 +263,14 @@ impl Reader<'_> {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Takes note of the brokers that serve a partition, because that ends an earlier complaint about their connections.
+    fn note_members(&mut self, fields: &PartitionChange, at: LogTime) {
+        let Some(Some(leader)) = fields.leader else { return };
+        for id in fields.isr.iter().flatten().chain([&leader]) {
+            self.history.processes.entry(*id).or_default().followed.observe(at, ());
         }
     }
 
