@@ -11,6 +11,7 @@
 //! |---|---|
 //! | [`coordinator`] | the coordinators of groups and transactions as models of their own |
 //! | [`terms`] | ids, error codes, settings, and names of timers, events and marks |
+//! | [`levels`] | releases, feature levels, and the decision whether a level may change |
 //! | [`metadata`] | brokers, topics and partitions, and the records that change them |
 //! | [`rules`], [`fact`] | switches and presets, events that handlers announce |
 //! | [`message`] | messages of all protocols, one file each |
@@ -37,6 +38,7 @@ pub mod decisions;
 pub mod fact;
 pub mod hosting;
 mod kafka;
+pub mod levels;
 pub mod library;
 pub mod message;
 pub mod metadata;

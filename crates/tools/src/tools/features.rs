@@ -1,13 +1,15 @@
 //! The features of each release: the output of `kafka-features describe`, and the first records of a new metadata log.
 
+use models::levels;
+
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 
 /// The feature for the format of the metadata.
-pub const METADATA_VERSION: &str = "metadata.version";
+pub const METADATA_VERSION: &str = levels::Feature::Metadata.name();
 
 /// The feature for changes of the controllers. The metadata log has no record with its level.
-const KRAFT_VERSION: &str = "kraft.version";
+const KRAFT_VERSION: &str = levels::Feature::Kraft.name();
 
 /// A feature that the brokers of a release support.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -21,83 +23,43 @@ pub struct Feature {
     pub finalized_level: u16,
 }
 
-const fn feature(name: &'static str, min_version: u16, max_version: u16, finalized_level: u16) -> Feature {
-    Feature {
-        name,
-        min_version,
-        max_version,
-        finalized_level,
+/// The features of each of [`levels::Release::ALL`] at the start of a row, and their number.
+static TABLE: [([Feature; levels::Feature::ALL.len()], usize); levels::Release::ALL.len()] = {
+    let unused = Feature {
+        name: "",
+        min_version: 0,
+        max_version: 0,
+        finalized_level: 0,
+    };
+    let mut table = [([unused; levels::Feature::ALL.len()], 0); levels::Release::ALL.len()];
+    let mut cell = 0;
+    while cell < table.len() * levels::Feature::ALL.len() {
+        let row = cell / levels::Feature::ALL.len();
+        let release = levels::Release::ALL[row];
+        let feature = levels::Feature::ALL[cell % levels::Feature::ALL.len()];
+        if let Some(range) = release.range(feature) {
+            let (features, count) = &mut table[row];
+            features[*count] = Feature {
+                name: feature.name(),
+                min_version: range.min,
+                max_version: range.max,
+                finalized_level: release.default_levels().get(feature),
+            };
+            *count += 1;
+        }
+        cell += 1;
     }
-}
-
-const ELR_VERSION: &str = "eligible.leader.replicas.version";
-const GROUP_VERSION: &str = "group.version";
-const SHARE_VERSION: &str = "share.version";
-const STREAMS_VERSION: &str = "streams.version";
-const TRANSACTION_VERSION: &str = "transaction.version";
-
-const V3_3: [Feature; 1] = only_metadata(7);
-const V3_4: [Feature; 1] = only_metadata(8);
-const V3_5: [Feature; 1] = only_metadata(11);
-const V3_6: [Feature; 1] = only_metadata(14);
-const V3_7: [Feature; 1] = only_metadata(19);
-const V3_8: [Feature; 1] = only_metadata(20);
-const V3_9: [Feature; 2] = [feature(KRAFT_VERSION, 0, 1, 0), feature(METADATA_VERSION, 1, 21, 21)];
-const V4_0: [Feature; 5] = [
-    feature(ELR_VERSION, 0, 1, 0),
-    feature(GROUP_VERSION, 0, 1, 1),
-    feature(KRAFT_VERSION, 0, 1, 0),
-    feature(METADATA_VERSION, 7, 25, 25),
-    feature(TRANSACTION_VERSION, 0, 2, 2),
-];
-const V4_1: [Feature; 6] = [
-    feature(ELR_VERSION, 0, 1, 1),
-    feature(GROUP_VERSION, 0, 1, 1),
-    feature(KRAFT_VERSION, 0, 1, 0),
-    feature(METADATA_VERSION, 7, 27, 27),
-    feature(SHARE_VERSION, 0, 1, 0),
-    feature(TRANSACTION_VERSION, 0, 2, 2),
-];
-
-const fn only_metadata(level: u16) -> [Feature; 1] {
-    [feature(METADATA_VERSION, 1, level, level)]
-}
-
-const V4_2: [Feature; 7] = stable_groups(29, 1);
-const V4_3: [Feature; 7] = stable_groups(30, 1);
-const V4_4: [Feature; 7] = stable_groups(33, 2);
-
-const fn stable_groups(metadata_version: u16, share_version: u16) -> [Feature; 7] {
-    [
-        feature(ELR_VERSION, 0, 1, 1),
-        feature(GROUP_VERSION, 0, 1, 1),
-        feature(KRAFT_VERSION, 0, 1, 0),
-        feature(METADATA_VERSION, 7, metadata_version, metadata_version),
-        feature(SHARE_VERSION, 0, share_version, share_version),
-        feature(STREAMS_VERSION, 0, 1, 1),
-        feature(TRANSACTION_VERSION, 0, 2, 2),
-    ]
-}
+    table
+};
 
 /// Returns the features that a release supports, sorted by name. 2.5 and 2.8 have none.
 ///
 /// Recorded: all features of 4.3, and the finalized levels of all releases. The ranges of 3.3 to 4.2 and of 4.4 are from
 /// Kafka's source.
 pub const fn supported_features(release: Release) -> &'static [Feature] {
-    match release {
-        Release::V2_5 | Release::V2_8 => &[],
-        Release::V3_3 => &V3_3,
-        Release::V3_4 => &V3_4,
-        Release::V3_5 => &V3_5,
-        Release::V3_6 => &V3_6,
-        Release::V3_7 => &V3_7,
-        Release::V3_8 => &V3_8,
-        Release::V3_9 => &V3_9,
-        Release::V4_0 => &V4_0,
-        Release::V4_1 => &V4_1,
-        Release::V4_2 => &V4_2,
-        Release::V4_3 => &V4_3,
-        Release::V4_4 => &V4_4,
+    match (release as usize).checked_sub(Release::V3_3 as usize) {
+        Some(row) => TABLE[row].0.split_at(TABLE[row].1).0,
+        None => &[],
     }
 }
 
@@ -113,24 +75,9 @@ pub fn bootstrap_levels(release: Release) -> Vec<(&'static str, u16)> {
     levels
 }
 
-/// Returns the name of a `metadata.version` level. Supports the levels of [`supported_features`].
+/// Returns the name of a `metadata.version` level.
 pub fn metadata_version_name(level: u16) -> String {
-    match level {
-        1 => "3.0-IV1".to_owned(),
-        7 => "3.3-IV3".to_owned(),
-        8 => "3.4-IV0".to_owned(),
-        11 => "3.5-IV2".to_owned(),
-        14 => "3.6-IV2".to_owned(),
-        19 => "3.7-IV4".to_owned(),
-        20 => "3.8-IV0".to_owned(),
-        21 => "3.9-IV0".to_owned(),
-        25 => "4.0-IV3".to_owned(),
-        27 => "4.1-IV1".to_owned(),
-        29 => "4.2-IV1".to_owned(),
-        30 => "4.3-IV0".to_owned(),
-        33 => "4.4-IV2".to_owned(),
-        other => format!("UNKNOWN {other}"),
-    }
+    levels::metadata_version::name(level).map_or_else(|| format!("UNKNOWN {level}"), str::to_owned)
 }
 
 /// Returns the output of `kafka-features describe` for a new cluster. `epoch` is the metadata offset of the responding
