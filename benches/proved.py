@@ -102,34 +102,36 @@ def decide(sim: Path, preset: str, faults: str, limit: int) -> Row:
     return safety
 
 
-def line(row: Row) -> str:
-    """Returns a row of the table."""
+def cell(row: Row) -> str:
+    """Returns the verdicts of one search as two signs, for safety and for liveness."""
+    signs = {"holds": "✓", "inconclusive": "?", "violated": "✗"}
+    is_at_rest = row["safety"] == "holds" and row["liveness"] == "inconclusive" and row["searches"] == 1
+    return signs[row["safety"]] + ("○" if is_at_rest else signs[row["liveness"]])
 
-    def verdict(word: str, is_liveness: bool) -> str:
-        names = ", ".join(f"`{name}`" for name in row["violated"] if (name in LIVENESS) == is_liveness)
-        return {"holds": "holds", "inconclusive": "undecided", "violated": f"**violated**: {names}"}[word]
 
-    is_complete = row["safety"] == "holds"
-    is_at_rest = is_complete and row["liveness"] == "inconclusive" and row["searches"] == 1
-    liveness = "only at rest" if is_at_rest else verdict(row["liveness"], True)
-    loss = {"found": "**yes**", "none": "no", "undecided": "undecided"}[row["accepted_loss"]]
-    states = f"{'' if is_complete else '≥ '}{row['states']:,}"
-    return f"| `{row['faults']}` | {verdict(row['safety'], False)} | {liveness} | {loss} | {states} | {row['seconds']} s |"
+def budget(first: str, second: str) -> str:
+    """Returns the value of `--faults` for a pair of faults."""
+    return f"{first}=2" if first == second else f"{first}=1,{second}=1"
 
 
 def section(preset: str, rows: list[Row]) -> str:
-    """Returns the table of one preset."""
+    """Returns the table of one preset. A pair has no order, so only the lower triangle is filled."""
     holding = sum(row["safety"] == "holds" for row in rows)
     violated = sum(row["safety"] == "violated" for row in rows)
     stuck = sum(row["liveness"] == "violated" for row in rows)
-    lines = "\n".join(map(line, rows))
+    losing = sum(row["accepted_loss"] == "found" for row in rows)
+    lossless = sum(row["accepted_loss"] == "none" for row in rows)
+    names = ", ".join(sorted({f"`{name}`" for row in rows for name in row["violated"]})) or "none"
+    cells = {row["faults"]: cell(row) for row in rows}
+    lines = "\n".join(f"| {second} | " + " | ".join(cells.get(budget(first, second), "") for first in FAULTS) + " |" for second in FAULTS)
     return f"""## {preset}
 
 Of {len(rows)} pairs, safety holds for {holding}, is violated for {violated}, and is undecided for {len(rows) - holding - violated}.
-Liveness is violated for {stuck}.
+Liveness is violated for {stuck}. Violated properties: {names}.
+A loss that Kafka accepts was found for {losing} pairs, and ruled out for {lossless}.
 
-| `--faults` | safety | liveness | accepted loss | states | time |
-|---|---|---|---|---|---|
+| | {" | ".join(FAULTS)} |
+|---|{"---|" * len(FAULTS)}
 {lines}
 """
 
@@ -140,24 +142,29 @@ def page(rows: list[Row]) -> str:
     sections = "\n".join(section(preset, [row for row in rows if row["preset"] == preset]) for preset in CONTROL_PLANES)
     return f"""# What is proved
 
-Each row of the tables is one [exhaustive check](checking.md#model-checking) of the cluster below, with at most two faults, \
+Each cell of the tables is one [exhaustive check](checking.md#model-checking) of the cluster below, with at most two faults, \
 and with all properties that Kafka promises.
-A row says nothing about more faults, records or partitions, or about operator commands and snapshots.
+A cell says nothing about more faults, records or partitions, or about operator commands and snapshots.
 It is a statement about the model, which [differs from Kafka](fidelity.md) in known ways.
 
 ```ron proved.ron
 {scenario}
 ```
 
-- **violated:** `sim explain` names the cause of the trace, and [Findings](findings.md) has the known defects.
-  If liveness is violated, a second search checks safety alone, and the row has the time of both.
-- **undecided:** the search was stopped after the time in its row, or has ended at a violation of safety. More time decides more rows.
-- **only at rest:** no run gets stuck in a state that violates a liveness property, but endless loops were not ruled out.
-- **accepted loss:** whether a run loses an acknowledged record in a way that Kafka accepts.
-- A fault that needs another one does not happen alone. For example, only the disk of a stopped broker can be wiped.
+The first sign of a cell is the verdict on safety, and the second that on liveness. For example, ✓✗ means that no committed record is lost,
+but that something can get stuck, such as a write that gets no response.
 
-`benches/proved.py` wrote [proved.json](proved.json) and this page from
-`sim check proved.ron --faults ... --max-mem {MEMORY} --jobs 1`. Times are processor times of one run.
+| Sign | Meaning |
+|---|---|
+| ✓ | The properties hold. |
+| ✗ | One is violated. Repeat the check to see the trace, and whether it is a [known defect](findings.md). |
+| ○ | No run comes to rest in a bad state, but endless loops were not ruled out. |
+| ? | Undecided, because the search ran out of time or ended at a violation of safety. |
+
+Some pairs are weaker than they look: only a stopped broker can be wiped, so `wipe` does nothing without a fault that stops one.
+
+`benches/proved.py` writes this page from `sim check proved.ron --faults ... --max-mem {MEMORY} --jobs 1`. If liveness is violated, a second
+search checks safety alone. [proved.json](proved.json) has the number of states, the processor time and the time limit of each cell.
 
 {sections}"""
 
@@ -168,14 +175,14 @@ def main(sim: Path, limit: int, kinds: list[str]) -> None:
     known = {(row["preset"], row["faults"]): row for row in stored}
     # The pairs of the most common faults come first.
     pairs = sorted(itertools.combinations_with_replacement(FAULTS, 2), key=lambda pair: FAULTS.index(pair[1]))
-    budgets = [f"{first}=2" if first == second else f"{first}=1,{second}=1" for first, second in pairs]
+    budgets = [budget(first, second) for first, second in pairs]
     keys = [(preset, faults) for preset in CONTROL_PLANES for faults in budgets]
     for key in keys:
         row = known.get(key)
         is_asked = all(word.split("=")[0] in kinds for word in key[1].split(","))
         if is_asked and (row is None or (row["safety"] == "inconclusive" and row["limit"] < limit)):
             known[key] = decide(sim, *key, limit)
-            print(key[0], line(known[key]), file=sys.stderr)
+            print(*key, cell(known[key]), file=sys.stderr)
         rows = [known[key] for key in keys if key in known]
         DATA.write_text("[\n" + ",\n".join(json.dumps(row) for row in rows) + "\n]\n")
         PAGE.write_text(page(rows))
