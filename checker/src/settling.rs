@@ -11,6 +11,7 @@ use models::state::slots::{Slot, Value};
 use models::state::zk::Active;
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Offset};
+use models::terms::tiered::TierTimer;
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
 // Names of earlier releases.
@@ -211,7 +212,8 @@ fn is_background(timer: Timer) -> bool {
         }
         Timer::ProduceWait(..) | Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::Slice(..) => false,
         Timer::Propose(_) | Timer::LookAgain(_) | Timer::Backoff(_) | Timer::Flush => false,
-        Timer::Batch(..) | Timer::Respond(_) => false,
+        Timer::Batch(..) | Timer::Respond(_) | Timer::Continue(..) => false,
+        Timer::Tier(_, timer) => timer == TierTimer::Retry,
         // Without a majority elections never end.
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => true,
     }
@@ -279,6 +281,7 @@ fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
         Value::QuorumController(controller) => content(&controller.active.is_some(), bytes),
         Value::ZkServer(server) => content(&(server.member.is_up(), server.leads(), server.log.end()), bytes),
         Value::ZkSession(_) | Value::Agreed(_) | Value::Coordinator(_) | Value::Purgatory(_) => Digest::default(),
+        Value::RemoteStore(store) => content(&(store.objects.len() as u64, store.health), bytes),
         Value::Connection(_) => Digest::default(),
         Value::Lent | Value::Faults(_) | Value::Queue(_) | Value::Ledger(_) | Value::Allegiance(_) => Digest::default(),
     }

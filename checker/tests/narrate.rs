@@ -67,6 +67,7 @@ fn cluster(rules: &str) -> Config {
         fetch_batches: 4,
         idempotent: Default::default(),
         senders: Default::default(),
+        tiers: Default::default(),
         reads: Default::default(),
     }
 }

@@ -16,6 +16,7 @@ use sim_core::{Budget, Latency, Span};
 use crate::consensus::zab;
 use crate::message::Command;
 use crate::rules::{Features, Reads, Rules};
+use crate::terms::tiered::TierSettings;
 use crate::terms::{Acks, BrokerId, Brokers, ClientId, End, Faults, Node, Partition, ServerId, TopicIndex};
 
 pub use coordination::Coordination;
@@ -284,6 +285,8 @@ pub struct Times {
     pub shutdown_retry: Span,
     /// Delay between a leader's ISR change in ZooKeeper and its notification (Kafka: 5 s, checked every 2.5 s).
     pub isr_notice: Span,
+    /// `remote.log.manager.task.interval.ms`.
+    pub remote_tasks: Span,
     /// Time from the start of a process to its registration.
     pub boot: Span,
     /// Network latency between two nodes.
@@ -337,6 +340,7 @@ impl Default for Times {
             balance: Span::from_s(300),
             shutdown_retry: Span::from_ms(5_000),
             isr_notice: Span::from_ms(5_000),
+            remote_tasks: Span::from_s(30),
             boot: Span::from_ms(1_500),
             latency: Latency::fixed(500),
             producers: BTreeMap::new(),
@@ -391,6 +395,8 @@ pub struct Config {
     pub idempotent: BTreeSet<ClientId>,
     /// The producers with the rules of a library. Their [`ProducerConfig`] has a batch for each record of their workload.
     pub senders: BTreeMap<ClientId, SenderConfig>,
+    /// The topics that can use tiered storage, with their initial settings.
+    pub tiers: BTreeMap<TopicIndex, TierSettings>,
     /// Groups, transactions and numbered batches, if the world has any. Only worlds without a clock do.
     pub coordination: Option<Coordination>,
     /// The initial fault budget.
@@ -464,6 +470,7 @@ impl Config {
             reads: Reads::default(),
             idempotent: BTreeSet::new(),
             senders: BTreeMap::new(),
+            tiers: BTreeMap::new(),
             coordination: None,
         }
     }
@@ -526,6 +533,17 @@ impl Config {
     /// The configuration of a partition's topic.
     pub fn topic_of(&self, partition: Partition) -> &TopicConfig {
         &self.topics[usize::from(self.placed(partition).topic.0)]
+    }
+
+    /// The initial settings of tiered storage, if the topic of this partition can use it.
+    #[inline]
+    pub fn tier_settings(&self, partition: Partition) -> Option<TierSettings> {
+        self.tiers.get(&self.placed(partition).topic).copied()
+    }
+
+    /// Whether a thread can be interrupted in its work on a replica, because a race is open or a topic can be tiered.
+    pub fn splits_steps(&self) -> bool {
+        !self.tiers.is_empty() || self.brokers.iter().any(|broker| broker.features.has_open_race())
     }
 
     /// The partitions of a topic, in order.

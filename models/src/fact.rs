@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
 use crate::metadata::LogRecord;
+use crate::terms::tiered::TierFact;
 use crate::terms::{
     Acks, BrokerEpoch, BrokerId, Brokers, Choice, Code, ControllerEpoch, GroupIndex, LeaderEpoch, Listed, Offset,
     Partition, RecordId, Records, TopicId,
@@ -255,6 +256,8 @@ pub enum Fact {
     Forgotten(Partition, Offset),
     /// A member or a transactional producer made progress.
     Progress(Progress),
+    /// A replica did a step of tiered storage.
+    Tier(Partition, TierFact),
 }
 
 impl fmt::Display for Fact {
@@ -314,6 +317,7 @@ impl fmt::Display for Fact {
             Self::Deleted(partition) => write!(f, "deleted {partition}"),
             Self::Purged { partition, below, .. } => write!(f, "purged {partition} below {below}"),
             Self::Dropped(partition) => write!(f, "dropped its replica of {partition}"),
+            Self::Tier(partition, fact) => write!(f, "{fact} {partition}"),
             other => other.of_client(f),
         }
     }
@@ -340,6 +344,7 @@ impl Fact {
             | Self::Deleted(partition)
             | Self::Dropped(partition)
             | Self::Forgotten(partition, _)
+            | Self::Tier(partition, _)
             | Self::Purged { partition, .. } => Some(*partition),
             Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) => None,
             Self::Ended | Self::ToldLate | Self::WrittenBy { .. } | Self::Progress(_) => None,

@@ -14,9 +14,9 @@ use crate::terms::Control;
 pub use presets::{NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, Preset, plane, preset, releases};
 pub use values::{
     BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority, IsrCasFailure,
-    IsrEligible, IsrOrder, LongerFollower, MaximalIsr, NotASwitch, ReadBounds, ReassignmentCompletion, ReassignmentIsr,
-    RedirectBy, RedirectTo, ShutdownTarget, StrayCleanup, Switch, TopicIdentity, TruncateOn, Truncation,
-    UncleanShutdown, UnfenceAt, ZkWriteFencing,
+    IsrEligible, IsrOrder, LongerFollower, MaximalIsr, NotASwitch, Race, ReadBounds, ReassignmentCompletion,
+    ReassignmentIsr, RedirectBy, RedirectTo, ShutdownTarget, StrayCleanup, Switch, TopicIdentity, TruncateOn,
+    Truncation, UncleanShutdown, UnfenceAt, ZkWriteFencing,
 };
 pub(crate) use values::{meanings_of, put, switch_values, word};
 
@@ -338,6 +338,45 @@ features! {
     large_follower_append: Switch = Off, Both, "no release, KAFKA-17375";
     /// With a clock: a replica that moves to another log directory keeps its leader epochs without records.
     moved_epochs: Switch = Off, Both, "no release, KAFKA-20961";
+    /// Whether a follower handles a diverging fetch response and truncates its log in two steps.
+    truncation_race: Race = Closed, Both, "KAFKA-14704";
+    /// A follower ignores the high watermark in a diverging fetch response. It matters only with `truncation_race=open`.
+    truncate_before_hw: Switch = On, Both, "KAFKA-14704";
+    /// Whether a leader selects the records for a follower and reads them from its file in two steps.
+    send_race: Race = Closed, Both, "KAFKA-18723";
+    /// A follower skips batches of a later leader epoch than its own. It matters only with `send_race=open`.
+    fetched_batch_epoch: Switch = On, Both, "KAFKA-18723";
+    /// A replica counts a leader epoch as copied only up to the end of that epoch in its own log.
+    remote_end_by_epoch: Switch = On, Both, "KAFKA-15241";
+    /// A new leader raises its log start offset to its first remote segment.
+    remote_start_on_election: Switch = On, Both, "KAFKA-15351";
+    /// A leader raises its log start offset before it deletes expired remote segments.
+    remote_start_first: Switch = On, Both, "KAFKA-15352";
+    /// A finished remote segment replaces those that it covers in the index of lookups.
+    remote_overlap_replaces: Switch = On, Both, "KAFKA-15168";
+    /// A follower that rebuilds its state from the remote store raises its local log start offset.
+    remote_rebuild_local_start: Switch = On, Both, "KAFKA-15695";
+    /// A remote segment that begins below the log start offset can belong to the leader's lineage.
+    remote_lineage_from_start: Switch = On, Both, "KAFKA-16511";
+    /// The log start offset after an expiration follows the largest end of the deleted segments, not that of the last one.
+    remote_start_largest: Switch = On, Both, "KAFKA-16890";
+    /// A broker that gets a replica by a reassignment reads the remote log metadata from its beginning.
+    remote_metadata_rewinds: Switch = On, Both, "KAFKA-16105";
+    /// A follower replaces its log and its epoch cache in one step, after it has read both files from the remote store.
+    remote_rebuild_atomic: Switch = Off, Both, "no release";
+    /// A truncation below the local segments keeps the log start and the older epochs, and each truncation lowers the copied offset.
+    remote_truncation_exact: Switch = Off, Both, "no release";
+    /// A leader raises its log start offset to its first finished remote segment in each run of its copy task.
+    remote_start_rechecked: Switch = Off, Both, "no release";
+    /// The size that is compared with `retention.bytes` counts no offset twice.
+    remote_size_once: Switch = Off, Both, "no release";
+}
+
+impl Features {
+    /// Whether some switch of the type [`Race`] is open.
+    pub fn has_open_race(&self) -> bool {
+        self.words().iter().any(|(_, value)| *value == word(Race::Open))
+    }
 }
 
 /// Whether a switch has an effect under this control plane.

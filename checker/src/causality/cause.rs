@@ -46,7 +46,7 @@ impl Cause {
                 Slot::Coordinator(id, partition) => format!("coordinator on {}", names.replica(id, partition)),
                 Slot::Connection(id, client) => format!("the request of {} at broker {id}", names.client(client)),
                 Slot::Purgatory(id, partition) => format!("requests that wait at {}", names.replica(id, partition)),
-                Slot::Committed | Slot::ZkSession(_) | Slot::Agreed => slot.to_string(),
+                Slot::Committed | Slot::RemoteStore(_) | Slot::ZkSession(_) | Slot::Agreed => slot.to_string(),
                 Slot::Faults | Slot::Links | Slot::Queue(..) | Slot::Ledger => slot.to_string(),
             },
         }

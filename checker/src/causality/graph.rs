@@ -139,7 +139,7 @@ fn is_local(slot: Slot) -> bool {
     match slot {
         Slot::Controller | Slot::Life(_) | Slot::Image(_) | Slot::Replica(..) | Slot::Log(..) | Slot::Client(_) => true,
         Slot::ZooKeeper | Slot::Allegiance(_) | Slot::KafkaController(_) => true,
-        Slot::RaftManager(_) | Slot::QuorumController(_) => true,
+        Slot::RaftManager(_) | Slot::QuorumController(_) | Slot::RemoteStore(_) => true,
         Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Coordinator(..) | Slot::Purgatory(..) | Slot::Connection(..) => {
             true
         }

@@ -67,6 +67,7 @@ pub(super) fn level(config: &Config, slot: Slot) -> Level {
         | Slot::ZkServer(_)
         | Slot::ZkSession(_)
         | Slot::Agreed
+        | Slot::RemoteStore(_)
         | Slot::RaftManager(_)
         | Slot::QuorumController(_)
         | Slot::Committed => Level::Control,

@@ -87,6 +87,7 @@ pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
             // The sentence of the step covers these, or the lines of other slots do.
             (Slot::Faults | Slot::Links | Slot::Image(_) | Slot::Queue(..) | Slot::Ledger, _, _) => {}
             (Slot::Allegiance(_) | Slot::KafkaController(_) | Slot::Purgatory(..) | Slot::Connection(..), _, _) => {}
+            (Slot::RemoteStore(_), _, _) => {}
             (Slot::Coordinator(id, partition), Value::Coordinator(before), Value::Coordinator(after)) => {
                 let line = |what| Line {
                     subject: Subject::Replica(*id, *partition),

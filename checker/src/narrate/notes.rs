@@ -90,7 +90,7 @@ fn note(replayed: &ReplayedTrace<'_>, step: &Step, node: Node, fact: &Fact) -> O
         Fact::Progress(progress) => of_progress(progress).map(alone),
         Fact::Forgotten(..) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) => None,
-        Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } => None,
+        Fact::WrittenBy { .. } | Fact::Assigned { .. } | Fact::Purged { .. } | Fact::Tier(..) => None,
     }
 }
 

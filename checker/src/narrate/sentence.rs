@@ -4,6 +4,7 @@ mod calls;
 mod deliveries;
 mod metadata;
 mod producing;
+mod threads;
 mod zookeeper;
 
 use models::config::UncleanElection;
@@ -113,6 +114,8 @@ impl StepFormatter<'_, '_> {
             Timer::Lookup(broker) => self.lookup(node, broker),
             Timer::Batch(timer, first) => self.batch_timer(&me, timer, first),
             Timer::Respond(client) => self.response(&me, client),
+            Timer::Continue(partition, thread, peer) => self.continuation(node, partition, thread, peer),
+            Timer::Tier(partition, timer) => self.tier_step(node, partition, &timer),
             Timer::Flush => format!("{me} has flushed the history of its leader"),
             Timer::Balance | Timer::FirstBalance => format!(
                 "the periodic leader balancing runs; {}",
@@ -304,6 +307,7 @@ impl StepFormatter<'_, '_> {
                 }
             }
             Command::DeleteTopic(topic) => format!("operator deletes topic {}", self.topic(*topic)),
+            Command::Tier(partition, command) => self.tier_command(node, *partition, command),
             Command::MoveLog(partition) => {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("operator moves a replica of {name} to another log directory")

@@ -3,7 +3,8 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::terms::ids::{BrokerId, Partition};
+use models::state::log::Log;
+use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
@@ -40,7 +41,7 @@ impl Property<Kafka> for LogAgreement {
             return Ok(());
         }
         let below = at.log.high_watermark().min(at.other_log.high_watermark());
-        let above = at.log.start().max(at.other_log.start());
+        let above = first_local(at.log).max(first_local(at.other_log));
         if let (Some(one), Some(other)) = (at.log.sum(above, below), at.other_log.sum(above, below))
             && one == other
         {
@@ -60,4 +61,8 @@ impl Property<Kafka> for LogAgreement {
         }
         Ok(())
     }
+}
+
+fn first_local(log: &Log) -> Offset {
+    log.start().max(log.local_base())
 }

@@ -50,6 +50,7 @@ pub mod rebalance_ends;
 pub mod shared;
 pub mod shutdown_ends;
 mod table;
+pub mod tiered;
 pub mod transaction_ends;
 pub mod write_answered;
 pub mod writes_end_with_leadership;
@@ -59,6 +60,7 @@ use sim_core::{Registered, StepProperty};
 
 use need::Need::*;
 use table::{checks, clients, ends, states, steps};
+use tiered::{epochs_complete, remote_cleaned, replica_rebuilds, retention_kept, tiered_readable, unclean_bounded};
 
 pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
 
@@ -140,6 +142,12 @@ pub const PROPERTIES: &[Entry] = &[
     )
     .and_hosted_end(transaction_ends::check_world),
     states::<no_sequence_gap::NoSequenceGap>(no_sequence_gap::ABOUT, &[Numbering]).only_if_named(),
+    states::<tiered_readable::TieredReadable>(tiered_readable::ABOUT, &[Tiers]).and_end(tiered_readable::check_end),
+    states::<retention_kept::RetentionKept>(retention_kept::ABOUT, &[Tiers]),
+    states::<epochs_complete::EpochsComplete>(epochs_complete::ABOUT, &[Tiers, Followers]),
+    states::<unclean_bounded::UncleanBounded>(unclean_bounded::ABOUT, &[Tiers, Followers]),
+    ends(replica_rebuilds::ABOUT, replica_rebuilds::check, &[Tiers, Followers]),
+    ends(remote_cleaned::ABOUT, remote_cleaned::check, &[Tiers, NoClock]),
 ];
 
 /// The descriptions of all properties.

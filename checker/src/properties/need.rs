@@ -42,9 +42,16 @@ pub enum Need {
     Numbering,
     /// An idempotent producer, or one with the rules of a library.
     Order,
+    /// A topic with tiered storage.
+    Tiers,
 }
 
 impl Need {
+    /// Whether this is a mechanism that few clusters use. The others do not list its properties as not applicable.
+    pub fn is_optional(self) -> bool {
+        matches!(self, Self::Tiers)
+    }
+
     /// Returns the reason that is printed if the requirement is missing.
     pub fn reason(self) -> &'static str {
         match self {
@@ -64,6 +71,7 @@ impl Need {
             Self::Shutdown => "no clean shutdown",
             Self::NoClock => "judged without a clock only",
             Self::Clock | Self::Coordinators => "judged with a clock only",
+            Self::Tiers => "no tiered topic",
             Self::Groups => "no consumer group",
             Self::Transactions => "no transactional producer",
             Self::Numbering => "no producer that numbers its batches",

@@ -14,7 +14,8 @@ use models::state::application::Subscriber;
 use models::state::ledger::{Ledger, Promises};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, Offset, Partition, RecordId, TopicId};
+use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
+use models::terms::tiered::StoreHealth;
 use models::{Kafka, World, authority};
 use sim_core::{Failure, Model};
 
@@ -91,6 +92,10 @@ pub fn was_made_again(promises: &Promises) -> bool {
 /// Describes the content of a log at an offset, to follow the name of the log's owner.
 pub fn found(log: &Log, offset: Offset) -> String {
     match log.at(offset) {
+        _ if log.local_segments().is_some() && offset < log.start() => format!("starts at offset {}", log.start()),
+        _ if offset < log.local_base() && log.epoch_at(offset).is_none() => {
+            "lacks the leader epoch to find it in the remote store".into()
+        }
         Some((record, epoch)) => format!("has {record} of {epoch} there"),
         None if offset < log.end() => "cannot read what stands there".into(),
         None => format!("ends at offset {}", log.end()),
@@ -125,7 +130,7 @@ impl OneReplica<'_> {
 
     /// Fails unless this record is at this offset. `was` describes the promise about the record, `role` the broker.
     pub fn must_hold(&self, offset: Offset, record: RecordId, was: &str, role: &str) -> Result<(), Failure> {
-        match self.log.at(offset) {
+        match self.record_at(offset) {
             Some((stands, _)) if stands == record => Ok(()),
             Some(_) | None => Err(self.lacks(offset, record, was, role)),
         }
@@ -142,7 +147,7 @@ impl OneReplica<'_> {
             .filter(|known| !known.copies.are_lost() && known.stored.offset >= self.promises().purged)
             .map(|known| &known.stored)
         {
-            if self.log.at(stored.offset) != Some((stored.record, stored.epoch)) {
+            if self.record_at(stored.offset) != Some((stored.record, stored.epoch)) {
                 return Err(self.lacks(
                     stored.offset,
                     stored.record,
@@ -152,6 +157,18 @@ impl OneReplica<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Returns the record at an offset. A tiered log stands for the remote records of its epochs; `tiered-readable` looks into the store.
+    fn record_at(&self, offset: Offset) -> Option<(RecordId, LeaderEpoch)> {
+        if self.log.local_segments().is_some() && offset < self.log.start() {
+            return None;
+        }
+        self.log.at(offset).or_else(|| {
+            let stored = self.promises().committed_at(offset)?;
+            let is_remote = offset < self.log.local_base() && self.log.epoch_at(offset) == Some(stored.epoch);
+            is_remote.then_some((stored.record, stored.epoch))
+        })
     }
 
     fn lacks(&self, offset: Offset, record: RecordId, was: &str, role: &str) -> Failure {
@@ -235,6 +252,7 @@ impl<'w, 'm> Quiet<'w, 'm> {
     pub fn new(world: &'w World<'m>) -> Option<Self> {
         let disturbed = world.values().iter().any(|value| match value {
             Value::Queue(queue) => queue.is_obstructed(),
+            Value::RemoteStore(store) => store.health == StoreHealth::Down,
             other => Kafka::suspended(other),
         });
         let told_late = match world.get(Slot::Ledger) {

@@ -100,11 +100,7 @@ pub(super) const fn steps(about: About, check: StepCheck<Kafka>, needs: &'static
 
 /// Creates the row of a liveness property.
 pub(super) const fn ends(about: About, check: fn(&World<'_>) -> Result<(), Failure>, needs: &'static [Need]) -> Entry {
-    let (name, claim) = (about.name, about.claim);
-    Entry {
-        end: Some(Liveness { name, claim, check }),
-        ..unchecked(about, needs)
-    }
+    unchecked(about, needs).and_end(check)
 }
 
 /// Creates the row of a property of clients.
@@ -141,6 +137,13 @@ impl Entry {
             steps: Some(StepProperty { name, claim, check }),
             ..self
         }
+    }
+
+    /// Adds a check of the quiescent world.
+    pub(super) const fn and_end(mut self, check: fn(&World<'_>) -> Result<(), Failure>) -> Self {
+        let (name, claim) = (self.about.name, self.about.claim);
+        self.end = Some(Liveness { name, claim, check });
+        self
     }
 
     /// Adds a check of the states of a world with coordinators.

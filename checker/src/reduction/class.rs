@@ -72,6 +72,8 @@ pub enum Obstacle {
     ReadReplicas,
     /// A broker hosts more partitions than the search compares.
     Partitions,
+    /// A thread can be interrupted in its work. The classes are known to commute only with whole steps.
+    SplitSteps,
 }
 
 impl fmt::Display for Obstacle {
@@ -81,6 +83,7 @@ impl fmt::Display for Obstacle {
             Self::Switch(name) => write!(f, "switch {name}"),
             Self::Fault(fault) => write!(f, "fault {fault}"),
             Self::ReadReplicas => f.write_str("preferred read replicas"),
+            Self::SplitSteps => f.write_str("an open race or tiered storage"),
             Self::Partitions => f.write_str("number of partitions"),
         }
     }
@@ -191,6 +194,9 @@ impl Class {
         let mut found: Vec<Obstacle> = seen.map(|property| Obstacle::Property(property.name)).collect();
         found.extend(switches.map(|(name, _)| Obstacle::Switch(name)));
         found.extend(faults.map(|fault| Obstacle::Fault(*fault)));
+        if config.splits_steps() {
+            found.push(Obstacle::SplitSteps);
+        }
         if self.changes_image() && config.has_redirects() {
             found.push(Obstacle::ReadReplicas);
         }
@@ -235,7 +241,11 @@ fn removes_replicas(command: &Command) -> bool {
         | Command::Refresh
         | Command::Relay(..) => false,
         Command::CreateTopic(_) | Command::AlterTopic(..) | Command::SetMinIsr { .. } => false,
-        Command::Elect(..) | Command::AddPartitions(..) | Command::DeleteRecords(..) | Command::MoveLog(_) => false,
+        Command::Elect(..)
+        | Command::AddPartitions(..)
+        | Command::DeleteRecords(..)
+        | Command::MoveLog(_)
+        | Command::Tier(..) => false,
         Command::AddController(_) | Command::RemoveController(_) | Command::Restore(_) => false,
     }
 }

@@ -47,6 +47,7 @@ pub(super) fn fetched(faults: &Faults, fetched: &Fetched, replica: &Replica, log
             is_empty.then_some(Class::EmptyFetch)
         }
         FetchResult::Diverging { .. } | FetchResult::Fenced(_) | FetchResult::OutOfRange { .. } => None,
+        FetchResult::MovedToTier(_) => None,
     }
 }
 

@@ -73,7 +73,7 @@ impl FaultSites {
 fn weight(fault: Fault) -> u32 {
     match fault {
         Fault::Expiry => 16,
-        Fault::Kill | Fault::Admin => 8,
+        Fault::Kill | Fault::Admin | Fault::Store => 8,
         Fault::Power | Fault::Stop => 4,
         Fault::Pause | Fault::Reset | Fault::Late | Fault::Wipe | Fault::Snapshot => 3,
         Fault::PowerAll | Fault::DirFail | Fault::FullDisk => 2,
@@ -124,7 +124,7 @@ mod tests {
     fn no_slot_offers_a_fault_for_which_it_is_not_asked() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios/worlds");
         let mut kinds = std::collections::BTreeSet::new();
-        for name in ["kraft", "zookeeper", "quorum", "combined", "zk-servers"] {
+        for name in ["kraft", "zookeeper", "quorum", "combined", "zk-servers", "tiered"] {
             let loaded = load_file(&folder.join(format!("every-fault-{name}.ron")), &names()).unwrap();
             let mut built = build(&loaded.scenario, Some(TimeModel::Free)).unwrap();
             for fault in [Fault::PowerAll, Fault::Wipe, Fault::DirFail] {

@@ -89,7 +89,9 @@ impl Scope {
         for (fault, _) in config.faults.iter() {
             let keep_percent = match fault {
                 Fault::Expiry => 90,
-                Fault::Kill => 65,
+                // Without this exception, the draws of all other scenarios would move.
+                Fault::Store if config.tiers.is_empty() => continue,
+                Fault::Kill | Fault::Store => 65,
                 Fault::Admin => 100,
                 _ => 30,
             };

@@ -9,7 +9,7 @@ use indexmap::IndexSet;
 use models::config::Config;
 use models::settle::{ends_a_fault, settled};
 use models::state::slots::{Slot, Value};
-use models::terms::{Event, Fault, Faults};
+use models::terms::{Event, Fault, Faults, Timer};
 use models::{Kafka, World};
 use rustc_hash::FxBuildHasher;
 use sim_core::trace::Decision;
@@ -47,7 +47,8 @@ pub enum Class {
 impl Class {
     fn of(action: &Action<Kafka>) -> Self {
         match action {
-            Action::Deliver(_) => Self::Delivery,
+            // A thread goes on as promptly as a message arrives, and takes several steps in a row.
+            Action::Deliver(_) | Action::Fire(_, Timer::Continue(..) | Timer::Tier(..)) => Self::Delivery,
             Action::DeliverOverdue(_) => Self::Overdue,
             Action::Fire(..) => Self::Timer,
             Action::Command(..) => Self::Client,

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::Relayed;
 use super::producing::Write;
 use crate::metadata::PartitionState;
+use crate::terms::tiered::TierCommand;
 use crate::terms::{
     Acks, BrokerId, Brokers, ClientId, ControllerId, Election, Listed, Offset, Partition, Records, TopicIndex,
     TopicSettings,
@@ -73,12 +74,14 @@ pub enum Command {
     Write(Write),
     /// A broker moves its replica to another of its log directories (`AlterReplicaLogDirs`).
     MoveLog(Partition),
+    /// A command for the tiered storage of a partition. It goes to a broker that may have a replica.
+    Tier(Partition, TierCommand),
 }
 
 impl Command {
-    /// Whether the command goes to the controller. `DeleteRecords` and `MoveLog` go to a broker with a replica.
+    /// Whether the command goes to the controller. `DeleteRecords`, `MoveLog` and `Tier` go to a broker with a replica.
     pub fn is_for_controller(&self) -> bool {
-        !matches!(self, Self::DeleteRecords(..) | Self::MoveLog(_))
+        !matches!(self, Self::DeleteRecords(..) | Self::MoveLog(_) | Self::Tier(..))
     }
 }
 
@@ -126,6 +129,7 @@ impl fmt::Display for Command {
             Self::DeleteRecords(partition, Some(offset)) => write!(f, "delete records of {partition} below {offset}"),
             Self::DeleteRecords(partition, None) => write!(f, "delete the records of {partition}"),
             Self::MoveLog(partition) => write!(f, "move {partition} to another log directory"),
+            Self::Tier(partition, command) => write!(f, "{command} {partition}"),
             Self::Restore(states) => {
                 f.write_str("restore")?;
                 let mut states = states.iter();

@@ -53,6 +53,8 @@ pub struct Fetched {
     /// The leader epoch of the request, if it had one.
     pub epoch: Option<LeaderEpoch>,
     pub result: FetchResult,
+    /// The leader's high watermark beside a diverging epoch. It is kept only if the race of KAFKA-14704 is open.
+    pub diverging_high_watermark: Option<Offset>,
 }
 
 impl fmt::Display for Fetched {
@@ -75,6 +77,7 @@ impl fmt::Display for Fetched {
             FetchResult::OutOfRange { start, end } => write!(f, " out of range {start}..{end}"),
             FetchResult::Fenced(epoch) => write!(f, " {} for {epoch}", Code::FencedLeaderEpoch),
             FetchResult::Error(code) => write!(f, " {code}"),
+            FetchResult::MovedToTier(moved) => write!(f, " in tiered storage {}..{}", moved.start, moved.local_start),
         }
     }
 }
@@ -110,6 +113,21 @@ pub enum FetchResult {
     Fenced(LeaderEpoch),
     /// Rejected with another error.
     Error(Code),
+    /// `OFFSET_MOVED_TO_TIERED_STORAGE`
+    MovedToTier(MovedToTier),
+}
+
+/// What a follower needs to know of a leader that has the fetch offset only in the remote store.
+///
+/// Differs from Kafka: there the follower asks for the last two values with `ListOffsets` and `OffsetsForLeaderEpoch`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct MovedToTier {
+    /// The leader's log start offset.
+    pub start: Offset,
+    /// The leader's local log start offset.
+    pub local_start: Offset,
+    /// The epoch of the offset before it, by the leader's epoch cache.
+    pub epoch: Option<LeaderEpoch>,
 }
 
 /// The end offset of an epoch on the leader (`OffsetsForLeaderEpochResponse`).

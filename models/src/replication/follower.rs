@@ -11,8 +11,9 @@ use crate::config::Flush;
 use crate::decisions::producers;
 use crate::message::{Fetch, FetchResult, Fetched, Msg};
 use crate::rules::{LongerFollower, TruncateOn, Truncation};
+use crate::state::continuation::NextStep;
 use crate::state::replica::{FetchState, Role};
-use crate::terms::{BrokerId, Node, Offset, Timer, UncleanElection, supplied};
+use crate::terms::{Batch, BrokerId, LeaderEpoch, Node, Offset, Thread, Timer, UncleanElection, supplied};
 
 /// Handles a fetch response. Kafka: `AbstractFetcherThread.processFetchRequest`.
 ///
@@ -20,6 +21,7 @@ use crate::terms::{BrokerId, Node, Offset, Timer, UncleanElection, supplied};
 /// KAFKA-18991 it also ignores a response to a fetch from another leader epoch.
 pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {
     let epoch = at.replica.leader_epoch;
+    let position = at.fetch_position().offset;
     let Role::Follower(following) = &mut at.replica.role else {
         return;
     };
@@ -29,7 +31,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     }
     if following.leader != Some(from)
         || following.fetch != FetchState::InFlight(fetched.from)
-        || at.log.end() != fetched.from
+        || position != fetched.from
     {
         return;
     }
@@ -48,34 +50,9 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
             batches,
             high_watermark,
             start,
-        } => {
-            if let Some(first) = batches.first() {
-                if exceeds_segment(cx, at.me) {
-                    return at.stop_fetching();
-                }
-                at.make_room(cx, first.base);
-            }
-            for batch in batches {
-                if let Some(own) = &cx.config().coordination
-                    && producers::follower_refuses(at.log.batches(), batch, &own.rules)
-                {
-                    return at.stop_fetching();
-                }
-                append(at.log, cx, at.partition, batch.clone());
-            }
-            if cx.config().flush == Flush::EveryAppend && !batches.is_empty() {
-                at.log.flush();
-            }
-            at.log.set_high_watermark(*high_watermark);
-            at.log.delete_below(*start);
-            at.save_high_watermark(cx);
-            at.fetch(cx);
-        }
-        FetchResult::Diverging { epoch, end } => {
-            let (to, _) = truncation_point(at.log, *epoch, *end);
-            at.truncate(cx, to);
-            at.fetch(cx);
-        }
+        } => at.append_fetched(cx, batches, *high_watermark, *start),
+        FetchResult::Diverging { epoch, end } => at.diverge(cx, *epoch, *end, fetched.diverging_high_watermark),
+        FetchResult::MovedToTier(moved) => at.start_rebuild(cx, *moved),
         FetchResult::Fenced(epoch) if *epoch == at.replica.leader_epoch => following.fetch = FetchState::Failed,
         // Response to a fetch from an older epoch. A fetch in the new epoch is in flight. Kafka:
         // `AbstractFetcherThread.onPartitionFenced`.
@@ -89,6 +66,11 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
 /// until the next leader epoch. Kafka: `UnifiedLog.append`.
 fn exceeds_segment(cx: &mut Context<'_>, me: BrokerId) -> bool {
     cx.supplied(supplied::LARGER_THAN_SEGMENT).is_some() && !cx.config().rules(me).large_follower_append().is_on()
+}
+
+fn skips_later_epochs(cx: &Context<'_>, me: BrokerId) -> bool {
+    let rules = cx.config().rules(me);
+    rules.send_race().is_open() && rules.fetched_batch_epoch().is_on()
 }
 
 /// Retries after the backoff.
@@ -114,6 +96,63 @@ pub fn on_fetch_response_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>, f
 }
 
 impl PartitionSide<'_> {
+    /// Appends the records of a response, and adopts the leader's offsets. Kafka: `ReplicaFetcherThread.processPartitionData`.
+    #[inline]
+    fn append_fetched(&mut self, cx: &mut Context<'_>, batches: &[Batch], high_watermark: Offset, start: Offset) {
+        if let Some(first) = batches.first() {
+            if exceeds_segment(cx, self.me) || self.fetch_position().offset != self.log.end() {
+                return self.stop_fetching();
+            }
+            self.make_room(cx, first.base);
+        }
+        for batch in batches {
+            if let Some(own) = &cx.config().coordination
+                && producers::follower_refuses(self.log.batches(), batch, &own.rules)
+            {
+                return self.stop_fetching();
+            }
+            // Only a former leader that has truncated its log can have sent it, so the records before it may differ (KAFKA-18723).
+            if batch.epoch > self.replica.leader_epoch && skips_later_epochs(cx, self.me) {
+                break;
+            }
+            append(self.log, cx, self.partition, batch.clone());
+        }
+        if cx.config().flush == Flush::EveryAppend && !batches.is_empty() {
+            self.log.flush();
+        }
+        self.log.set_high_watermark(high_watermark);
+        self.log.delete_below(start);
+        self.note_log_change(cx);
+        self.fetch(cx);
+    }
+
+    /// Handles a diverging epoch. The fetcher truncates only after it has handled all partitions of the response.
+    fn diverge(&mut self, cx: &mut Context<'_>, epoch: LeaderEpoch, end: Offset, high_watermark: Option<Offset>) {
+        let Some(high_watermark) = high_watermark else {
+            return self.truncate_and_fetch(cx, epoch, end);
+        };
+        // Until the truncation, this exposes the diverged records to consumers (KAFKA-14704).
+        if !cx.config().rules(self.me).truncate_before_hw().is_on() {
+            self.log.set_high_watermark(high_watermark);
+        }
+        self.interrupt_fetcher(cx, NextStep::Truncate(epoch, end));
+    }
+
+    pub(super) fn truncate_and_fetch(&mut self, cx: &mut Context<'_>, epoch: LeaderEpoch, end: Offset) {
+        let (to, _) = truncation_point(self.log, epoch, end);
+        self.reset_fetch_position();
+        self.truncate(cx, to);
+        self.fetch(cx);
+    }
+
+    /// Lets the fetcher continue in a later step. It has no request in flight meanwhile.
+    pub(super) fn interrupt_fetcher(&mut self, cx: &mut Context<'_>, next: NextStep) {
+        if let Role::Follower(following) = &mut self.replica.role {
+            following.fetch = FetchState::Idle;
+        }
+        self.continue_later(cx, Thread::Fetcher, self.me, next);
+    }
+
     /// Makes the log end where the first batch of a response begins. The batch begins earlier if the leader's log
     /// start offset is inside it. The follower stores the whole batch, too. Kafka:
     /// `Partition.appendRecordsToFollowerOrFutureReplica` (KAFKA-6975).
@@ -134,9 +173,10 @@ impl PartitionSide<'_> {
     /// Handles an out-of-range response: the log ends before the leader's log starts, or beyond its end. Kafka:
     /// `AbstractFetcherThread.fetchOffsetAndTruncate`.
     fn be_out_of_range(&mut self, cx: &mut Context<'_>, start: Offset, end: Offset) {
+        self.reset_fetch_position();
         if self.log.end() < start {
             self.log.begin_at(start);
-            self.save_high_watermark(cx);
+            self.note_log_change(cx);
             return self.fetch(cx);
         }
         // A moved leader lacks the follower's last epoch. The follower truncates nothing, so its next fetch fails too (KAFKA-20961).
@@ -168,7 +208,8 @@ impl PartitionSide<'_> {
     pub(super) fn fetch(&mut self, cx: &mut Context<'_>) {
         let features = cx.config().rules(self.me);
         let own = self.cluster().broker(self.me).map(|registration| registration.epoch);
-        let from = self.log.end();
+        let position = self.fetch_position();
+        let from = position.offset;
         let Role::Follower(following) = &mut self.replica.role else {
             return;
         };
@@ -181,7 +222,7 @@ impl PartitionSide<'_> {
             epoch: features.fetch_epoch().is_on().then_some(self.replica.leader_epoch),
             broker_epoch: own.filter(|_| features.isr_broker_epoch().is_on()),
             from,
-            last_epoch: self.log.last_epoch().filter(|_| looks_for_divergence),
+            last_epoch: position.last_epoch.filter(|_| looks_for_divergence),
             known: cx.config().has_redirects().then(|| self.log.high_watermark()),
             start: self.log.start(),
         };

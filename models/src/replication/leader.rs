@@ -10,6 +10,7 @@ use super::{PartitionSide, append, reader};
 use crate::Context;
 use crate::config::{Config, Flush, TimeModel};
 use crate::fact::{Fact, Stored};
+use crate::message::replication::MovedToTier;
 use crate::message::{Altered, Fetch, FetchResult, Fetched, Msg, ProposalId};
 use crate::metadata::{PartitionState, Recovery};
 use crate::rules::{HwRecheck, IsrAuthority, Rules, TopicIdentity, Truncation};
@@ -18,7 +19,7 @@ use crate::state::log::Log;
 use crate::state::replica::{Leading, Role, Waiting};
 use crate::terms::{
     Acks, Batch, BrokerEpoch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset,
-    Partition, PartitionResult, RecordId, Records, Timer, TopicId, supplied,
+    Partition, PartitionResult, RecordId, Records, Thread, Timer, TopicId, supplied,
 };
 
 /// Appends a producer's batch. Kafka: `Partition.appendRecordsToLeader`, `ReplicaManager.appendRecords`.
@@ -90,6 +91,7 @@ pub(super) fn produce(
         at.complete_waiting(cx, min_isr);
     }
     at.answer_parked(cx);
+    at.schedule_remote_tasks(cx);
 }
 
 /// Sends the result of a batch. For a request with several partitions, the connection collects it.
@@ -152,7 +154,11 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
         if diverges && !cx.config().rules(at.me).diverging_fetch().is_on() {
             at.count_fetch(cx, follower, fetch);
         }
-        return cx.reply(Node::Broker(follower), fetched(fetch, result));
+        let mut response = fetched(fetch, result);
+        if diverges && cx.config().rules(at.me).truncation_race().is_open() {
+            response.diverging_high_watermark = Some(at.log.high_watermark());
+        }
+        return cx.reply(Node::Broker(follower), Msg::Fetched(Arc::new(response)));
     }
     let (told, start) = (at.log.high_watermark(), at.log.start());
     let batches = match cx.supplied(supplied::FETCH_BATCHES) {
@@ -188,17 +194,12 @@ pub fn on_fetch(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: Broke
         peer.parked = None;
         peer.told = Some(told);
         at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
-        cx.reply(
-            Node::Broker(follower),
-            fetched(
-                fetch,
-                FetchResult::Records {
-                    batches,
-                    high_watermark: told,
-                    start,
-                },
-            ),
-        );
+        let result = FetchResult::Records {
+            batches,
+            high_watermark: told,
+            start,
+        };
+        at.send_records(cx, follower, fetched(fetch, result));
     }
 }
 
@@ -219,7 +220,7 @@ pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below:
             topic: at.log.topic(),
             below,
         });
-        at.save_high_watermark(cx);
+        at.note_log_change(cx);
         at.await_news(cx);
     }
     cx.announce(Fact::Ordered(result));
@@ -329,6 +330,7 @@ pub fn on_alter_lane_lost(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
 
 /// Drops a follower's delayed fetch, because its connection is closed.
 pub fn on_fetch_lane_lost(at: &mut PartitionSide<'_>, _cx: &mut Context<'_>, follower: BrokerId) {
+    at.replica.take_next_step(Thread::Network, follower);
     at.replica.timers.cancel(Timer::FetchWait(at.partition, follower));
     if let Role::Leader(leading) = &mut at.replica.role
         && let Some(peer) = leading.peer_mut(follower)
@@ -363,14 +365,15 @@ pub fn on_checkpoint(at: PartitionSide<'_>, _cx: &mut Context<'_>) {
     }
 }
 
-fn fetched(fetch: &Fetch, result: FetchResult) -> Msg {
-    Msg::Fetched(Arc::new(Fetched {
+fn fetched(fetch: &Fetch, result: FetchResult) -> Fetched {
+    Fetched {
         partition: fetch.partition,
         topic: fetch.topic,
         from: fetch.from,
         epoch: fetch.epoch,
         result,
-    }))
+        diverging_high_watermark: None,
+    }
 }
 
 /// Compares the follower's last epoch with the epoch cache. Fails if the epoch ended earlier on the leader.
@@ -460,7 +463,22 @@ impl PartitionSide<'_> {
         if fetch.from > self.log.end() {
             return Err(out_of_range);
         }
+        if fetch.from < self.log.local_base() {
+            return Err(self
+                .moved_to_tier(fetch.from)
+                .map_or(out_of_range, FetchResult::MovedToTier));
+        }
         Ok(())
+    }
+
+    /// Kafka: `ReplicaManager.handleOffsetOutOfRangeError`.
+    fn moved_to_tier(&self, from: Offset) -> Option<MovedToTier> {
+        let local_start = self.log.local_start();
+        (from < local_start).then(|| MovedToTier {
+            start: self.log.start(),
+            local_start,
+            epoch: self.log.epoch_at(Offset(local_start.0 - 1)),
+        })
     }
 
     /// Updates the follower's state. Advances the high watermark only if the follower's log end offset has changed.
@@ -563,7 +581,7 @@ impl PartitionSide<'_> {
         }
         self.log.set_high_watermark(to);
         self.announce_committed(cx, from, to, counted);
-        self.save_high_watermark(cx);
+        self.note_log_change(cx);
         self.complete_waiting(cx, min_isr);
         self.await_news(cx);
     }
@@ -594,8 +612,14 @@ impl PartitionSide<'_> {
         });
     }
 
+    /// Schedules the work that follows a change of the log's offsets.
+    pub(super) fn note_log_change(&mut self, cx: &mut Context<'_>) {
+        self.arm_checkpoint(cx);
+        self.schedule_remote_tasks(cx);
+    }
+
     /// Arms the timer that writes the high watermark file. Without a clock, the write is decided when the process ends.
-    pub(super) fn save_high_watermark(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn arm_checkpoint(&mut self, cx: &mut Context<'_>) {
         let timer = Timer::Checkpoint(self.partition);
         if cx.config().pace == TimeModel::Clock && self.log.checkpoint_is_due() && !self.replica.timers.is_armed(timer)
         {
@@ -639,7 +663,7 @@ impl PartitionSide<'_> {
     }
 
     /// Arms the timeouts of delayed fetches. Without a clock, only of those whose response would carry something new.
-    fn await_news(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn await_news(&mut self, cx: &mut Context<'_>) {
         let (partition, high_watermark) = (self.partition, self.log.high_watermark());
         let start = self.log.start();
         let Role::Leader(leading) = &self.replica.role else {
@@ -722,8 +746,9 @@ impl PartitionSide<'_> {
             from,
             epoch,
             result,
+            diverging_high_watermark: None,
         };
-        cx.send(Node::Broker(follower), Msg::Fetched(Arc::new(fetched)));
+        self.send_records(cx, follower, fetched);
     }
 }
 
@@ -762,6 +787,7 @@ pub(super) fn dismiss_parked(
                 from,
                 epoch: None,
                 result,
+                diverging_high_watermark: None,
             };
             cx.send(Node::Broker(*id), Msg::Fetched(Arc::new(fetched)));
         }

@@ -4,14 +4,18 @@
 pub mod connection;
 mod follower;
 mod isr;
+mod later;
 mod leader;
 mod ordered;
 mod publish;
 mod reader;
 mod reads;
 mod relayed;
+mod remote_reads;
 pub mod segments;
+mod sending;
 mod stamped;
+pub mod tiered;
 mod truncation;
 
 use crate::Context;
@@ -23,15 +27,17 @@ use crate::state::{Slot, Value};
 use crate::terms::{Batch, BrokerId, Partition};
 
 pub use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
+pub use later::on_continue;
 pub use leader::{
     on_alter_lane_lost, on_alter_partition_response, on_checkpoint, on_delete_records, on_fetch, on_fetch_lane_lost,
     on_fetch_wait, on_isr_check, on_isr_retry, on_lag, on_move_log, on_produce, on_produce_wait, on_propose,
 };
 pub use ordered::{OrderedSide, on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
 pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
-pub use reader::Reader;
+pub use reader::{Reader, remote_store};
 pub use reads::{on_consumer_fetch, on_delayed_read, on_list_offsets};
 pub use relayed::on_relayed;
+pub use remote_reads::{RemoteReadError, read_remote};
 pub use stamped::{Leadership, on_idempotent_produce};
 pub use truncation::{on_offsets_for_leader_epoch, on_offsets_for_leader_epoch_response, on_validate};
 

@@ -14,7 +14,7 @@ use crate::state::broker::{Image, Life, Stage};
 use crate::state::log::Log;
 use crate::state::replica::{Following, Leading, Peer, Replica, Role};
 use crate::state::{Slot, Value};
-use crate::terms::{BrokerId, Brokers, End, LeaderEpoch, Moment, Node, Partition, Timer};
+use crate::terms::{BrokerId, Brokers, End, LeaderEpoch, Moment, Node, Partition, Thread, Timer};
 
 /// Applies new metadata to a partition. Kafka: `ReplicaManager.applyDelta`, `Partition.makeLeader`,
 /// `Partition.makeFollower`.
@@ -136,7 +136,7 @@ pub fn on_wipe(at: ReplicaSide<'_>, cx: &mut Context<'_>) {
 /// The fact that lists the records that a disk has lost.
 fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
     let from = log.end();
-    let records = before.records(from, before.end());
+    let records = before.records(from.max(before.local_base()), before.end());
     let records = records.map(|(offset, record, epoch)| Stored { offset, record, epoch });
     Fact::Lost {
         partition,
@@ -197,6 +197,13 @@ impl PartitionSide<'_> {
     }
 
     pub(super) fn become_leader(&mut self, cx: &mut Context<'_>, state: &PartitionState) {
+        if !self.waits_for_rebuild(state) {
+            self.make_leader(cx, state);
+            self.schedule_remote_tasks(cx);
+        }
+    }
+
+    fn make_leader(&mut self, cx: &mut Context<'_>, state: &PartitionState) {
         self.finish_reads(cx);
         let (me, end) = (self.me, self.log.end());
         let newer = state.leader_epoch > self.replica.leader_epoch;
@@ -291,6 +298,9 @@ impl PartitionSide<'_> {
     }
 
     pub(super) fn become_follower(&mut self, cx: &mut Context<'_>, state: &PartitionState) {
+        if self.waits_for_rebuild(state) {
+            return;
+        }
         self.finish_reads(cx);
         let newer = state.leader_epoch > self.replica.leader_epoch;
         self.replica.leader_epoch = state.leader_epoch;
@@ -351,5 +361,14 @@ impl PartitionSide<'_> {
         }
         self.replica.timers.cancel(Timer::FetchBackoff(self.partition));
         self.replica.role = next;
+        // A fetcher in a rebuild cannot be interrupted.
+        self.replica
+            .continuations
+            .retain(|continuation| match continuation.thread {
+                Thread::Network => true,
+                Thread::Fetcher => continuation.next.is_store_request(),
+                Thread::Copy | Thread::Expiration => false,
+            });
+        self.start_remote_tasks(cx);
     }
 }

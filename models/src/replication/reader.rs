@@ -3,6 +3,7 @@
 use core::ops::Range;
 
 use super::PartitionSide;
+use super::remote_reads::{RemoteReadError, read_remote};
 use super::truncation::end_of;
 use crate::config::{Config, MessageFormat, TimeModel};
 use crate::message::{EpochEnd, Visible};
@@ -10,7 +11,9 @@ use crate::metadata::Cluster;
 use crate::rules::RedirectBy;
 use crate::state::log::Log;
 use crate::state::replica::{Replica, Role};
+use crate::state::tiered::RemoteStore;
 use crate::state::{Slot, Value};
+use crate::terms::tiered::StoreHealth;
 use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, Partition};
 use crate::{Context, World};
 
@@ -21,6 +24,8 @@ pub struct Reader<'a> {
     pub(super) partition: Partition,
     pub(super) cluster: &'a Cluster,
     pub(super) replica: &'a Replica,
+    /// The remote segments, if the topic can be tiered.
+    pub(super) store: Option<&'a RemoteStore>,
     pub log: &'a Log,
 }
 
@@ -35,6 +40,7 @@ impl<'a> Reader<'a> {
                 partition,
                 cluster: &image.0,
                 replica,
+                store: remote_store(world, partition),
                 log,
             }),
             other => panic!("the slots of a replica hold {other:?}"),
@@ -50,8 +56,36 @@ impl<'a> Reader<'a> {
         if wanted.start > self.log.end() || wanted.start < self.log.start() {
             return Err(Code::OffsetOutOfRange);
         }
+        if wanted.start < self.log.local_base() {
+            return self.fetch_remote(wanted);
+        }
         let end = self.log.high_watermark();
         Ok(self.between(wanted.start, wanted.end.min(end), end))
+    }
+
+    /// Returns the records in this range from one remote segment. Kafka: `DelayedRemoteFetch`.
+    #[cold]
+    fn fetch_remote(&self, wanted: Range<Offset>) -> Result<Visible, Code> {
+        let ready = self
+            .replica
+            .remote
+            .as_ref()
+            .filter(|manager| manager.position.is_some());
+        // Differs from Kafka: the error is `REPLICA_NOT_AVAILABLE`. Consumers retry after both.
+        let (manager, store) = ready.zip(self.store).ok_or(Code::OffsetNotAvailable)?;
+        let batches = read_remote(self.log, &manager.metadata, store, wanted.start).map_err(RemoteReadError::code)?;
+        if store.health == StoreHealth::Down {
+            return Err(Code::UnknownServerError);
+        }
+        // Kafka does not end a remote read at the high watermark, or where the epoch ends in its own log.
+        let mut visible = self.between(wanted.start, wanted.start, self.log.high_watermark());
+        for batch in batches.iter().take_while(|batch| batch.base < wanted.end) {
+            visible
+                .records
+                .extend(batch.offsets().filter(|(offset, _)| wanted.contains(offset)));
+            visible.last_epoch = Some(batch.epoch);
+        }
+        Ok(visible)
     }
 
     /// Returns the log start offset.
@@ -139,6 +173,15 @@ impl<'a> Reader<'a> {
     }
 }
 
+/// Returns the remote segments of a partition, if its topic can be tiered.
+pub fn remote_store<'w>(world: &'w World<'_>, partition: Partition) -> Option<&'w RemoteStore> {
+    world.config().tier_settings(partition)?;
+    match world.get(Slot::RemoteStore(partition)) {
+        Value::RemoteStore(store) => Some(store),
+        other => panic!("the slot of a remote store holds {other:?}"),
+    }
+}
+
 /// Compares the leader epoch of a request, if it has one, with the local leader epoch (KIP-320).
 pub(super) fn check_epoch(replica: &Replica, named: Option<LeaderEpoch>) -> Result<(), Code> {
     match named {
@@ -168,6 +211,7 @@ impl PartitionSide<'_> {
             partition: self.partition,
             cluster: self.cluster(),
             replica: self.replica,
+            store: None,
             log: self.log,
         }
     }

@@ -5,12 +5,14 @@ use core::ops::Range;
 use sim_core::{Arrival, Since, SmallVec};
 
 use super::PartitionSide;
+use super::reader::Reader;
 use crate::Context;
 use crate::decisions::producers;
 use crate::message::{Msg, Visible};
 use crate::metadata::PartitionState;
 use crate::rules::{ReadBounds, RedirectBy, RedirectTo};
 use crate::state::replica::{Role, Slice};
+use crate::state::tiered::RemoteStore;
 use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 
 /// Serves a consumer's fetch up to the high watermark. Kafka: `ReplicaManager.readFromLog`, `Partition.fetchRecords`.
@@ -18,7 +20,19 @@ use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 /// Differs from Kafka: the response never waits for new records. With a clock, the consumer fetches again as soon as the high
 /// watermark moves, which is when Kafka completes a `DelayedFetch`.
 pub fn on_consumer_fetch(
+    at: PartitionSide<'_>,
+    cx: &mut Context<'_>,
+    client: ClientId,
+    epoch: Option<LeaderEpoch>,
+    from: Offset,
+) {
+    serve(at, None, cx, client, epoch, from);
+}
+
+/// Like [`on_consumer_fetch`], with the remote store of a tiered partition.
+pub(super) fn serve(
     mut at: PartitionSide<'_>,
+    store: Option<&RemoteStore>,
     cx: &mut Context<'_>,
     client: ClientId,
     epoch: Option<LeaderEpoch>,
@@ -27,9 +41,9 @@ pub fn on_consumer_fetch(
     // Differs from Kafka: offset 0 stands for the log start offset, which a Kafka consumer gets with `ListOffsets`.
     let start = if from == Offset::ZERO { at.log.start() } else { from };
     if reads_committed(cx, client) {
-        return read_committed(at, cx, client, (epoch, from), start);
+        return read_committed(at, store, cx, client, (epoch, from), start);
     }
-    let result = at.visible(cx, client, (epoch, from), start..Offset(u32::MAX));
+    let result = at.visible(store, cx, client, (epoch, from), start..Offset(u32::MAX));
     if let Ok(visible) = &result
         && at.looks_again(cx, visible)
     {
@@ -49,6 +63,7 @@ fn reads_committed(cx: &Context<'_>, client: ClientId) -> bool {
 /// reads the high watermark again, a moment later. Kafka: `UnifiedLog.fetchLastStableOffsetMetadata`.
 fn read_committed(
     mut at: PartitionSide<'_>,
+    store: Option<&RemoteStore>,
     cx: &mut Context<'_>,
     client: ClientId,
     (epoch, from): (Option<LeaderEpoch>, Offset),
@@ -58,7 +73,7 @@ fn read_committed(
         true => producers::last_stable_offset(at.log.batches(), at.log.high_watermark()),
         false => at.log.high_watermark(),
     };
-    let result = at.visible(cx, client, (epoch, from), start..stable);
+    let result = at.visible(store, cx, client, (epoch, from), start..stable);
     let rereads = !cx.config().coordination().rules.stable_offset_once.is_on() && cx.arrival() == Arrival::InOrder;
     if rereads && result.is_ok() && stable == at.log.high_watermark() {
         return at.take_later(cx, client, from, stable);
@@ -75,7 +90,7 @@ pub(super) fn read_at_most(
     records_max: u32,
 ) {
     let wanted = from..Offset(from.0.saturating_add(records_max));
-    let result = at.visible(cx, client, (epoch, from), wanted);
+    let result = at.visible(None, cx, client, (epoch, from), wanted);
     respond(at, cx, client, from, result);
 }
 
@@ -121,12 +136,16 @@ type Ends = SmallVec<[(BrokerId, Offset); 2]>;
 impl PartitionSide<'_> {
     fn visible(
         &self,
+        store: Option<&RemoteStore>,
         cx: &Context<'_>,
         client: ClientId,
         (epoch, from): (Option<LeaderEpoch>, Offset),
         wanted: Range<Offset>,
     ) -> Result<Visible, Code> {
-        let reader = self.reader(cx);
+        let reader = Reader {
+            store,
+            ..self.reader(cx)
+        };
         reader.check_fetch(epoch)?;
         if let Some(preferred) = self.preferred_read_replica(cx, client, from) {
             return Ok(Visible {

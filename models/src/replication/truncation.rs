@@ -10,6 +10,7 @@ use crate::message::{EpochEnd, Msg};
 use crate::rules::{TruncateOn, Truncation};
 use crate::state::log::Log;
 use crate::state::replica::{FetchState, Role};
+use crate::state::tiered::LocalSegments;
 use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
 
 /// Result of a truncation.
@@ -206,6 +207,14 @@ impl PartitionSide<'_> {
         let gone = gone
             .map(|(offset, record, epoch)| Stored { offset, record, epoch })
             .collect();
+        if let Some(manager) = &mut self.replica.remote
+            && cx.config().rules(self.me).remote_truncation_exact().is_on()
+        {
+            manager.remote_end = manager.remote_end.min(to);
+            if to < self.log.local_base() {
+                *self.log.local_segments_mut() = LocalSegments::new(to);
+            }
+        }
         self.log.truncate(to);
         cx.announce(Fact::Truncated {
             partition: self.partition,
@@ -213,7 +222,7 @@ impl PartitionSide<'_> {
             covered,
             records: gone,
         });
-        self.save_high_watermark(cx);
+        self.note_log_change(cx);
     }
 }
 

@@ -48,6 +48,7 @@ impl Features {
     /// `unclean.leader.election.enable`. The other differences from 3.9 concern the quorum.
     pub const KRAFT_3_8: Self = Self {
         unclean_setting: Switch::Off,
+        fetched_batch_epoch: Switch::Off,
         fetched_epoch: Switch::Off,
         ..Self::KRAFT_3_9
     };
@@ -55,6 +56,7 @@ impl Features {
     /// Rules of 3.7: a reassignment completes when all added replicas are in sync.
     pub const KRAFT_3_7: Self = Self {
         reassignment_completion: ReassignmentCompletion::AnyTarget,
+        remote_start_largest: Switch::Off,
         ..Self::KRAFT_3_8
     };
 
@@ -67,6 +69,10 @@ impl Features {
         directories: Switch::Off,
         leader_in_errors: Switch::Off,
         growing_backoff: Switch::Off,
+        remote_end_by_epoch: Switch::Off,
+        remote_rebuild_local_start: Switch::Off,
+        remote_lineage_from_start: Switch::Off,
+        remote_metadata_rewinds: Switch::Off,
         ..Self::KRAFT_3_7
     };
 
@@ -80,6 +86,7 @@ impl Features {
     pub const KRAFT_3_3: Self = Self {
         isr_broker_epoch: Switch::Off,
         marker_after_loading: Switch::Off,
+        truncate_before_hw: Switch::Off,
         ..Self::KRAFT_3_5
     };
 
@@ -131,6 +138,8 @@ impl Features {
     pub const ZK_2_8: Self = Self {
         fetched_epoch: Switch::Off,
         isr_eligible: IsrEligible::Off,
+        truncate_before_hw: Switch::Off,
+        fetched_batch_epoch: Switch::Off,
         hw_recheck: HwRecheck::Off,
         hw_min_isr: Switch::Off,
         effective_min_isr: Switch::Off,

@@ -366,3 +366,20 @@ pub(crate) fn word<T: SwitchValue + PartialEq>(value: T) -> &'static str {
     let known = T::WORDS.iter().find(|(_, known, _)| *known == value);
     known.expect("every value of a switch has a word").0
 }
+
+switch_values! {
+    /// Whether other actions can happen between two parts of a step. Presets close these races, because they multiply the states.
+    pub enum Race {
+        /// The second part is a step of its own.
+        Open = "open",
+        /// Both parts are one step.
+        Closed = "closed",
+    }
+}
+
+impl Race {
+    /// Whether the step is split.
+    pub fn is_open(self) -> bool {
+        self == Self::Open
+    }
+}

@@ -80,7 +80,12 @@ impl ZkServer {
             Mark::Unsilence(id, why) => self.silent.end(id, why),
             Mark::Heard(id) => self.silent.heard(id),
             Mark::Unused | Mark::Freeze | Mark::Thaw | Mark::Close(..) | Mark::Heal(..) => panic!("not told: {mark}"),
-            Mark::Ended | Mark::Leader(..) | Mark::HeartbeatDue | Mark::Stopped(_) | Mark::Produced(_) => {
+            Mark::Ended
+            | Mark::Leader(..)
+            | Mark::HeartbeatDue
+            | Mark::Stopped(_)
+            | Mark::Produced(_)
+            | Mark::RemoteMetadata => {
                 panic!("not told: {mark}")
             }
             Mark::Dead(_) | Mark::Apart(_) | Mark::Outdated(..) | Mark::Applied(..) => panic!("not told: {mark}"),

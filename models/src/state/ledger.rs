@@ -225,7 +225,7 @@ impl Ledger {
             Fact::Purged { partition, below, .. } => self.of(*partition).purge(*below),
             Fact::Forgotten(partition, below) => self.of(*partition).forget(*below),
             Fact::Progress(progress) => self.remarks.commits.record(node, *progress),
-            Fact::Ended | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
+            Fact::Ended | Fact::Tier(..) | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
         }
     }
 
@@ -263,7 +263,9 @@ impl Promises {
     /// to check each record.
     pub fn are_all_in(&self, log: &Log) -> bool {
         let known = self.sum.0;
-        known.is_plain && log.sum(known.start, known.end) == Some(known.sum)
+        // The tasks of tiered storage can raise the log start offset without a reason.
+        let hides_records = log.local_segments().is_some() && log.start() > self.purged;
+        known.is_plain && !hides_records && log.sum(known.start, known.end) == Some(known.sum)
     }
 
     /// Marks the sum as unusable if a client saw another record than the committed one.

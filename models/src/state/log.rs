@@ -1,16 +1,21 @@
 //! The log of one replica: batches, leader epochs, high watermark, log start offset, and their state on disk.
 
+mod tiered;
+
+use alloc::boxed::Box;
+
 use serde::{Deserialize, Serialize};
 use sim_core::{File, Journal, SmallVec, Trust};
 
 use super::sums::{Derived, LogSums};
+use super::tiered::LocalSegments;
 use crate::terms::{LeaderEpoch, Offset, RecordId, Records, TopicId};
 
 pub use crate::terms::Batch;
 
 /// A partition's log on one broker. Kafka: `UnifiedLog`, `LeaderEpochFileCache`.
 ///
-/// Differs from Kafka: one segment, so that the recovery point is the flushed end; offsets have no gaps.
+/// Differs from Kafka: the recovery point is the flushed end, and offsets have no gaps. Only a tiered log has several segments.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {
     journal: Journal<Batch>,
@@ -32,6 +37,7 @@ pub struct Log {
     ///
     /// Differs from Kafka: it is written together with the high watermark. Kafka writes it once per minute.
     saved_start: Offset,
+    segments: Option<Box<LocalSegments>>,
     #[serde(skip)]
     sums: Derived<LogSums>,
 }
@@ -43,7 +49,7 @@ pub struct Outline {
     /// The numbers of batches, of readable batches, and of leader epochs.
     counts: [u32; 3],
     last_epoch: Option<(LeaderEpoch, Offset)>,
-    offsets: [Offset; 4],
+    offsets: [Offset; 6],
     topic: TopicId,
     left_out: bool,
 }
@@ -60,13 +66,21 @@ impl Log {
             left_out,
             start,
             saved_start,
+            segments: _,
             sums,
         } = self;
         Some(Outline {
             sum: sums.0.of_all(journal.entries())?,
             counts: [journal.entries().len(), journal.readable().len(), epochs.len()].map(|count| count as u32),
             last_epoch: epochs.last().copied(),
-            offsets: [*high_watermark, *checkpoint.read(), *start, *saved_start],
+            offsets: [
+                *high_watermark,
+                *checkpoint.read(),
+                *start,
+                *saved_start,
+                self.local_base(),
+                self.local_start(),
+            ],
             topic: *topic,
             left_out: *left_out,
         })
@@ -106,7 +120,9 @@ impl Log {
 
     /// The log end offset (LEO).
     pub fn end(&self) -> Offset {
-        self.batches().last().map_or(self.start, Batch::end)
+        self.batches()
+            .last()
+            .map_or_else(|| self.start.max(self.local_base()), Batch::end)
     }
 
     /// The log start offset.
@@ -117,9 +133,16 @@ impl Log {
     /// Raises the log start offset, at most up to the high watermark. Kafka: `UnifiedLog.maybeIncrementLogStartOffset`,
     /// `LeaderEpochFileCache.truncateFromStart`.
     pub fn delete_below(&mut self, offset: Offset) {
-        self.start = self.start.max(offset.min(self.high_watermark));
+        let before = self.start;
+        self.start = before.max(offset.min(self.high_watermark));
         let begun = self.epochs.partition_point(|(_, begun)| *begun <= self.start);
-        if begun > 0 && self.epochs[begun - 1].1 < self.start {
+        let trims = begun > 0
+            && match self.segments {
+                // The first epoch decides which remote segments are deleted, so a tiered log follows Kafka exactly.
+                Some(_) => self.start > before,
+                None => self.epochs[begun - 1].1 < self.start,
+            };
+        if trims {
             self.epochs[begun - 1].1 = self.start;
             self.epochs.drain(..begun - 1);
         }
@@ -129,7 +152,12 @@ impl Log {
     pub fn begin_at(&mut self, start: Offset) {
         self.keep(0);
         self.epochs.clear();
-        (self.start, self.saved_start, self.high_watermark) = (start, start, start);
+        (self.start, self.high_watermark) = (start, start);
+        match &mut self.segments {
+            // The first segment of a tiered log says nothing about its start. Only the checkpoint file does.
+            Some(segments) => (**segments, self.saved_start) = (LocalSegments::new(start), self.saved_start.min(start)),
+            None => self.saved_start = start,
+        }
     }
 
     /// The high watermark of this replica.
@@ -193,7 +221,10 @@ impl Log {
 
     /// The offset after the last readable record. A torn batch makes all later ones unreadable.
     pub fn readable_end(&self) -> Offset {
-        self.journal.readable().last().map_or(self.start, Batch::end)
+        self.journal
+            .readable()
+            .last()
+            .map_or_else(|| self.start.max(self.local_base()), Batch::end)
     }
 
     /// The record at this offset, and its leader epoch.
@@ -293,6 +324,10 @@ impl Log {
     ///
     /// Differs from Kafka: the log then ends with its last batch. In Kafka it ends at `to`, with a gap.
     pub fn truncate(&mut self, to: Offset) {
+        if to < self.local_base() {
+            // The remote records below the target are forgotten with the epoch cache.
+            return self.begin_at(to);
+        }
         let cuts = to < self.end();
         self.start = self.start.min(to);
         if cuts {
@@ -300,6 +335,7 @@ impl Log {
             // Batches that end before the log start offset are unreadable.
             let readable = keep > 0 && self.batches()[keep - 1].end() >= self.start;
             self.keep(if readable { keep } else { 0 });
+            self.truncate_segments();
         }
         if self.epochs.last().is_some_and(|(_, begun)| *begun >= to) {
             self.epochs.retain(|(_, begun)| *begun < to);
@@ -308,6 +344,13 @@ impl Log {
         self.high_watermark = self.high_watermark.min(self.end());
         if self.left_out {
             self.write_checkpoint();
+        }
+    }
+
+    fn truncate_segments(&mut self) {
+        let end = self.end();
+        if let Some(segments) = &mut self.segments {
+            segments.truncate(end);
         }
     }
 
@@ -380,6 +423,7 @@ impl Log {
         if self.end() < self.start {
             self.begin_at(self.start);
         }
+        self.truncate_segments();
         self.drop_empty_epochs();
         self.set_high_watermark(self.checkpoint());
     }
@@ -393,6 +437,9 @@ impl Log {
     /// Resets the values in memory to those on disk, because the process has ended.
     pub fn forget_memory(&mut self) {
         self.start = self.saved_start;
+        if let Some(segments) = &mut self.segments {
+            segments.start = segments.first_base();
+        }
         self.high_watermark = self.checkpoint().min(self.end());
     }
 }

@@ -4,6 +4,7 @@ pub mod application;
 pub mod broker;
 pub mod client;
 pub mod cluster_ledger;
+pub mod continuation;
 pub mod controlled_shutdowns;
 pub mod coordinator;
 pub mod ensemble;
@@ -16,6 +17,7 @@ pub mod replica;
 pub mod sender;
 pub mod slots;
 mod sums;
+pub mod tiered;
 pub mod zk;
 pub mod zookeeper;
 

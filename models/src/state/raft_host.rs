@@ -88,7 +88,12 @@ impl RaftManager {
             Mark::Apart(id) if lost(id) => self.patience = PATIENCE,
             Mark::Apart(_) => {}
             Mark::Silence(..) | Mark::Unsilence(..) | Mark::Close(..) | Mark::Heal(..) => panic!("not told: {mark}"),
-            Mark::Ended | Mark::Leader(..) | Mark::HeartbeatDue | Mark::Stopped(_) | Mark::Produced(_) => {
+            Mark::Ended
+            | Mark::Leader(..)
+            | Mark::HeartbeatDue
+            | Mark::Stopped(_)
+            | Mark::Produced(_)
+            | Mark::RemoteMetadata => {
                 panic!("not told: {mark}")
             }
             Mark::Outdated(..) | Mark::Heard(_) | Mark::Applied(..) | Mark::Unused => panic!("not told: {mark}"),
@@ -166,7 +171,12 @@ impl QuorumController {
             Mark::Heard(id) => silent.heard(id),
             Mark::Applied(id, leaving) => departures.applied(id, leaving),
             Mark::Close(..) | Mark::Heal(..) | Mark::Unused => panic!("not told: {mark}"),
-            Mark::Ended | Mark::Leader(..) | Mark::HeartbeatDue | Mark::Stopped(_) | Mark::Produced(_) => {
+            Mark::Ended
+            | Mark::Leader(..)
+            | Mark::HeartbeatDue
+            | Mark::Stopped(_)
+            | Mark::Produced(_)
+            | Mark::RemoteMetadata => {
                 panic!("not told: {mark}")
             }
             Mark::Gone(_) | Mark::Dead(_) | Mark::Apart(_) | Mark::Outdated(..) => panic!("not told: {mark}"),

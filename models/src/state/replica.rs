@@ -1,10 +1,17 @@
 //! The volatile state of one replica: its role, and the leader's view of the followers.
 
+use alloc::boxed::Box;
+use alloc::vec::Vec;
+
 use serde::{Deserialize, Serialize};
 use sim_core::{SmallVec, Timers};
 
+use super::continuation::{Continuation, NextStep};
+use super::tiered::RemoteLogManager;
 use crate::metadata::Recovery;
-use crate::terms::{BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Offset, PartitionEpoch, RecordId, Timer};
+use crate::terms::{
+    BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Offset, PartitionEpoch, RecordId, Thread, Timer,
+};
 
 /// The state of a broker in one partition.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -22,6 +29,30 @@ pub struct Replica {
     pub slices: SmallVec<[Slice; 1]>,
     /// Timers of this replica.
     pub timers: Timers<Timer>,
+    /// The threads that are in the middle of some work, in ascending order.
+    pub continuations: Vec<Continuation>,
+    /// The tasks of tiered storage, if the topic can be tiered and the replica is loaded.
+    pub remote: Option<Box<RemoteLogManager>>,
+}
+
+impl Replica {
+    /// Returns the step with which a thread continues.
+    pub fn next_step(&self, thread: Thread, peer: BrokerId) -> Option<&NextStep> {
+        let found = self
+            .continuations
+            .iter()
+            .find(|own| (own.thread, own.peer) == (thread, peer));
+        found.map(|continuation| &continuation.next)
+    }
+
+    /// Removes that step, to run it or to cancel it.
+    pub(crate) fn take_next_step(&mut self, thread: Thread, peer: BrokerId) -> Option<NextStep> {
+        let at = self
+            .continuations
+            .iter()
+            .position(|own| (own.thread, own.peer) == (thread, peer))?;
+        Some(self.continuations.remove(at).next)
+    }
 }
 
 /// A delayed read. It is bounded by the log end at its start.

@@ -18,6 +18,7 @@ use super::log::Log;
 use super::raft_host::{Committed, QuorumController, RaftManager};
 use super::replica::Replica;
 use super::sender::Connection;
+use super::tiered::RemoteStore;
 use super::zk::KafkaController;
 use super::zookeeper::ZooKeeper;
 use crate::config::Config;
@@ -76,6 +77,8 @@ pub enum Slot {
     Purgatory(BrokerId, Partition),
     /// The request that a broker is handling for a producer with the rules of a library.
     Connection(BrokerId, ClientId),
+    /// The remote segments of a partition and their metadata, if its topic can be tiered.
+    RemoteStore(Partition),
 }
 
 impl fmt::Display for Slot {
@@ -99,6 +102,7 @@ impl fmt::Display for Slot {
             Self::Committed => f.write_str("committed metadata"),
             Self::ZkServer(id) => write!(f, "zookeeper server {id}"),
             Self::ZkSession(broker) => write!(f, "zookeeper client of broker {broker}"),
+            Self::RemoteStore(partition) => write!(f, "remote store of {partition}"),
             Self::Agreed => f.write_str("agreed transactions"),
             Self::Coordinator(broker, partition) => write!(f, "coordinator on broker {broker} {partition}"),
             Self::Purgatory(broker, partition) => write!(f, "purgatory of broker {broker} {partition}"),
@@ -163,6 +167,7 @@ impl Slot {
             Self::Coordinator(broker, partition) => at(19, broker.0 as u64, partition.0 as u64),
             Self::Purgatory(broker, partition) => at(20, broker.0 as u64, partition.0 as u64),
             Self::Connection(broker, client) => at(21, broker.0 as u64, client.0 as u64),
+            Self::RemoteStore(partition) => at(30, 0, partition.0 as u64),
             Self::Queue(from, to, lane) => at(9, link(node(from), node(to)), lane.key()),
         }
     }
@@ -192,6 +197,7 @@ impl Slot {
             Self::Coordinator(..) => "coordinator",
             Self::Purgatory(..) => "purgatory",
             Self::Connection(..) => "connection",
+            Self::RemoteStore(_) => "remote store",
         }
     }
 }
@@ -257,6 +263,7 @@ pub enum Value {
     Coordinator(Box<Coordinator>),
     Purgatory(Box<Purgatory>),
     Connection(Connection),
+    RemoteStore(Box<RemoteStore>),
 }
 
 /// All slots of a scenario with their initial values. All processes are down.
@@ -357,6 +364,10 @@ pub(crate) fn of_part(config: &Config, part: &Part) -> Vec<(Slot, Value)> {
             slots.push((Slot::Log(broker, partition), Value::Log(Log::default())));
             slots.extend(guest(config, broker, partition));
         }
+    }
+    for partition in part.partitions.iter().cloned().flatten().map(|at| Partition(at as u16)) {
+        let store = config.tier_settings(partition).map(RemoteStore::new);
+        slots.extend(store.map(|store| (Slot::RemoteStore(partition), Value::RemoteStore(Box::new(store)))));
     }
     for client in part.client_ids() {
         slots.push((Slot::Client(client), Value::Client(Client::new(config, client))));

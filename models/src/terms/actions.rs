@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::ids::in_trace;
 use super::members::{Epoch, NodeId, Waiting};
+use super::threads::Thread;
+use super::tiered::TierTimer;
 use super::{
     BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, Lane, LeaderEpoch, Node, Partition, PartitionResult,
     RecordId, ServerId, TransactionIndex,
@@ -210,6 +212,10 @@ pub enum Timer {
     Batch(BatchTimer, RecordId),
     /// A broker responds to the produce request of this client, because each of its partitions has a result.
     Respond(ClientId),
+    /// A thread continues its work on a replica, for the broker with this id.
+    Continue(Partition, Thread, #[serde(with = "in_trace")] BrokerId),
+    /// A timer of tiered storage.
+    Tier(Partition, TierTimer),
 }
 
 /// Names of the timers that a producer has for a batch.
@@ -315,6 +321,8 @@ impl fmt::Display for Timer {
             Self::Lookup(broker) => write!(f, "ask broker {broker} for a leader"),
             Self::Batch(timer, first) => write!(f, "{timer} {first}"),
             Self::Respond(client) => write!(f, "respond to client {client}"),
+            Self::Continue(partition, thread, peer) => write!(f, "continue the {thread} for broker {peer} {partition}"),
+            Self::Tier(partition, timer) => write!(f, "{timer} {partition}"),
         }
     }
 }
@@ -469,6 +477,8 @@ pub enum Mark {
     Stopped(ClientId),
     /// Gives a connection the result of one batch of its request.
     Produced(PartitionResult),
+    /// A tiered replica has something new to read in the metadata of its remote log.
+    RemoteMetadata,
 }
 
 impl fmt::Display for Mark {
@@ -493,6 +503,7 @@ impl fmt::Display for Mark {
             Self::HeartbeatDue => f.write_str("heartbeat due"),
             Self::Stopped(client) => write!(f, "client {client} has stopped"),
             Self::Produced(result) => write!(f, "has the result {result}"),
+            Self::RemoteMetadata => f.write_str("has new remote log metadata"),
         }
     }
 }

@@ -47,6 +47,7 @@ kinds! {
     Expiry "expiry" "A timeout of a running node expires: session, lag, request.";
     Admin "admin" "An operator runs one of the listed commands.";
     Snapshot "snapshot" "A process replaces a committed prefix of its metadata log by a snapshot.";
+    Store "store" "One request to the remote store of a tiered topic fails.";
 }
 
 impl fmt::Display for Fault {

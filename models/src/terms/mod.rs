@@ -9,6 +9,8 @@ pub mod members;
 pub mod records;
 pub mod settings;
 pub mod supplied;
+pub mod threads;
+pub mod tiered;
 
 pub use actions::{BatchTimer, CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};
 pub use codes::Code;
@@ -20,3 +22,4 @@ pub use ids::{
 pub use lanes::Lane;
 pub use records::{Batch, Header, PartitionResult, Records, Stamp};
 pub use settings::{Acks, Choice, Control, Election, TopicSettings, UncleanElection};
+pub use threads::Thread;

@@ -12,6 +12,7 @@ use crate::message::{Command, Msg};
 use crate::metadata::Cluster;
 use crate::state::client::{Client, Work};
 use crate::state::{Slot, Value, slots};
+use crate::terms::tiered::TierTimer;
 use crate::terms::{Control, Event, Fault, Lane, Local, Mark, Moment, Node, Timer};
 use crate::{Kafka, Stage, World};
 
@@ -46,7 +47,10 @@ impl Model for Kafka {
 
     #[inline]
     fn can_offer(slot: Slot) -> bool {
-        !matches!(slot, Slot::Image(_) | Slot::Log(..) | Slot::Ledger)
+        !matches!(
+            slot,
+            Slot::Image(_) | Slot::Log(..) | Slot::RemoteStore(_) | Slot::Ledger
+        )
     }
 
     #[inline]
@@ -87,6 +91,9 @@ impl Model for Kafka {
             (Value::QuorumController(controller), Op::Mark(mark)) => controller.mark(*mark),
             (Value::ZkServer(server), Op::Mark(mark)) => server.mark(*mark),
             (Value::ZkSession(session), Op::Mark(mark)) => session.mark(*mark),
+            (Value::Replica(replica), Op::Mark(Mark::RemoteMetadata)) => {
+                replica.remote.iter_mut().for_each(|manager| manager.is_behind = true);
+            }
             (Value::Log(log), Op::Mark(Mark::Unused)) => log.reset_if_unused(),
             (Value::Coordinator(own), Op::Mark(mark)) => own.mark(*mark),
             (Value::Purgatory(own), Op::Mark(Mark::Ended)) => **own = Default::default(),
@@ -146,7 +153,10 @@ impl Model for Kafka {
             Timer::Balance => times.balance,
             // Kafka: `KafkaController.onControllerFailover`.
             Timer::FirstBalance => Span::from_s(5),
-            Timer::Flush => Span::from_ms(1),
+            Timer::Tier(_, TierTimer::Retry) => times.remote_tasks,
+            Timer::Flush | Timer::Continue(..) | Timer::Tier(_, TierTimer::ReadMetadata) => Span::from_ms(1),
+            // A task of a new leader begins after it has read the metadata.
+            Timer::Tier(..) => Span::from_ms(5),
             Timer::Coordinator(..) | Timer::Lookup(_) => panic!("only worlds without a clock have the timer `{timer}`"),
             Timer::Batch(..) => panic!("only a producer with the rules of a library has the timer `{timer}`"),
             Timer::Retry => times.boot,
@@ -189,7 +199,7 @@ impl Model for Kafka {
             Value::RaftManager(manager) => manager.timers.is_frozen(),
             Value::QuorumController(controller) => controller.controller.timers.is_frozen(),
             Value::Coordinator(coordinator) => coordinator.slot.frozen,
-            Value::Allegiance(_) | Value::Committed(_) | Value::Purgatory(_) => false,
+            Value::Allegiance(_) | Value::RemoteStore(_) | Value::Committed(_) | Value::Purgatory(_) => false,
             Value::ZkServer(_) | Value::ZkSession(_) | Value::Agreed(_) => false,
             Value::Lent | Value::Faults(_) | Value::Links(_) | Value::Controller(_) | Value::Image(_) => false,
             Value::Log(_) | Value::Client(_) | Value::Ledger(_) | Value::Connection(_) => false,

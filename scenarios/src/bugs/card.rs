@@ -96,12 +96,26 @@ pub enum Layer {
     ZooKeeper,
     /// Partition reassignment.
     Reassign,
+
     /// Groups, transactions, and producers that number their batches.
     Coordinator,
+    /// Tiered storage.
+    Tiered,
+    /// Releases, feature levels, and the members of a KRaft cluster.
+    Upgrade,
+    /// The migration from ZooKeeper to KRaft.
+    Migration,
 }
 
 impl Layer {
-    /// All layers.
+    /// Returns all layers.
+    pub fn all() -> impl Iterator<Item = Layer> + Clone {
+        Self::ALL
+            .into_iter()
+            .chain([Layer::Tiered, Layer::Upgrade, Layer::Migration])
+    }
+
+    /// The layers of release 0.2.0, whose number is part of the type. [`Layer::all`] has the later ones too.
     pub const ALL: [Layer; 9] = [
         Layer::Replication,
         Layer::Disk,
@@ -125,6 +139,9 @@ impl Layer {
             Layer::Quorum => "Quorum",
             Layer::ZooKeeper => "ZooKeeper",
             Layer::Reassign => "Reassign",
+            Layer::Tiered => "Tiered",
+            Layer::Upgrade => "Upgrade",
+            Layer::Migration => "Migration",
             Layer::Coordinator => "Coordinator",
         }
     }
@@ -199,7 +216,7 @@ mod tests {
 
     #[test]
     fn a_layer_is_written_as_it_is_named() {
-        for layer in Layer::ALL {
+        for layer in Layer::all() {
             assert_eq!(ron_options().from_str(layer.name()), Ok(layer));
         }
     }

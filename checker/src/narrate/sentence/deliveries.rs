@@ -273,6 +273,9 @@ impl StepFormatter<'_, '_> {
         });
         match answer {
             Some(FetchResult::Error(code)) => format!("{fetches}; {} answers {code}", self.node(to)),
+            Some(FetchResult::MovedToTier(_)) => {
+                format!("{fetches}; {} has it only in the remote store", self.node(to))
+            }
             Some(FetchResult::Fenced(epoch)) => {
                 format!("{fetches}; {} answers: epoch {} is fenced", self.node(to), epoch.0)
             }
@@ -333,6 +336,7 @@ impl StepFormatter<'_, '_> {
                     self.node(from)
                 )
             }
+            FetchResult::MovedToTier(_) => self.moved_to_tier(&me) + &within + late,
             FetchResult::Error(code) => format!("{me} receives {code} for its fetch{within}{late}"),
             FetchResult::Fenced(epoch) => {
                 format!(

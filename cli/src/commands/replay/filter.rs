@@ -185,6 +185,7 @@ fn owner(config: &Config, slot: Slot) -> Option<Node> {
         Slot::ZkSession(id) | Slot::Coordinator(id, _) | Slot::Purgatory(id, _) | Slot::Connection(id, _) => {
             Some(Node::Broker(id))
         }
+        Slot::RemoteStore(_) => None,
         Slot::Queue(..) | Slot::Faults | Slot::Links | Slot::Ledger | Slot::Committed | Slot::Agreed => None,
     }
 }
@@ -192,7 +193,7 @@ fn owner(config: &Config, slot: Slot) -> Option<Node> {
 fn partition_of(slot: Slot) -> Option<Partition> {
     match slot {
         Slot::Replica(_, at) | Slot::Log(_, at) | Slot::Coordinator(_, at) | Slot::Purgatory(_, at) => Some(at),
-        Slot::Queue(_, _, Lane::Fetch(at) | Lane::Alter(at)) => Some(at),
+        Slot::Queue(_, _, Lane::Fetch(at) | Lane::Alter(at)) | Slot::RemoteStore(at) => Some(at),
         Slot::Queue(_, _, Lane::Control | Lane::Metadata | Lane::Client | Lane::Session | Lane::Channel) => None,
         Slot::Queue(_, _, Lane::Ask | Lane::Answer | Lane::Markers | Lane::Verification) => None,
         Slot::ZooKeeper | Slot::Allegiance(_) | Slot::KafkaController(_) => None,

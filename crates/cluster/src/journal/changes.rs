@@ -221,6 +221,7 @@ fn sentence(
         Fact::Purged {
             partition: p, below, ..
         } => Some(format!("{}  {who} deletes what is below offset {below}", partition(p))),
+        Fact::Tier(p, fact) => Some(format!("{} {who} {fact}", partition(p))),
         Fact::Forgotten(..) | Fact::Progress(_) => None,
         Fact::IsrProposed { .. } | Fact::Ordered(_) | Fact::ToldLate | Fact::Deleted(_) => None,
     }

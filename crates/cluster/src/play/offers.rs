@@ -7,7 +7,7 @@ use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario};
 use sim_text::input::time_span::TimeSpan;
 
 /// Kinds of faults that need a world without a clock, or commands of their own.
-pub(super) const WITHOUT_CLOCK: [Fault; 4] = [Fault::Late, Fault::Expiry, Fault::Snapshot, Fault::Admin];
+pub(super) const WITHOUT_CLOCK: [Fault; 5] = [Fault::Store, Fault::Late, Fault::Expiry, Fault::Snapshot, Fault::Admin];
 
 /// The event that begins a fault, and those that end it. None has a time yet.
 pub(super) type Offered = Vec<Event>;
@@ -113,7 +113,7 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Vec<Offered> {
         Fault::FullDisk => running
             .map(|broker| halt(Event::FullDisk { broker, at }, broker))
             .collect(),
-        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Admin => Vec::new(),
+        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin => Vec::new(),
     }
 }
 

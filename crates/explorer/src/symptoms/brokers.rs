@@ -12,6 +12,7 @@ use models::state::zk::{Phase, RequestPurpose, Then};
 use models::terms::BrokerId;
 
 use super::state::{Age, LogDifference, State, Symptoms};
+use super::threads::{OfThreads, of_threads};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum OfCluster {
@@ -61,6 +62,7 @@ pub enum OfBroker {
     OldPartitionEpoch,
     NotFetching(Discriminant<FetchState>),
     Controller(OfController),
+    Threads(OfThreads),
 }
 
 /// The symptoms of a broker that acts as ZooKeeper's controller.
@@ -154,6 +156,9 @@ pub fn of_broker(state: &State<'_>, id: BrokerId) -> Symptoms<OfBroker> {
     if let Some((replica, log)) = state.replica(id) {
         add_log(state, log, &mut found);
         add_replica(state, replica, &mut found);
+        for symptom in of_threads(state, replica, log) {
+            found.add(OfBroker::Threads(symptom));
+        }
     }
     add_controller(state, id, &mut found);
     found

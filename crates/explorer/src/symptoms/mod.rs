@@ -10,7 +10,7 @@
 //! | `quorum` | two members of the metadata quorum |
 //! | `coordinators` | a coordinator and an application |
 //!
-//! `in_flight` adds what waits in the connections and timers of each node.
+//! `in_flight` adds what waits in the connections and timers of each node, and `threads` the unfinished work of a replica.
 
 mod brokers;
 mod clients;
@@ -18,6 +18,7 @@ mod coordinators;
 mod in_flight;
 mod quorum;
 mod state;
+mod threads;
 
 use indexmap::IndexSet;
 use models::World;

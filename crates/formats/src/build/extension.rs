@@ -81,6 +81,7 @@ impl ClusterSetup {
         planned.len() == wanted.partitions.len()
             && planned.iter().zip(&wanted.partitions).all(is_same)
             && self.config.topics[usize::from(index.0)].format == wanted.topics[0].format
+            && self.config.tiers.get(&index) == wanted.tiers.values().next()
     }
 
     /// Returns a scenario with the same brokers and settings that only creates this topic.
@@ -109,6 +110,7 @@ impl ClusterSetup {
             topics,
             partitions,
             flush,
+            tiers,
             settings,
         } = topics::alone(&only, topic)?;
         check_size(&self.config, partitions.len() as u64)?;
@@ -117,6 +119,9 @@ impl ClusterSetup {
         let numbered = partitions.into_iter().map(|placed| PartitionConfig { topic, ..placed });
         self.config.partitions.extend(numbered);
         self.config.topics.extend(topics);
+        self.config
+            .tiers
+            .extend(tiers.into_values().map(|settings| (topic, settings)));
         self.topic_settings.extend(settings);
         Ok(())
     }

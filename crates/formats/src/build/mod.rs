@@ -12,6 +12,7 @@ mod refusal;
 mod script;
 mod start_state;
 mod switches;
+mod tiers;
 mod times;
 mod topics;
 
@@ -49,6 +50,7 @@ pub use names::{
 };
 pub use refusal::Refusal;
 use refusal::{byte, refuse};
+pub use tiers::{REMOTE_STORAGE, TIERED_BROKERS, tier_settings};
 pub use times::SETTLE_MAX;
 pub use times::span;
 pub use topics::altered;
@@ -149,6 +151,7 @@ fn may_place_differently(one: &Scenario, other: &Scenario) -> bool {
 /// It omits the fields that stored checkpoints lack, as long as these have no effect.
 pub fn description(scenario: &Scenario) -> String {
     let mut text = format!("{scenario:?}").replacen(&format!(", deployment: {:?}", scenario.deployment), "", 1);
+    text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
     // Stored checkpoints have the fixed order.
     if scenario.placement_order == PlacementOrder::Fixed || !order_decides_placement(scenario) {
         text = text.replacen(&format!(", placement_order: {:?}", scenario.placement_order), "", 1);
@@ -201,6 +204,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         idempotent: roster.idempotent(scenario),
         coordination,
         senders: roster.senders(),
+        tiers: placed.tiers,
     };
     let admin = scenario
         .faults
@@ -389,6 +393,9 @@ pub fn commands(config: &Config, command: &AdminCommand) -> Vec<models::message:
                 .into_iter()
                 .map(|partition| Command::Elect(partition, topics::election(*kind)))
                 .collect()
+        }
+        AdminCommand::AlterConfig { topic, key, value } if tiers::reads(config, topic, key) => {
+            tiers::alteration(config, topic, key, value)
         }
         AdminCommand::AlterConfig { topic, key, value } => topic_index(config, topic)
             .map(|index| {

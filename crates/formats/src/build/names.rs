@@ -5,7 +5,8 @@ use std::sync::LazyLock;
 use checker::clients::ClientProperty;
 use checker::explore::SAMPLERS;
 use checker::properties::applies::{self, Need, NotApplicable};
-use checker::properties::{Checked, Entry, Liveness, PROPERTIES, no_duplicate_idempotent, order_per_key};
+use checker::properties::tiered::tiered_readable;
+use checker::properties::{Checked, Entry, Liveness, Losses, PROPERTIES, no_duplicate_idempotent, order_per_key};
 use checker::witness;
 use models::Kafka;
 use models::config::TimeModel;
@@ -15,6 +16,7 @@ use sim_core::{Registered, StepProperty};
 
 use crate::build::coordination::is_hosted;
 use crate::build::ensemble::has_servers;
+use crate::build::tiers;
 use crate::build::topics::uses_transactions;
 use crate::internal_topics::has_relay;
 use crate::scenario::event::{AdminCommand, Event, StopKind, Transacting};
@@ -111,7 +113,19 @@ pub(super) fn is_requested(scenario: &Scenario, property: &Entry) -> bool {
     let is_named = scenario.properties.iter().any(|wanted| wanted == name);
     let is_default = scenario.properties.is_empty() && is_checked_by_default(scenario, property);
     let is_omitted = scenario.omit.iter().any(|omission| omission.property == name);
-    (is_named || is_default) && !is_omitted
+    let is_implied = name == tiered_readable::ABOUT.name && names_losses(scenario) && tiers::are_used(scenario);
+    (is_named || is_default || is_implied) && !is_omitted
+}
+
+/// Whether a scenario names a property about lost records. These do not look into the remote store themselves.
+fn names_losses(scenario: &Scenario) -> bool {
+    let mut named = scenario
+        .properties
+        .iter()
+        .filter_map(|name| checker::properties::find(name));
+    named.any(|property| {
+        property.losses != Losses::NotCovered || property.about == checker::properties::no_acked_loss::ABOUT
+    })
 }
 
 /// Whether Kafka promises this property to the clients of a scenario. Idempotence counts only where it applies, so that other scenarios do
@@ -120,7 +134,10 @@ fn is_checked_by_default(scenario: &Scenario, property: &Entry) -> bool {
     let name = property.about.name;
     let applies = || lacking(scenario, TimeModel::Free, name).is_none();
     match property.checked {
-        Checked::ByDefault => true,
+        Checked::ByDefault => {
+            let mut optional = property.needs.iter().filter(|need| need.is_optional());
+            optional.all(|need| meets_need(scenario, TimeModel::Free, *need))
+        }
         Checked::IfNamed if name == no_duplicate_idempotent::ABOUT.name => applies(),
         Checked::IfNamed if name == order_per_key::ABOUT.name => applies() && !can_reorder(scenario),
         Checked::IfNamed => false,
@@ -206,6 +223,7 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
             uses_transactions(scenario) || has_client(|client| matches!(client, Client::Transactional { .. }))
         }
         Need::Coordinators => pace == TimeModel::Clock || is_hosted(scenario),
+        Need::Tiers => tiers::are_used(scenario),
         Need::Numbering => has_numbering(scenario),
     }
 }

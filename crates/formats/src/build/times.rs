@@ -112,6 +112,7 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
         balance: seconds(scenario, "leader.imbalance.check.interval.seconds", own.balance),
         shutdown_retry: ms("controlled.shutdown.retry.backoff.ms", own.shutdown_retry),
         isr_notice: own.isr_notice,
+        remote_tasks: ms("remote.log.manager.task.interval.ms", own.remote_tasks),
         boot: own.boot,
         latency: match pace {
             TimeModel::Clock => Latency::fixed(LATENCY_US),

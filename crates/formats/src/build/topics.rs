@@ -9,6 +9,7 @@ use models::config::{
 use models::decisions::placement::{Algorithm, Origin, Placer};
 use models::message::{Command, Election};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
+use models::terms::tiered::TierSettings;
 use sim_tools::coverage::{Class, Owner, has_class, is_listed};
 use sim_tools::tools::configs::{ClusterConfigs, is_dynamic, on_topics};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
@@ -32,6 +33,7 @@ pub(super) struct Placed {
     pub(super) topics: Vec<TopicConfig>,
     pub(super) partitions: Vec<PartitionConfig>,
     pub(super) flush: Flush,
+    pub(super) tiers: BTreeMap<TopicIndex, TierSettings>,
     pub(super) settings: Vec<BTreeMap<String, String>>,
 }
 
@@ -41,6 +43,7 @@ impl Placed {
             topics: Vec::new(),
             partitions: Vec::new(),
             flush: flushes(scenario)?,
+            tiers: BTreeMap::new(),
             settings: Vec::new(),
         })
     }
@@ -304,6 +307,9 @@ fn add(scenario: &Scenario, topic: &Topic, path: &str, when: Existence, placed: 
             .topic_setting(topic, FORMAT)
             .map_or_else(MessageFormat::default, format),
     });
+    placed
+        .tiers
+        .extend(super::tiers::of_topic(scenario, topic, path)?.map(|settings| (index, settings)));
     placed.settings.push(named(scenario, topic));
     Ok(())
 }

@@ -77,6 +77,7 @@ budget! {
     full_disk: FullDisk,
     expiry: Expiry,
     snapshot: Snapshot,
+    store: Store,
 }
 
 impl Faults {

@@ -219,6 +219,10 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                 Command::MoveLog(partition) => {
                     matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
                 }
+                Command::Tier(partition, _) => {
+                    world.has(Slot::RemoteStore(*partition))
+                        && matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
+                }
                 Command::Write(write) => can_write(config, *node, write),
                 Command::SendNext | Command::Poll | Command::Refresh => true,
                 Command::Relay(relay, to, partition, request) => {
@@ -285,6 +289,7 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::Lag(..) | Timer::FetchWait(..) | Timer::Propose(_) | Timer::LookAgain(_) => {
             matches!(node, Node::Broker(_))
         }
+        Timer::Continue(..) | Timer::Tier(..) => matches!(node, Node::Broker(_)),
         Timer::FetchBackoff(_) | Timer::Checkpoint(_) | Timer::ProduceWait(..) | Timer::Slice(..) => {
             matches!(node, Node::Broker(_))
         }

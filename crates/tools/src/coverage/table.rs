@@ -16,13 +16,11 @@ pub const TABLE: &[Row] = &[
         "max.compaction.lag.ms", "max.message.bytes", "message.format.version", "min.cleanable.dirty.ratio",
         "min.compaction.lag.ms", "min.insync.replicas", "retention.bytes", "retention.ms", "segment.bytes",
         "segment.index.bytes", "segment.ms", "unclean.leader.election.enable",
+        "local.retention.bytes", "local.retention.ms", "remote.log.copy.disable", "remote.log.delete.on.disable",
+        "remote.storage.enable",
     ]),
-    row(Topic, Refused, "tiered storage", &[
-        "remote.storage.enable!=false",
-    ]),
-    row(Topic, Warned, "tiered storage", &[
-        "local.retention.bytes!=-2", "local.retention.ms!=-2", "remote.copy.lag.bytes!=-1", "remote.copy.lag.ms!=0",
-        "remote.log.copy.disable!=false", "remote.log.delete.on.disable!=false",
+    row(Topic, Warned, "delayed uploads to the remote store", &[
+        "remote.copy.lag.bytes!=-1", "remote.copy.lag.ms!=0",
     ]),
     row(Topic, Warned, "a flush by time", &[
         "flush.ms!=max|9223372036854775807",
@@ -66,6 +64,7 @@ pub const TABLE: &[Row] = &[
         "transaction.remove.expired.transaction.cleanup.interval.ms", "transaction.state.log.min.isr",
         "transaction.state.log.num.partitions", "transaction.state.log.replication.factor",
         "transactional.id.expiration.ms", "unclean.leader.election.interval.ms", "zookeeper.session.timeout.ms",
+        "remote.log.manager.task.interval.ms", "remote.log.storage.system.enable",
     ]),
     row(Broker, Structure, "", &[
         "broker.id", "broker.rack", "controller.quorum.bootstrap.servers", "controller.quorum.voters",
@@ -73,9 +72,6 @@ pub const TABLE: &[Row] = &[
     ]),
     row(Broker, Refused, "the migration from ZooKeeper to KRaft", &[
         "zookeeper.metadata.migration.enable!=false",
-    ]),
-    row(Broker, Refused, "tiered storage", &[
-        "remote.log.storage.system.enable!=false",
     ]),
     row(Broker, Harmless, "it only tunes tiered storage or the migration, which another setting enables", &[
         "remote.fetch.*", "remote.list.*", "remote.log.*", "rlmm.*", "rsm.*", "zookeeper.metadata.migration.*",

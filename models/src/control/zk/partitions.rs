@@ -74,7 +74,7 @@ impl KafkaControllerSide<'_> {
             | Command::Poll
             | Command::Refresh
             | Command::Relay(..) => Err(Code::InvalidRequest),
-            Command::DeleteRecords(..) | Command::MoveLog(_) => Err(Code::InvalidRequest),
+            Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => Err(Code::InvalidRequest),
             Command::Restore(_) => Ok(()),
         }
     }
@@ -103,7 +103,7 @@ impl KafkaControllerSide<'_> {
             | Command::Poll
             | Command::Refresh
             | Command::Relay(..) => {}
-            Command::DeleteRecords(..) | Command::MoveLog(_) => {}
+            Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => {}
             Command::Restore(states) => self.restore(cx, states),
         }
     }

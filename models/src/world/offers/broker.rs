@@ -3,6 +3,7 @@
 use sim_core::{Action, Hold, Input, Offer, Op};
 
 use super::parts::{Offers, cost, environment, firing, to_keepers};
+use super::threads::of_threads;
 use super::{hosting, raft_host, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
@@ -271,11 +272,14 @@ pub(super) fn of_replica(
 ) {
     let me = Node::Broker(id);
     if !config.admin.is_empty() && matches!(replica.role, Role::Leader(_)) && !replica.timers.is_frozen() {
-        let of_this = |command: &&Command| matches!(command, Command::DeleteRecords(other, _) if *other == partition);
+        let of_this = |command: &&Command| matches!(command, Command::DeleteRecords(other, _) | Command::Tier(other, _) if *other == partition);
         out.extend(config.admin.iter().filter(of_this).map(|command| {
             let order = Offer::new(Action::Command(me, command.clone()));
             order.step(me, Input::Commanded(command.clone())).spending(Fault::Admin)
         }));
+    }
+    if replica.remote.is_some() || !replica.continuations.is_empty() {
+        of_threads(config, me, partition, replica, out);
     }
     for timer in replica.timers.ready() {
         out.add_in_place(Action::Fire(me, *timer), cost(*timer), |offer| match timer {

@@ -8,6 +8,7 @@ mod parts;
 mod queues;
 mod raft_host;
 mod senders;
+mod threads;
 mod zookeeper;
 
 use sim_core::{Action, Input, Offer};
@@ -50,7 +51,7 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         }
         (Slot::Connection(id, client), Value::Connection(own)) => senders::of_connection((id, client), own, out),
         (Slot::Agreed, Value::Agreed(_)) | (Slot::Purgatory(..), Value::Purgatory(_)) => {}
-        (Slot::Allegiance(_), Value::Allegiance(_)) => {}
+        (Slot::Allegiance(_), Value::Allegiance(_)) | (Slot::RemoteStore(_), Value::RemoteStore(_)) => {}
         (Slot::Image(_), Value::Image(_)) | (Slot::Log(..), Value::Log(_)) | (Slot::Ledger, Value::Ledger(_)) => {}
         (slot, value) => panic!("{slot} holds a content of another kind: {value:?}"),
     }
@@ -69,9 +70,10 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
             Timer::Session(_) | Timer::Balance | Timer::Idle => Slot::QuorumController(config.roster().controller(*id)),
             _ => Slot::RaftManager(config.roster().controller(*id)),
         },
-        Action::Command(Node::Broker(id), Command::DeleteRecords(partition, _) | Command::MoveLog(partition)) => {
-            Slot::Replica(*id, *partition)
-        }
+        Action::Command(
+            Node::Broker(id),
+            Command::DeleteRecords(partition, _) | Command::MoveLog(partition) | Command::Tier(partition, _),
+        ) => Slot::Replica(*id, *partition),
         Action::Command(Node::Controller | Node::Broker(_) | Node::Voter(_) | Node::Server(_), _) => {
             match config.control {
                 Control::Kraft => Slot::Controller,
@@ -120,6 +122,8 @@ fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
         | Timer::Propose(partition)
         | Timer::LookAgain(partition)
         | Timer::Exit(partition)
+        | Timer::Continue(partition, ..)
+        | Timer::Tier(partition, _)
         | Timer::ProduceWait(partition, _) => Slot::Replica(id, partition),
         Timer::Coordinator(partition, _) => Slot::Coordinator(id, partition),
         Timer::Respond(client) => Slot::Connection(id, client),

@@ -7,6 +7,7 @@ use crate::config::{Config, TimeModel};
 use crate::message::Command;
 use crate::state::Slot;
 use crate::state::missed_heartbeats::MissedHeartbeats;
+use crate::terms::tiered::TierTimer;
 use crate::terms::{BatchTimer, Control, Event, Fault, Mark, Node, Timer};
 
 pub(super) type Offers<'a> = sim_core::Offers<'a, Kafka>;
@@ -84,6 +85,9 @@ pub(super) fn cost(timer: Timer) -> Option<Fault> {
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => None,
         Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => None,
         Timer::Coordinator(..) | Timer::Lookup(_) | Timer::Respond(_) => None,
+        Timer::Tier(_, TierTimer::Age) => Some(Fault::Expiry),
+        Timer::Tier(_, TierTimer::Fail(_)) => Some(Fault::Store),
+        Timer::Tier(..) | Timer::Continue(..) => None,
         Timer::Batch(BatchTimer::Request | BatchTimer::Delivery | BatchTimer::Blocked, _) => Some(Fault::Expiry),
         Timer::Batch(BatchTimer::Linger | BatchTimer::Backoff(_) | BatchTimer::Sticky, _) => None,
     }

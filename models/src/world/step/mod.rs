@@ -5,6 +5,7 @@ mod groups;
 mod hosting;
 mod raft_host;
 mod senders;
+mod tiered;
 mod unhandled;
 
 use sim_core::Input;
@@ -30,6 +31,9 @@ use unhandled::{Nothing, unexpected};
 
 /// Runs the handler of this input, or lists the slots that it reads and writes.
 pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage<'_>) {
+    if !config.tiers.is_empty() && tiered::step(config, node, input, stage) {
+        return;
+    }
     if !config.senders.is_empty() && senders::step(config, node, input, stage) {
         return;
     }
@@ -355,6 +359,9 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         Timer::Slice(partition, client) => {
             stage.run::<PartitionSide>((me, partition), |at, cx| replication::on_delayed_read(at, cx, client));
         }
+        Timer::Continue(partition, thread, peer) => stage.run::<PartitionSide>((me, partition), |at, cx| {
+            replication::on_continue(at, cx, thread, peer);
+        }),
         Timer::Checkpoint(partition) => stage.run::<PartitionSide>((me, partition), replication::on_checkpoint),
         Timer::ProduceWait(partition, client) => {
             stage.run::<PartitionSide>((me, partition), |at, cx| replication::on_produce_wait(at, cx, client));
@@ -374,6 +381,7 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         | Timer::Coordinator(..)
         | Timer::Lookup(_)
         | Timer::Batch(..)
+        | Timer::Tier(..)
         | Timer::Respond(_) => {
             unexpected(Node::Broker(me), &timer);
         }

@@ -1,0 +1,49 @@
+//! The epoch cache of each electable replica covers its remote records.
+//! Formula, assumptions and source: [`ABOUT`].
+
+use models::Kafka;
+use models::config::Config;
+use models::terms::{BrokerId, Partition};
+use sim_core::{Failure, Property};
+
+use super::view::{failure_at, promised_remote, tiered_replicas};
+use crate::properties::About;
+use crate::properties::shared::{OneReplica, elections_were_clean};
+
+/// Claim, formula, assumptions and source.
+pub const ABOUT: About = About {
+    name: "epochs-complete",
+    claim: "The epoch cache of each electable replica covers its remote records.",
+    formula: "unclean = 0 ∧ b ∈ C.isr ∪ C.elr ∧ b ∉ lossy ⇒ ∀ o ∈ [start(b), local(b)) \\ Expired: epoch(b, o) \
+              exists",
+    assumptions: "no unclean election; it fails many steps before such a replica leads and deletes the segments \
+                  of the missing epochs",
+    source: "KIP-405; TierStateMachine",
+    korean: "선출될 수 있는 모든 복제본의 에포크 캐시는 원격 레코드의 에포크를 빠짐없이 담고 있다.",
+};
+
+/// See [`ABOUT`].
+pub struct EpochsComplete;
+
+impl Property<Kafka> for EpochsComplete {
+    type View = OneReplica<'static>;
+    const NAME: &'static str = ABOUT.name;
+    const CLAIM: &'static str = ABOUT.claim;
+
+    fn keys(config: &Config) -> Vec<(BrokerId, Partition)> {
+        tiered_replicas(config)
+    }
+
+    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        let is_electable = at.promises().electable.contains(&at.broker) && !at.ledger.is_lossy(at.broker);
+        let remote = promised_remote(&at);
+        let is_covered = remote.is_empty() || at.log.epoch_at(remote.start).is_some();
+        if is_covered || !is_electable || !elections_were_clean(at.promises()) {
+            return Ok(());
+        }
+        let (broker, offset) = (at.broker, remote.start);
+        let reason =
+            format!("broker {broker} can be elected, but its epoch cache has no epoch for the remote offset {offset}");
+        Err(failure_at(&at, offset, reason))
+    }
+}

@@ -1,0 +1,87 @@
+//! The segments of a tiered log that are on its broker's disk.
+
+use alloc::vec::Vec;
+
+use serde::{Deserialize, Serialize};
+
+use crate::terms::Offset;
+use crate::terms::tiered::Extent;
+
+/// The boundaries of the local segments. The last segment is active. Kafka: `LogSegments`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct LocalSegments {
+    /// The base offset of each segment, with its bytes if a driver has measured them. It is never empty.
+    bases: Vec<(Offset, Option<u64>)>,
+    /// `localLogStartOffset`. A read below it goes to the remote store. It is only in memory.
+    pub start: Offset,
+}
+
+/// One local segment.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LocalSegment {
+    pub extent: Extent,
+    /// Its size. Unless a driver has measured it, each record has one byte.
+    pub bytes: u64,
+}
+
+impl LocalSegments {
+    /// Returns one empty segment.
+    pub fn new(base: Offset) -> Self {
+        Self {
+            bases: alloc::vec![(base, None)],
+            start: base,
+        }
+    }
+
+    /// The base offset of the first segment.
+    pub fn first_base(&self) -> Offset {
+        self.bases[0].0
+    }
+
+    /// The base offset of the active segment.
+    pub fn active_base(&self) -> Offset {
+        self.bases[self.bases.len() - 1].0
+    }
+
+    /// Returns all segments of a log with this end offset.
+    pub fn all(&self, log_end: Offset) -> impl Iterator<Item = LocalSegment> + '_ {
+        let ends = self.bases[1..].iter().map(|(base, _)| *base).chain([log_end]);
+        self.bases.iter().zip(ends).map(|(&(base, bytes), end)| LocalSegment {
+            extent: Extent { base, end },
+            bytes: bytes.unwrap_or(u64::from(end.0.saturating_sub(base.0))),
+        })
+    }
+
+    /// Returns all segments but the active one.
+    pub fn closed(&self) -> impl Iterator<Item = LocalSegment> + '_ {
+        self.all(self.active_base()).take(self.bases.len() - 1)
+    }
+
+    /// Begins a new active segment.
+    pub fn roll(&mut self, base: Offset) {
+        assert!(base > self.active_base(), "an empty segment is not rolled");
+        self.bases.push((base, None));
+    }
+
+    /// Sets the size of the segment with this base offset, if there is one.
+    pub fn set_bytes(&mut self, base: Offset, bytes: u64) {
+        if let Ok(at) = self.bases.binary_search_by_key(&base, |(base, _)| *base) {
+            self.bases[at].1 = Some(bytes);
+        }
+    }
+
+    /// Deletes the segments before the one with this base offset.
+    pub fn delete_below(&mut self, base: Offset) {
+        assert!(base <= self.active_base(), "the active segment stays");
+        self.bases.retain(|(other, _)| *other >= base);
+        self.start = self.start.max(base);
+    }
+
+    /// Removes the segments that begin after the new end of the log.
+    pub fn truncate(&mut self, end: Offset) {
+        let kept = self.bases.partition_point(|(base, _)| *base <= end).max(1);
+        self.bases.truncate(kept);
+        self.bases[kept - 1].1 = None;
+        self.start = self.start.min(end);
+    }
+}
