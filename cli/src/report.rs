@@ -7,7 +7,7 @@ use crate::output::{Format, Output};
 
 /// The answer of a command.
 pub trait Report {
-    /// The value of `schema` in the JSON. `docs/json.md` describes each one.
+    /// The value of `schema` in the JSON. `docs/json.md` says when its number rises.
     const SCHEMA: &'static str;
 
     fn text(&self, out: &mut Output);
