@@ -11,6 +11,7 @@ use models::state::slots::{Slot, Value};
 use models::state::zk::Active;
 use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Offset};
+use models::terms::migration::MigrationTimer;
 use models::terms::tiered::TierTimer;
 use sim_core::{Action, Digest, Instant, Span, Timed, content};
 
@@ -196,7 +197,13 @@ impl SettleDetector {
 /// On a slow link two round trips may pass without a visible change: a follower asks for the end of its epoch, then fetches.
 pub fn window(timed: &Timed<'_, Kafka>) -> Span {
     let times = &timed.world.config().times;
-    let periodic = 2 * times.heartbeat.max(times.fetch_wait).as_us();
+    let to_quorum = timed
+        .world
+        .config()
+        .migration
+        .as_ref()
+        .map_or(Span::ZERO, |migration| migration.heartbeat);
+    let periodic = 2 * times.heartbeat.max(to_quorum).max(times.fetch_wait).as_us();
     let start = times.boot.as_us() + times.fetch_wait.as_us();
     Span::from_us(periodic.max(start) + 4 * timed.detour_max().as_us())
 }
@@ -212,6 +219,7 @@ fn is_background(timer: Timer) -> bool {
         }
         Timer::ProduceWait(..) | Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::Slice(..) => false,
         Timer::Propose(_) | Timer::LookAgain(_) | Timer::Backoff(_) | Timer::Flush => false,
+        Timer::Migration(timer) => timer == MigrationTimer::Heartbeat,
         Timer::Batch(..) | Timer::Respond(_) | Timer::Continue(..) => false,
         Timer::Tier(_, timer) => timer == TierTimer::Retry,
         // Without a majority elections never end.
@@ -268,6 +276,10 @@ fn telling(value: &Value, bytes: &mut Vec<u8>) -> Digest {
                 bytes,
             ),
         },
+        Value::MigratingBroker(broker) => content(&broker.lifecycle.stage, bytes),
+        Value::MigrationDriver(driver) => content(&(driver.mode, driver.memory.state), bytes),
+        Value::MigrationNodes(nodes) => content(nodes, bytes),
+        Value::MigrationStatus(status) => content(&status.ruler, bytes),
         Value::Links(links) => content(links, bytes),
         Value::RaftManager(manager) => {
             // Decisions that are not committed yet count as messages in flight.

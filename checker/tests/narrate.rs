@@ -44,6 +44,7 @@ fn cluster(rules: &str) -> Config {
         controller: features,
         quorum: None,
         ensemble: None,
+        migration: None,
         topics: vec![TopicConfig {
             name: "t".into(),
             settings: TopicSettings {

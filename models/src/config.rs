@@ -2,6 +2,7 @@
 
 mod applications;
 pub mod coordination;
+pub mod migration;
 pub mod roster;
 pub mod sender;
 
@@ -385,6 +386,8 @@ pub struct Config {
     pub quorum: Option<Roster>,
     /// The ZooKeeper ensemble, if its servers are simulated individually. If `None`, one ideal server stands for all.
     pub ensemble: Option<zab::Config>,
+    /// The quorum that a cluster with ZooKeeper migrates to, if there is one.
+    pub migration: Option<migration::MigrationConfig>,
     /// The topics, by index.
     pub topics: Vec<TopicConfig>,
     /// The partitions, by index. Those of one topic are in the order of their numbers.
@@ -450,6 +453,7 @@ impl Config {
             controller: features,
             quorum: None,
             ensemble: None,
+            migration: None,
             topics: alloc::vec![TopicConfig {
                 name: String::from("t"),
                 settings,
@@ -622,6 +626,21 @@ impl Config {
             .expect("a cluster with real servers says how many")
     }
 
+    /// The configuration of the migration.
+    ///
+    /// # Panics
+    /// If the cluster does not migrate.
+    pub fn migration(&self) -> &migration::MigrationConfig {
+        self.migration.as_ref().expect("only a migrating cluster has this step")
+    }
+
+    /// Whether this is the id of the KRaft controller of a migrating cluster.
+    pub fn is_migration_controller(&self, id: BrokerId) -> bool {
+        self.migration
+            .as_ref()
+            .is_some_and(|migration| migration.controller == id)
+    }
+
     /// The ZooKeeper servers, if they are simulated individually.
     pub fn servers(&self) -> impl Iterator<Item = ServerId> + use<> {
         (1..=self.ensemble.as_ref().map_or(0, |ensemble| ensemble.servers)).map(ServerId)
@@ -652,6 +671,7 @@ impl Config {
         keeper
             .into_iter()
             .chain(controllers.map(|(_, id)| Node::Voter(id)))
+            .chain(self.migration.as_ref().map(|_| Node::Controller))
             .chain(self.servers().map(Node::Server))
             .chain(self.broker_ids().map(Node::Broker))
             .chain(self.client_ids().map(Node::Client))

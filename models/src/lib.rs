@@ -22,6 +22,7 @@
 //! | [`library`] | the rules of client libraries |
 //! | [`replication`], [`broker`], [`client`], [`control`] | handlers |
 //! | [`hosting`], [`application`] | coordinators on the leaders of the internal topics, and their clients |
+//! | `migration` | the way from ZooKeeper to KRaft, between the handlers of both control planes |
 //! | [`world`] | offers, dispatch, the settled start, and the implementation of [`sim_core::Model`] |
 
 #![no_std]
@@ -42,6 +43,7 @@ pub mod levels;
 pub mod library;
 pub mod message;
 pub mod metadata;
+mod migration;
 pub mod replication;
 pub mod rules;
 pub mod state;

@@ -14,9 +14,9 @@ use crate::terms::Control;
 pub use presets::{NEWEST, NEWEST_WITH_ZOOKEEPER, PRESETS, Preset, plane, preset, releases};
 pub use values::{
     BounceDetection, ExpiredController, FollowerEnds, FollowerState, HwRecheck, IsrAuthority, IsrCasFailure,
-    IsrEligible, IsrOrder, LongerFollower, MaximalIsr, NotASwitch, Race, ReadBounds, ReassignmentCompletion,
-    ReassignmentIsr, RedirectBy, RedirectTo, ShutdownTarget, StrayCleanup, Switch, TopicIdentity, TruncateOn,
-    Truncation, UncleanShutdown, UnfenceAt, ZkWriteFencing,
+    IsrEligible, IsrOrder, LongerFollower, MaximalIsr, MigrationClaim, NotASwitch, Race, ReadBounds,
+    ReassignmentCompletion, ReassignmentIsr, RedirectBy, RedirectTo, ShutdownTarget, StrayCleanup, Switch,
+    TopicIdentity, TruncateOn, Truncation, UncleanShutdown, UnfenceAt, ZkWriteFencing,
 };
 pub(crate) use values::{meanings_of, put, switch_values, word};
 
@@ -34,6 +34,15 @@ impl Reads {
         let (word, bit) = (&self.0[switch / 64], 1 << (switch % 64));
         if word.load(Ordering::Relaxed) & bit == 0 {
             word.fetch_or(bit, Ordering::Relaxed);
+        }
+    }
+
+    /// Adds the reads of a copy.
+    pub(crate) fn include(&self, copy: &Self) {
+        let mut new = copy.bits() & !self.bits();
+        while new != 0 {
+            self.note(new.trailing_zeros() as usize);
+            new &= new - 1;
         }
     }
 
@@ -370,6 +379,20 @@ features! {
     remote_start_rechecked: Switch = Off, Both, "no release";
     /// The size that is compared with `retention.bytes` counts no offset twice.
     remote_size_once: Switch = Off, Both, "no release";
+    /// During a migration, each ISR shrink increments the leader epoch.
+    migration_shrink_epoch: Switch = On, ZooKeeper, "KAFKA-15109";
+    /// A hybrid broker applies a request of a KRaft controller that has the replica's current leader epoch.
+    migration_equal_epoch: Switch = On, ZooKeeper, "KAFKA-16121";
+    /// A KRaft controller lets a hybrid broker delete the replica that a reassignment has removed.
+    migration_deletes_replica: Switch = On, ZooKeeper, "KAFKA-16120";
+    /// A hybrid broker sets aside the logs that a full request of a KRaft controller does not name.
+    migration_strays: Switch = On, ZooKeeper, "KAFKA-15605";
+    /// A new migration driver makes ZooKeeper equal to its metadata.
+    migration_sync: Switch = On, ZooKeeper, "KAFKA-15010";
+    /// How a migration driver learns the version of `/migration` after it has claimed `/controller`.
+    migration_claim: MigrationClaim = Writes, ZooKeeper, "KAFKA-16171, KAFKA-16667";
+    /// A hybrid broker deletes its copy of the metadata log when it starts.
+    migration_deletes_log: Switch = On, ZooKeeper, "KAFKA-16463";
 }
 
 impl Features {

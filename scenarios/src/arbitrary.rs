@@ -145,6 +145,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         omit: Vec::new(),
         witnesses: Vec::new(),
         expect: Expectation::Holds,
+        migration: None,
         allow_invalid: false,
         version: FORMAT_VERSION,
     })

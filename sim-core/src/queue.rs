@@ -261,6 +261,11 @@ impl<Msg> Queue<Msg> {
         self.overdue.remove(0);
     }
 
+    /// Drops all overdue messages.
+    pub fn drop_overdue(&mut self) {
+        self.overdue.clear();
+    }
+
     /// Clears the disconnect, because the receiver has received it.
     pub fn acknowledge(&mut self) {
         assert!(self.broken, "acknowledged a connection that is not broken");

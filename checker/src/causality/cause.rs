@@ -38,6 +38,9 @@ impl Cause {
                 Slot::Client(id) => format!("state of {}", names.client(id)),
                 Slot::Controller => "state of the controller".into(),
                 Slot::ZooKeeper => "state of ZooKeeper".into(),
+                Slot::MigratingBroker(_) | Slot::MigrationDriver | Slot::MigrationNodes | Slot::MigrationStatus => {
+                    slot.to_string()
+                }
                 Slot::Allegiance(id) => format!("whose orders broker {id} takes"),
                 Slot::KafkaController(id) => format!("controller on broker {id}"),
                 Slot::RaftManager(id) => format!("metadata log of {}", names.member(id)),

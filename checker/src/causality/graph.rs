@@ -143,7 +143,8 @@ fn is_local(slot: Slot) -> bool {
         Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Coordinator(..) | Slot::Purgatory(..) | Slot::Connection(..) => {
             true
         }
-        Slot::Agreed => false,
+        Slot::MigratingBroker(_) | Slot::MigrationDriver | Slot::MigrationNodes => true,
+        Slot::MigrationStatus | Slot::Agreed => false,
         Slot::Faults | Slot::Links | Slot::Queue(..) | Slot::Ledger | Slot::Committed => false,
     }
 }

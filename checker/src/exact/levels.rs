@@ -48,6 +48,7 @@ pub(super) fn level(config: &Config, slot: Slot) -> Level {
         Slot::Life(id)
         | Slot::Image(id)
         | Slot::Allegiance(id)
+        | Slot::MigratingBroker(id)
         | Slot::Connection(id, _)
         | Slot::Replica(id, _)
         | Slot::Log(id, _)
@@ -67,6 +68,9 @@ pub(super) fn level(config: &Config, slot: Slot) -> Level {
         | Slot::ZkServer(_)
         | Slot::ZkSession(_)
         | Slot::Agreed
+        | Slot::MigrationDriver
+        | Slot::MigrationNodes
+        | Slot::MigrationStatus
         | Slot::RemoteStore(_)
         | Slot::RaftManager(_)
         | Slot::QuorumController(_)

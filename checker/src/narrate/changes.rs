@@ -8,6 +8,7 @@ use models::control::zookeeper::ZooKeeper;
 use models::control::zookeeper::ensemble::ZkServer;
 use models::fact::Stored;
 use models::metadata::{BrokerState, Cluster, PartitionState};
+use models::state::migration::MigrationDriver;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, ServerId};
 use models::{Kafka, authority_of, authority_slot};
@@ -109,11 +110,24 @@ pub fn changes(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<Line> {
                     });
                 }
             }
+            (Slot::MigrationDriver, Value::MigrationDriver(before), Value::MigrationDriver(after)) => {
+                lines.extend(of_driver(before, after))
+            }
+            (Slot::MigratingBroker(_) | Slot::MigrationNodes | Slot::MigrationStatus, _, _) => {}
             (Slot::RaftManager(_) | Slot::QuorumController(_) | Slot::ZkSession(_) | Slot::Agreed, _, _) => {}
             (slot, before, _) => panic!("{slot} holds a content of another kind: {before:?}"),
         }
     }
     lines
+}
+
+fn of_driver(before: &MigrationDriver, after: &MigrationDriver) -> Option<Line> {
+    let [old, new] = [before, after].map(|driver| driver.memory.state.to_string());
+    (old != new).then(|| Line {
+        subject: Subject::Controller,
+        what: format!("driver {old} -> {new}"),
+        detail: String::new(),
+    })
 }
 
 fn of_change(change: &Change, lines: &mut Vec<Line>) {

@@ -16,6 +16,7 @@ use models::replication::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, ControllerId, LeaderEpoch, Listed, Node, Offset, Partition, TopicIndex};
+use models::terms::migration::MigrationCommand;
 use models::{authority_of, authority_slot};
 use sim_core::{Action, Input};
 
@@ -113,6 +114,7 @@ impl StepFormatter<'_, '_> {
             Timer::Coordinator(_, timer) => self.coordinator_timer(node, timer),
             Timer::Lookup(broker) => self.lookup(node, broker),
             Timer::Batch(timer, first) => self.batch_timer(&me, timer, first),
+            Timer::Migration(timer) => format!("{me}: {timer}"),
             Timer::Respond(client) => self.response(&me, client),
             Timer::Continue(partition, thread, peer) => self.continuation(node, partition, thread, peer),
             Timer::Tier(partition, timer) => self.tier_step(node, partition, &timer),
@@ -312,6 +314,8 @@ impl StepFormatter<'_, '_> {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("operator moves a replica of {name} to another log directory")
             }
+            Command::Migration(MigrationCommand::FailOver) => command.to_string(),
+            Command::Migration(step) => format!("operator: {step}"),
             Command::Restore(_) => "the run begins in another state".to_owned(),
             Command::Elect(partition, election) => {
                 let kind = match election {

@@ -25,6 +25,7 @@ pub mod leader_returns;
 pub mod log_agreement;
 pub mod metadata_agreement;
 pub mod metadata_complete;
+pub mod migration;
 mod need;
 pub mod no_acked_loss;
 pub mod no_committed_loss;
@@ -58,6 +59,7 @@ pub mod writes_end_with_leadership;
 use models::Kafka;
 use sim_core::{Registered, StepProperty};
 
+use migration::{epoch_once, migration_ends, one_ruler, rollback_safe, topics_kept, tree_follows};
 use need::Need::*;
 use table::{checks, clients, ends, states, steps};
 use tiered::{epochs_complete, remote_cleaned, replica_rebuilds, retention_kept, tiered_readable, unclean_bounded};
@@ -148,6 +150,12 @@ pub const PROPERTIES: &[Entry] = &[
     states::<unclean_bounded::UncleanBounded>(unclean_bounded::ABOUT, &[Tiers, Followers]),
     ends(replica_rebuilds::ABOUT, replica_rebuilds::check, &[Tiers, Followers]),
     ends(remote_cleaned::ABOUT, remote_cleaned::check, &[Tiers, NoClock]),
+    states::<rollback_safe::RollbackSafe>(rollback_safe::ABOUT, &[Migration, Writes]),
+    states::<epoch_once::EpochOnce>(epoch_once::ABOUT, &[Migration]),
+    states::<topics_kept::TopicsKept>(topics_kept::ABOUT, &[Migration, Writes]).and_steps(topics_kept::check),
+    states::<one_ruler::OneRuler>(one_ruler::ABOUT, &[Migration]).and_steps(one_ruler::check),
+    ends(tree_follows::ABOUT, tree_follows::check, &[Migration]),
+    ends(migration_ends::ABOUT, migration_ends::check, &[Migration]),
 ];
 
 /// The descriptions of all properties.

@@ -44,12 +44,14 @@ pub enum Need {
     Order,
     /// A topic with tiered storage.
     Tiers,
+    /// A migration from ZooKeeper to KRaft.
+    Migration,
 }
 
 impl Need {
     /// Whether this is a mechanism that few clusters use. The others do not list its properties as not applicable.
     pub fn is_optional(self) -> bool {
-        matches!(self, Self::Tiers)
+        matches!(self, Self::Tiers | Self::Migration)
     }
 
     /// Returns the reason that is printed if the requirement is missing.
@@ -72,6 +74,7 @@ impl Need {
             Self::NoClock => "judged without a clock only",
             Self::Clock | Self::Coordinators => "judged with a clock only",
             Self::Tiers => "no tiered topic",
+            Self::Migration => "no migration",
             Self::Groups => "no consumer group",
             Self::Transactions => "no transactional producer",
             Self::Numbering => "no producer that numbers its batches",

@@ -16,6 +16,7 @@ use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
 use models::terms::tiered::StoreHealth;
+use models::world::migration::MigrationView;
 use models::{Kafka, World, authority};
 use sim_core::{Failure, Model};
 
@@ -184,6 +185,9 @@ impl OneReplica<'_> {
 /// Whether metadata can change. A quorum of controllers needs an active controller and a majority that follows it.
 /// ZooKeeper servers need a leader with a majority. A timeout would restore this, but the budget may have none left.
 pub fn is_governed(world: &World<'_>) -> bool {
+    if let Some(migration) = MigrationView::of(world) {
+        return migration.is_governed();
+    }
     if world.config().ensemble.is_some() {
         return is_served(world);
     }
@@ -234,12 +238,21 @@ fn is_served(world: &World<'_>) -> bool {
 /// Returns all existing partitions, except those of topics with a pending deletion.
 pub fn partitions<'w>(world: &'w World<'_>) -> impl Iterator<Item = (Partition, &'w PartitionState)> {
     let config = world.config();
-    let doomed = match world.get(models::authority_slot(config)) {
-        Value::ZooKeeper(tree) => &tree.doomed[..],
+    let doomed = match config.has_zookeeper().then(|| world.get(Slot::ZooKeeper)) {
+        Some(Value::ZooKeeper(tree)) => &tree.doomed[..],
         _ => &[],
     };
     let stays = move |partition| !doomed.contains(&config.placed(partition).topic);
     authority(world).partitions().filter(move |(id, _)| stays(*id))
+}
+
+/// Whether a link is cut, a process is paused, or a disk is stalled.
+pub(super) fn is_disturbed(world: &World<'_>) -> bool {
+    world.values().iter().any(|value| match value {
+        Value::Queue(queue) => queue.is_obstructed(),
+        Value::RemoteStore(store) => store.health == StoreHealth::Down,
+        other => Kafka::suspended(other),
+    })
 }
 
 /// A quiescent world in which all links, processes and disks work.
@@ -250,16 +263,11 @@ impl<'w, 'm> Quiet<'w, 'm> {
     /// metadata cannot change. It also returns `None` if a broker with ZooKeeper received an outdated list of live
     /// brokers after a newer one.
     pub fn new(world: &'w World<'m>) -> Option<Self> {
-        let disturbed = world.values().iter().any(|value| match value {
-            Value::Queue(queue) => queue.is_obstructed(),
-            Value::RemoteStore(store) => store.health == StoreHealth::Down,
-            other => Kafka::suspended(other),
-        });
         let told_late = match world.get(Slot::Ledger) {
             Value::Ledger(ledger) => ledger.is_told_late(),
             other => panic!("the slot of the ledger holds {other:?}"),
         };
-        (!disturbed && !told_late && is_governed(world)).then_some(Self(world))
+        (!is_disturbed(world) && !told_late && is_governed(world)).then_some(Self(world))
     }
 
     pub fn world(&self) -> &'w World<'m> {

@@ -233,7 +233,9 @@ fn changes_min_isr(command: &Command) -> bool {
 /// Whether a broker drops a replica after this command while it runs.
 fn removes_replicas(command: &Command) -> bool {
     match command {
-        Command::DeleteTopic(_) | Command::Reassign(..) | Command::CancelReassignment(_) => true,
+        Command::DeleteTopic(_) | Command::Reassign(..) | Command::CancelReassignment(_) | Command::Migration(_) => {
+            true
+        }
         Command::SendNext
         | Command::Send { .. }
         | Command::Write(_)

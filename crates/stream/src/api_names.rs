@@ -184,6 +184,7 @@ impl Names<'_, '_> {
             Msg::ControlledShutdown(_) => request("ControlledShutdown").controller_is(End::Receiver),
             Msg::ControlledShutdownAnswer(_) => response("ControlledShutdown").controller_is(End::Sender),
             Msg::NotController(_) | Msg::NewController => response("NOT_CONTROLLER").background(),
+            Msg::Migration(_) => by_text(msg, !msg.is_request()),
             Msg::Raft(_) | Msg::Zab(_) | Msg::ZkTouch(..) => by_text(msg, !msg.is_request()).background(),
         }
     }

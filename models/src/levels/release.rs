@@ -6,6 +6,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
+pub use crate::terms::migration::Mode;
+
 use super::feature::{Feature, Levels, Range};
 use super::metadata_version;
 
@@ -112,34 +114,6 @@ impl Release {
 impl fmt::Display for Release {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.major, self.minor)
-    }
-}
-
-/// The control plane for which a node is configured (KIP-866).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Mode {
-    /// ZooKeeper only.
-    ZooKeeper,
-    /// With `zookeeper.metadata.migration.enable=true`.
-    Hybrid,
-    /// KRaft only.
-    Kraft,
-}
-
-impl Mode {
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::ZooKeeper => "zk",
-            Self::Hybrid => "hybrid",
-            Self::Kraft => "kraft",
-        }
-    }
-
-    /// Returns the mode with this name.
-    pub fn parse(name: &str) -> Option<Self> {
-        [Self::ZooKeeper, Self::Hybrid, Self::Kraft]
-            .into_iter()
-            .find(|mode| mode.name() == name)
     }
 }
 

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::Relayed;
 use super::producing::Write;
 use crate::metadata::PartitionState;
+use crate::terms::migration::MigrationCommand;
 use crate::terms::tiered::TierCommand;
 use crate::terms::{
     Acks, BrokerId, Brokers, ClientId, ControllerId, Election, Listed, Offset, Partition, Records, TopicIndex,
@@ -76,6 +77,8 @@ pub enum Command {
     MoveLog(Partition),
     /// A command for the tiered storage of a partition. It goes to a broker that may have a replica.
     Tier(Partition, TierCommand),
+    /// A step of a migration from ZooKeeper to KRaft, or of its rollback.
+    Migration(MigrationCommand),
 }
 
 impl Command {
@@ -100,6 +103,7 @@ impl fmt::Display for Command {
                 write!(f, " acks={}", acks.text())
             }
             Self::Write(write) => write!(f, "{write}"),
+            Self::Migration(command) => write!(f, "{command}"),
             Self::Poll => f.write_str("poll"),
             Self::Refresh => f.write_str("refresh metadata"),
             Self::Relay(_, to, partition, request) => write!(f, "relay to broker {to}: {}", request.text(partition)),

@@ -3,6 +3,7 @@
 pub mod command;
 pub mod controller;
 pub mod coordination;
+pub mod migration;
 pub mod producing;
 pub mod raft;
 pub mod relayed;
@@ -198,6 +199,8 @@ pub enum Msg {
     Request(Box<producing::Request>),
     /// The response to such a request.
     Response(Box<producing::Response>),
+    /// A message that only a migration from ZooKeeper to KRaft has.
+    Migration(Box<migration::MigrationMsg>),
 }
 
 impl Msg {
@@ -233,6 +236,7 @@ impl Msg {
             Self::Zab(msg) => msg.lane().into(),
             Self::ZkReply(..) => Lane::Session,
             Self::ZkTouch(..) => Lane::Ask,
+            Self::Migration(msg) => msg.lane(),
             Self::Call(call) => call.lane(),
             Self::Request(_) | Self::Response(_) => Lane::Client,
         }
@@ -280,6 +284,7 @@ impl Msg {
             Self::Zab(msg) => msg.lane() == members::Lane::Ask,
             Self::ZkReply(..) => false,
             Self::ZkTouch(..) => true,
+            Self::Migration(msg) => !matches!(**msg, migration::MigrationMsg::Response(_)),
             Self::Call(call) => call.is_request(),
             Self::Request(_) => true,
             Self::Response(_) => false,

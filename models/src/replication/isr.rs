@@ -223,7 +223,11 @@ impl PartitionSide<'_> {
         };
         match authority {
             IsrAuthority::ZkCas => Some(Node::ZooKeeper),
-            IsrAuthority::AlterPartition => self.cluster().controller().map(Node::Broker),
+            IsrAuthority::AlterPartition => {
+                // During a migration, metadata without a controller among the brokers has come from KRaft.
+                let kraft = cx.config().migration.as_ref().map(|_| Node::Controller);
+                self.cluster().controller().map(Node::Broker).or(kraft)
+            }
         }
     }
 }

@@ -509,7 +509,10 @@ impl PartitionSide<'_> {
         let in_isr = leading.isr.contains(&follower);
         let Some(peer) = leading.peer_mut(follower) else { return };
         peer.end = Some(fetch.from);
-        peer.epoch = fetch.broker_epoch;
+        // Of a migrating cluster, only the KRaft brokers have the epochs of others. Kafka: `Partition.addBrokerEpochToIsr`.
+        let has_epochs =
+            cx.config().migration.is_none() || self.image.0.broker(follower).is_some_and(|known| known.epoch.0 > 0);
+        peer.epoch = fetch.broker_epoch.filter(|_| has_epochs);
         peer.start = fetch.start;
         let moment = Moment::CaughtUp(partition, follower);
         if cx.config().pace == TimeModel::Clock {

@@ -27,7 +27,7 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 
 impl OrderedSide<'_> {
     /// The slots that every role change needs.
-    fn side(&mut self) -> PartitionSide<'_> {
+    pub(crate) fn side(&mut self) -> PartitionSide<'_> {
         PartitionSide {
             me: self.me,
             partition: self.partition,
@@ -55,7 +55,11 @@ pub fn on_leader_and_isr(mut at: OrderedSide<'_>, cx: &mut Context<'_>, request:
         at.log.belong_to(request.topic);
     }
     let unloaded = at.replica.role == Role::Offline;
-    if !unloaded && state.leader_epoch <= at.replica.leader_epoch {
+    // A KRaft controller changes replicas and ISR without a new leader epoch.
+    let is_update = cx.config().is_migration_controller(request.sender.controller)
+        && state.leader_epoch == at.replica.leader_epoch
+        && cx.config().rules(me).migration_equal_epoch().is_on();
+    if !unloaded && state.leader_epoch <= at.replica.leader_epoch && !is_update {
         return;
     }
     let leads = state.leader == Some(me);
@@ -137,7 +141,10 @@ fn stop_if_removed(at: &mut PartitionSide<'_>, cx: &mut Context<'_>) {
 pub fn on_resend_isr_change(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     stop_if_removed(&mut at, cx);
     match &at.replica.role {
-        Role::Leader(leading) if leading.asked && leading.pending.is_some() => at.propose_again(cx),
+        // A request of a KRaft controller can have resolved the proposal whose response is lost.
+        Role::Leader(leading) if leading.asked && (leading.pending.is_some() || cx.config().migration.is_some()) => {
+            at.propose_again(cx)
+        }
         Role::Leader(_) | Role::Follower(_) | Role::Offline => at.retry_expansions(cx),
     }
 }

@@ -276,6 +276,18 @@ switch_values! {
 }
 
 switch_values! {
+    /// What a migration driver does with `/migration` after its claim (KAFKA-16171, KAFKA-16667).
+    pub enum MigrationClaim {
+        /// Keeps the version that it read before the claim (up to 3.6.1).
+        Alone = "alone",
+        /// Reads the node again (3.6.2).
+        Reads = "reads",
+        /// Writes the node, so that a later write of the previous driver fails (3.9).
+        Writes = "writes",
+    }
+}
+
+switch_values! {
     /// How a ZooKeeper-mode controller detects that a broker has restarted (KIP-380).
     pub enum BounceDetection {
         /// By broker id. Misses a broker that is back before the controller reads the list of brokers.

@@ -11,6 +11,7 @@ pub mod ensemble;
 pub mod kraft;
 pub mod ledger;
 pub mod log;
+pub mod migration;
 pub mod missed_heartbeats;
 pub mod raft_host;
 pub mod replica;

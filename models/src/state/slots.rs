@@ -15,6 +15,7 @@ use super::ensemble::{Agreed, ZkServer, ZkSession};
 use super::kraft::Controller;
 use super::ledger::Ledger;
 use super::log::Log;
+use super::migration::{MigratingBroker, MigrationDriver, MigrationNodes, MigrationStatus};
 use super::raft_host::{Committed, QuorumController, RaftManager};
 use super::replica::Replica;
 use super::sender::Connection;
@@ -79,6 +80,14 @@ pub enum Slot {
     Connection(BrokerId, ClientId),
     /// The remote segments of a partition and their metadata, if its topic can be tiered.
     RemoteStore(Partition),
+    /// During a migration: the mode of a broker, and its registration with the quorum.
+    MigratingBroker(BrokerId),
+    /// During a migration: the process of the KRaft controller, with its driver.
+    MigrationDriver,
+    /// During a migration: its nodes in ZooKeeper.
+    MigrationNodes,
+    /// During a migration: the metadata of the controller in charge, and the progress of the operator.
+    MigrationStatus,
 }
 
 impl fmt::Display for Slot {
@@ -103,6 +112,10 @@ impl fmt::Display for Slot {
             Self::ZkServer(id) => write!(f, "zookeeper server {id}"),
             Self::ZkSession(broker) => write!(f, "zookeeper client of broker {broker}"),
             Self::RemoteStore(partition) => write!(f, "remote store of {partition}"),
+            Self::MigratingBroker(broker) => write!(f, "mode of broker {broker}"),
+            Self::MigrationDriver => f.write_str("migration driver"),
+            Self::MigrationNodes => f.write_str("nodes of the migration"),
+            Self::MigrationStatus => f.write_str("status of the migration"),
             Self::Agreed => f.write_str("agreed transactions"),
             Self::Coordinator(broker, partition) => write!(f, "coordinator on broker {broker} {partition}"),
             Self::Purgatory(broker, partition) => write!(f, "purgatory of broker {broker} {partition}"),
@@ -168,6 +181,10 @@ impl Slot {
             Self::Purgatory(broker, partition) => at(20, broker.0 as u64, partition.0 as u64),
             Self::Connection(broker, client) => at(21, broker.0 as u64, client.0 as u64),
             Self::RemoteStore(partition) => at(30, 0, partition.0 as u64),
+            Self::MigratingBroker(broker) => at(22, broker.0 as u64, 0),
+            Self::MigrationDriver => at(23, 0, 0),
+            Self::MigrationNodes => at(24, 0, 0),
+            Self::MigrationStatus => at(25, 0, 0),
             Self::Queue(from, to, lane) => at(9, link(node(from), node(to)), lane.key()),
         }
     }
@@ -193,6 +210,10 @@ impl Slot {
             Self::Committed => "committed metadata",
             Self::ZkServer(_) => "zookeeper server",
             Self::ZkSession(_) => "zookeeper client",
+            Self::MigratingBroker(_) => "mode",
+            Self::MigrationDriver => "migration driver",
+            Self::MigrationNodes => "nodes of the migration",
+            Self::MigrationStatus => "status of the migration",
             Self::Agreed => "agreed transactions",
             Self::Coordinator(..) => "coordinator",
             Self::Purgatory(..) => "purgatory",
@@ -264,6 +285,10 @@ pub enum Value {
     Purgatory(Box<Purgatory>),
     Connection(Connection),
     RemoteStore(Box<RemoteStore>),
+    MigratingBroker(Box<MigratingBroker>),
+    MigrationDriver(Box<MigrationDriver>),
+    MigrationNodes(Box<MigrationNodes>),
+    MigrationStatus(Box<MigrationStatus>),
 }
 
 /// All slots of a scenario with their initial values. All processes are down.
@@ -280,6 +305,9 @@ pub fn layout(config: &Config) -> Vec<(Slot, Value)> {
     }
     if config.ensemble.is_some() {
         of_ensemble(config, &mut slots);
+    }
+    if config.migration.is_some() {
+        of_migration(config, &mut slots);
     }
     for broker in config.broker_ids() {
         slots.push((Slot::Life(broker), Value::Life(Life::default())));
@@ -377,7 +405,9 @@ pub(crate) fn of_part(config: &Config, part: &Part) -> Vec<(Slot, Value)> {
     for (from, to, lane) in lanes_of(config, part) {
         let queue = if lane == Lane::Channel || (to == Node::Controller && config.has_quorum()) {
             Queue::patient()
-        } else if matches!(to, Node::Broker(_) | Node::Voter(_)) {
+        } else if matches!(to, Node::Broker(_) | Node::Voter(_))
+            || (to == Node::Controller && config.migration.is_some())
+        {
             Queue::unattended()
         } else {
             Queue::default()
@@ -395,6 +425,21 @@ pub(crate) fn guest(config: &Config, broker: BrokerId, partition: Partition) -> 
     }
     let purgatory = || (Slot::Purgatory(broker, partition), Value::Purgatory(Box::default()));
     coordination.has_transactions(partition).then(purgatory)
+}
+
+/// Adds the slots of a migration. Its quorum is formatted, and down.
+fn of_migration(config: &Config, slots: &mut Vec<(Slot, Value)>) {
+    let driver = MigrationDriver::new(config.migration().first_epoch);
+    slots.push((Slot::Controller, Value::Controller(Controller::new(config))));
+    slots.push((Slot::MigrationDriver, Value::MigrationDriver(Box::new(driver))));
+    slots.push((Slot::MigrationNodes, Value::MigrationNodes(Box::default())));
+    slots.push((
+        Slot::MigrationStatus,
+        Value::MigrationStatus(Box::new(MigrationStatus::new(config))),
+    ));
+    for id in config.broker_ids() {
+        slots.push((Slot::MigratingBroker(id), Value::MigratingBroker(Box::default())));
+    }
 }
 
 /// Adds the slots of a KRaft quorum: members and controllers.
@@ -490,6 +535,9 @@ pub(crate) fn lanes_of(config: &Config, part: &Part) -> Vec<(Node, Node, Lane)> 
         }
     }
     lanes.extend(of_transactions(config));
+    if config.migration.is_some() {
+        migration_lanes(config, part, &mut lanes);
+    }
     for server in config.servers() {
         for peer in config.servers().filter(|peer| *peer > server) {
             for lane in [Lane::Ask, Lane::Answer] {
@@ -508,6 +556,21 @@ pub(crate) fn lanes_of(config: &Config, part: &Part) -> Vec<(Node, Node, Lane)> 
         }
     }
     lanes
+}
+
+/// Adds the lanes of the KRaft controller of a migrating cluster.
+fn migration_lanes(config: &Config, part: &Part, lanes: &mut Vec<(Node, Node, Lane)>) {
+    let both = |other, lane| [(Node::Controller, other, lane), (other, Node::Controller, lane)];
+    lanes.extend(both(Node::ZooKeeper, Lane::Session));
+    for id in config.broker_ids() {
+        let broker = Node::Broker(id);
+        lanes.extend(both(broker, Lane::Control));
+        lanes.extend([Lane::Metadata, Lane::Channel].map(|lane| (Node::Controller, broker, lane)));
+        lanes.extend(
+            part.hosted(config, id)
+                .flat_map(|partition| both(broker, Lane::Alter(partition))),
+        );
+    }
 }
 
 /// The lanes between transaction coordinators and leaders, which any two brokers may be.

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ids::in_trace;
 use super::members::{Epoch, NodeId, Waiting};
+use super::migration::MigrationTimer;
 use super::threads::Thread;
 use super::tiered::TierTimer;
 use super::{
@@ -216,6 +217,8 @@ pub enum Timer {
     Continue(Partition, Thread, #[serde(with = "in_trace")] BrokerId),
     /// A timer of tiered storage.
     Tier(Partition, TierTimer),
+    /// A timer of a migrating broker's registration with the quorum.
+    Migration(MigrationTimer),
 }
 
 /// Names of the timers that a producer has for a batch.
@@ -320,6 +323,7 @@ impl fmt::Display for Timer {
             Self::Coordinator(partition, timer) => write!(f, "{timer} {partition}"),
             Self::Lookup(broker) => write!(f, "ask broker {broker} for a leader"),
             Self::Batch(timer, first) => write!(f, "{timer} {first}"),
+            Self::Migration(timer) => write!(f, "{timer}"),
             Self::Respond(client) => write!(f, "respond to client {client}"),
             Self::Continue(partition, thread, peer) => write!(f, "continue the {thread} for broker {peer} {partition}"),
             Self::Tier(partition, timer) => write!(f, "{timer} {partition}"),

@@ -6,6 +6,7 @@ pub mod faults;
 pub mod ids;
 pub mod lanes;
 pub mod members;
+pub mod migration;
 pub mod records;
 pub mod settings;
 pub mod supplied;

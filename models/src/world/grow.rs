@@ -9,6 +9,7 @@ use sim_core::{Grow, Hold, Queue};
 use super::offers::teller;
 use crate::config::Config;
 use crate::message::Msg;
+use crate::message::migration::{DriverResponse, MigrationMsg};
 use crate::message::zookeeper::ZkResponse;
 use crate::state::broker::Life;
 use crate::state::slots::{self, Part};
@@ -67,6 +68,12 @@ fn widen(config: &Config, value: &mut Value) {
         Value::ZooKeeper(tree) => tree.widen(config),
         Value::ZkServer(server) => server.tree.widen(config),
         Value::Committed(committed) => committed.cluster.widen(config),
+        Value::MigrationStatus(status) => status.cluster.widen(config),
+        Value::MigrationDriver(driver) => driver
+            .memory
+            .images
+            .iter_mut()
+            .for_each(|image| image.cluster.widen(config)),
         Value::KafkaController(controller) => {
             if let Some(active) = &mut controller.active {
                 active.cluster.widen(config);
@@ -89,6 +96,11 @@ fn widen_message(config: &Config, msg: &mut Msg) {
         Msg::Snapshot(cluster) => cluster.widen(config),
         Msg::ZkAnswer(answer) => {
             if let ZkResponse::Elected(_, cluster, _) = &mut **answer {
+                cluster.widen(config);
+            }
+        }
+        Msg::Migration(inner) => {
+            if let MigrationMsg::Response(DriverResponse::Topics(cluster, _)) = &mut **inner {
                 cluster.widen(config);
             }
         }
@@ -127,6 +139,7 @@ fn sibling(world: &World<'_>, from: Node, to: Node, lane: Lane) -> Option<Slot> 
         Node::Broker(_) if config.has_zookeeper() => Slot::Queue(Node::ZooKeeper, to, Lane::Session),
         Node::Broker(id) => Slot::Queue(teller(config, id), to, Lane::Metadata),
         Node::Voter(_) => Slot::Queue(to, to, Lane::Metadata),
+        Node::Controller if config.migration.is_some() => Slot::Queue(Node::ZooKeeper, to, Lane::Session),
         // With a quorum or an ensemble, these receivers are part of the sender's process.
         Node::Controller => Slot::Queue(from, to, Lane::Control),
         Node::ZooKeeper if config.ensemble.is_some() => Slot::Queue(from, to, Lane::Session),

@@ -12,6 +12,7 @@ use crate::message::{Command, Msg};
 use crate::metadata::Cluster;
 use crate::state::client::{Client, Work};
 use crate::state::{Slot, Value, slots};
+use crate::terms::migration::MigrationTimer;
 use crate::terms::tiered::TierTimer;
 use crate::terms::{Control, Event, Fault, Lane, Local, Mark, Moment, Node, Timer};
 use crate::{Kafka, Stage, World};
@@ -83,6 +84,8 @@ impl Model for Kafka {
             (Value::Replica(replica), Op::Mark(Mark::Thaw)) => replica.timers.thaw(),
             (Value::ZooKeeper(tree), Op::Mark(Mark::Silence(id, why))) => tree.hears_no_more(*id, *why),
             (Value::ZooKeeper(tree), Op::Mark(Mark::Unsilence(id, why))) => tree.silent.end(*id, *why),
+            // During a migration, only the KRaft controller waits for other brokers before a shutdown.
+            (Value::ZooKeeper(_), Op::Mark(Mark::Applied(..))) => {}
             (Value::ZooKeeper(tree), Op::Mark(Mark::Freeze)) => tree.timers.freeze(),
             (Value::ZooKeeper(tree), Op::Mark(Mark::Thaw)) => tree.timers.thaw(),
             (Value::KafkaController(controller), Op::Mark(Mark::Freeze)) => controller.timers.freeze(),
@@ -147,6 +150,11 @@ impl Model for Kafka {
             },
         };
         match timer {
+            Timer::Session(_) if node == Node::Controller && config.migration.is_some() => config.migration().session,
+            Timer::Migration(MigrationTimer::Retry) => times.boot,
+            Timer::Migration(MigrationTimer::Heartbeat) => config.migration().heartbeat,
+            // Kafka: `KafkaServer.controlledShutdown`.
+            Timer::Migration(MigrationTimer::Shutdown) => Span::from_s(300),
             Timer::Session(_) => times.session,
             // At the next periodic run of the controller's tasks.
             Timer::Balance if balances_on_beat(config, node) => Span::from_us(1),
@@ -200,6 +208,10 @@ impl Model for Kafka {
             Value::QuorumController(controller) => controller.controller.timers.is_frozen(),
             Value::Coordinator(coordinator) => coordinator.slot.frozen,
             Value::Allegiance(_) | Value::RemoteStore(_) | Value::Committed(_) | Value::Purgatory(_) => false,
+            Value::MigratingBroker(_)
+            | Value::MigrationDriver(_)
+            | Value::MigrationNodes(_)
+            | Value::MigrationStatus(_) => false,
             Value::ZkServer(_) | Value::ZkSession(_) | Value::Agreed(_) => false,
             Value::Lent | Value::Faults(_) | Value::Links(_) | Value::Controller(_) | Value::Image(_) => false,
             Value::Log(_) | Value::Client(_) | Value::Ledger(_) | Value::Connection(_) => false,
@@ -244,6 +256,7 @@ pub fn authority<'w>(world: &'w World<'_>) -> &'w Cluster {
 pub fn authority_slot(config: &Config) -> Slot {
     match config.control {
         Control::Kraft => Slot::Controller,
+        Control::ZooKeeper { .. } if config.migration.is_some() => Slot::MigrationStatus,
         Control::ZooKeeper { .. } => Slot::ZooKeeper,
         Control::Quorum => Slot::Committed,
     }
@@ -255,6 +268,7 @@ pub fn authority_of(value: &Value) -> Option<&Cluster> {
         Value::Controller(controller) => Some(&controller.cluster),
         Value::ZooKeeper(tree) => Some(&tree.cluster),
         Value::Committed(committed) => Some(&committed.cluster),
+        Value::MigrationStatus(status) => Some(&status.cluster),
         _ => None,
     }
 }
@@ -295,6 +309,7 @@ fn on_queue(queue: &mut Queue<Msg>, op: &Op<Kafka>) {
             queue.forget(|msg| !matches!(msg, Msg::Zab(zab) if zab.is_about_session_of(*client)))
         }
         Op::Mark(Mark::Unused) => queue.unbreak(),
+        Op::Mark(Mark::Ended) => queue.drop_overdue(),
         // Drops the controller's unsent requests to this broker.
         Op::Push(Msg::CloseChannel) => queue.drop_content(),
         Op::Push(msg) => queue.push(msg.clone()),

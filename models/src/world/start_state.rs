@@ -16,8 +16,9 @@ use crate::metadata::{PartitionState, Recovery};
 use crate::state::log::{Batch, Log};
 use crate::state::replica::{FetchState, Following, Peer, Replica, Role};
 use crate::state::{Slot, Value};
+use crate::terms::migration::{MigrationCommand, Step};
 use crate::terms::{
-    Acks, BrokerId, Brokers, Control, End, Event, LeaderEpoch, Node, Offset, Partition, RecordId, Timer,
+    Acks, BrokerId, Brokers, Control, Election, End, Event, LeaderEpoch, Node, Offset, Partition, RecordId, Timer,
 };
 use crate::{Kafka, World};
 
@@ -34,6 +35,7 @@ pub trait Preparation {
 
 /// Brings a settled cluster into the start state of its configuration.
 pub fn prepare(cluster: &mut impl Preparation) {
+    migrate(cluster);
     let config = cluster.world().config();
     let ends = config.down_at_start();
     let has_states = config.partitions.iter().any(|partition| partition.start.is_some());
@@ -56,6 +58,45 @@ pub fn prepare(cluster: &mut impl Preparation) {
     }
     if has_states {
         resume_copies(cluster, &down);
+    }
+}
+
+/// Takes the steps of a migration that lie before the start.
+fn migrate(cluster: &mut impl Preparation) {
+    let config = cluster.world().config();
+    let Some(migration) = &config.migration else { return };
+    let mut stages: Vec<Vec<Action<Kafka>>> = Vec::new();
+    for step in &migration.done {
+        stages.push(
+            [Action::Command(
+                Node::Controller,
+                Command::Migration(MigrationCommand::Typed(*step)),
+            )]
+            .into(),
+        );
+        if let Step::RestartAs { node, .. } = step
+            && *node != migration.controller
+        {
+            stages.push([Action::Environment(Event::Start(*node))].into());
+        }
+    }
+    // The restarts have moved the leaders, but a scenario begins with the preferred ones.
+    let elections = config
+        .all_partitions()
+        .map(|partition| Command::Elect(partition, Election::Preferred));
+    stages.push(
+        elections
+            .map(|election| Action::Command(Node::Controller, election))
+            .collect(),
+    );
+    for actions in stages {
+        for action in actions {
+            let offer = Kafka::scripted(cluster.world().config(), &action).or_else(|| cluster.world().find(&action));
+            cluster.perform(
+                &offer.expect("the scenario has this node, and a shutdown has ended when the cluster has settled"),
+            );
+        }
+        cluster.settle();
     }
 }
 

@@ -56,7 +56,7 @@ fn of_timer(timer: Timer) -> &'static str {
         Timer::Retry | Timer::FetchBackoff(_) | Timer::ClientRetry | Timer::Backoff(_) => "retry",
         Timer::Channel | Timer::Leave | Timer::LookAgain(_) | Timer::ReadReplica => "retry",
         Timer::Batch(BatchTimer::Backoff(_), _) => "retry",
-        Timer::Batch(..) | Timer::Respond(_) => "timeout",
+        Timer::Batch(..) | Timer::Respond(_) | Timer::Migration(_) => "timeout",
         Timer::FetchWait(..) | Timer::ProduceWait(..) | Timer::Request | Timer::Delivery => "timeout",
         Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::MetadataAge => "timeout",
     }

@@ -418,7 +418,8 @@ prop_compose! {
             omit: Vec::new(),
             witnesses: Vec::new(),
             expect: Expectation::default(),
-            allow_invalid: false,
+            migration: None,
+allow_invalid: false,
             version: FORMAT_VERSION,
         }
     }

@@ -175,8 +175,10 @@ fn acting_node(action: &Action<models::Kafka>) -> Option<Node> {
 /// Returns the node that owns a slot.
 fn owner(config: &Config, slot: Slot) -> Option<Node> {
     match slot {
-        Slot::Controller => Some(Node::Controller),
-        Slot::ZooKeeper => Some(Node::ZooKeeper),
+        Slot::MigratingBroker(id) => Some(Node::Broker(id)),
+        Slot::MigrationStatus => None,
+        Slot::Controller | Slot::MigrationDriver => Some(Node::Controller),
+        Slot::ZooKeeper | Slot::MigrationNodes => Some(Node::ZooKeeper),
         Slot::Allegiance(id) | Slot::KafkaController(id) => Some(Node::Broker(id)),
         Slot::Life(id) | Slot::Image(id) | Slot::Replica(id, _) | Slot::Log(id, _) => Some(Node::Broker(id)),
         Slot::Client(id) => Some(Node::Client(id)),
@@ -198,6 +200,7 @@ fn partition_of(slot: Slot) -> Option<Partition> {
         Slot::Queue(_, _, Lane::Ask | Lane::Answer | Lane::Markers | Lane::Verification) => None,
         Slot::ZooKeeper | Slot::Allegiance(_) | Slot::KafkaController(_) => None,
         Slot::RaftManager(_) | Slot::QuorumController(_) | Slot::Committed => None,
+        Slot::MigratingBroker(_) | Slot::MigrationDriver | Slot::MigrationNodes | Slot::MigrationStatus => None,
         Slot::ZkServer(_) | Slot::ZkSession(_) | Slot::Agreed => None,
         Slot::Controller | Slot::Life(_) | Slot::Image(_) | Slot::Client(_) => None,
         Slot::Faults | Slot::Links | Slot::Ledger | Slot::Connection(..) => None,

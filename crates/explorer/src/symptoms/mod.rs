@@ -16,6 +16,7 @@ mod brokers;
 mod clients;
 mod coordinators;
 mod in_flight;
+mod migration;
 mod quorum;
 mod state;
 mod threads;
@@ -41,6 +42,7 @@ enum Side {
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Symptom {
     Cluster(brokers::OfCluster),
+    Migration(migration::OfMigration),
     Broker(Side, brokers::OfBroker),
     Replicas(brokers::Between),
     Client(clients::OfClient),
@@ -130,6 +132,8 @@ impl Diagnosis {
         let cluster = self
             .numbers
             .view(brokers::of_cluster(&state).into_iter().map(Symptom::Cluster));
+        let of_migration = migration::of_migration(state.world, self.partition).into_iter();
+        let cluster = cluster.union(&self.numbers.view(of_migration.map(Symptom::Migration)));
         self.views.push(View::default());
         self.views.iter_mut().for_each(|view| *view = view.union(&cluster));
         &self.views

@@ -5,6 +5,7 @@ mod coordination;
 mod ensemble;
 mod extension;
 mod in_force;
+mod migration;
 mod names;
 mod prelude;
 mod quorum;
@@ -45,6 +46,7 @@ pub use clients::{FRESH, Roster};
 pub use coordination::{is_hosted, with_switches};
 pub use in_force::sentence;
 pub use in_force::{corrected, uncounted_losses};
+pub use migration::EPOCH_MAX;
 pub use names::{
     LeftOut, client_properties, left_out, liveness, meets_need, names, not_applicable, properties, step_properties,
 };
@@ -152,6 +154,7 @@ fn may_place_differently(one: &Scenario, other: &Scenario) -> bool {
 pub fn description(scenario: &Scenario) -> String {
     let mut text = format!("{scenario:?}").replacen(&format!(", deployment: {:?}", scenario.deployment), "", 1);
     text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
+    text = text.replacen(", migration: None", "", 1);
     // Stored checkpoints have the fixed order.
     if scenario.placement_order == PlacementOrder::Fixed || !order_decides_placement(scenario) {
         text = text.replacen(&format!(", placement_order: {:?}", scenario.placement_order), "", 1);
@@ -191,6 +194,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         controller,
         quorum,
         ensemble: ensemble::of(scenario)?,
+        migration: migration::of(scenario, pace)?,
         topics: placed.topics,
         partitions: placed.partitions,
         clients: roster.configs(),

@@ -212,7 +212,7 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
                     }
                 )
             };
-            scenario.events().any(how) || scenario.faults.stop > 0
+            scenario.events().any(how) || scenario.faults.stop > 0 || scenario.migration.is_some()
         }
         Need::Idempotent => scenario.clients.iter().any(is_idempotent) || has_numbering(scenario),
         Need::Order => has_client(is_idempotent) || has_client(|client| client.properties().is_some()),
@@ -224,6 +224,7 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
         }
         Need::Coordinators => pace == TimeModel::Clock || is_hosted(scenario),
         Need::Tiers => tiers::are_used(scenario),
+        Need::Migration => scenario.migration.is_some(),
         Need::Numbering => has_numbering(scenario),
     }
 }

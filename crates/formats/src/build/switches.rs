@@ -28,6 +28,10 @@ pub(super) fn of_nodes(scenario: &Scenario) -> Result<(Features, Vec<(BrokerId, 
 fn switched(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Refusal> {
     let known = preset(name).ok_or_else(|| refuse(path, format!("there is no preset `{name}`")))?;
     let mut features = known.features;
+    // KRaft brokers have KIP-903. The others ignore the epochs in fetches.
+    if scenario.migration.is_some() {
+        features.isr_broker_epoch = models::rules::Switch::On;
+    }
     let of_nodes = |switch: &str| !is_of_quorum(switch) && !is_of_ensemble(switch) && !coordination::Rules::has(switch);
     for (switch, value) in scenario.switches.iter().filter(|(switch, _)| of_nodes(switch)) {
         let value = switch_value(value);

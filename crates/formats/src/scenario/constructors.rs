@@ -43,6 +43,7 @@ impl Scenario {
             omit: Vec::new(),
             witnesses: Vec::new(),
             expect: Expectation::default(),
+            migration: None,
             allow_invalid: false,
             version: FORMAT_VERSION,
         }

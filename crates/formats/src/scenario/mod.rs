@@ -45,6 +45,7 @@ mod faults;
 pub mod gaps;
 mod layout;
 pub mod load;
+pub mod migration;
 pub mod names;
 pub mod nodes;
 pub mod producer;

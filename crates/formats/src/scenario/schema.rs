@@ -14,6 +14,7 @@ use sim_tools::deployment::Instance;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::Event;
 use crate::scenario::extension::Extension;
+use crate::scenario::migration::Migration;
 use crate::scenario::start_state::StartState;
 
 /// The newest release preset, which is the default of a scenario.
@@ -43,6 +44,9 @@ pub struct Scenario {
     pub preset: String,
     /// The control plane of the cluster.
     pub control: Control,
+    /// The KRaft quorum that a cluster with ZooKeeper migrates to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub migration: Option<Migration>,
     /// Ids of the brokers.
     pub brokers: Vec<NodeId>,
     /// Topics that exist at the start.

@@ -229,6 +229,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                     let is_empty = matches!(request, models::message::Relayed::Produce { count: 0, .. });
                     *node == Node::Client(*relay) && !is_empty && world.has(Slot::Log(*to, *partition))
                 }
+                Command::Migration(_) => config.migration.is_some(),
                 // No part of a run.
                 Command::Restore(_) => false,
             };
@@ -259,6 +260,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
     // With ZooKeeper servers, the keeper is no configured node, but messages between servers and brokers pass through
     // it.
     let known = node == config.keeper()
+        || matches!((action, node), (Action::Environment(event), Node::Voter(id)) if config.is_migration_controller(models::terms::BrokerId(id.0)) && *event != Event::Snapshot(node))
         || config.nodes().any(|known| known == node)
         || config.quorum.as_ref().is_some_and(in_quorum);
     fits && known && world.has(Kafka::offered_by(config, action))
@@ -284,6 +286,7 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
             matches!(node, Node::Client(_))
         }
         Timer::Backoff(_) | Timer::MetadataAge | Timer::Lookup(_) | Timer::Batch(..) => matches!(node, Node::Client(_)),
+        Timer::Migration(_) => matches!(node, Node::Broker(_)),
         Timer::Heartbeat => matches!(node, Node::Broker(_) | Node::Client(_)),
         Timer::Retry | Timer::IsrCheck | Timer::Coordinator(..) | Timer::Respond(_) => matches!(node, Node::Broker(_)),
         Timer::Lag(..) | Timer::FetchWait(..) | Timer::Propose(_) | Timer::LookAgain(_) => {

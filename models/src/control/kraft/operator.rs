@@ -36,6 +36,7 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         Command::SendNext
         | Command::Send { .. }
         | Command::Write(_)
+        | Command::Migration(_)
         | Command::Poll
         | Command::Refresh
         | Command::Relay(..) => Err(Code::InvalidRequest),

@@ -73,6 +73,7 @@ impl KafkaControllerSide<'_> {
             | Command::Write(_)
             | Command::Poll
             | Command::Refresh
+            | Command::Migration(_)
             | Command::Relay(..) => Err(Code::InvalidRequest),
             Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => Err(Code::InvalidRequest),
             Command::Restore(_) => Ok(()),
@@ -102,6 +103,7 @@ impl KafkaControllerSide<'_> {
             | Command::Write(_)
             | Command::Poll
             | Command::Refresh
+            | Command::Migration(_)
             | Command::Relay(..) => {}
             Command::DeleteRecords(..) | Command::MoveLog(_) | Command::Tier(..) => {}
             Command::Restore(states) => self.restore(cx, states),

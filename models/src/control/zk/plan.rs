@@ -48,6 +48,7 @@ impl KafkaControllerSide<'_> {
         let mut failed = false;
         let mut written: Vec<&Planned> = Vec::new();
         let mut repeated: Vec<Partition> = Vec::new();
+        let mut given_up: Vec<Partition> = Vec::new();
         for (planned, result) in plan.planned.iter().zip(changed) {
             let partition = planned.stored.partition;
             match result {
@@ -58,6 +59,11 @@ impl KafkaControllerSide<'_> {
                     repeated.push(partition);
                     written.push(planned);
                 }
+                // After a rollback, a state can have a larger controller epoch. Kafka logs the failed change, and does not repeat it.
+                Err(Some(known)) if cx.config().migration.is_some() && known.1 > active.epoch => {
+                    given_up.push(partition)
+                }
+                Err(None) if given_up.contains(&partition) => {}
                 Err(known) => {
                     let fenced = cx.config().rules(self.me).zk_write_fencing() == ZkWriteFencing::ControllerEpoch;
                     let by_newer = known.as_ref().is_some_and(|known| known.1 > active.epoch);

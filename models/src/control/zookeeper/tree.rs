@@ -205,7 +205,7 @@ impl ZooKeeperSide<'_> {
     }
 
     /// Fires a watch for all sessions that have set it, and removes it.
-    fn fire(&mut self, cx: &mut Context<'_>, watch: Watch) {
+    pub(crate) fn fire(&mut self, cx: &mut Context<'_>, watch: Watch) {
         for (id, session) in &mut self.tree.sessions {
             if let Ok(at) = session.watches.binary_search(&watch) {
                 session.watches.remove(at);
@@ -215,7 +215,7 @@ impl ZooKeeperSide<'_> {
     }
 
     /// Sends new topic settings to all brokers.
-    pub(super) fn announce_config(&self, cx: &mut Context<'_>, topic: TopicIndex, settings: TopicSettings) {
+    pub(crate) fn announce_config(&self, cx: &mut Context<'_>, topic: TopicIndex, settings: TopicSettings) {
         for (id, _) in &self.tree.sessions {
             answer(cx, *id, ZkResponse::Config(topic, settings));
         }

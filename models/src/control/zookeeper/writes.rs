@@ -94,7 +94,16 @@ fn store(at: &mut ZooKeeperSide<'_>, cx: &mut Context<'_>, author: ControllerEpo
         Some(known) if !zk_election::is_new(known) => known.partition_epoch.next() == version,
         Some(_) | None => version == PartitionEpoch::default(),
     };
-    if !fits {
+    // A controller neither elects a leader nor removes a replica if the state has a larger controller epoch than its own. Only a
+    // rollback leaves such a state behind. Kafka: `ZkPartitionStateMachine.doElectLeaderForPartitions`, which checks before it writes.
+    let is_foreign = cx.config().migration.is_some()
+        && at.tree.written_by[index] > author
+        && at
+            .tree
+            .cluster
+            .partition(stored.partition)
+            .is_some_and(|known| known.leader_epoch < stored.state.leader_epoch);
+    if !fits || is_foreign {
         let known = at.tree.cluster.partition(stored.partition).cloned();
         let writer = at.tree.written_by[index];
         return Err(known.map(|known| Box::new((known, writer))));

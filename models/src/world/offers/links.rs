@@ -97,7 +97,9 @@ fn on_lanes(config: &Config, offer: Offer<Kafka>, from: Node, to: Node, op: &Op<
 /// The broker session that a cut of this link interrupts, and the slot that tracks it.
 fn session_over(config: &Config, from: Node, to: Node) -> Option<(BrokerId, Slot)> {
     match (from, to) {
-        (Node::Broker(id), Node::Controller) if config.control == Control::Kraft => Some((id, Slot::Controller)),
+        (Node::Broker(id), Node::Controller) if config.control == Control::Kraft || config.migration.is_some() => {
+            Some((id, Slot::Controller))
+        }
         (Node::Broker(id), Node::ZooKeeper) => Some((id, Slot::ZooKeeper)),
         (Node::Broker(id), Node::Voter(controller)) => {
             Some((id, Slot::QuorumController(config.roster().controller(controller))))

@@ -4,6 +4,7 @@ mod broker;
 mod first_use;
 mod hosting;
 mod links;
+mod migration;
 mod parts;
 mod queues;
 mod raft_host;
@@ -50,6 +51,8 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
             hosting::of_coordinator(config, (id, partition), own, out)
         }
         (Slot::Connection(id, client), Value::Connection(own)) => senders::of_connection((id, client), own, out),
+        (Slot::MigrationStatus, Value::MigrationStatus(status)) => migration::of_status(config, status, out),
+        (Slot::MigratingBroker(_) | Slot::MigrationDriver | Slot::MigrationNodes, _) => {}
         (Slot::Agreed, Value::Agreed(_)) | (Slot::Purgatory(..), Value::Purgatory(_)) => {}
         (Slot::Allegiance(_), Value::Allegiance(_)) | (Slot::RemoteStore(_), Value::RemoteStore(_)) => {}
         (Slot::Image(_), Value::Image(_)) | (Slot::Log(..), Value::Log(_)) | (Slot::Ledger, Value::Ledger(_)) => {}
@@ -61,6 +64,7 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
 pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
     match action {
         Action::Deliver(queue) | Action::DeliverOverdue(queue) => *queue,
+        _ if config.migration.is_some() && migration::is_offered(action) => Slot::MigrationStatus,
         Action::Fire(Node::Controller, _) => Slot::Controller,
         Action::Fire(Node::ZooKeeper, _) | Action::Command(Node::ZooKeeper, _) => Slot::ZooKeeper,
         Action::Fire(Node::Client(id), _) | Action::Command(Node::Client(id), _) => Slot::Client(*id),
@@ -126,6 +130,7 @@ fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
         | Timer::Tier(partition, _)
         | Timer::ProduceWait(partition, _) => Slot::Replica(id, partition),
         Timer::Coordinator(partition, _) => Slot::Coordinator(id, partition),
+        Timer::Migration(_) => Slot::Life(id),
         Timer::Respond(client) => Slot::Connection(id, client),
         Timer::Retry | Timer::Heartbeat | Timer::IsrCheck | Timer::Leave | Timer::Halt => Slot::Life(id),
         Timer::Balance | Timer::FirstBalance => Slot::KafkaController(id),
@@ -157,6 +162,7 @@ pub(super) fn teller(config: &Config, id: BrokerId) -> Node {
 /// An action of a script that no slot offers, such as a command at any time.
 pub fn scripted(config: &Config, action: &Action<Kafka>) -> Option<Offer<Kafka>> {
     match action {
+        Action::Command(_, Command::Migration(command)) => migration::scripted(config, *command),
         Action::Command(node, command) => Some(ordered(config, *node, command)),
         Action::Environment(Event::Cut(a, b)) => Some(cut(config, Offer::new(action.clone()), &[(*a, *b), (*b, *a)])),
         Action::Environment(Event::CutOneWay(from, to)) => {
@@ -180,6 +186,10 @@ fn of_controller(config: &Config, controller: &Controller, out: &mut Offers<'_>)
         &controller.silent,
         out,
     );
+    // During a migration ZooKeeper offers the commands, for both controllers.
+    if config.migration.is_some() {
+        return;
+    }
     for command in config.admin.iter().filter(|command| command.is_for_controller()) {
         let action = Action::Command(Node::Controller, command.clone());
         let order = Offer::new(action).step(Node::Controller, Input::Commanded(command.clone()));

@@ -28,9 +28,11 @@ pub(super) fn ordered(config: &Config, node: Node, command: &Command) -> Offer<K
         (Node::Controller, Control::Quorum) => config.roster().controllers().fold(offer, |offer, (_, id)| {
             offer.step(Node::Voter(id), Input::Commanded(command.clone()))
         }),
-        (Node::Controller, Control::ZooKeeper { .. }) => config.broker_ids().fold(offer, |offer, id| {
-            offer.step(Node::Broker(id), Input::Commanded(command.clone()))
-        }),
+        (Node::Controller, Control::ZooKeeper { .. }) => {
+            let kraft = config.migration.as_ref().map(|_| Node::Controller);
+            let nodes = config.broker_ids().map(Node::Broker).chain(kraft);
+            nodes.fold(offer, |offer, node| offer.step(node, Input::Commanded(command.clone())))
+        }
         (node, _) => offer.step(node, Input::Commanded(command.clone())),
     }
 }
@@ -40,6 +42,9 @@ fn keepers(config: &Config) -> SmallVec<[Slot; 1]> {
     match config.control {
         Control::Kraft => [Slot::Controller].into_iter().collect(),
         Control::ZooKeeper { .. } if config.ensemble.is_some() => config.servers().map(Slot::ZkServer).collect(),
+        Control::ZooKeeper { .. } if config.migration.is_some() => {
+            [Slot::ZooKeeper, Slot::Controller].into_iter().collect()
+        }
         Control::ZooKeeper { .. } => [Slot::ZooKeeper].into_iter().collect(),
         Control::Quorum => config
             .roster()
@@ -84,7 +89,7 @@ pub(super) fn cost(timer: Timer) -> Option<Fault> {
         Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::LookAgain(_) => None,
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => None,
         Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => None,
-        Timer::Coordinator(..) | Timer::Lookup(_) | Timer::Respond(_) => None,
+        Timer::Coordinator(..) | Timer::Lookup(_) | Timer::Respond(_) | Timer::Migration(_) => None,
         Timer::Tier(_, TierTimer::Age) => Some(Fault::Expiry),
         Timer::Tier(_, TierTimer::Fail(_)) => Some(Fault::Store),
         Timer::Tier(..) | Timer::Continue(..) => None,

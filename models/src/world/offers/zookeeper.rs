@@ -6,6 +6,7 @@ use super::parts::{Offers, environment, fire, fire_sessions, firing, ordered};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::control::zookeeper::ensemble;
+use crate::message::Command;
 use crate::message::zk_control::{MetadataReason, UpdateMetadata};
 use crate::message::zookeeper::ZkResponse;
 use crate::state::Slot;
@@ -26,7 +27,10 @@ pub(super) fn of_tree(config: &Config, tree: &ZooKeeper, out: &mut Offers<'_>) {
             add(Event::StartServer(tree.servers_down - 1), None);
         }
     }
-    let orders = config.admin.iter().filter(|command| command.is_for_controller());
+    let orders = config
+        .admin
+        .iter()
+        .filter(|command| command.is_for_controller() && !matches!(command, Command::Migration(_)));
     out.extend(orders.map(|command| ordered(config, Node::Controller, command).spending(Fault::Admin)));
 }
 
@@ -183,8 +187,10 @@ pub(super) fn answered(config: &Config, offer: Offer<Kafka>, id: BrokerId, answe
     let me = Node::Broker(id);
     match answer {
         ZkResponse::Connected(_) => {
-            let offer = config.broker_ids().fold(offer, |offer, from| {
-                offer.op(Slot::Queue(Node::Broker(from), me, Lane::Channel), Op::Listen)
+            let kraft = config.migration.as_ref().map(|_| Node::Controller);
+            let controllers = config.broker_ids().map(Node::Broker).chain(kraft);
+            let offer = controllers.fold(offer, |offer, from| {
+                offer.op(Slot::Queue(from, me, Lane::Channel), Op::Listen)
             });
             let offer = offer.step(me, Input::Local(Local::Session));
             config.hosted(id).fold(offer, |offer, partition| {

@@ -65,10 +65,10 @@ macro_rules! of_ensemble {
     };
 }
 
-/// Messages that only exist with a KRaft quorum.
+/// Messages that only exist with a KRaft quorum, or during the migration to one.
 macro_rules! of_quorum {
     () => {
-        Msg::Raft(_) | Msg::Forwarded(_) | Msg::NotController(_) | Msg::NewController
+        Msg::Raft(_) | Msg::Forwarded(_) | Msg::NotController(_) | Msg::NewController | Msg::Migration(_)
     };
 }
 

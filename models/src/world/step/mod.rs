@@ -3,6 +3,7 @@
 mod ensemble;
 mod groups;
 mod hosting;
+mod migration;
 mod raft_host;
 mod senders;
 mod tiered;
@@ -32,6 +33,9 @@ use unhandled::{Nothing, unexpected};
 /// Runs the handler of this input, or lists the slots that it reads and writes.
 pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage<'_>) {
     if !config.tiers.is_empty() && tiered::step(config, node, input, stage) {
+        return;
+    }
+    if config.migration.is_some() && migration::step(node, input, stage) {
         return;
     }
     if !config.senders.is_empty() && senders::step(config, node, input, stage) {
@@ -382,7 +386,8 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         | Timer::Lookup(_)
         | Timer::Batch(..)
         | Timer::Tier(..)
-        | Timer::Respond(_) => {
+        | Timer::Respond(_)
+        | Timer::Migration(_) => {
             unexpected(Node::Broker(me), &timer);
         }
         // These timers trigger the end of the process, which is a local input.
