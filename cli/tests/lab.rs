@@ -224,3 +224,19 @@ fn a_lab_of_your_own_is_played_and_checked() {
     let wrong = folder.line("lab show my-lab");
     assert!(wrong.stderr.contains("nmber"), "{}", wrong.stderr);
 }
+
+#[test]
+fn a_follower_of_0_11_halts_or_diverges_if_a_power_loss_has_emptied_the_log_of_its_leader() {
+    for (seed, violation) in [
+        (416_300_200, "VIOLATED isr-recovers"),
+        (416_300_041, "VIOLATED isr-complete"),
+    ] {
+        let run = |preset| Folder::new().line(&format!("run 15-power-loss --seed {seed} --preset {preset}"));
+        let old = run("zk-0.11").stdout;
+        assert!(
+            old.contains("broker 2 keeps what is below offset 0") && old.contains(violation),
+            "{old}"
+        );
+        assert_eq!(run("zk-2.5").code, 0);
+    }
+}
