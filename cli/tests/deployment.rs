@@ -568,3 +568,16 @@ fn a_prune_of_all_volumes_takes_only_those_of_removed_containers() {
     let parts = ["Deleted Volumes: two $", "local one local keeper"];
     check(&run(&folder(), "--from shop", commands), 0, &parts);
 }
+
+#[test]
+fn a_prune_with_a_filter_is_refused_and_removes_nothing() {
+    for prune in [
+        "container prune -f --filter until=24h",
+        "system prune --filter=label=a",
+        "volume prune -a --filter=label=a",
+    ] {
+        let commands = format!("docker stop second\ndocker {prune}\ndocker start second\ndocker volume ls -q\n");
+        let parts = ["is not modelled", "docker start second second", "one two keeper"];
+        check(&run(&folder(), "--from shop", &commands), 1, &parts);
+    }
+}

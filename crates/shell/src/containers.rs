@@ -115,9 +115,9 @@ impl Script<'_> {
         let result = match call.verb {
             "ps" | "ls" | "inspect" if is_tracked => self.list_containers(Words::new(program, args.iter().copied())),
             "rm" => self.remove_containers(&call),
-            "volume" => self.volume_command(&call.names, call.has('a', "--all")),
-            "prune" => self.prune_containers(),
-            "system" if call.names == ["prune"] => self.prune_containers(),
+            "volume" => self.docker_volume(&call),
+            "prune" => self.prune_containers(&call),
+            "system" if call.names.first() == Some(&"prune") => self.prune_containers(&call),
             "port" if is_tracked && !call.is_compose => self.print_ports(&call),
             "scale" if call.is_compose => self.scale_services(&call.names),
             "down" if call.is_compose && (is_tracked || !call.flags.is_empty()) => self.compose_down(&call),
@@ -359,8 +359,19 @@ impl Script<'_> {
         Ok(call.output())
     }
 
+    /// `docker volume ls -q`, `docker volume prune -af`
+    fn docker_volume(&mut self, call: &Call<'_>) -> Result<ToolOutput, String> {
+        call.allow("afq", &["--all", "--force", "--quiet"])?;
+        match call.names[..] {
+            ["ls" | "list"] if call.has('q', "--quiet") => Ok(self.volume_names()),
+            _ => self.volume_command(&call.names, call.has('a', "--all")),
+        }
+    }
+
     /// `docker container prune`, `docker system prune`: removes the containers that have exited.
-    fn prune_containers(&mut self) -> Result<ToolOutput, String> {
+    fn prune_containers(&mut self, call: &Call<'_>) -> Result<ToolOutput, String> {
+        // A filter selects by labels or by age, and a simulated container has neither.
+        call.allow("af", &["--all", "--force", "--volumes"])?;
         let exited = self
             .containers()?
             .into_iter()

@@ -50,6 +50,11 @@ impl Script<'_> {
         }
     }
 
+    /// `docker volume ls -q`
+    pub(super) fn volume_names(&self) -> ToolOutput {
+        ToolOutput::success(self.volumes().into_iter().map(|volume| volume.name).collect())
+    }
+
     /// Returns the volumes that exist now.
     fn volumes(&self) -> Vec<Volume> {
         let rows = self.shell.nodes.containers().into_iter();
