@@ -1,6 +1,7 @@
 //! The cluster on which commands run: a scenario, or some brokers without topics.
 
 use scenarios::bugs::releases::plane;
+use sim_advisor::import::beside_notes::need_zookeeper;
 use sim_args::Run;
 use sim_args::parse::Brokers;
 use sim_formats::scenario::schema::{Control, Scenario};
@@ -24,30 +25,14 @@ pub fn of_notes(call: &mut Call<'_>, args: &Run, text: &str, notes: &Notes) -> R
         return Ok(declared);
     }
     let brokers = args.brokers.clone().or_else(|| verify::brokers(call, args, notes));
-    let is_inferred = call.settings.preset().is_none() && need_zookeeper(notes);
+    let scripts = notes.commands.iter().map(|command| command.script());
+    let is_inferred = call.settings.preset().is_none() && need_zookeeper(scripts);
     if is_inferred {
         call.out.hint(format_args!(
             "the commands use ZooKeeper, so the cluster is {LAST_WITH_ZOOKEEPER}; --preset gives another one"
         ));
     }
     without_topics(call, brokers.as_ref(), is_inferred)
-}
-
-/// Returns true if the commands of notes mention ZooKeeper, and no tool that only KRaft has.
-fn need_zookeeper(notes: &Notes) -> bool {
-    let has_any = |words: &[&str]| {
-        let lines = notes.commands.iter().flat_map(|command| command.script().lines());
-        let mut commands = lines.filter(|line| !line.trim_start().starts_with('#'));
-        commands.any(|line| words.iter().any(|word| line.contains(word)))
-    };
-    has_any(&[
-        "--zookeeper",
-        "zookeeper-server-",
-        "zookeeper-shell",
-        "zkCli",
-        "zkServer",
-        " zookeeper",
-    ]) && !has_any(&["kafka-storage", "kafka-metadata-", "--bootstrap-controller"])
 }
 
 /// Returns the scenario with this name, or a cluster with these brokers.

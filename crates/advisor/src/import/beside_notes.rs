@@ -12,6 +12,7 @@ use sim_tools::command::Nodes;
 
 use super::inventory::ReadRelativeFile;
 use super::read::Form;
+use super::shell_words::{Token, tokenize};
 
 /// The files that `docker compose` reads without `-f`, in its order.
 const USUAL_NAMES: [&str; 4] = [
@@ -24,6 +25,73 @@ const USUAL_NAMES: [&str; 4] = [
 const DEPTH_MAX: usize = 3;
 /// Maximum entries of a folder that are looked at.
 const ENTRIES_MAX: usize = 500;
+
+/// Programs whose arguments are texts or files, and never a command.
+const TEXT_PROGRAMS: &str =
+    "echo printf grep egrep sed awk cat less head tail ls cd mkdir cp mv chmod vi vim nano which man";
+
+/// Programs that take the name of a container or of a service.
+const MANAGERS: &str = "docker docker-compose podman podman-compose nerdctl kubectl oc systemctl service brew";
+
+/// Returns true if scripts run a tool or a container of ZooKeeper, and no tool that only KRaft has.
+pub fn need_zookeeper<'s>(scripts: impl IntoIterator<Item = &'s str>) -> bool {
+    let mut commands = Vec::new();
+    for script in scripts {
+        for line in script.replace("\\\n", " ").lines() {
+            add_commands(line, &mut commands);
+        }
+    }
+    let has_any = |prefixes: &[&str]| {
+        let mut words = commands.iter().flatten();
+        words.any(|word| prefixes.iter().any(|prefix| word.starts_with(prefix)))
+    };
+    let names_server = |words: &Vec<String>| {
+        let mut arguments = words
+            .iter()
+            .skip_while(|word| !MANAGERS.split(' ').any(|manager| manager == *word));
+        arguments.any(|word| word.starts_with("zookeeper"))
+    };
+    let has_tool = has_any(&[
+        "--zookeeper",
+        "zookeeper-server-",
+        "zookeeper-shell",
+        "zkCli",
+        "zkServer",
+    ]);
+    (has_tool || commands.iter().any(names_server))
+        && !has_any(&["kafka-storage", "kafka-metadata-", "--bootstrap-controller"])
+}
+
+/// Adds the words of each command of a line, without their folders. Leaves out texts, and the names of topics and groups.
+fn add_commands(line: &str, commands: &mut Vec<Vec<String>>) {
+    // A substitution runs its command even as an argument of `echo`.
+    let substitutions = line.split("$(").skip(1).filter_map(|rest| rest.split(')').next());
+    for text in [line].into_iter().chain(substitutions) {
+        // The quote of `bash -c "...` may end on a later line.
+        let tokens = tokenize(text)
+            .or_else(|_| tokenize(&text.replace(['"', '\''], "")))
+            .unwrap_or_default();
+        for command in tokens.split(|token| *token == Token::Operator) {
+            let mut words = Vec::new();
+            let mut previous = "";
+            for token in command {
+                let Token::Word(word) = token else { continue };
+                match previous {
+                    "--topic" | "--group" | "--entity-name" => {}
+                    "-c" | "-lc" => add_commands(&word.replace("$(", "; "), commands),
+                    _ if TEXT_PROGRAMS.split(' ').any(|program| program == word) => break,
+                    _ => words.extend(
+                        word.split(' ')
+                            .filter_map(|part| part.rsplit(['/', '\\']).next())
+                            .map(str::to_owned),
+                    ),
+                }
+                previous = word;
+            }
+            commands.push(words);
+        }
+    }
+}
 
 /// Returns the code blocks of a Markdown text that are compose files, also inside a here-document.
 pub fn compose_blocks(markdown: &str) -> Vec<String> {

@@ -181,3 +181,34 @@ spec: {kafka: {rack: {topologyKey: topology.kubernetes.io/zone}}}
         "0=east 1=west"
     );
 }
+
+#[test]
+fn only_a_tool_or_a_container_of_zookeeper_selects_it() {
+    for (script, is_needed) in [
+        ("echo about zookeeper", false),
+        (
+            "echo 'no --zookeeper any more' | kafka-console-producer --topic zookeeper",
+            false,
+        ),
+        ("docker ps | grep zookeeper", false),
+        (
+            "docker exec kafka1 kafka-topics --create --topic zookeeper-events",
+            false,
+        ),
+        ("kafka-topics --list # formerly with --zookeeper", false),
+        ("docker exec kafka1 bash -c 'echo zookeeper'", false),
+        (
+            "docker exec kafka1 bash -c 'kafka-topics --zookeeper zk:2181 --list'",
+            true,
+        ),
+        ("sudo docker compose stop \\\n zookeeper-1", true),
+        ("echo ls / | bin/zookeeper-shell.sh localhost:2181", true),
+        ("echo $(zkCli.sh ls /)", true),
+        (
+            "echo kafka-storage comes later; kafka-topics --zookeeper=zk:2181 --list",
+            true,
+        ),
+    ] {
+        assert_eq!(super::beside_notes::need_zookeeper([script]), is_needed, "{script}");
+    }
+}
