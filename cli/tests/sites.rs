@@ -311,3 +311,36 @@ fn a_second_quorum_is_refused_as_not_modelled() {
         "{output}"
     );
 }
+
+#[test]
+fn an_audit_suggests_only_the_flags_that_are_missing() {
+    let folder = folder();
+    let hint = |flags: &str| {
+        let ran = folder.line(&format!("audit table.txt --max-faults 1 --faults kill {flags}"));
+        let line = ran.stdout.lines().find(|line| line.starts_with("unknown")).unwrap();
+        ["--racks", "--voters"].map(|flag| line.contains(flag))
+    };
+    assert_eq!(hint(""), [true, true]);
+    assert_eq!(hint("--racks 1=a,2=b,3=c,4=d"), [false, true]);
+    assert_eq!(hint("--racks 1=a,2=b --voters 101=a,102=b,103=c"), [true, false]);
+}
+
+#[test]
+fn a_cluster_without_topics_gets_no_verdict() {
+    let folder = Folder::new();
+    folder.write(
+        "empty.ron",
+        r#"(name: "empty", control: Kraft(controllers: [101]), brokers: [1, 2, 3])"#,
+    );
+    for verb in ["restart", "recover"] {
+        let ran = folder.line(&format!("plan {verb} empty.ron"));
+        assert!(ran.code == 4 && ran.stderr.contains("has no topic"), "{}", ran.stderr);
+    }
+    let ran = folder.line("audit empty.ron");
+    assert_eq!(ran.code, 3);
+    assert!(
+        ran.stdout.starts_with("No verdict: the input has no partition"),
+        "{}",
+        ran.stdout
+    );
+}

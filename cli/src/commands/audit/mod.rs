@@ -57,6 +57,8 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         &audited,
         if interrupt::is_requested() {
             Exit::Interrupted
+        } else if audited.single.names.is_empty() {
+            Exit::Inconclusive
         } else {
             Exit::Expected
         },

@@ -36,6 +36,9 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
     for sentence in single.sentences().into_iter().chain(single.stall_sentence()) {
         out.line(sentence);
     }
+    if single.names.is_empty() {
+        return;
+    }
     let (topics, partitions) = (layout.topics.len() as u64, single.names.len() as u64);
     writeln!(
         out,
@@ -52,7 +55,7 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         layout.base.preset
     );
     if single.assumption().is_some() {
-        out.line("unknown   `--racks 1=a,2=b` gives the racks of brokers, and `--voters 101=a,102=b,103=c` the voters with theirs");
+        print_missing_flags(out, audited);
     }
     let silent = topics_without_min_isr(layout, args);
     if !silent.is_empty() {
@@ -74,6 +77,25 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         let layout = quoted(&args.layout);
         writeln!(out, "\n  get leaders back  sim plan recover {layout}");
     }
+}
+
+/// Names the flags for those racks and voters that the input lacks.
+fn print_missing_flags(out: &mut Output, audited: &AuditReport<'_>) {
+    let control = &audited.single.control;
+    let mut flags = Vec::new();
+    if audited.layout.racks.is_empty() {
+        flags.push("`--racks 1=a,2=b` gives the racks of brokers".to_owned());
+    } else if let Some(id) = control.unplaced_brokers.first() {
+        flags.push(format!("`{id}=RACK` in `--racks` gives the rack of broker {id}"));
+    }
+    if control
+        .voters
+        .as_ref()
+        .is_none_or(|voters| !voters.unplaced().is_empty())
+    {
+        flags.push("`--voters 101=a,102=b,103=c` gives the voters with their racks".to_owned());
+    }
+    writeln!(out, "unknown   {}", flags.join(", and "));
 }
 
 /// Prints the faults that were tried, and those that were not.

@@ -34,6 +34,10 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallEr
         None | Some((_, Some(File::Scenario))) => {
             let base = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
             let built = build(&base, Some(TimeModel::Free)).map_err(|problem| input::with_position(*problem, given))?;
+            if base.topics.is_empty() {
+                let refusal = CallError::io(format!("{given} has no topic, and the partitions decide a plan"));
+                return Err(refusal.help("add the topics, or give the output of `kafka-topics.sh --describe`"));
+            }
             let world = built.initial();
             let view = View::new(&built, &world, Seen::ByController);
             let leader = quorum(&world, "", |_| String::new()).map(|quorum| quorum.leader.0.unsigned_abs());

@@ -56,6 +56,9 @@ impl SingleFailures {
 
     /// Says what the input lacks, if the summary calls a broker or rack safe that may not be.
     pub fn assumption(&self) -> Option<String> {
+        if self.names.is_empty() {
+            return None;
+        }
         let [has_safe_broker, has_safe_rack] = self.classes().map(|class| self.harmful(class).len() < class.count);
         let Some(voters) = &self.control.voters else {
             let text = "This assumes that a majority of the voters survives: the input does not show where they run.";
@@ -104,7 +107,9 @@ impl SingleFailures {
         let of_racks = self.class_sentences(racks);
         let of_brokers_is_safe = of_brokers.is_empty();
         let mut sentences = match (of_brokers.is_empty(), of_racks.is_empty()) {
-            _ if self.names.is_empty() => Vec::new(),
+            _ if self.names.is_empty() => {
+                vec!["No verdict: the input has no partition on which to try a fault.".to_owned()]
+            }
             (true, _) if self.racks.is_empty() => vec![self.all_may_fail("broker")],
             (true, true) => vec![self.all_may_fail("broker or rack")],
             (true, false) if rack_has_majority => [of_racks, vec![self.all_may_fail("broker")]].concat(),
