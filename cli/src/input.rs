@@ -51,7 +51,7 @@ pub fn scenario(
     }
     let scenario = apply_overrides(scenario, given, settings, change, out)?;
     if scenario == loaded.scenario {
-        out.problems(&loaded.warnings);
+        out.new_problems(&loaded.warnings);
     }
     Ok(scenario)
 }
@@ -86,7 +86,7 @@ pub fn apply_overrides(
                 .collect(),
         ));
     }
-    out.problems(&problems);
+    out.new_problems(&problems);
     Ok(scenario)
 }
 
@@ -250,10 +250,5 @@ pub fn text(given: &str, kind: Kind, bytes_max: u64) -> Result<String, CallError
 
 /// Returns the built-in scenario with this name, unless a file has the name.
 pub fn built_in(given: &str) -> Option<&'static Builtin> {
-    builtin::find(in_catalogue(given)).filter(|_| !Path::new(given).is_file())
-}
-
-/// Returns the name of a finding in the catalogue of bugs. One of them has an older name there, which stored commands use.
-pub fn in_catalogue(finding: &str) -> &str {
-    if finding == "min-isr" { "cleared-elr" } else { finding }
+    builtin::find(given).filter(|_| !Path::new(given).is_file())
 }

@@ -94,7 +94,24 @@ fn each_command_takes_the_name_of_a_finding() {
         let [finding, older] = ["min-isr", "cleared-elr"].map(|name| folder.line(&line.replace("NAME", name)));
         assert!(!finding.stdout.is_empty(), "sim {line}\n{}", finding.stderr);
         assert_eq!(finding.stdout.lines().next(), older.stdout.lines().next());
+        assert!(!finding.stdout.contains("cleared-elr"), "{}", finding.stdout);
     }
     let refused = folder.line("explore raised-min-isr").stderr;
     assert!(refused.contains("docs/findings/raised-min-isr.md"), "{refused}");
+}
+
+#[test]
+fn the_list_of_presets_has_the_releases_of_each() {
+    let list = Folder::new().line("list presets").stdout;
+    let list = list.split_whitespace().collect::<Vec<_>>().join(" ");
+    for row in [
+        "zk-0.10 0.8.2 to 0.10 ",
+        "zk-0.11 0.11 to 1.0 ",
+        "zk-3.9 3.0 to 3.9 ",
+        "kraft-3.3 2.8 to 3.4 ",
+        "kraft-4.1 4.1 K",
+        "hw-truncation - ",
+    ] {
+        assert!(list.contains(row), "{row} in {list}");
+    }
 }

@@ -197,6 +197,13 @@ fn a_sweep_shows_that_half_of_a_fix_breaks_what_the_whole_one_cures() {
 }
 
 #[test]
+fn a_sweep_prints_each_warning_once() {
+    let line = "sweep kept-elr.ron --events 1 --set min.insync.replicas=9 --change consumer_epoch=off";
+    let stderr = folder_with("kept-elr.ron").line(line).stderr;
+    assert_eq!(stderr.matches("(9) is larger").count(), 1, "{stderr}");
+}
+
+#[test]
 fn a_sweep_says_nothing_about_a_switch_that_no_run_reads() {
     let folder = folder_with("kept-elr.ron");
     let line = "sweep kept-elr.ron --events 500 --change";

@@ -133,8 +133,19 @@ pub(crate) struct BugFolder {
 /// All embedded folders, ordered by name. The build script lists them.
 pub(crate) const FOLDERS: &[BugFolder] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 
+/// The earlier and the current name of each bug that was renamed. Stored commands and traces have the earlier one.
+pub const RENAMED: [(&str, &str); 1] = [("cleared-elr", "min-isr")];
+
+/// Returns the current name for the earlier name or folder of a bug, and any other name unchanged.
+pub fn current_name(name: &str) -> &str {
+    let bug = name.strip_prefix("bugs/").unwrap_or(name);
+    let renamed = RENAMED.iter().find(|(earlier, _)| *earlier == bug);
+    renamed.map_or(name, |(_, current)| current)
+}
+
 /// Returns the scenario with this name or folder. Includes those of the catalogue of bugs.
 pub fn find(name: &str) -> Option<&'static Builtin> {
+    let name = current_name(name);
     ALL.iter()
         .chain(FOLDERS.iter().filter_map(|folder| folder.scenario.as_ref()))
         .find(|builtin| builtin.folder == name || builtin.name() == name)

@@ -23,7 +23,7 @@ const TRACES: [(&str, &str); 14] = [
     ("unfinished-removal", "real/findings/unfinished-removal.trace.ron"),
     ("unchecked-minimum", "docs/findings/unchecked-minimum.trace.ron"),
     ("kafka-13407", "docs/findings/kafka-13407.trace.ron"),
-    ("min-isr", "scenarios/bugs/cleared-elr/regression.trace.ron"),
+    ("min-isr", "scenarios/bugs/min-isr/regression.trace.ron"),
     ("raised-min-isr", "real/findings/raised-min-isr.trace.ron"),
     ("late-directory", "docs/findings/late-directory.trace.ron"),
     ("removed-leader", "docs/findings/removed-leader.trace.ron"),
@@ -82,10 +82,9 @@ fn no_signature_fits_the_trace_of_another_bug() {
     let mut misnamed = Vec::new();
     for bug in Catalogue::embedded().unwrap().bugs {
         let known = identify(&case_of(bug.regression.as_ref().unwrap()));
-        let is_own = |name: &str| name == bug.name || (name, bug.name.as_str()) == ("min-isr", "cleared-elr");
         misnamed.extend(
             known
-                .filter(|known| !is_own(&known.name))
+                .filter(|known| known.name != bug.name)
                 .map(|known| (bug.name.clone(), &known.name)),
         );
     }

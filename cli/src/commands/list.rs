@@ -4,7 +4,7 @@ use checker::explore::SAMPLERS;
 use checker::{properties, witness};
 use models::consensus::{raft, zab};
 use models::rules::coordination;
-use models::rules::{Features, PRESETS};
+use models::rules::{Features, PRESETS, Preset};
 use models::terms::faults::Fault;
 use scenarios::builtin::{self, Builtin};
 use serde::Serialize;
@@ -91,7 +91,7 @@ pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
         None => print(call, word, items, Form::Rows),
         Some(name) => {
             let name = if what == ListKind::Bugs {
-                input::in_catalogue(name)
+                builtin::current_name(name)
             } else {
                 name.as_str()
             };
@@ -160,13 +160,7 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
                 .map(|recording| Item::new(recording.name, recording.about()))
                 .collect(),
         ),
-        ListKind::Presets => (
-            "presets",
-            PRESETS
-                .iter()
-                .map(|preset| Item::new(preset.name, preset.about))
-                .collect(),
-        ),
+        ListKind::Presets => ("presets", PRESETS.iter().map(preset_item).collect()),
         ListKind::Switches => ("switches", switches(call)),
         ListKind::Properties => ("properties", property_items(call.settings.lang())),
         ListKind::Witnesses => (
@@ -216,9 +210,18 @@ fn items(call: &Call<'_>, what: ListKind) -> Result<(&'static str, Vec<Item>), C
 /// Lists the bugs of the catalogue.
 fn bugs() -> Result<Vec<Item>, CallError> {
     let catalogue = mutants::catalogue(None)?;
-    let rows = catalogue.bugs.iter().map(|bug| {
-        Item::new(&bug.name, &bug.card.title)
-            .with("entry", bug.card.entry.to_string())
+    let current = catalogue
+        .bugs
+        .iter()
+        .map(|bug| (Item::new(&bug.name, &bug.card.title), bug));
+    let earlier = builtin::RENAMED.iter().filter_map(|(earlier, name)| {
+        Some((
+            Item::new(*earlier, format!("The earlier name of {name}")),
+            catalogue.find(name)?,
+        ))
+    });
+    let rows = current.chain(earlier).map(|(item, bug)| {
+        item.with("entry", bug.card.entry.to_string())
             .with("layer", bug.card.layer.name())
             .with("kind", bug.card.kind.name())
             .with("property", &bug.card.property)
@@ -356,6 +359,11 @@ fn property(name: &str) -> Option<Item> {
     )
 }
 
+fn preset_item(preset: &Preset) -> Item {
+    let releases = sim_formats::preset::releases_of(preset.name);
+    Item::new(preset.name, preset.about).with("releases", releases.unwrap_or_else(|| "-".to_owned()))
+}
+
 fn preset(name: &str) -> Option<Item> {
     let preset = models::rules::preset(name)?;
     let words = preset
@@ -364,5 +372,5 @@ fn preset(name: &str) -> Option<Item> {
         .into_iter()
         .map(|(switch, value)| format!("{switch} = {value}"));
     let words: Vec<String> = words.collect();
-    Some(Item::new(preset.name, preset.about).with("switches", words.join("\n")))
+    Some(preset_item(preset).with("switches", words.join("\n")))
 }

@@ -95,6 +95,8 @@ pub struct Output {
     pub gaps: BTreeSet<Gap>,
     /// The answer so far, while its first line is still open.
     held: Option<String>,
+    /// The messages that [`Self::new_problems`] has printed.
+    reported: BTreeSet<String>,
     closed: Closed,
 }
 
@@ -126,6 +128,7 @@ impl Output {
             verbosity,
             gaps: BTreeSet::new(),
             held: None,
+            reported: BTreeSet::new(),
             closed: Closed::No,
         }
     }
@@ -308,6 +311,15 @@ impl Output {
                 }
             }
         }
+    }
+
+    /// Prints those problems that no earlier call has printed, because a command may validate several variants of one scenario.
+    pub fn new_problems(&mut self, problems: &[Diagnostic]) {
+        let mut new = problems.to_vec();
+        new.retain(|problem| !self.reported.contains(&problem.message.to_string()));
+        self.reported
+            .extend(new.iter().map(|problem| problem.message.to_string()));
+        self.problems(&new);
     }
 }
 

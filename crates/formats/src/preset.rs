@@ -31,7 +31,7 @@ fn control_plane(mode: Mode) -> ControlPlane {
 pub fn preset_of(control_plane: ControlPlane, line: (u32, u32)) -> Option<&'static str> {
     Some(match (control_plane, line) {
         (ControlPlane::ZooKeeper, (0, 0..=10)) => "zk-0.10",
-        (ControlPlane::ZooKeeper, (0, _)) => "zk-0.11",
+        (ControlPlane::ZooKeeper, (0, _) | (1, 0)) => "zk-0.11",
         (ControlPlane::ZooKeeper, (1, _)) => "zk-1.1",
         (ControlPlane::ZooKeeper, (2, 0)) => "zk-2.0",
         (ControlPlane::ZooKeeper, (2, 1)) => "zk-2.1",
@@ -108,6 +108,25 @@ pub fn of_release(name: &str, wanted: Option<ControlPlane>) -> Result<Option<&'s
         ControlPlane::Kraft => Err(format!(
             "Kafka {major}.{minor} has no KRaft: 2.8 is the first release with it"
         )),
+    }
+}
+
+/// Returns the releases for which [`of_release`] selects a preset, such as `2.6 to 2.8`. A preset with the rules of a KIP has none.
+pub fn releases_of(preset: &str) -> Option<String> {
+    let (plane, _) = preset.split_once('-')?;
+    let newest = KafkaRelease::version_of_preset(models::rules::NEWEST)?;
+    // Before 0.9, the third number counted the feature releases.
+    let mut releases: Vec<String> = (0..=2).map(|patch| format!("0.8.{patch}")).collect();
+    for major in 0..=newest.0 {
+        let (first, last) = MINORS.get(major as usize).copied().unwrap_or((0, newest.1));
+        let minors = (first..=last).filter(|minor| (major, *minor) != (0, 8));
+        releases.extend(minors.map(|minor| format!("{major}.{minor}")));
+    }
+    releases.retain(|release| of_release(&format!("{plane}-{release}"), None) == Ok(Some(preset)));
+    match &releases[..] {
+        [] => None,
+        [only] => Some(only.clone()),
+        [first, .., last] => Some(format!("{first} to {last}")),
     }
 }
 

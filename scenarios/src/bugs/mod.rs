@@ -151,7 +151,8 @@ impl Catalogue {
 
     /// Returns the entry with this name.
     pub fn find(&self, name: &str) -> Option<&Bug> {
-        self.bugs.iter().find(|bug| bug.name == name)
+        let named = |name: &str| self.bugs.iter().find(|bug| bug.name == name);
+        named(name).or_else(|| named(crate::builtin::current_name(name)))
     }
 }
 

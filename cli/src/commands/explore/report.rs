@@ -22,10 +22,10 @@ use super::{TOUR, groups, seeds};
 use crate::exit::Exit;
 use crate::output::Output;
 use crate::output::{Tone, Verbosity, counted, grouped};
+use crate::overrides;
 use crate::report::{Report, each, sparse};
 use crate::settings::Settings;
 use crate::settings::Timing;
-use crate::{input, overrides};
 
 /// The results for all sets of rules.
 pub struct ExploreReport<'r> {
@@ -458,8 +458,7 @@ fn suggest_exhaustive_search(args: &Explore, rows: &[Row]) -> Option<(&'static s
     let is_missed = rows
         .iter()
         .any(|row| row.exit == Exit::Inconclusive && !row.checks_nothing && !is_complete(row));
-    let is_open =
-        is_missed && Catalogue::embedded().is_ok_and(|catalogue| catalogue.find(input::in_catalogue(name)).is_some());
+    let is_open = is_missed && Catalogue::embedded().is_ok_and(|catalogue| catalogue.find(name).is_some());
     is_open.then(|| ("exhaustive", format!("sim check {} --small", quoted(name))))
 }
 

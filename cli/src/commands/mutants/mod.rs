@@ -205,13 +205,7 @@ pub fn select_bugs<'c>(
     let known: Vec<&str> = catalogue.bugs.iter().map(|bug| bug.name.as_str()).collect();
     let names: Vec<&str> = names
         .iter()
-        .map(|name| {
-            if known.contains(&name.as_str()) {
-                name.as_str()
-            } else {
-                input::in_catalogue(name)
-            }
-        })
+        .map(|name| catalogue.find(name).map_or(name, |bug| &bug.name).as_str())
         .collect();
     for name in &names {
         input::known("bug", "bugs", name, &known)?;
@@ -228,11 +222,9 @@ pub fn select_bugs<'c>(
 
 /// Returns the layer with this name.
 pub fn layer(word: &str) -> Result<Layer, CallError> {
-    let found = Layer::ALL
-        .into_iter()
-        .find(|layer| layer.name().eq_ignore_ascii_case(word));
+    let found = Layer::all().find(|layer| layer.name().eq_ignore_ascii_case(word));
     found.ok_or_else(|| {
-        let names: Vec<&str> = Layer::ALL.iter().map(|layer| layer.name()).collect();
+        let names: Vec<&str> = Layer::all().map(|layer| layer.name()).collect();
         CallError::usage(format!("there is no layer `{word}`")).help(format!("layers: {}", names.join(", ")))
     })
 }
