@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::broker::Stage;
 use models::message::Lane;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
+use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::Action;
@@ -43,6 +43,9 @@ impl CopyLossCause {
             // Only a response of the leader says where to truncate. With ZooKeeper, `LeaderAndIsr` comes from a broker, too.
             (Action::Deliver(Slot::Queue(Node::Broker(leader), _, Lane::Fetch(_))), Some(to)) => {
                 Self::Divergence { to, leader: *leader }
+            }
+            (Action::Fire(_, Timer::Continue(..)), Some(to)) => {
+                leader.map_or(Self::Otherwise, |leader| Self::Divergence { to, leader })
             }
             (_, Some(to)) => Self::OwnHighWatermark { to, leader },
             (_, None) => Self::Otherwise,

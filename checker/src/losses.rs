@@ -9,7 +9,7 @@ use models::broker::Stage;
 use models::decisions::partition_change::Choice;
 use models::fact::{Fact, Stored};
 use models::message::Acks;
-use models::replication::Role;
+use models::replication::{Role, read_remote, remote_store};
 use models::state::ledger::Ledger;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
@@ -48,6 +48,8 @@ pub enum Reason {
     },
     /// No disk lost the record: the protocol did.
     Protocol,
+    /// The leader of a tiered partition has passed the record with its log start, or cannot read it from the remote store.
+    RemoteLog,
 }
 
 /// The state of a missing record.
@@ -255,7 +257,10 @@ impl Acknowledged {
                 };
                 // A record that was lost before is not deleted on purpose.
                 let known = self.records.entry(*partition).or_default();
-                known.retain(|record, acked| acked.offset >= *below || !has(log, acked.offset, *record));
+                known.retain(|record, acked| {
+                    let is_remote = acked.offset < log.local_base() && acked.lost.is_none();
+                    acked.offset >= *below || !(is_remote || has(log, acked.offset, *record))
+                });
             }
             _ => {}
         }
@@ -273,11 +278,12 @@ impl Acknowledged {
             .map_or(Choice::Clean, |(_, choice)| *choice);
         let disks = &self.disks;
         for (record, acked) in self.records.get_mut(&partition).into_iter().flatten() {
-            if has(log, acked.offset, *record) {
+            if can_read(world, partition, log, acked.offset, *record) {
                 acked.lost = None;
             } else if acked.lost.is_none() {
                 let at = (partition, acked.offset, *record);
-                acked.lost = Some(reason(ledger, disks, at, acked.acks, (Some(leader), choice)));
+                let of_replicas = || reason(ledger, disks, at, acked.acks, (Some(leader), choice));
+                acked.lost = Some(remote_loss(log, acked).unwrap_or_else(of_replicas));
                 let holders = holders(world, partition, acked.offset, *record);
                 self.copies.note_holders(world, (partition, *record), &holders);
             }
@@ -301,16 +307,24 @@ impl Acknowledged {
                 .filter_map(|id| Some((*id, log(world, *id, *partition)?)));
             let logs: Vec<(BrokerId, &Log)> = logs.collect();
             let absent = |(record, acked): &(&RecordId, &Acked)| {
-                leader.is_none() || logs.iter().all(|(_, log)| !has(log, acked.offset, **record))
+                leader.is_none()
+                    || logs
+                        .iter()
+                        .all(|(_, log)| !can_read(world, *partition, log, acked.offset, **record))
             };
             let absent: Vec<(&RecordId, &Acked)> = records.iter().filter(absent).collect();
             if absent.is_empty() {
                 continue;
             }
-            let logs: Vec<(BrokerId, BTreeSet<RecordId>)> = logs.iter().map(|(id, log)| (*id, readable(log))).collect();
+            let logs: Vec<_> = logs.into_iter().map(|(id, log)| (id, log, readable(log))).collect();
             for (record, acked) in absent {
-                let holders = logs.iter().filter(|(_, records)| records.contains(record));
-                let holders: Brokers = holders.map(|(id, _)| *id).collect();
+                let is_remote = |log: &Log| {
+                    acked.offset < log.local_base() && can_read(world, *partition, log, acked.offset, *record)
+                };
+                let holders = logs
+                    .iter()
+                    .filter(|(_, log, local)| local.contains(record) || is_remote(log));
+                let holders: Brokers = holders.map(|(id, ..)| *id).collect();
                 let fate = match (holders.is_empty(), leader) {
                     (false, Some(_)) => continue,
                     (false, None) => Fate::Unreadable(holders),
@@ -319,7 +333,8 @@ impl Acknowledged {
                         let ledger = ledger(world.get(Slot::Ledger));
                         let choice = ledger.promises(*partition).unclean;
                         let found = || reason(ledger, &self.disks, at, acked.acks, (leader, choice));
-                        let (reason, promised) = acked.lost.clone().unwrap_or_else(found);
+                        let remote = || logs.iter().find_map(|(_, log, _)| remote_loss(log, acked));
+                        let (reason, promised) = acked.lost.clone().or_else(remote).unwrap_or_else(found);
                         Fate::Gone { reason, promised }
                     }
                 };
@@ -377,16 +392,39 @@ fn has(log: &Log, offset: Offset, record: RecordId) -> bool {
     log.at(offset).is_some_and(|(found, _)| found == record)
 }
 
+/// Like [`has`], but a tiered log has to find its older records in the remote store.
+fn can_read(world: &World<'_>, partition: Partition, log: &Log, offset: Offset, record: RecordId) -> bool {
+    let is_promised = || offset >= ledger(world.get(Slot::Ledger)).promises(partition).purged;
+    match remote_store(world, partition).filter(|_| is_promised()) {
+        Some(_) if offset < log.start() => false,
+        Some(store) if offset < log.local_base() => {
+            let batch = read_remote(log, &store.metadata, store, offset)
+                .ok()
+                .and_then(<[_]>::first);
+            batch.is_some_and(|batch| batch.offsets().any(|found| found == (offset, record)))
+        }
+        Some(_) | None => has(log, offset, record),
+    }
+}
+
+/// Returns the reason for a missing record that this log would have to read from the remote store.
+fn remote_loss(log: &Log, acked: &Acked) -> Option<(Reason, bool)> {
+    let is_remote = log.local_segments().is_some() && acked.offset < log.start().max(log.local_base());
+    is_remote.then_some((Reason::RemoteLog, acked.acks == Acks::All))
+}
+
 /// Returns the brokers that have this record at its offset.
 fn holders(world: &World<'_>, partition: Partition, offset: Offset, record: RecordId) -> Vec<BrokerId> {
     let hosts = world.config().placed(partition).hosts.iter().copied();
-    let is_holder = |id: &BrokerId| log(world, *id, partition).is_some_and(|log| has(log, offset, record));
+    let is_holder = |id: &BrokerId| {
+        log(world, *id, partition).is_some_and(|log| offset >= log.local_base() && has(log, offset, record))
+    };
     hosts.filter(is_holder).collect()
 }
 
 /// Returns the records of a log. A retry without idempotence can give a record another offset than the acknowledged one.
 fn readable(log: &Log) -> BTreeSet<RecordId> {
-    let records = log.records(log.start(), log.readable_end());
+    let records = log.records(log.start().max(log.local_base()), log.readable_end());
     records.map(|(_, record, _)| record).collect()
 }
 

@@ -111,6 +111,7 @@ pub fn promise(all: &[Gone]) -> Words {
         Reason::LeaderOnly => "프로듀서가 acks=1을 썼고, 팔로워가 복제하기 전에 리더가 바뀌었습니다",
         Reason::Unclean(_) => "언클린 선출이 있었습니다",
         Reason::Disks { .. } => "정전이나 디스크 교체로 믿을 수 있는 사본이 모두 사라졌습니다",
+        Reason::RemoteLog => "원격 저장소에만 있던 레코드를 리더가 더 이상 찾지 못합니다",
         Reason::Protocol => "디스크 장애 없이 브로커가 레코드를 지웠습니다",
     };
     say!(

@@ -1,5 +1,6 @@
 //! The labels of faults and commands on the time axis.
 
+use models::terms::tiered::StoreHealth;
 use serde::Serialize;
 use sim_cluster::timeline::{Process, Timeline};
 use sim_tools::command::Command;
@@ -68,7 +69,9 @@ impl Mark {
                 (Kind::Repair, say!("heal {one}–{other}", "{one}–{other} 잇기"))
             }
             ProcessCommand::Links(LinkChange::Heal, id) => (Kind::Repair, say!("heal {id}", "{id} 잇기")),
-            ProcessCommand::Between(LinkChange::Heal, ..) => (Kind::Repair, verbatim(command)),
+            ProcessCommand::Between(LinkChange::Heal, ..) | ProcessCommand::Store(StoreHealth::Up) => {
+                (Kind::Repair, verbatim(command))
+            }
             ProcessCommand::HealAll => (Kind::Repair, say!("heal all", "모두 잇기")),
             other => (Kind::Fault, verbatim(other)),
         };

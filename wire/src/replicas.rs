@@ -4,9 +4,11 @@ use std::borrow::Cow;
 use std::cell::RefMut;
 use std::rc::Rc;
 
+use models::World;
 use models::message::{Acks, Msg, Relayed};
+use models::replication::{read_remote, remote_store};
 use models::state::log::{Batch as LogBatch, Log};
-use models::terms::ids::{Offset, RecordId};
+use models::terms::ids::{Offset, Partition, RecordId};
 use sim_cluster::external::{BatchTransaction, ExternalRequest, ProducerStateManager};
 
 use crate::batch::Batch;
@@ -85,4 +87,20 @@ pub(crate) fn committed_batches(log: &Log, from: Offset) -> impl Iterator<Item =
     readable[first..]
         .iter()
         .take_while(|batch| batch.end() <= log.high_watermark())
+}
+
+/// Returns the batches of a fetch: those of one remote segment, or else the local ones. The replica's handler reports a failed lookup.
+pub(crate) fn fetched_batches<'w>(
+    world: &'w World<'_>,
+    partition: Partition,
+    log: &'w Log,
+    from: Offset,
+) -> impl Iterator<Item = &'w LogBatch> {
+    let is_remote = from < log.local_base();
+    let store = remote_store(world, partition).filter(|_| is_remote);
+    let remote = store.and_then(|store| read_remote(log, &store.metadata, store, from).ok());
+    remote
+        .into_iter()
+        .flatten()
+        .chain(committed_batches(log, from).take_while(move |_| !is_remote))
 }

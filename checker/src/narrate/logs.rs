@@ -65,7 +65,9 @@ impl LogsView {
         let with_batches = |partition| {
             let mut logs = PartitionLogs::without_batches(world, partition)?;
             for replica in &mut logs.replicas {
-                replica.batches = log(world, replica.broker, partition)?.batches().to_vec();
+                let log = log(world, replica.broker, partition)?;
+                let local = log.batches().iter().filter(|batch| batch.base >= log.local_base());
+                replica.batches = local.cloned().collect();
             }
             Some(logs)
         };
@@ -128,14 +130,12 @@ fn replica(world: &World<'_>, id: BrokerId, partition: Partition, state: &Partit
         (Mark::Leader | Mark::Follower, leader) => leader.and_then(|leader| behind(own, leader)),
     };
     let outside = !state.isr.contains(&id) && mark != Mark::Offline;
-    let note = if outside {
-        Some(joined(
-            [&["not in the ISR".to_string()], note.as_slice()].concat(),
-            ", ",
-        ))
-    } else {
-        note
-    };
+    let remote = (own.start() < own.local_base()).then(|| format!("on its disk from offset {}", own.local_base()));
+    let notes = [outside.then(|| "not in the ISR".to_owned()), note, remote];
+    let note = notes
+        .into_iter()
+        .flatten()
+        .reduce(|earlier, later| format!("{earlier}, {later}"));
     Some(ReplicaLog {
         broker: id,
         mark,

@@ -1,17 +1,39 @@
-//! A partition with remote storage, while unclean elections change its records.
+//! A tiered partition on two brokers, while unclean elections change its records.
+//!
+//! It runs the cluster's own handlers in a few coarse steps: one broker is down at a time, and the cluster settles after each step.
+//! `sim check` of a scenario with a tiered topic covers the other orders and faults.
 
 use std::fmt::{self, Display, Formatter};
 
+use models::config::{Config, UncleanElection};
+use models::message::{Acks, Command, InitialMetadata};
+use models::replication::{Reader, remote_store};
+use models::rules::{Features, Switch};
+use models::settle::{next_harmless, settled};
+use models::state::log::Log;
+use models::state::slots::Value;
+use models::terms::tiered::{RemoteStorage, TierSettings, TierTimer};
+use models::terms::{BrokerId, ClientId, Event, Fault, Node, Partition, RecordId, Timer, TopicIndex};
+use models::{Kafka, World};
+use sim_core::{Action as Step, Budget, Scratch, register};
 use sim_search::system::{Findings, Steps, System};
 
 use super::Guard;
+use crate::properties::tiered::tiered_readable::TieredReadable;
+use crate::properties::tiered::unclean_bounded::UncleanBounded;
+use crate::watch::Watch;
 
-/// Each record of the leader's log is on its disk or in the remote storage.
+/// Each record below the end of the leader's log is on its disk, or can be read from the remote storage.
 pub const READABLE: &str = "records-stay-readable";
+
 /// The leader has deleted a record from its disk.
 const DELETED: &str = "local-record-deleted";
 /// The remote storage has two records with the same offset.
 const FORKED: &str = "two-histories-stored";
+
+const PARTITION: Partition = Partition(0);
+/// A follower that cannot rebuild its state retries for ever, so a step ends after this many actions.
+const ACTIONS_MAX: usize = 200;
 
 /// A partition with two replicas and the remote storage.
 ///
@@ -20,10 +42,10 @@ const FORKED: &str = "two-histories-stored";
 /// use checker::spec::tiered::Tiered;
 /// use checker::{Search, Verdict};
 ///
-/// let today = Tiered::new(2);
-/// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Holds));
-/// let before = Tiered { copied_offset: Guard::Off, ..today };
-/// assert!(matches!(Search::breadth_first().run(&before).verdict, Verdict::Violated { .. }));
+/// let fixed = Tiered::new(2);
+/// assert!(matches!(Search::breadth_first().run(&fixed).verdict, Verdict::Holds));
+/// let today = Tiered { exact_truncation: Guard::Off, ..fixed };
+/// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Violated { .. }));
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tiered {
@@ -31,38 +53,30 @@ pub struct Tiered {
     pub records: u8,
     /// Maximum number of unclean elections.
     pub elections: u8,
-    /// The leader counts a remote record as copied only if its own log has the same one (KAFKA-15241).
+    /// The switch `remote_end_by_epoch` (KAFKA-15241).
     pub copied_offset: Guard,
+    /// The switch `remote_truncation_exact`, which no release of Kafka has.
+    pub exact_truncation: Guard,
 }
 
-/// The log of a replica: the leader epoch of each record. Records before `start` are not on its disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-struct Replica {
-    epochs: Vec<u8>,
-    start: usize,
-}
-
-/// The replicas and the remote storage.
+/// The slots of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
-    replicas: [Replica; 2],
-    leader: usize,
-    epoch: u8,
-    /// The offsets and leader epochs of the remote records, in order.
-    remote: Vec<(usize, u8)>,
+    values: Vec<Value>,
+    elections: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
     /// The leader appends a record.
     Write,
-    /// The follower truncates to the log of the leader, and copies the next record.
+    /// The follower starts, catches up with the leader, and fails again.
     Fetch,
     /// The other replica becomes the leader, with the records that it has.
     Elect,
-    /// The leader copies this record to the remote storage.
+    /// The leader closes the segment that ends with this record, and its copy task runs.
     Upload(usize),
-    /// The leader deletes this record from its disk.
+    /// The leader deletes the segment that begins with this record from its disk.
     Delete(usize),
 }
 
@@ -70,50 +84,126 @@ impl Display for Action {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Self::Write => f.write_str("the leader appends a record"),
-            Self::Fetch => f.write_str("the follower copies the next record"),
+            Self::Fetch => f.write_str("the follower starts, catches up, and fails again"),
             Self::Elect => f.write_str("an unclean election makes the other replica the leader"),
-            Self::Upload(offset) => write!(f, "the leader copies record {offset} to the remote storage"),
-            Self::Delete(offset) => write!(f, "the leader deletes record {offset} from its disk"),
+            Self::Upload(offset) => write!(
+                f,
+                "the leader closes its segment after record {offset}, and its copy task runs"
+            ),
+            Self::Delete(offset) => write!(f, "the leader deletes the segment with record {offset} from its disk"),
         }
     }
 }
 
 impl Tiered {
-    /// Returns a partition with the rule, and two unclean elections.
+    /// Returns a partition with two unclean elections, and with both rules, although Kafka has only the first.
     pub fn new(records: u8) -> Self {
         Self {
             records,
             elections: 2,
             copied_offset: Guard::On,
+            exact_truncation: Guard::On,
         }
     }
 
-    /// Returns the end of the records that the leader counts as copied.
-    fn copied(&self, state: &State) -> usize {
-        let own = &state.replicas[state.leader].epochs;
-        let counts = |(offset, epoch): &&(usize, u8)| match self.copied_offset {
-            Guard::On => own.get(*offset) == Some(epoch),
-            Guard::Off => true,
+    fn config(&self) -> Config {
+        let switch = |guard| if guard == Guard::On { Switch::On } else { Switch::Off };
+        let features = Features {
+            elr: Switch::Off,
+            remote_end_by_epoch: switch(self.copied_offset),
+            remote_truncation_exact: switch(self.exact_truncation),
+            ..Features::KRAFT_4_4
         };
-        let copied = state.remote.iter().filter(counts).map(|(offset, _)| offset + 1);
-        copied.max().unwrap_or(0)
+        let mut config = Config::small(features, 2, 0);
+        config.faults.set(Fault::Kill, Budget::Unlimited);
+        config.topics[0].settings.min_isr = 1;
+        config.topics[0].settings.unclean = UncleanElection::Allowed;
+        let settings = TierSettings {
+            storage: RemoteStorage::Enabled,
+            ..TierSettings::default()
+        };
+        config.tiers.insert(TopicIndex(0), settings);
+        config
+    }
+
+    /// Returns the steps within the bounds, each with the actions of the cluster that it stands for.
+    fn possible(&self, state: &State, world: &World<'_>) -> Vec<(Action, Vec<Step<Kafka>>)> {
+        let leader = BrokerId(1 + u32::from(state.elections % 2));
+        let follower = BrokerId(3 - leader.0);
+        let (log, other) = (log_of(world, leader), log_of(world, follower));
+        let task = |timer| vec![Step::Fire(Node::Broker(leader), Timer::Tier(PARTITION, timer))];
+        let events = |events: [Event; 2]| events.map(Step::Environment).to_vec();
+        let mut possible = Vec::new();
+        if log.end().0 < u32::from(self.records) {
+            let record = RecordId(u32::from(state.elections) * u32::from(self.records) + log.end().0 + 1);
+            let send = Command::Send {
+                partition: PARTITION,
+                records: [record].into_iter().collect(),
+                acks: Acks::All,
+                retries: 3,
+                knowledge: InitialMetadata::Fresh,
+            };
+            possible.push((Action::Write, vec![Step::Command(Node::Client(ClientId(0)), send)]));
+        }
+        if log.batches().last() != other.batches().last() {
+            possible.push((Action::Fetch, events([Event::Start(follower), Event::Kill(follower)])));
+        }
+        if state.elections < self.elections {
+            possible.push((Action::Elect, events([Event::Kill(leader), Event::Start(follower)])));
+        }
+        possible.push((
+            Action::Upload(log.end().0.saturating_sub(1) as usize),
+            task(TierTimer::Roll),
+        ));
+        possible.push((
+            Action::Delete(log.local_base().0 as usize),
+            task(TierTimer::DeleteLocal),
+        ));
+        possible
     }
 }
 
-/// Copies the next record of the leader.
-fn fetch(leader: &Replica, follower: &mut Replica) {
-    let same = leader.epochs.iter().zip(&follower.epochs);
-    let common = same.take_while(|(leader, own)| leader == own).count();
-    follower.epochs.truncate(common);
-    follower.start = follower.start.min(common);
-    if let Some(epoch) = leader.epochs.get(common) {
-        follower.epochs.push(*epoch);
+impl State {
+    fn world<'c>(&self, config: &'c Config) -> World<'c> {
+        let mut world = World::new(config);
+        world.set_values(self.values.clone());
+        world
     }
-    // A follower that needs a deleted record begins at the leader's first one.
-    if common < leader.start {
-        follower.epochs = leader.epochs[..leader.start].to_vec();
-        follower.start = leader.start;
+}
+
+fn log_of<'w>(world: &'w World<'_>, broker: BrokerId) -> &'w Log {
+    Reader::of(world, broker, PARTITION)
+        .expect("both brokers have a replica")
+        .log
+}
+
+/// Performs an action and all that follows by itself, except the two tasks that are steps of their own. Returns false if it is impossible.
+fn perform(world: &mut World<'_>, action: &Step<Kafka>) -> bool {
+    let Some(first) = world.find(action) else { return false };
+    let (mut scratch, mut offers) = (Scratch::default(), Vec::new());
+    world.apply_default(&first, &mut scratch);
+    for _ in 0..ACTIONS_MAX {
+        world.enabled(&mut offers);
+        offers.retain(|offer| {
+            !matches!(
+                offer.action,
+                Step::Fire(_, Timer::Tier(_, TierTimer::Roll | TierTimer::DeleteLocal))
+            )
+        });
+        let Some(next) = next_harmless(&offers) else { break };
+        world.apply_default(next, &mut scratch);
     }
+    true
+}
+
+fn has_two_histories(world: &World<'_>) -> bool {
+    let objects = remote_store(world, PARTITION)
+        .into_iter()
+        .flat_map(|store| store.objects.values());
+    let batches: Vec<_> = objects.flat_map(|files| files.batches.iter()).collect();
+    batches
+        .iter()
+        .any(|one| batches.iter().any(|other| one.base == other.base && one != other))
 }
 
 impl System for Tiered {
@@ -121,47 +211,40 @@ impl System for Tiered {
     type Action = Action;
 
     fn initial(&self) -> Vec<State> {
+        let config = self.config();
+        let mut world = settled(&config);
+        perform(&mut world, &Step::Environment(Event::Kill(BrokerId(2))));
         vec![State {
-            replicas: Default::default(),
-            leader: 0,
-            epoch: 0,
-            remote: Vec::new(),
+            values: world.into_values(),
+            elections: 0,
         }]
     }
 
     fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        let leader = &state.replicas[state.leader];
-        if leader.epochs.len() < usize::from(self.records) {
-            let mut next = state.clone();
-            next.replicas[state.leader].epochs.push(state.epoch);
-            steps.add(Action::Write, next);
-        }
-        let mut next = state.clone();
-        fetch(leader, &mut next.replicas[1 - state.leader]);
-        if next != *state {
-            steps.add(Action::Fetch, next);
-        }
-        if state.epoch < self.elections {
-            let mut next = state.clone();
-            next.leader = 1 - state.leader;
-            next.epoch += 1;
-            steps.add(Action::Elect, next);
-        }
-        let copied = self.copied(state);
-        if let Some(epoch) = leader.epochs.get(copied).filter(|_| copied >= leader.start) {
-            let mut next = state.clone();
-            next.remote.push((copied, *epoch));
-            next.remote.sort_unstable();
-            let is_forked = state.remote.iter().any(|(offset, _)| *offset == copied);
-            let found = steps.add(Action::Upload(copied), next);
+        let config = self.config();
+        let before = state.world(&config);
+        for (action, actions) in self.possible(state, &before) {
+            let mut world = before.clone();
+            // A step without progress would only raise the broker epochs, without an end.
+            let records = |world: &World<'_>| [1, 2].map(|id| log_of(world, BrokerId(id)).batches().to_vec());
+            let moves_records = matches!(action, Action::Write | Action::Fetch);
+            if !actions.iter().all(|next| perform(&mut world, next))
+                || moves_records && records(&world) == records(&before)
+            {
+                continue;
+            }
+            let is_forked = has_two_histories(&world);
+            let next = State {
+                values: world.into_values(),
+                elections: state.elections + u8::from(action == Action::Elect),
+            };
+            let found = steps.add(action, next);
             if is_forked {
                 found.reached(FORKED);
             }
-        }
-        if leader.start < copied.min(leader.epochs.len()) {
-            let mut next = state.clone();
-            next.replicas[state.leader].start += 1;
-            steps.add(Action::Delete(leader.start), next).reached(DELETED);
+            if matches!(action, Action::Delete(_)) {
+                found.reached(DELETED);
+            }
         }
     }
 
@@ -174,27 +257,11 @@ impl System for Tiered {
     }
 
     fn judge(&self, state: &State, found: &mut Findings) {
-        let leader = &state.replicas[state.leader];
-        let mut deleted = leader.epochs.iter().copied().enumerate().take(leader.start);
-        if deleted.any(|record| !state.remote.contains(&record)) {
+        let config = self.config();
+        let world = state.world(&config);
+        let properties = [register::<Kafka, TieredReadable>(), register::<Kafka, UncleanBounded>()];
+        if Watch::new(&world, &properties, &[]).of(&world).is_some() {
             found.violated(READABLE);
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::spec::violations;
-
-    #[test]
-    fn the_leader_must_know_whose_records_are_copied() {
-        let today = Tiered::new(3);
-        assert_eq!(violations(&today), (vec![], true));
-        let before = Tiered {
-            copied_offset: Guard::Off,
-            ..today
-        };
-        assert_eq!(violations(&before).0, [READABLE]);
     }
 }

@@ -11,9 +11,10 @@ use models::rules::Switch;
 use models::rules::coordination::{OffsetExpiry, Rules};
 use models::state::log::Batch;
 use models::terms::ids::{BrokerId, Partition};
+use models::terms::tiered::{RemoteStorage, TierSettings};
 use sim_core::Span;
 use sim_fetches::Sizes;
-use sim_formats::build::{NEVER, with_switches};
+use sim_formats::build::{NEVER, tier_settings, with_switches};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Nodes;
 use sim_tools::deployment::Process;
@@ -267,6 +268,29 @@ impl ClusterSettings {
             has_horizons: self.version() >= (3, 1),
             ..settings
         }
+    }
+
+    /// Returns the settings of a topic that the tasks of tiered storage read.
+    pub(crate) fn tier_settings(&self, topic: &str) -> TierSettings {
+        TierSettings {
+            expires_by_time: self.log_settings(topic).retention_ms.is_some(),
+            ..tier_settings(|name| self.configs().effective(topic, name).map(str::to_owned))
+        }
+    }
+
+    /// Returns the settings with the limits for the files on a broker's disk. Kafka: `UnifiedLog.localRetentionMs`.
+    pub(crate) fn local_log_settings(&self, topic: &str) -> LogSettings {
+        let mut settings = self.log_settings(topic);
+        let value = |name: &str| self.configs().effective(topic, name).map(str::to_owned);
+        if tier_settings(value).storage == RemoteStorage::Enabled {
+            // -2 stands for the limit of the whole log. -1 is no limit, which Kafka permits only if that has none.
+            let limit = |name| value(name)?.parse::<i64>().ok().filter(|limit| *limit >= 0);
+            settings.retention_ms = limit("local.retention.ms").or(settings.retention_ms);
+            settings.retention_bytes = limit("local.retention.bytes")
+                .map(i64::cast_unsigned)
+                .or(settings.retention_bytes);
+        }
+        settings
     }
 
     pub(crate) fn log_task_intervals(&self) -> Intervals {

@@ -126,6 +126,7 @@ pub fn words(reason: &Reason) -> String {
             };
             format!("{} {was_alone}{how}", brokers(ids))
         }
+        Reason::RemoteLog => "they were in the remote store, and the leader no longer finds them there".to_owned(),
         Reason::Protocol => "the brokers discarded them, although no disk has failed".to_owned(),
     }
 }

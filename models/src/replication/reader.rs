@@ -13,7 +13,7 @@ use crate::state::log::Log;
 use crate::state::replica::{Replica, Role};
 use crate::state::tiered::RemoteStore;
 use crate::state::{Slot, Value};
-use crate::terms::tiered::StoreHealth;
+use crate::terms::tiered::{RemoteStorage, StoreHealth};
 use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, Partition};
 use crate::{Context, World};
 
@@ -86,6 +86,16 @@ impl<'a> Reader<'a> {
             visible.last_epoch = Some(batch.epoch);
         }
         Ok(visible)
+    }
+
+    /// Returns the last offset that the replica counts as copied to the remote store (KIP-1005).
+    pub fn latest_tiered(&self) -> Option<Offset> {
+        let manager = self
+            .replica
+            .remote
+            .as_ref()
+            .filter(|manager| manager.settings.storage != RemoteStorage::Disabled)?;
+        manager.remote_end.0.checked_sub(1).map(Offset)
     }
 
     /// Returns the log start offset.

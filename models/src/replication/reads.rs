@@ -84,13 +84,14 @@ fn read_committed(
 /// Serves a fetch with a limit on its size, at once.
 pub(super) fn read_at_most(
     at: &PartitionSide<'_>,
+    store: Option<&RemoteStore>,
     cx: &mut Context<'_>,
     client: ClientId,
     (epoch, from): (Option<LeaderEpoch>, Offset),
     records_max: u32,
 ) {
     let wanted = from..Offset(from.0.saturating_add(records_max));
-    let result = at.visible(None, cx, client, (epoch, from), wanted);
+    let result = at.visible(store, cx, client, (epoch, from), wanted);
     respond(at, cx, client, from, result);
 }
 

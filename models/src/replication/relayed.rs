@@ -8,10 +8,22 @@ use crate::fact::Fact;
 use crate::message::{Msg, Relayed, Sequence};
 use crate::state::log::Log;
 use crate::state::replica::Role;
+use crate::state::tiered::RemoteStore;
 use crate::terms::{ClientId, Code, Node, RecordId, Timer};
 
 /// Handles a request that `relay` passes on. The response goes to `relay`. A suspended broker ignores the request.
-pub fn on_relayed(mut at: PartitionSide<'_>, cx: &mut Context<'_>, relay: ClientId, request: Relayed) {
+pub fn on_relayed(at: PartitionSide<'_>, cx: &mut Context<'_>, relay: ClientId, request: Relayed) {
+    serve(at, None, cx, relay, request);
+}
+
+/// Like [`on_relayed`], with the remote store of a tiered partition.
+pub(super) fn serve(
+    mut at: PartitionSide<'_>,
+    store: Option<&RemoteStore>,
+    cx: &mut Context<'_>,
+    relay: ClientId,
+    request: Relayed,
+) {
     if at.replica.timers.is_frozen() {
         return;
     }
@@ -44,7 +56,7 @@ pub fn on_relayed(mut at: PartitionSide<'_>, cx: &mut Context<'_>, relay: Client
             epoch,
             from,
             records_max,
-        } => read_at_most(&at, cx, relay, (epoch, from), records_max),
+        } => read_at_most(&at, store, cx, relay, (epoch, from), records_max),
         Relayed::EndOffset(epoch) => on_list_offsets(at, cx, relay, epoch.unwrap_or(own)),
         Relayed::EpochEnd { epoch, asked } => on_validate(at, cx, relay, epoch.unwrap_or(own), asked),
         Relayed::Forget(below) => {

@@ -30,6 +30,7 @@ pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<
         | ProcessCommand::Link(..)
         | ProcessCommand::Links(..)
         | ProcessCommand::HealAll => None,
+        ProcessCommand::Store(_) => Some("the cluster has no remote store"),
         ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
     }
 }
@@ -156,7 +157,8 @@ impl Cluster {
             ProcessCommand::Disk(..)
             | ProcessCommand::Disks(..)
             | ProcessCommand::Between(..)
-            | ProcessCommand::Snapshot(_) => {}
+            | ProcessCommand::Snapshot(_)
+            | ProcessCommand::Store(_) => {}
         }
         Ok(match command {
             ProcessCommand::Change(_, _, names) | ProcessCommand::Restart(_, names) => {

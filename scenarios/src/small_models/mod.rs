@@ -233,12 +233,13 @@ pub(crate) const TIERED: SmallModel = SmallModel {
     about: "two replicas with remote storage, while unclean elections change the log",
     bounds: &[fixed("replicas", 2), records(3), fault("election", 2)],
     guards: &["copied_offset"],
-    proposed_guards: &[],
+    proposed_guards: &["exact_truncation"],
     build: |parameters| {
         SmallSystem::Tiered(Tiered {
             records: parameters.bound("records"),
             elections: parameters.bound("election"),
             copied_offset: parameters.guard("copied_offset"),
+            exact_truncation: parameters.guard("exact_truncation"),
         })
     },
 };

@@ -22,7 +22,7 @@ use crate::fetch_sessions::FetchSessions;
 use crate::listeners::Endpoints;
 use crate::observer::partition_name;
 use crate::pending::Pending;
-use crate::replicas::{ReplicaManager, committed_batches};
+use crate::replicas::{ReplicaManager, fetched_batches};
 use crate::simulation::{PartitionReplica, Simulation};
 
 /// `fetch.max.bytes` of a broker
@@ -205,7 +205,7 @@ fn read(
     let mut records = BytesMut::new();
     let mut until = from;
     let mut batches = Vec::new();
-    for batch in committed_batches(log, from)
+    for batch in fetched_batches(replicas.simulation().cluster().world(), partition, log, from)
         .take_while(is_visible)
         .take_while(|_| preferred.is_none())
     {

@@ -6,6 +6,7 @@ use kafka_protocol::messages::{
     ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
 };
 use models::message::{Code, EpochEnd, Msg, Relayed};
+use models::replication::Reader;
 use models::state::log::Log;
 use models::terms::ids::{LeaderEpoch, Offset};
 
@@ -147,8 +148,14 @@ fn look_up(
     }
     let found = match wanted {
         LATEST => Some(at(result.map(|end| stable.unwrap_or(end))?, -1)),
-        EARLIEST | EARLIEST_LOCAL => Some(at(log.start(), -1)),
-        LATEST_TIERED => None,
+        EARLIEST => Some(at(log.start(), -1)),
+        EARLIEST_LOCAL => Some(at(log.local_start(), -1)),
+        LATEST_TIERED => {
+            let reader = Reader::of(replicas.simulation().cluster().world(), context.broker, *partition);
+            reader
+                .and_then(|reader| reader.latest_tiered())
+                .map(|offset| at(offset, -1))
+        }
         MAX_TIMESTAMP => {
             let latest = committed_batches(log, log.start()).map(|batch| replicas.bytes(batch).max_timestamp);
             let first = latest

@@ -250,6 +250,7 @@ pub(super) fn describe_log_dirs(
             let size = log
                 .batches()
                 .iter()
+                .filter(|batch| batch.base >= log.local_base())
                 .map(|batch| store.bytes(simulation, batch).size() as i64);
             Some(
                 DescribeLogDirsPartition::default()

@@ -239,7 +239,17 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         if self.simulation.next_log_task().is_none_or(|next| self.now() < next) {
             return;
         }
+        let now = self.now();
+        for action in self.log_manager().take_due_remote_tasks(now) {
+            self.perform(&action);
+        }
         for task in self.log_manager().take_due_tasks() {
+            if let Some(actions) = self.log_manager().tiered_task(&task) {
+                for action in actions {
+                    self.perform(&action);
+                }
+                continue;
+            }
             let Some(result) = self.log_manager().run_task(&task) else {
                 continue;
             };

@@ -11,6 +11,7 @@
 //! | `reads` | the records that consumers can read, and their timestamps |
 //! | `directories` | several log directories of a broker |
 //! | `tasks` | the timers and the tasks of retention and compaction |
+//! | `tiers` | the sizes and ages that the handlers of tiered storage need |
 //! | `listing` | prints files for `ls` and `kafka-dump-log` |
 //!
 //! Differs from Kafka: records have the time at which the leader appended them.
@@ -20,8 +21,10 @@ mod listing;
 mod reads;
 mod segments;
 mod tasks;
+mod tiers;
 
 pub(crate) use segments::Files;
 pub(crate) use tasks::log_tasks_last;
+pub(crate) use tiers::{shared_command, tiered_partitions};
 
 pub use segments::LogManager;

@@ -2,6 +2,7 @@
 
 use models::World;
 use models::library::consumer::Record;
+use models::replication::Reader;
 use models::state::log::{Batch, Log};
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_formats::names::{name, topic};
@@ -43,12 +44,24 @@ impl Files {
         partition: Partition,
         from: Offset,
     ) -> Vec<(Offset, RecordId)> {
-        let Some(log) = replica_log(world, leader, partition) else {
+        let Some(reader) = Reader::of(world, leader, partition) else {
             return Vec::new();
         };
-        let records = log.records(log.start().max(from), log.high_watermark());
+        let (log, mut next, mut found) = (reader.log, reader.log.start().max(from), Vec::new());
+        while next < log.local_base() {
+            let remote = reader
+                .fetch(None, next..log.local_base())
+                .map(|visible| visible.records)
+                .unwrap_or_default();
+            // A consumer does not get past a remote segment that it cannot read.
+            let Some((last, _)) = remote.last() else { return found };
+            next = last.plus(1);
+            found.extend(remote);
+        }
+        let records = log.records(next, log.high_watermark());
         let left = records.filter(|(offset, ..)| !self.is_removed(leader, partition, *offset));
-        left.map(|(offset, record, _)| (offset, record)).collect()
+        found.extend(left.map(|(offset, record, _)| (offset, record)));
+        found
     }
 
     /// Ends the records of a fetch where the isolation level ends them, and marks those that no application gets.
@@ -85,7 +98,7 @@ impl Files {
             .collect()
     }
 
-    fn time_of(&self, batch: &Batch) -> i64 {
+    pub(super) fn time_of(&self, batch: &Batch) -> i64 {
         let appended = batch.records.first().and_then(|first| self.times.get(first));
         TIME.saturating_add(appended.copied().unwrap_or_default())
     }
@@ -108,6 +121,11 @@ impl Files {
     /// Kafka: `UnifiedLog.fetchOffsetByTimestamp`.
     pub(crate) fn offset_at(&self, world: &World<'_>, name: &TopicPartition, position: Position) -> Option<i64> {
         let (leader, place) = leader_of(world, name)?;
+        if position == Position::LatestTiered {
+            return Reader::of(world, leader, place)?
+                .latest_tiered()
+                .map(|offset| offset.0.into());
+        }
         let offset = self.offset_in(replica_log(world, leader, place)?, position)?;
         Some(offset.0.into())
     }
@@ -119,6 +137,9 @@ impl Files {
         let first_at = |time| readable().find(|batch| self.time_of(batch) >= time);
         let offset = match position {
             Position::Start => log.start(),
+            Position::LocalStart => log.local_start(),
+            // Only the tasks of a replica know it.
+            Position::LatestTiered => return None,
             Position::End => log.high_watermark(),
             Position::Time(time) => first_at(time)?.base,
             Position::Newest => first_at(readable().map(|batch| self.time_of(batch)).max()?)?.base,

@@ -58,6 +58,8 @@ pub(crate) struct Files {
     counts: Vec<usize>,
     /// The timers of retention and compaction of each process that runs.
     pub(super) timers: BTreeMap<BrokerId, LogScheduler>,
+    /// The next run of the tasks of tiered storage.
+    pub(super) remote_tasks: Option<Instant>,
     /// The earliest of these timers, after clients have written so many bytes. `None` after a change of the timers.
     pub(super) next: Cell<Option<(u64, Option<Instant>)>>,
     /// The needs of all topics for these timers.
@@ -150,7 +152,12 @@ impl LogManager<'_, '_> {
             written: Vec::new(),
         };
         let known = self.files.replicas.remove(&(id, partition));
-        let mut replica = known.unwrap_or_else(begin);
+        let tiers = log.local_segments().filter(|_| !settings.compacts);
+        // A truncation can move the start of a tiered log back into segments that were deleted.
+        let has_start = |known: &Replica| {
+            tiers.is_none() || known.files.segments()[0].base() <= i64::from(log.local_start().max(log.local_base()).0)
+        };
+        let mut replica = known.filter(has_start).unwrap_or_else(begin);
         let is_equal = |count: usize| batches.get(count - 1).map(Written::of) == Some(replica.written[count - 1]);
         let same = (1..=replica.written.len())
             .rev()
@@ -164,8 +171,14 @@ impl LogManager<'_, '_> {
             }
             None => replica = begin(),
         }
-        let source = source.and_then(|source| self.files.replicas.get(&(source, partition)));
+        // The leader of a tiered partition lacks batches that no compaction has removed.
+        let source = source
+            .filter(|_| tiers.is_none())
+            .and_then(|source| self.files.replicas.get(&(source, partition)));
         for batch in &batches[same..] {
+            if tiers.is_some_and(|segments| segments.has_base(batch.base)) {
+                replica.files.roll_at_end(&settings);
+            }
             let written = Written::of(batch);
             replica.written.push(written);
             let copied = source.filter(|source| source.has(&written));
@@ -180,6 +193,12 @@ impl LogManager<'_, '_> {
                     replica.files.append(self.core.records.stored(batch, time), &settings);
                 }
             }
+        }
+        if let Some(segments) = tiers {
+            if segments.has_base(log.end()) {
+                replica.files.roll_at_end(&settings);
+            }
+            replica.files.drop_below(i64::from(segments.first_base().0));
         }
         self.files.replicas.insert((id, partition), replica);
     }

@@ -1,9 +1,11 @@
 //! Fires the timers of retention and compaction on each broker, and runs their tasks.
 
 use models::message::Command;
+use models::replication::remote_store;
 use models::replication::segments::{Bounds, Cleaned, LogScheduler, LogSettings, Needs, Standing, Task};
 use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
+use models::terms::tiered::RemoteStorage;
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Span};
 use sim_formats::names::name;
@@ -50,6 +52,7 @@ impl Files {
             self.timers
                 .values()
                 .filter_map(|scheduler| scheduler.next(written))
+                .chain(self.remote_tasks)
                 .min()
         };
         let next = known.map_or_else(earliest, |(_, next)| next);
@@ -84,7 +87,8 @@ impl LogManager<'_, '_> {
     pub(crate) fn schedule_tasks(&mut self) {
         let world = self.core.world();
         let topics = world.config().topics.iter();
-        let needs = topics.map(|topic| Needs::of(&self.core.settings.log_settings(&topic.name), self.core.begin()));
+        let needs =
+            topics.map(|topic| Needs::of(&self.core.settings.local_log_settings(&topic.name), self.core.begin()));
         self.files.needs = needs.fold(Needs::default(), Needs::and);
         for id in world.config().broker_ids().filter(|id| !has_ended(world, *id)) {
             let scheduler = LogScheduler::new(self.core.begin());
@@ -95,7 +99,7 @@ impl LogManager<'_, '_> {
 
     /// Arms the timers that a new topic needs.
     pub(crate) fn schedule_tasks_of(&mut self, topic: &str) {
-        let needs = Needs::of(&self.core.settings.log_settings(topic), self.core.begin());
+        let needs = Needs::of(&self.core.settings.local_log_settings(topic), self.core.begin());
         self.files.needs = self.files.needs.and(needs);
         self.arm_timers(needs);
     }
@@ -109,6 +113,7 @@ impl LogManager<'_, '_> {
     }
 
     fn arm_timers(&mut self, needs: Needs) {
+        self.schedule_remote_tasks();
         let now = self.core.now();
         let intervals = self.core.settings.log_task_intervals();
         self.files
@@ -127,7 +132,10 @@ impl LogManager<'_, '_> {
         fired.retain(|(id, _)| is_working(world, *id));
         let mut tasks = Vec::new();
         for partition in world.config().all_partitions() {
-            let settings = self.core.settings.log_settings_of(world, partition);
+            let settings = self
+                .core
+                .settings
+                .local_log_settings(&world.config().topic_of(partition).name);
             for broker in replicas_of(world, partition) {
                 for &(_, task) in fired
                     .iter()
@@ -150,7 +158,7 @@ impl LogManager<'_, '_> {
     ///
     /// Differs from Kafka: in such a cluster only leaders apply retention, and their followers adopt the log start offset. Coordinators shorten their own logs.
     fn is_worth_running(&self, task: Task, (broker, partition): Place, settings: &LogSettings) -> bool {
-        if !self.core.settings.has_external_clients() {
+        if !self.core.settings.has_external_clients() || self.core.world().config().tier_settings(partition).is_some() {
             return true;
         }
         let world = self.core.world();
@@ -160,6 +168,13 @@ impl LogManager<'_, '_> {
         let leads = elected_leader(world, partition) == Some(broker);
         !is_internal(&world.config().topic_of(partition).name)
             && (task == Task::Compaction || leads && settings.deletes && may_expire)
+    }
+
+    /// Returns the commands that stand for a task, if its topic copies segments to the remote store.
+    pub(crate) fn tiered_task(&mut self, due: &LogTask) -> Option<Vec<Action<Kafka>>> {
+        let store = remote_store(self.core.world(), due.partition)?;
+        (store.settings.storage == RemoteStorage::Enabled)
+            .then(|| self.local_retention(due.broker, due.partition, &due.settings))
     }
 
     /// Deletes or compacts the segments of a replica. Returns `None` if the task has no effect that the journal shows.

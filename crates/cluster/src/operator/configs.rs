@@ -3,7 +3,7 @@
 use models::message::Command;
 use models::terms::ids::{BrokerId, Node, TopicIndex};
 use sim_core::Action;
-use sim_formats::build::{MIN_ISR, UNCLEAN, holding, is_followed, min_isr_order};
+use sim_formats::build::{MIN_ISR, REMOTE_STORAGE, TIERED_BROKERS, UNCLEAN, holding, is_followed, min_isr_order};
 use sim_formats::names::topic;
 use sim_tools::command::tools::admin::Configs;
 use sim_tools::coverage::{Class, Owner, has_class, is_refused};
@@ -15,6 +15,7 @@ use sim_tools::tools::{ToolOutput, configs};
 use super::session::{OperatorContext, SettingsWait};
 use crate::context::Core;
 use crate::execution::NotModelled;
+use crate::files::tiered_partitions;
 use crate::metadata::{has_topic, live_brokers, topic_names};
 use crate::state::controlled;
 
@@ -142,6 +143,9 @@ pub(crate) fn alter_configs(
                 ..configs::unknown_topic(name, arguments)
             };
         }
+        if let Some(refusal) = refuse_tiers(context, name, set, arguments) {
+            return configs::alter(entity, Err(refusal));
+        }
     }
     context.log_manager().update_files_of(name);
     let result = context
@@ -178,6 +182,37 @@ pub(super) fn follow_settings_of(context: &mut dyn OperatorContext<'_>, topic: T
     if known.is_some_and(|known| *known != settings) {
         apply_setting(context, Command::AlterTopic(topic, settings));
     }
+    for partition in tiered_partitions(context.world()) {
+        if context.world().config().placed(partition).topic == topic {
+            for action in context.log_manager().retention_commands(partition) {
+                context.perform(&action);
+            }
+        }
+    }
+}
+
+/// Refuses to turn tiered storage on for a topic that was created without a remote store.
+fn refuse_tiers(
+    context: &mut dyn OperatorContext<'_>,
+    name: &str,
+    set: &[(String, String)],
+    arguments: &str,
+) -> Option<ConfigRefusal> {
+    let config = context.world().config();
+    let enables = set
+        .iter()
+        .any(|(key, value)| key == REMOTE_STORAGE && value.eq_ignore_ascii_case("true"));
+    if !enables || config.tiers.contains_key(&topic(config, name)?) {
+        return None;
+    }
+    context.notes_mut().note(&format!(
+        "an existing topic can become tiered with --set {TIERED_BROKERS}=true"
+    ));
+    Some(ConfigRefusal::Rejected {
+class: "InvalidConfigurationException",
+message: "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage.".to_owned(),
+arguments: arguments.to_owned(),
+})
 }
 
 /// Sends an order that changes settings. The output of the tool does not depend on the response.

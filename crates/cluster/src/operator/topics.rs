@@ -132,7 +132,11 @@ pub(crate) fn create_topic(
     let config = context.world().config();
     let index = topic(config, name).ok_or(AdminFailure::Failed(Code::UnknownTopicOrPartition))?;
     let exists = has_topic(context.world(), name);
-    if let Some(message) = context.settings().configs().wrong_value(configs).filter(|_| !exists) {
+    let known = context.settings().configs();
+    let wrong = known
+        .wrong_value(configs)
+        .or_else(|| known.wrong_tiers(name, configs, &[]));
+    if let Some(message) = wrong.filter(|_| !exists) {
         return Err(AdminFailure::Refused(TopicRefusal::WrongSetting { message }));
     }
     match context.request_controller(Command::CreateTopic(index)) {

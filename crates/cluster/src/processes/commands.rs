@@ -2,6 +2,7 @@
 
 use models::World;
 use models::terms::ids::Node;
+use models::terms::tiered::{StoreHealth, TierCommand};
 use sim_core::Span;
 use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::process::{LinkChange, Process as Named, ProcessChange, ProcessCommand};
@@ -12,6 +13,7 @@ use super::faults::Processes;
 use super::pings;
 use crate::driver::Driver;
 use crate::execution::NotModelled;
+use crate::files::{shared_command, tiered_partitions};
 use crate::state::tree;
 
 /// The maximum time for which a restart waits for the end of a process.
@@ -87,6 +89,7 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
                 context.inject(event);
             }
         }
+        ProcessCommand::Store(health) => change_store(context, *health)?,
         ProcessCommand::Disks(..) => {
             let events = events_of(context.world(), command).into_iter();
             if events.filter(|event| context.inject(*event)).count() == 0 {
@@ -192,4 +195,19 @@ fn has_state_already(context: &mut dyn ProcessContext<'_>, change: ProcessChange
 pub(crate) fn change_process(context: &mut dyn Driver<'_>, node: NodeId, change: ProcessChange) -> bool {
     let process = find_process(context.world(), node.0);
     process.is_some_and(|process| context.inject(process.event(change)))
+}
+
+/// Begins or ends an outage of the remote store, for the topics that exist.
+fn change_store(context: &mut dyn ProcessContext<'_>, health: StoreHealth) -> Result<(), NotModelled> {
+    let partitions = tiered_partitions(context.world());
+    if partitions.is_empty() {
+        return Err(NotModelled(
+            "`.store` needs a topic with remote.storage.enable=true".to_owned(),
+        ));
+    }
+    for partition in partitions {
+        let action = shared_command(context.world(), partition, TierCommand::Store(health));
+        context.perform(&action);
+    }
+    Ok(())
 }

@@ -207,6 +207,7 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
             };
             all.chain(keeper).filter(|other| *other != node).map(event).collect()
         }
+        ProcessCommand::Store(_) => Vec::new(),
         ProcessCommand::HealAll => {
             let cut = links(world).cut().iter();
             let pairs: BTreeSet<(Node, Node)> = cut.map(|(from, to)| (*from.min(to), *from.max(to))).collect();

@@ -73,6 +73,11 @@ pub(super) fn skip_quiet_periods(
 fn is_fixed(timer: Timer) -> bool {
     matches!(
         timer,
-        Timer::Balance | Timer::FirstBalance | Timer::Checkpoint(_) | Timer::MetadataAge | Timer::ReadReplica
+        Timer::Balance
+            | Timer::FirstBalance
+            | Timer::Checkpoint(_)
+            | Timer::MetadataAge
+            | Timer::ReadReplica
+            | Timer::Tier(..)
     )
 }

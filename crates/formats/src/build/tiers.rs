@@ -4,6 +4,7 @@ use models::config::Config;
 use models::message::Command;
 use models::terms::tiered::{RemoteStorage, TierCommand, TierSettings};
 use sim_tools::tools::KafkaRelease;
+use sim_tools::tools::configs::tier_refusal;
 
 use super::refusal::{Refusal, refuse};
 use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
@@ -57,12 +58,11 @@ pub(super) fn of_topic(scenario: &Scenario, topic: &Topic, path: &str) -> Result
     if KafkaRelease::version_of_preset(&scenario.preset).is_some_and(|version| version < (3, 6)) {
         return Err(refuse(path, format!("topic `{name}` is tiered, which needs Kafka 3.6")));
     }
-    if value("cleanup.policy").is_some_and(|policy| policy.contains("compact")) {
-        return Err(refuse(
-            path,
-            format!("topic `{name}` is compacted, so Kafka refuses {REMOTE_STORAGE}=true"),
-        ));
+    // The cluster itself refuses a topic that a command creates.
+    if let Some(message) = tier_refusal(false, value).filter(|_| scenario.topics.contains(topic)) {
+        return Err(refuse(path, format!("Kafka refuses topic `{name}`: {message}")));
     }
+
     Ok(Some(settings))
 }
 

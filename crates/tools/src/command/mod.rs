@@ -202,6 +202,7 @@ impl<'de> Deserialize<'de> for Command {
 pub fn is_for_cluster(program: &str) -> bool {
     program == ".advance"
         || usage(&process::FAULTS, program)
+            .or_else(|| usage(&process::STORE, program))
             .or_else(|| usage(&client::ACTIONS, program))
             .is_some()
 }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use models::terms::tiered::StoreHealth;
 use sim_core::Span;
 
 pub use crate::deployment::Process;
@@ -79,6 +80,8 @@ pub enum ProcessCommand {
     Between(LinkChange, Vec<Process>, Option<Vec<Process>>),
     /// `.disk full east`: changes the disks of the brokers among these processes.
     Disks(DiskChange, Vec<Process>),
+    /// `.store down`: all requests to the remote store fail, or work again.
+    Store(StoreHealth),
 }
 
 /// The verbs of Docker.
@@ -114,6 +117,9 @@ pub const FAULTS: [(&str, &str); 7] = [
     (".snapshot kafka1", "write a snapshot of the metadata log"),
 ];
 
+/// The fault of the remote store, in the form of [`FAULTS`].
+pub const STORE: [(&str, &str); 1] = [(".store down", "the remote store fails, until `.store up`")];
+
 impl ProcessCommand {
     /// Returns the change of one node.
     pub fn change(change: ProcessChange, node: NodeId) -> Self {
@@ -145,7 +151,7 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
         "zookeeper-server-start" => of_zookeeper(ProcessChange::Start),
         "zookeeper-server-stop" => of_zookeeper(ProcessChange::Stop),
         program => {
-            let usage = super::usage(&FAULTS, program)?;
+            let usage = super::usage(&FAULTS, program).or_else(|| super::usage(&STORE, program))?;
             fault(words, context.nodes).and_then(|found| found.ok_or(usage))
         }
     })
@@ -188,6 +194,8 @@ fn fault(words: &Words, nodes: &Nodes) -> Result<Option<ProcessCommand>, String>
             Some(by) => link(LinkChange::Slow(by), from, to)?,
             None => return Ok(None),
         },
+        (".store", ["down"]) => ProcessCommand::Store(StoreHealth::Down),
+        (".store", ["up"]) => ProcessCommand::Store(StoreHealth::Up),
         (".snapshot", [name]) => ProcessCommand::Snapshot(nodes.id(name)?),
         _ => return Ok(None),
     }))
@@ -389,6 +397,8 @@ impl fmt::Display for ProcessCommand {
             }
             Self::Links(LinkChange::Heal, id) => format!(".heal kafka{id}"),
             Self::Links(_, id) => format!(".cut kafka{id}"),
+            Self::Store(StoreHealth::Down) => ".store down".to_owned(),
+            Self::Store(StoreHealth::Up) => ".store up".to_owned(),
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
             Self::Between(change, from, to) => {

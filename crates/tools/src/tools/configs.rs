@@ -4,6 +4,7 @@ mod all;
 mod cluster;
 mod described;
 mod names;
+mod tiers;
 mod topics;
 
 use crate::ids::BrokerId;
@@ -15,6 +16,7 @@ pub use described::broker_default;
 pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 pub use names::MESSAGE_FORMAT;
 pub use names::{is_dynamic, is_topic_setting, on_topics, type_number};
+pub use tiers::tier_refusal;
 
 #[doc(hidden)]
 pub use self::ClusterConfigs as Given;

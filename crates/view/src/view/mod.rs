@@ -410,7 +410,7 @@ impl<'v, 'm> View<'v, 'm> {
 
     fn replica_log(&self, id: BrokerId, partition: Partition) -> ReplicaLog {
         let log = log(self.world, id, partition);
-        let records = log.records(log.start(), log.end());
+        let records = log.records(log.start().max(log.local_base()), log.end());
         ReplicaLog {
             broker: id,
             role: match &replica(self.world, id, partition).role {

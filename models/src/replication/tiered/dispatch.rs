@@ -4,7 +4,8 @@ use super::local;
 use super::side::TieredSide;
 use crate::Context;
 use crate::config::TimeModel;
-use crate::replication::{ReplicaSide, publish, reads};
+use crate::message::Relayed;
+use crate::replication::{ReplicaSide, publish, reads, relayed};
 use crate::state::continuation::{Deletions, NextStep, RemoteStep};
 use crate::terms::tiered::{Deletion, StoreHealth, TierCommand, TierFact, TierTimer};
 use crate::terms::{BrokerId, ClientId, End, LeaderEpoch, Offset, Thread};
@@ -71,20 +72,20 @@ pub fn on_command(mut at: TieredSide<'_>, cx: &mut Context<'_>, command: &TierCo
 
 /// Serves a consumer from the local log or from the store.
 pub fn on_consumer_fetch(
-    at: TieredSide<'_>,
+    mut at: TieredSide<'_>,
     cx: &mut Context<'_>,
     client: ClientId,
     epoch: Option<LeaderEpoch>,
     from: Offset,
 ) {
-    let side = crate::replication::PartitionSide {
-        me: at.me,
-        partition: at.partition,
-        image: at.image,
-        replica: at.replica,
-        log: at.log,
-    };
-    reads::serve(side, Some(at.store), cx, client, epoch, from);
+    let (side, store) = at.side_and_store();
+    reads::serve(side, Some(store), cx, client, epoch, from);
+}
+
+/// Serves a client outside the simulation in the same way.
+pub fn on_relayed(mut at: TieredSide<'_>, cx: &mut Context<'_>, relay: ClientId, request: Relayed) {
+    let (side, store) = at.side_and_store();
+    relayed::serve(side, Some(store), cx, relay, request);
 }
 
 /// Ends the replica in a clean shutdown, which waits for the fetcher to finish a rebuild.

@@ -23,5 +23,5 @@ mod retention;
 mod schedule;
 mod side;
 
-pub use dispatch::{on_clean_end, on_command, on_consumer_fetch, on_continue, on_timer};
+pub use dispatch::{on_clean_end, on_command, on_consumer_fetch, on_continue, on_relayed, on_timer};
 pub use side::TieredSide;

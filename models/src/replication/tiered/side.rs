@@ -26,13 +26,18 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 
 impl TieredSide<'_> {
     pub(super) fn side(&mut self) -> PartitionSide<'_> {
-        PartitionSide {
+        self.side_and_store().0
+    }
+
+    pub(super) fn side_and_store(&mut self) -> (PartitionSide<'_>, &RemoteStore) {
+        let side = PartitionSide {
             me: self.me,
             partition: self.partition,
             image: self.image,
             replica: self.replica,
             log: self.log,
-        }
+        };
+        (side, self.store)
     }
 
     pub(super) fn manager(&self) -> &RemoteLogManager {

@@ -57,6 +57,11 @@ impl LocalSegments {
         self.all(self.active_base()).take(self.bases.len() - 1)
     }
 
+    /// Whether a segment begins at this offset.
+    pub fn has_base(&self, offset: Offset) -> bool {
+        self.bases.binary_search_by_key(&offset, |(base, _)| *base).is_ok()
+    }
+
     /// Begins a new active segment.
     pub fn roll(&mut self, base: Offset) {
         assert!(base > self.active_base(), "an empty segment is not rolled");

@@ -23,6 +23,9 @@ pub(super) fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mu
         Input::Commanded(Command::Tier(partition, ref command)) => {
             stage.run::<TieredSide>((me, partition), |at, cx| tiered::on_command(at, cx, command));
         }
+        Input::Commanded(Command::Relay(relay, _, partition, request)) if is_tiered(partition) => {
+            stage.run::<TieredSide>((me, partition), |at, cx| tiered::on_relayed(at, cx, relay, request));
+        }
         Input::Local(Local::EndReplica(End::Clean, partition)) if is_tiered(partition) => {
             stage.run::<TieredSide>((me, partition), tiered::on_clean_end);
         }

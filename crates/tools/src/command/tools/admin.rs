@@ -259,17 +259,23 @@ pub enum Position {
     Newest,
     /// The first record at or after this time, in milliseconds since 1970.
     Time(i64),
+    /// The first offset that the leader does not read from the remote store.
+    LocalStart,
+    /// The last offset that is copied to the remote store.
+    LatestTiered,
 }
 
 impl Position {
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         match (text, text.parse()) {
             ("latest" | "-1", _) => Ok(Self::End),
-            ("earliest" | "-2" | "earliest-local" | "-4", _) => Ok(Self::Start),
+            ("earliest" | "-2", _) => Ok(Self::Start),
+            ("earliest-local" | "-4", _) => Ok(Self::LocalStart),
+            ("latest-tiered" | "-5", _) => Ok(Self::LatestTiered),
             ("max-timestamp" | "-3", _) => Ok(Self::Newest),
             (_, Ok(time @ 0..)) => Ok(Self::Time(time)),
             _ => Err(format!(
-                "`{text}` is not latest, earliest, max-timestamp or a time in milliseconds"
+                "`{text}` is not latest, earliest, earliest-local, latest-tiered, max-timestamp or a time in milliseconds"
             )),
         }
     }

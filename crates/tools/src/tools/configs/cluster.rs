@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::names::MESSAGE_FORMAT;
 use super::names::{LIMITS, default, is_dynamic, on_brokers, on_topics};
+use super::tiers::tier_refusal;
 use super::topics::problem;
 use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 use crate::ids::{BrokerId, TopicPartition};
@@ -66,6 +67,33 @@ impl ClusterConfigs {
             let why = problem(release, name, value)?;
             Some(format!("Invalid value {value} for configuration {name}: {why}"))
         })
+    }
+
+    /// Returns the message with which the cluster refuses the settings of tiered storage that a topic would have after a change.
+    pub fn wrong_tiers(&self, topic: &str, set: &[(String, String)], removed: &[String]) -> Option<String> {
+        let was_tiered = self
+            .effective(topic, "remote.storage.enable")
+            .is_some_and(|flag| flag.eq_ignore_ascii_case("true"));
+        tier_refusal(was_tiered, |name| {
+            let added = set
+                .iter()
+                .rfind(|(other, _)| other == name)
+                .map(|(_, value)| value.as_str());
+            let kept = || match removed.iter().any(|other| other == name) {
+                true => self.topic_default(name),
+                false => self.effective(topic, name),
+            };
+            added.or_else(kept).map(str::to_owned)
+        })
+    }
+
+    /// Returns the value that the brokers give a topic without its own.
+    fn topic_default(&self, name: &str) -> Option<&str> {
+        let name = on_brokers(name)?;
+        self.everywhere
+            .get(name)
+            .or_else(|| self.files.get(name))
+            .map(String::as_str)
     }
 
     /// Returns a static setting of the brokers.
@@ -182,7 +210,11 @@ impl ClusterConfigs {
             let message = format!("{held} while ELR is enabled.");
             return rejected("InvalidConfigurationException", message);
         }
-        if let Some(message) = self.wrong_value(set) {
+        let of_tiers = || match entity {
+            Entity::Topic(topic) => self.wrong_tiers(topic, set, removed),
+            Entity::Broker(_) | Entity::BrokerDefault => None,
+        };
+        if let Some(message) = self.wrong_value(set).or_else(of_tiers) {
             let named = match (entity, self.edition.control_plane()) {
                 (Entity::Topic(topic), ControlPlane::ZooKeeper) => {
                     format!("Invalid config value for resource ConfigResource(type=TOPIC, name='{topic}'): ")
@@ -311,11 +343,7 @@ impl ClusterConfigs {
     /// Differs from Kafka: the default of a single broker for its topics is shown, but has no effect.
     pub fn effective(&self, topic: &str, name: &str) -> Option<&str> {
         let own = self.topics.get(topic).and_then(|settings| settings.get(name));
-        let below = || {
-            let name = on_brokers(name)?;
-            self.everywhere.get(name).or_else(|| self.files.get(name))
-        };
-        own.or_else(below).map(String::as_str)
+        own.map(String::as_str).or_else(|| self.topic_default(name))
     }
 }
 
