@@ -218,7 +218,7 @@ fn is_background(timer: Timer) -> bool {
             false
         }
         Timer::ProduceWait(..) | Timer::Request | Timer::ClientRetry | Timer::Delivery | Timer::Slice(..) => false,
-        Timer::Propose(_) | Timer::LookAgain(_) | Timer::Backoff(_) | Timer::Flush => false,
+        Timer::Propose(_) | Timer::LookAgain(_) | Timer::Backoff(_) | Timer::Flush | Timer::Registration => false,
         Timer::Migration(timer) => timer == MigrationTimer::Heartbeat,
         Timer::Batch(..) | Timer::Respond(_) | Timer::Continue(..) => false,
         Timer::Tier(_, timer) => timer == TierTimer::Retry,

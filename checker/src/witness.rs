@@ -97,6 +97,7 @@ fn of_fact(config: &Config, fact: &Fact) -> u32 {
         Fact::Assigned { .. } | Fact::Led { .. } | Fact::Promised { .. } | Fact::IsrProposed { .. } => 0,
         Fact::Skipped { .. } | Fact::EndTold { .. } | Fact::StartedOver { .. } | Fact::TookLate { .. } => 0,
         Fact::Forgotten(..) | Fact::Progress(_) => 0,
+        Fact::Upgrade(_) => 0,
         Fact::Ordered(_) | Fact::Ended | Fact::ToldLate | Fact::Deleted(_) | Fact::WrittenBy { .. } => 0,
         Fact::Purged { .. } | Fact::Tier(..) => 0,
         Fact::Dropped(_) => bit(14, true),

@@ -65,6 +65,7 @@ fn cluster(rules: &str) -> Config {
         balance: Balance::Manual,
         flush: Flush::Never,
         coordination: None,
+        releases: models::config::Releases::default(),
         fetch_batches: 4,
         idempotent: Default::default(),
         senders: Default::default(),

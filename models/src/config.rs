@@ -3,6 +3,7 @@
 mod applications;
 pub mod coordination;
 pub mod migration;
+mod releases;
 pub mod roster;
 pub mod sender;
 
@@ -21,6 +22,7 @@ use crate::terms::tiered::TierSettings;
 use crate::terms::{Acks, BrokerId, Brokers, ClientId, End, Faults, Node, Partition, ServerId, TopicIndex};
 
 pub use coordination::Coordination;
+pub use releases::Releases;
 pub use roster::Roster;
 pub use sender::SenderConfig;
 
@@ -382,6 +384,8 @@ pub struct Config {
     pub placement_order: PlacementOrder,
     /// The rules of the controller.
     pub controller: Features,
+    /// The releases and the feature levels at the start. The rules of brokers and controller are those under these levels.
+    pub releases: Releases,
     /// The KRaft quorum, only with [`Control::Quorum`].
     pub quorum: Option<Roster>,
     /// The ZooKeeper ensemble, if its servers are simulated individually. If `None`, one ideal server stands for all.
@@ -451,6 +455,7 @@ impl Config {
             racks: BTreeMap::new(),
             placement_order: PlacementOrder::default(),
             controller: features,
+            releases: Releases::default(),
             quorum: None,
             ensemble: None,
             migration: None,
@@ -479,7 +484,7 @@ impl Config {
         }
     }
 
-    /// The rules of a broker.
+    /// The rules of a broker at the start. [`Cluster::rules`](crate::metadata::Cluster::rules) follows upgrades.
     pub fn rules(&self, broker: BrokerId) -> Rules<'_> {
         let at = self.brokers.binary_search_by_key(&broker, |config| config.id);
         let features = &self.brokers[at.expect("a broker that acts is in the configuration")].features;

@@ -6,7 +6,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use crate::metadata::LogRecord;
+use crate::metadata::{LogRecord, UpgradeFact};
 use crate::terms::tiered::TierFact;
 use crate::terms::{
     Acks, BrokerEpoch, BrokerId, Brokers, Choice, Code, ControllerEpoch, GroupIndex, LeaderEpoch, Listed, Offset,
@@ -258,6 +258,8 @@ pub enum Fact {
     Progress(Progress),
     /// A replica did a step of tiered storage.
     Tier(Partition, TierFact),
+    /// An event of an upgrade.
+    Upgrade(UpgradeFact),
 }
 
 impl fmt::Display for Fact {
@@ -311,6 +313,7 @@ impl fmt::Display for Fact {
             Self::Ordered(Ok(())) => f.write_str("ordered"),
             Self::Ordered(Err(code)) => write!(f, "ordered {code}"),
             Self::WrittenBy { author, current } => write!(f, "written by {author} under {current}"),
+            Self::Upgrade(fact) => write!(f, "{fact}"),
             Self::Ended => f.write_str("ended"),
             Self::Forgotten(partition, below) => write!(f, "forgot {partition} below {below}"),
             Self::ToldLate => f.write_str("took an older picture of who is alive"),
@@ -347,7 +350,7 @@ impl Fact {
             | Self::Tier(partition, _)
             | Self::Purged { partition, .. } => Some(*partition),
             Self::Wrote(_) | Self::Registered(..) | Self::GaveUp { .. } | Self::Ordered(_) => None,
-            Self::Ended | Self::ToldLate | Self::WrittenBy { .. } | Self::Progress(_) => None,
+            Self::Ended | Self::ToldLate | Self::Upgrade(_) | Self::WrittenBy { .. } | Self::Progress(_) => None,
         }
     }
 

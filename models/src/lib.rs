@@ -23,6 +23,7 @@
 //! | [`replication`], [`broker`], [`client`], [`control`] | handlers |
 //! | [`hosting`], [`application`] | coordinators on the leaders of the internal topics, and their clients |
 //! | `migration` | the way from ZooKeeper to KRaft, between the handlers of both control planes |
+//! | `upgrade` | handlers of releases, feature levels and registrations |
 //! | [`world`] | offers, dispatch, the settled start, and the implementation of [`sim_core::Model`] |
 
 #![no_std]
@@ -48,6 +49,7 @@ pub mod replication;
 pub mod rules;
 pub mod state;
 pub mod terms;
+mod upgrade;
 pub mod world;
 
 pub use kafka::{Context, Kafka, Stage, World};

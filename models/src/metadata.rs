@@ -1,6 +1,9 @@
 //! Cluster metadata: the state of brokers, topics and partitions, and the records that change it.
 
+mod rare;
 mod rows;
+mod upgrade_fact;
+mod versions;
 
 use core::fmt;
 
@@ -11,7 +14,11 @@ use crate::terms::{
     BrokerEpoch, BrokerId, Brokers, Directory, LeaderEpoch, Listed, Partition, PartitionEpoch, TopicId, TopicIndex,
     TopicSettings,
 };
+use rare::Rare;
 use rows::Rows;
+
+pub use upgrade_fact::UpgradeFact;
+pub use versions::{UpgradeRecord, Versions};
 
 /// The recovery state of a leader (KIP-704).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -127,8 +134,7 @@ pub struct Cluster {
     partitions: Rows<Option<PartitionState>>,
     /// Replicas whose directory in the metadata is outdated, ascending.
     misplaced: SmallVec<[(Partition, BrokerId); 1]>,
-    /// Deleted topics, ascending. Each has the topic id of the current or next topic of that name.
-    reborn: SmallVec<[(TopicIndex, TopicId); 1]>,
+    rare: Rare,
 }
 
 impl Cluster {
@@ -139,7 +145,7 @@ impl Cluster {
             topics: (0..topics).map(|_| None).collect(),
             partitions: (0..partitions).map(|_| None).collect(),
             misplaced: SmallVec::new(),
-            reborn: SmallVec::new(),
+            rare: Rare::default(),
         }
     }
 
@@ -233,16 +239,17 @@ impl Cluster {
 
     /// The id of the current topic of this name, or of the next one if it does not exist.
     pub fn topic_id(&self, topic: TopicIndex) -> TopicId {
-        let known = self.reborn.iter().find(|(other, _)| *other == topic);
+        let known = self.rare.reborn().iter().find(|(other, _)| *other == topic);
         known.map_or(TopicId(0), |(_, id)| *id)
     }
 
     /// Sets the topic id of this name, unless a newer one is known.
     pub fn identify(&mut self, topic: TopicIndex, id: TopicId) {
         if self.topic_id(topic) < id {
-            self.reborn.retain(|(other, _)| *other != topic);
-            self.reborn.push((topic, id));
-            self.reborn.sort_unstable();
+            let reborn = &mut self.rare.parts_mut().reborn;
+            reborn.retain(|(other, _)| *other != topic);
+            reborn.push((topic, id));
+            reborn.sort_unstable();
         }
     }
 
@@ -256,8 +263,17 @@ impl Cluster {
                         self.misplace(*id);
                     }
                 }
-                Err(at) => self.brokers.insert(at, (*id, *registration)),
+                Err(at) => {
+                    self.brokers.insert(at, (*id, *registration));
+                    self.register_again(*id, registration.directory);
+                }
             },
+            Record::Upgrade(record) => {
+                if let UpgradeRecord::UnregisterBroker(id, ..) = record {
+                    self.unregister(*id);
+                }
+                self.rare.parts_mut().versions.get_or_insert_default().apply(*record);
+            }
             Record::Topic(topic, settings) => self.set_topic(*topic, Some(*settings)),
             Record::Partition(partition, state) => {
                 // Drops the outdated directories of removed replicas. A replica that is added starts in its broker's
@@ -275,6 +291,25 @@ impl Cluster {
                 self.set(*partition, None);
             }
             Record::Placed(partition, id) => self.misplaced.retain(|replica| *replica != (*partition, *id)),
+        }
+    }
+
+    /// The changes of levels and releases since the start of the run, if there are any.
+    #[inline]
+    pub fn versions(&self) -> Option<&Versions> {
+        self.rare.versions()
+    }
+
+    /// Ends the time without a registration. The partitions still name the directory of the removed one.
+    fn register_again(&mut self, id: BrokerId, directory: Directory) {
+        if self.versions().is_some()
+            && let Some(versions) = &mut self.rare.parts_mut().versions
+            && versions
+                .unregistered
+                .remove(&id)
+                .is_some_and(|(_, last)| last != directory)
+        {
+            self.misplace(id);
         }
     }
 
@@ -315,6 +350,8 @@ pub enum Record {
     NoTopic(TopicIndex),
     /// A partition was deleted with its topic.
     NoPartition(Partition),
+    /// A level, or the release in a registration.
+    Upgrade(UpgradeRecord),
 }
 
 impl fmt::Display for Record {
@@ -326,6 +363,7 @@ impl fmt::Display for Record {
             Self::Topic(topic, settings) => write!(f, "{topic} min.insync.replicas={}", settings.min_isr),
             Self::Partition(partition, state) => write!(f, "{partition} {state}"),
             Self::Placed(partition, id) => write!(f, "{partition} of broker {id} is on its disk"),
+            Self::Upgrade(record) => write!(f, "{record}"),
             Self::NoTopic(topic) => write!(f, "{topic} is gone"),
             Self::NoPartition(partition) => write!(f, "{partition} is gone"),
         }

@@ -1,6 +1,7 @@
 //! Protocol rules as switches: one field per rule that Kafka has changed, with its KIP or ticket.
 
 pub mod coordination;
+pub mod gates;
 mod presets;
 pub(crate) mod values;
 
@@ -393,6 +394,18 @@ features! {
     migration_claim: MigrationClaim = Writes, ZooKeeper, "KAFKA-16171, KAFKA-16667";
     /// A hybrid broker deletes its copy of the metadata log when it starts.
     migration_deletes_log: Switch = On, ZooKeeper, "KAFKA-16463";
+    /// An ISR shrink keeps the leader epoch only from `metadata.version` 3.6-IV0 on, because older leaders need a new one.
+    shrink_epoch_by_level: Switch = On, Kraft, "KAFKA-15109";
+    /// A running broker that registers again stays unfenced.
+    reregistration_keeps_state: Switch = On, Kraft, "KAFKA-16757";
+    /// A running broker that registers again keeps its broker epoch.
+    reregistration_keeps_epoch: Switch = On, Kraft, "KAFKA-16952";
+    /// The controller refuses a broker that does not know a finalized feature.
+    unknown_features: Switch = On, Kraft, "KAFKA-17305";
+    /// The controller reads the finalized levels when it handles a registration, not when the request arrives.
+    registration_levels: Switch = On, Kraft, "KAFKA-18844";
+    /// `kafka-storage format` refuses `--standalone` if the node has `controller.quorum.voters`.
+    standalone_check: Switch = On, Kraft, "KAFKA-19489";
 }
 
 impl Features {

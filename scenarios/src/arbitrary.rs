@@ -135,6 +135,8 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
         clock: None,
         switches: Default::default(),
         broker_presets: Default::default(),
+        features: Default::default(),
+        controller_settings: Default::default(),
         racks: Default::default(),
         zookeeper_racks: Default::default(),
         deployment: Vec::new(),

@@ -92,6 +92,7 @@ impl StepFormatter<'_, '_> {
     fn timer(&self, node: Node, timer: Timer) -> String {
         let me = self.node(node);
         match timer {
+            Timer::Registration => "the controller handles a registration that has waited in its queue".to_owned(),
             Timer::Session(id) => self.session_ends(node, id),
             Timer::IsrNotice => "the ISR change notifications are published".into(),
             Timer::Leave if matches!(node, Node::Voter(_)) => {
@@ -316,6 +317,7 @@ impl StepFormatter<'_, '_> {
             }
             Command::Migration(MigrationCommand::FailOver) => command.to_string(),
             Command::Migration(step) => format!("operator: {step}"),
+            Command::Upgrade(command) => format!("operator: {command}"),
             Command::Restore(_) => "the run begins in another state".to_owned(),
             Command::Elect(partition, election) => {
                 let kind = match election {

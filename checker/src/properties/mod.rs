@@ -53,6 +53,7 @@ pub mod shutdown_ends;
 mod table;
 pub mod tiered;
 pub mod transaction_ends;
+pub mod upgrade;
 pub mod write_answered;
 pub mod writes_end_with_leadership;
 
@@ -63,6 +64,7 @@ use migration::{epoch_once, migration_ends, one_ruler, rollback_safe, topics_kep
 use need::Need::*;
 use table::{checks, clients, ends, states, steps};
 use tiered::{epochs_complete, remote_cleaned, replica_rebuilds, retention_kept, tiered_readable, unclean_bounded};
+use upgrade::{level_is_quiet, levels_supported, minimum_kept, upgrade_ends, voter_stays_removed};
 
 pub use table::{About, Checked, Entry, Hosted, Liveness, Losses};
 
@@ -156,6 +158,11 @@ pub const PROPERTIES: &[Entry] = &[
     states::<one_ruler::OneRuler>(one_ruler::ABOUT, &[Migration]).and_steps(one_ruler::check),
     ends(tree_follows::ABOUT, tree_follows::check, &[Migration]),
     ends(migration_ends::ABOUT, migration_ends::check, &[Migration]),
+    states::<levels_supported::LevelsSupported>(levels_supported::ABOUT, &[Upgrade]),
+    steps(level_is_quiet::ABOUT, level_is_quiet::check, &[Upgrade]),
+    steps(minimum_kept::ABOUT, minimum_kept::check, &[Upgrade]),
+    ends(upgrade_ends::ABOUT, upgrade_ends::check, &[Upgrade]).only_if_named(),
+    steps(voter_stays_removed::ABOUT, voter_stays_removed::check, &[AutoJoin]),
 ];
 
 /// The descriptions of all properties.

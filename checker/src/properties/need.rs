@@ -46,12 +46,16 @@ pub enum Need {
     Tiers,
     /// A migration from ZooKeeper to KRaft.
     Migration,
+    /// A change of a release or of a feature level.
+    Upgrade,
+    /// Controllers that add themselves to the voters.
+    AutoJoin,
 }
 
 impl Need {
     /// Whether this is a mechanism that few clusters use. The others do not list its properties as not applicable.
     pub fn is_optional(self) -> bool {
-        matches!(self, Self::Tiers | Self::Migration)
+        matches!(self, Self::Tiers | Self::Migration | Self::Upgrade | Self::AutoJoin)
     }
 
     /// Returns the reason that is printed if the requirement is missing.
@@ -77,6 +81,8 @@ impl Need {
             Self::Migration => "no migration",
             Self::Groups => "no consumer group",
             Self::Transactions => "no transactional producer",
+            Self::Upgrade => "no change of a release or a feature level",
+            Self::AutoJoin => "no controller with auto-join",
             Self::Numbering => "no producer that numbers its batches",
         }
     }

@@ -203,7 +203,10 @@ pub fn is_governed(world: &World<'_>) -> bool {
     let takes_part = |voter: &&VoterKey| {
         let member = &manager(voter.id).member;
         // With a new disk, a controller is an observer, although the voters have its id (KIP-853).
-        let is_voter = roster.raft.rules.is_same(voter, member.key(voter.id));
+        let is_voter = manager(voter.id)
+            .raft_config(world.config())
+            .rules
+            .is_same(voter, member.key(voter.id));
         is_voter && (member.leads() || matches!(member.role, raft::member::Role::Follower(_)))
     };
     let active = roster.controllers().map(|(id, _)| id).find(|id| is_active(*id));
@@ -284,9 +287,10 @@ impl<'w, 'm> Quiet<'w, 'm> {
         partitions(self.0)
     }
 
-    /// Whether this broker runs and was not asked to stop.
+    /// Whether this broker runs, and was neither asked to stop nor unregistered.
     pub fn is_up(&self, id: BrokerId) -> bool {
         !matches!(self.life(id).stage, Stage::Down | Stage::Stopping | Stage::Leaving(_))
+            && !self.cluster().is_unregistered(id, self.life(id).epoch)
     }
 
     /// Whether this broker is shutting down.

@@ -155,6 +155,15 @@ impl Class {
     /// Whether the steps commute with this fault and its later effects.
     fn tolerates(self, config: &Config, fault: Fault) -> bool {
         match self {
+            // The classes were chosen by the rules at the start, and for brokers that stay registered.
+            _ if fault == Fault::Admin
+                && config
+                    .admin
+                    .iter()
+                    .any(|command| matches!(command, Command::Upgrade(_))) =>
+            {
+                false
+            }
             // The leader epoch of a replica that is removed and added again starts from 0.
             Self::OldProposal | Self::OldFetch | Self::RefusedFetch
                 if fault == Fault::Admin && config.admin.iter().any(removes_replicas) =>
@@ -196,6 +205,13 @@ impl Class {
         found.extend(faults.map(|fault| Obstacle::Fault(*fault)));
         if config.splits_steps() {
             found.push(Obstacle::SplitSteps);
+        }
+        if !config.controller.registration_levels.is_on() {
+            found.push(Obstacle::Switch("registration_levels"));
+        }
+        // The high watermark of an old leader then depends on the registrations of its followers.
+        if self.changes_image() && !config.controller.shrink_epoch_by_level.is_on() {
+            found.push(Obstacle::Switch("shrink_epoch_by_level"));
         }
         if self.changes_image() && config.has_redirects() {
             found.push(Obstacle::ReadReplicas);
@@ -248,6 +264,7 @@ fn removes_replicas(command: &Command) -> bool {
         | Command::DeleteRecords(..)
         | Command::MoveLog(_)
         | Command::Tier(..) => false,
+        Command::Upgrade(_) => false,
         Command::AddController(_) | Command::RemoveController(_) | Command::Restore(_) => false,
     }
 }

@@ -173,6 +173,8 @@ impl Names<'_, '_> {
             Msg::UpdateMetadata(_) | Msg::CloseChannel => {
                 request("UpdateMetadata").background().controller_is(End::Sender)
             }
+            Msg::Upgrade(inner) if inner.is_request() => request(inner.api()),
+            Msg::Upgrade(inner) => response(inner.api()).text("error", "UNSUPPORTED_VERSION"),
             Msg::Register { .. } => request("BrokerRegistration"),
             Msg::DuplicateRegistration => response("BrokerRegistration").text("error", "DUPLICATE_BROKER_REGISTRATION"),
             Msg::Snapshot(_) => response("Fetch")

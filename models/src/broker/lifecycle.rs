@@ -10,6 +10,7 @@ use crate::Context;
 use crate::config::TimeModel;
 use crate::fact::Fact;
 use crate::message::producing::Response;
+use crate::message::upgrade::{RegisterBroker, UpgradeMsg};
 use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::{Cluster, Record};
 use crate::state::broker::Stage;
@@ -20,7 +21,8 @@ use crate::terms::{
 /// Starts the process. Kafka: `BrokerServer.startup`.
 pub fn on_start(at: LifeSide<'_>, cx: &mut Context<'_>) {
     let previous = at.life.clean_marker.take();
-    at.life.epoch = at.life.epoch.next();
+    at.life.epoch = at.life.host.reserved_epoch.unwrap_or(at.life.epoch).next();
+    at.life.host.start();
     at.life.stage = Stage::Registering(previous);
     at.life.gave_up = false;
     match cx.config().pace {
@@ -69,7 +71,7 @@ pub fn on_duplicate(at: LifeSide<'_>, cx: &mut Context<'_>) {
 }
 
 /// Applies the metadata snapshot that accepts the registration. The steps that follow load the logs.
-pub fn on_snapshot(at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) {
+pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) {
     let life = LifeSide {
         me: at.me,
         life: at.life,
@@ -86,10 +88,11 @@ pub fn on_snapshot(at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) 
         life.life.timers.cancel(Timer::Retry);
         beat(life, cx, RequestedState::Serve);
     }
+    at.track_registration(cx);
 }
 
 /// Applies a batch of committed metadata, if the snapshot has arrived.
-pub fn on_metadata(at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record]) {
+pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record]) {
     if !matches!(at.life.stage, Stage::Loaded | Stage::Serving | Stage::Stopping) {
         return;
     }
@@ -98,6 +101,7 @@ pub fn on_metadata(at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record])
         at.image.0.apply(record);
         was_active |= at.image.0.is_active(at.me);
     }
+    at.track_registration(cx);
     let own = at.image.0.broker(at.me).copied();
     let fenced = own.is_some_and(|own| own.epoch == at.life.epoch && own.is_fenced());
     // With a clock, the next periodic heartbeat requests to be unfenced.
@@ -136,6 +140,7 @@ pub fn on_heartbeat_response(at: LifeSide<'_>, cx: &mut Context<'_>, epoch: Brok
 
 /// Handles a disconnect from the controller: retries the request in flight.
 pub fn on_control_lost(at: LifeSide<'_>, cx: &mut Context<'_>) {
+    at.amend_registration(cx);
     match at.life.stage {
         Stage::Registering(_) | Stage::Loaded | Stage::Stopping => {
             cx.arm(&mut at.life.timers, Timer::Retry, Since::Now);
@@ -179,7 +184,12 @@ pub fn on_end(at: BrokerSide<'_>, cx: &mut Context<'_>, end: End) {
     if clean && cx.config().has_zookeeper() {
         zookeeper::close(at.life.epoch, cx);
     }
-    at.life.clean_marker = clean.then_some(at.life.epoch);
+    at.life.clean_marker = match at.life.stage {
+        // A refused broker never loads its logs, so the marker of the previous process stays.
+        Stage::Registering(previous) if at.life.host.is_unsupported => previous,
+        _ => clean.then_some(at.life.epoch),
+    };
+    at.life.host.is_amending = false;
     at.life.stage = Stage::Down;
     at.life.gave_up = end == End::Exit;
     if at.life.disk == Disk::Stalled {
@@ -239,14 +249,21 @@ fn register(at: LifeSide<'_>, cx: &mut Context<'_>) {
         return zookeeper::connect(at.life, cx);
     }
     if let Stage::Registering(previous) = at.life.stage {
-        cx.send(
-            Node::Controller,
-            Msg::Register {
-                epoch: at.life.epoch,
+        let (epoch, directory) = (at.life.epoch, at.life.directory);
+        let request = match at.life.host.running {
+            None => Msg::Register {
+                epoch,
                 previous,
-                directory: at.life.directory,
+                directory,
             },
-        );
+            Some(release) => Msg::Upgrade(UpgradeMsg::Register(RegisterBroker {
+                epoch,
+                previous,
+                directory,
+                release,
+            })),
+        };
+        cx.send(Node::Controller, request);
     }
 }
 

@@ -106,17 +106,17 @@ impl Roster {
 
     /// Returns the voter set according to this log.
     pub fn voters(&self, log: &Log) -> Vec<VoterKey> {
-        let logged = match self.voters {
-            Voters::Listed => None,
-            Voters::Logged => log.voters(),
-        };
-        logged.map_or_else(|| self.raft.first_voters().collect(), |(_, voters)| voters.to_vec())
+        log.voters()
+            .map_or_else(|| self.raft.first_voters().collect(), |(_, voters)| voters.to_vec())
     }
 
     /// Returns true if `key` identifies a voter according to this log.
     pub fn is_voter(&self, log: &Log, key: VoterKey) -> bool {
-        let rules = &self.raft.rules;
-        self.voters(log).iter().any(|voter| rules.is_same(voter, key))
+        match log.voters() {
+            // Voters in the log have directory ids, also if the cluster began with listed ones.
+            Some((_, voters)) if self.voters == Voters::Listed => voters.contains(&key),
+            _ => self.voters(log).iter().any(|voter| self.raft.rules.is_same(voter, key)),
+        }
     }
 
     /// Returns all members, controllers first.

@@ -34,7 +34,7 @@ impl Cluster {
     /// If the partition does not exist.
     pub fn proposed(&self, config: &Config, alter: &AlterPartition) -> Result<&PartitionState, Code> {
         let same = self.topic_id(config.placed(alter.partition).topic) == alter.topic;
-        let concerned = same || config.controller_rules().topic_identity() != TopicIdentity::Id;
+        let concerned = same || self.controller_rules(config).topic_identity() != TopicIdentity::Id;
         let state = self.partition(alter.partition).filter(|_| concerned);
         state.ok_or(Code::UnknownTopicOrPartition)
     }
@@ -62,7 +62,7 @@ impl Cluster {
     /// Kafka: `ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic`, false in KRaft before 3.9 (KAFKA-12670).
     pub fn unclean(&self, config: &Config, partition: Partition) -> UncleanElection {
         let kraft = !matches!(config.control, Control::ZooKeeper { .. });
-        if kraft && !config.controller_rules().unclean_setting().is_on() {
+        if kraft && !self.controller_rules(config).unclean_setting().is_on() {
             return UncleanElection::Refused;
         }
         let topic = config.placed(partition).topic;

@@ -7,4 +7,5 @@ pub mod placement;
 pub mod producers;
 pub mod reassignment;
 pub mod sequence;
+mod versions;
 pub mod zk_election;

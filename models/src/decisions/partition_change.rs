@@ -81,6 +81,10 @@ impl PartitionChangeBuilder<'_> {
         if change.leader.is_none() && shrank && !self.features.shrink_keeps_epoch().is_on() {
             change.leader = Some(self.state.leader);
         }
+        // Kafka: `maybeUpdateRecordElr`. The members are dropped even if the ISR is empty and none of them was elected.
+        if !elr.is_empty() && !self.features.elr().is_on() {
+            elr.clear();
+        }
         if elr != self.state.elr {
             change.elr = Some(elr);
         }
@@ -117,7 +121,8 @@ impl PartitionChangeBuilder<'_> {
     fn target_elr(&self) -> Brokers {
         let mut elr = Brokers::new();
         if !self.features.elr().is_on() {
-            return elr;
+            // Members from the time before the feature was turned off can still win this election.
+            return self.state.elr.clone();
         }
         let enough = self.target_isr.len() >= self.min_isr;
         if enough && !self.features.elr_cleared().is_on() {

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Relayed;
 use super::producing::Write;
+use super::upgrade::UpgradeCommand;
 use crate::metadata::PartitionState;
 use crate::terms::migration::MigrationCommand;
 use crate::terms::tiered::TierCommand;
@@ -79,11 +80,16 @@ pub enum Command {
     Tier(Partition, TierCommand),
     /// A step of a migration from ZooKeeper to KRaft, or of its rollback.
     Migration(MigrationCommand),
+    /// An operator changes a release, a level or a registration.
+    Upgrade(UpgradeCommand),
 }
 
 impl Command {
     /// Whether the command goes to the controller. `DeleteRecords`, `MoveLog` and `Tier` go to a broker with a replica.
     pub fn is_for_controller(&self) -> bool {
+        if let Self::Upgrade(command) = self {
+            return !command.is_for_host();
+        }
         !matches!(self, Self::DeleteRecords(..) | Self::MoveLog(_) | Self::Tier(..))
     }
 }
@@ -104,6 +110,7 @@ impl fmt::Display for Command {
             }
             Self::Write(write) => write!(f, "{write}"),
             Self::Migration(command) => write!(f, "{command}"),
+            Self::Upgrade(command) => write!(f, "{command}"),
             Self::Poll => f.write_str("poll"),
             Self::Refresh => f.write_str("refresh metadata"),
             Self::Relay(_, to, partition, request) => write!(f, "relay to broker {to}: {}", request.text(partition)),

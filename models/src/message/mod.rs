@@ -9,6 +9,7 @@ pub mod raft;
 pub mod relayed;
 pub mod replication;
 mod text;
+pub mod upgrade;
 pub mod zab;
 pub mod zk_control;
 pub mod zookeeper;
@@ -201,6 +202,8 @@ pub enum Msg {
     Response(Box<producing::Response>),
     /// A message that only a migration from ZooKeeper to KRaft has.
     Migration(Box<migration::MigrationMsg>),
+    /// A registration or a change of voters during an upgrade.
+    Upgrade(upgrade::UpgradeMsg),
 }
 
 impl Msg {
@@ -237,6 +240,7 @@ impl Msg {
             Self::ZkReply(..) => Lane::Session,
             Self::ZkTouch(..) => Lane::Ask,
             Self::Migration(msg) => msg.lane(),
+            Self::Upgrade(msg) => msg.lane(),
             Self::Call(call) => call.lane(),
             Self::Request(_) | Self::Response(_) => Lane::Client,
         }
@@ -285,6 +289,7 @@ impl Msg {
             Self::ZkReply(..) => false,
             Self::ZkTouch(..) => true,
             Self::Migration(msg) => !matches!(**msg, migration::MigrationMsg::Response(_)),
+            Self::Upgrade(msg) => msg.is_request(),
             Self::Call(call) => call.is_request(),
             Self::Request(_) => true,
             Self::Response(_) => false,

@@ -26,7 +26,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
         return;
     };
     let of_another_epoch = fetched.epoch.is_some_and(|asked| asked != epoch);
-    if of_another_epoch && cx.config().rules(at.me).fetched_epoch().is_on() {
+    if of_another_epoch && at.image.0.rules(cx.config(), at.me).fetched_epoch().is_on() {
         return;
     }
     if following.leader != Some(from)
@@ -39,7 +39,7 @@ pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: 
     //
     // Differs from Kafka: there the fetcher thread first truncates a log without an epoch, and then drops the response.
     let other_topic = fetched.topic != at.log.topic();
-    if other_topic && cx.config().rules(at.me).fetched_topic_id().is_on() {
+    if other_topic && at.image.0.rules(cx.config(), at.me).fetched_topic_id().is_on() {
         return;
     }
     if let FetchResult::OutOfRange { start, end } = fetched.result {
@@ -206,7 +206,7 @@ impl PartitionSide<'_> {
 
     /// Fetches from the log end offset.
     pub(super) fn fetch(&mut self, cx: &mut Context<'_>) {
-        let features = cx.config().rules(self.me);
+        let features = self.image.0.rules(cx.config(), self.me);
         let own = self.cluster().broker(self.me).map(|registration| registration.epoch);
         let position = self.fetch_position();
         let from = position.offset;

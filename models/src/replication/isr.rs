@@ -34,7 +34,7 @@ impl PartitionSide<'_> {
     /// Proposes to add a follower that has caught up. Kafka: `Partition.maybeExpandIsr`, `Partition.needsExpandIsr`;
     /// KAFKA-7128.
     pub(super) fn try_expand(&mut self, cx: &mut Context<'_>, follower: BrokerId) {
-        let rules = cx.config().rules(self.me);
+        let rules = self.image.0.rules(cx.config(), self.me);
         let Role::Leader(leading) = &self.replica.role else {
             return;
         };
@@ -75,7 +75,7 @@ impl PartitionSide<'_> {
         if !self.unassigned().is_empty() && !cx.config().rules(self.me).isr_unassigned().is_on() {
             return;
         }
-        let order = cx.config().rules(self.me).isr_order();
+        let order = self.image.0.rules(cx.config(), self.me).isr_order();
         let end = self.log.end();
         let Role::Leader(leading) = &self.replica.role else {
             return;
@@ -126,7 +126,7 @@ impl PartitionSide<'_> {
     }
 
     fn propose(&mut self, cx: &mut Context<'_>, isr: Brokers) {
-        let with_epochs = cx.config().rules(self.me).isr_broker_epoch().is_on();
+        let with_epochs = self.image.0.rules(cx.config(), self.me).isr_broker_epoch().is_on();
         let own = self.own_epoch();
         let me = self.me;
         if let Role::Leader(leading) = &mut self.replica.role {
@@ -141,7 +141,7 @@ impl PartitionSide<'_> {
             partition: self.partition,
             isr,
         });
-        match cx.config().rules(self.me).follower_state() {
+        match self.image.0.rules(cx.config(), self.me).follower_state() {
             FollowerState::Atomic => self.send_proposal(cx),
             FollowerState::Split => {
                 let written = Timer::Propose(self.partition);

@@ -229,7 +229,7 @@ pub fn on_delete_records(mut at: PartitionSide<'_>, cx: &mut Context<'_>, below:
 /// Replaces the log by its copy in another log directory. The copy has only the leader epochs of its records (KAFKA-20961).
 /// Kafka: `Partition.maybeReplaceCurrentWithFutureReplica`.
 pub fn on_move_log(at: PartitionSide<'_>, cx: &mut Context<'_>) {
-    if at.replica.role != Role::Offline && !cx.config().rules(at.me).moved_epochs().is_on() {
+    if at.replica.role != Role::Offline && !at.image.0.rules(cx.config(), at.me).moved_epochs().is_on() {
         at.log.drop_empty_epochs();
     }
 }
@@ -244,6 +244,9 @@ pub fn on_fetch_wait(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: 
 /// at once. With a clock, the next periodic ISR check does.
 pub fn on_lag(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId) {
     at.replica.timers.cancel(Timer::Lag(at.partition, follower));
+    if at.forget_stopped_follower(cx, follower) {
+        return at.advance_high_watermark(cx);
+    }
     if cx.config().pace == TimeModel::Free {
         return at.try_shrink(cx, &[follower]);
     }
@@ -395,7 +398,7 @@ impl PartitionSide<'_> {
             Role::Leader(leading) => Some(leading.peers.len() + 1),
             Role::Follower(_) | Role::Offline => None,
         };
-        let rules = cx.config().rules(self.me);
+        let rules = self.image.0.rules(cx.config(), self.me);
         self.cluster().min_isr(cx.config(), rules, self.partition, copies)
     }
 
@@ -445,7 +448,7 @@ impl PartitionSide<'_> {
             return Err(FetchResult::Error(Code::UnknownLeaderEpoch));
         }
         let registered = self.cluster().broker(follower).map(|registration| registration.epoch);
-        if cx.config().rules(self.me).isr_broker_epoch().is_on()
+        if self.image.0.rules(cx.config(), self.me).isr_broker_epoch().is_on()
             && fetch.broker_epoch.is_some_and(|e| Some(e) < registered)
         {
             return Err(not_leader);
@@ -561,7 +564,10 @@ impl PartitionSide<'_> {
     ///
     /// Differs from Kafka: a replica that is caught up but not yet in the ISR does not hold the high watermark back.
     pub(super) fn advance_high_watermark(&mut self, cx: &mut Context<'_>) {
-        let features = cx.config().rules(self.me);
+        if self.awaits_stopped_follower(cx) {
+            return;
+        }
+        let features = self.image.0.rules(cx.config(), self.me);
         let min_isr = self.min_isr(cx);
         let Role::Leader(leading) = &self.replica.role else {
             return;

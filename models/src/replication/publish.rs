@@ -36,7 +36,7 @@ pub fn on_publish(mut at: PartitionSide<'_>, cx: &mut Context<'_>) {
     let unloaded = at.replica.role == Role::Offline;
     if unloaded {
         let there = state.leader.is_some_and(|id| id == at.me || at.cluster().is_active(id));
-        if !there && is_left_out(cx.config().rules(at.me)) {
+        if !there && is_left_out(at.image.0.rules(cx.config(), at.me)) {
             return wait_for_leader(at.replica, cx, partition);
         }
         at.log.load();
@@ -162,7 +162,7 @@ impl PartitionSide<'_> {
             self.replica.unmade = None;
             return true;
         }
-        let rules = cx.config().rules(self.me);
+        let rules = self.image.0.rules(cx.config(), self.me);
         let starts = self.replica.role == Role::Offline && self.replica.unmade.is_none();
         let found = starts && !self.log.is_blank();
         // A running broker learns of the deletion from metadata, even if the next topic comes with it.
@@ -183,7 +183,9 @@ impl PartitionSide<'_> {
         let Some(own) = self.cluster().broker(self.me) else {
             return;
         };
-        if !self.cluster().is_placed(partition, self.me) && cx.config().rules(self.me).directories().is_on() {
+        if !self.cluster().is_placed(partition, self.me)
+            && self.image.0.rules(cx.config(), self.me).directories().is_on()
+        {
             let (epoch, directory) = (own.epoch, own.directory);
             cx.send(
                 Node::Controller,
@@ -274,7 +276,10 @@ impl PartitionSide<'_> {
 
     fn begin_epoch(&mut self, cx: &mut Context<'_>) {
         let epoch = self.replica.leader_epoch;
-        let (rules, format) = (cx.config().rules(self.me), cx.config().topic_of(self.partition).format);
+        let (rules, format) = (
+            self.image.0.rules(cx.config(), self.me),
+            cx.config().topic_of(self.partition).format,
+        );
         if rules.epoch_on_election().is_on()
             && (format == MessageFormat::WithEpochs || !rules.epoch_by_format().is_on())
         {
@@ -349,7 +354,7 @@ impl PartitionSide<'_> {
     /// timers of the former role. Only the end of the process resets a replica without these steps.
     pub(super) fn turn(&mut self, cx: &mut Context<'_>, next: Role, successor: Option<(BrokerId, LeaderEpoch)>) {
         if let Role::Leader(leading) = &self.replica.role {
-            let (rules, partition) = (cx.config().rules(self.me), self.partition);
+            let (rules, partition) = (self.image.0.rules(cx.config(), self.me), self.partition);
             dismiss_waiting(cx, partition, successor, leading);
             dismiss_parked(cx, rules, (partition, self.log.topic()), leading);
         }

@@ -49,7 +49,12 @@ impl Leadership {
         let Role::Leader(leading) = &replica.role else {
             return None;
         };
-        let min_isr = cluster.min_isr(config, config.rules(id), partition, Some(leading.peers.len() + 1));
+        let min_isr = cluster.min_isr(
+            config,
+            cluster.rules(config, id),
+            partition,
+            Some(leading.peers.len() + 1),
+        );
         Some(Self {
             epoch: replica.leader_epoch,
             accepts_writes: leading.isr.len() >= min_isr,

@@ -24,6 +24,7 @@ impl Features {
     pub const KRAFT_4_1: Self = Self {
         isr_order: IsrOrder::Appended,
         last_known_at_loss: Switch::Off,
+        standalone_check: Switch::Off,
         ..Self::KRAFT_4_2
     };
 
@@ -48,6 +49,8 @@ impl Features {
     /// `unclean.leader.election.enable`. The other differences from 3.9 concern the quorum.
     pub const KRAFT_3_8: Self = Self {
         unclean_setting: Switch::Off,
+        reregistration_keeps_epoch: Switch::Off,
+        unknown_features: Switch::Off,
         fetched_batch_epoch: Switch::Off,
         fetched_epoch: Switch::Off,
         ..Self::KRAFT_3_9

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
+use super::host::Host;
 use crate::message::zk_control::Sender;
 use crate::metadata::Cluster;
 use crate::rules::Rules;
@@ -29,6 +30,8 @@ pub struct Life {
     pub gave_up: bool,
     /// Timers for registration and heartbeats.
     pub timers: Timers<Timer>,
+    /// The installed release.
+    pub host: Host,
 }
 
 /// The lifecycle stage of a broker.

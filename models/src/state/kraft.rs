@@ -1,13 +1,17 @@
 //! The state of a KRaft controller.
 
+use alloc::vec::Vec;
+
 use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
 use super::controlled_shutdowns::ControlledShutdowns;
 use super::missed_heartbeats::MissedHeartbeats;
 use crate::config::Config;
+use crate::levels::Levels;
+use crate::message::upgrade::RegisterBroker;
 use crate::metadata::Cluster;
-use crate::terms::Timer;
+use crate::terms::{BrokerId, Timer};
 
 /// State of the controller.
 ///
@@ -22,6 +26,8 @@ pub struct Controller {
     pub silent: MissedHeartbeats,
     /// With a clock: controlled shutdowns that other brokers have not confirmed yet.
     pub departures: ControlledShutdowns,
+    /// Registrations in the event queue, each with the levels at its arrival (before KAFKA-18844).
+    pub(crate) registrations: Vec<(BrokerId, RegisterBroker, Levels)>,
 }
 
 impl Controller {
@@ -29,6 +35,7 @@ impl Controller {
     pub fn new(config: &Config) -> Self {
         Self {
             cluster: Cluster::empty(config),
+            registrations: Vec::new(),
             timers: Timers::default(),
             silent: MissedHeartbeats::default(),
             departures: ControlledShutdowns::default(),

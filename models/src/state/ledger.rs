@@ -225,7 +225,7 @@ impl Ledger {
             Fact::Purged { partition, below, .. } => self.of(*partition).purge(*below),
             Fact::Forgotten(partition, below) => self.of(*partition).forget(*below),
             Fact::Progress(progress) => self.remarks.commits.record(node, *progress),
-            Fact::Ended | Fact::Tier(..) | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
+            Fact::Ended | Fact::Upgrade(_) | Fact::Tier(..) | Fact::Dropped(_) | Fact::WrittenBy { .. } => {}
         }
     }
 

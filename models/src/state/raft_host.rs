@@ -1,14 +1,18 @@
 //! The state of a process in the KRaft quorum: its raft member, its controller, and the committed metadata.
 
+use alloc::borrow::Cow;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 use sim_core::Timers;
 
+use super::host::{Format, Host};
 use super::kraft::Controller;
 use crate::config::Config;
+use crate::config::roster::Voters;
 use crate::consensus::net;
+use crate::consensus::raft::rules::VoterIdentity;
 use crate::consensus::raft::{self, Log, Member};
 use crate::message::Msg;
 use crate::metadata::Cluster;
@@ -39,6 +43,8 @@ pub struct RaftManager {
     pub(crate) heard: NodeSet,
     /// Without a clock: number of elections that it can still start without spending budget.
     pub(crate) patience: u8,
+    /// The installed release.
+    pub host: Host,
 }
 
 /// Whether a broker has received its first metadata since its start. Kafka: `BrokerMetadataPublisher.firstPublish`.
@@ -55,6 +61,25 @@ impl RaftManager {
     /// Returns the leader of the current epoch, if the process is running and has learned of one.
     pub fn leader(&self) -> Option<NodeId> {
         self.member.state().leader.filter(|_| self.member.is_up())
+    }
+
+    /// Returns true if the voters can change and have directory ids, as far as this member knows (`kraft.version=1`).
+    pub fn has_logged_voters(&self, config: &Config) -> bool {
+        config.roster().voters == Voters::Logged || self.host.format == Format::Observer || self.log.voters().is_some()
+    }
+
+    /// Returns the configuration of the quorum under the `kraft.version` of this member.
+    pub fn raft_config<'c>(&self, config: &'c Config) -> Cow<'c, raft::Config> {
+        let mut raft = Cow::Borrowed(&config.roster().raft);
+        if config.roster().voters == Voters::Listed && self.host != Host::default() && self.has_logged_voters(config) {
+            raft.to_mut().rules.voter_identity = VoterIdentity::IdAndDir;
+        }
+        raft
+    }
+
+    /// Returns true if the disk of this member was formatted for a quorum of its own.
+    pub fn is_standalone(&self) -> bool {
+        self.host.format == Format::Standalone
     }
 
     /// Returns true during a graceful shutdown: the controller waits for the next leader. Only with a clock.

@@ -219,6 +219,8 @@ pub enum Timer {
     Tier(Partition, TierTimer),
     /// A timer of a migrating broker's registration with the quorum.
     Migration(MigrationTimer),
+    /// The controller handles a registration whose levels it has read before (before KAFKA-18844).
+    Registration,
 }
 
 /// Names of the timers that a producer has for a batch.
@@ -316,6 +318,7 @@ impl fmt::Display for Timer {
             Self::CheckQuorum => f.write_str("check-quorum timeout"),
             Self::QuorumWait => f.write_str("answer the fetches that wait"),
             Self::Channel => f.write_str("ask the controller again"),
+            Self::Registration => f.write_str("handle the next registration"),
             Self::Idle => f.write_str("write an idle record"),
             Self::Backoff(_) => f.write_str("retry"),
             Self::MetadataAge => f.write_str("metadata too old"),
@@ -413,6 +416,10 @@ pub enum Local {
     Lookup(ClientId, Partition),
     /// The markers of this coordinator to that broker may have found its failed log directory.
     StorageFailed(Partition, BrokerId),
+    /// The controller in the process of this broker does not support a finalized level.
+    Unsupported,
+    /// With a quorum: the last process has used the broker epochs up to this one.
+    UsedEpochs(BrokerEpoch),
 }
 
 impl fmt::Display for Local {

@@ -162,7 +162,9 @@ impl Model for Kafka {
             // Kafka: `KafkaController.onControllerFailover`.
             Timer::FirstBalance => Span::from_s(5),
             Timer::Tier(_, TierTimer::Retry) => times.remote_tasks,
-            Timer::Flush | Timer::Continue(..) | Timer::Tier(_, TierTimer::ReadMetadata) => Span::from_ms(1),
+            Timer::Flush | Timer::Registration | Timer::Continue(..) | Timer::Tier(_, TierTimer::ReadMetadata) => {
+                Span::from_ms(1)
+            }
             // A task of a new leader begins after it has read the metadata.
             Timer::Tier(..) => Span::from_ms(5),
             Timer::Coordinator(..) | Timer::Lookup(_) => panic!("only worlds without a clock have the timer `{timer}`"),

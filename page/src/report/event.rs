@@ -52,6 +52,7 @@ fn of_timer(timer: Timer) -> &'static str {
         Timer::Election(_) => "election",
         Timer::Halt | Timer::Exit(_) => "halt",
         Timer::Continue(..) | Timer::Tier(..) => "write",
+        Timer::Registration => "write",
         Timer::Checkpoint(_) | Timer::Flush | Timer::Propose(_) | Timer::IsrNotice | Timer::Slice(..) => "write",
         Timer::Retry | Timer::FetchBackoff(_) | Timer::ClientRetry | Timer::Backoff(_) => "retry",
         Timer::Channel | Timer::Leave | Timer::LookAgain(_) | Timer::ReadReplica => "retry",

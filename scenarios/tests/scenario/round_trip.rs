@@ -406,6 +406,8 @@ prop_compose! {
             clock: None,
             switches: BTreeMap::new(),
             broker_presets: BTreeMap::new(),
+            features: BTreeMap::new(),
+            controller_settings: BTreeMap::new(),
             racks: BTreeMap::new(),
             zookeeper_racks: BTreeMap::new(),
             deployment: Vec::new(),

@@ -65,7 +65,9 @@ impl StepFormatter<'_, '_> {
             Msg::ControlledShutdown(_) | Msg::ControlledShutdownAnswer(_) => self.shutdown(to, from, msg),
             Msg::Raft(said) => self.quorum(to, from, said),
             Msg::Forwarded(request) => self.delivery(to, from, request),
-            Msg::NotController(_) => format!("{} receives from {}: {msg}", self.node(to), self.node(from)),
+            Msg::NotController(_) | Msg::Upgrade(_) => {
+                format!("{} receives from {}: {msg}", self.node(to), self.node(from))
+            }
             Msg::Migration(said) => format!("{} -> {}: {said}", self.node(from), self.node(to)),
             Msg::Zab(said) => format!("{} -> {}: {said}", self.node(from), self.node(to)),
             Msg::ZkReply(_, answer) => format!("{} answers {}: {answer}", self.node(from), self.node(to)),

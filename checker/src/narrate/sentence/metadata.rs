@@ -107,6 +107,7 @@ impl StepFormatter<'_, '_> {
             Record::Topic(topic, settings) => {
                 format!("{} min.insync.replicas={}", self.topic(*topic), settings.min_isr)
             }
+            Record::Upgrade(record) => record.to_string(),
             Record::Placed(partition, id) => {
                 let name = self.replayed.config().partition_name(*partition);
                 format!("{name} has a log directory on broker {id}")

@@ -16,6 +16,7 @@ mod switches;
 mod tiers;
 mod times;
 mod topics;
+mod upgrade;
 
 use std::collections::BTreeMap;
 
@@ -59,6 +60,7 @@ pub use topics::altered;
 pub use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
 };
+pub use upgrade::process_node;
 
 // Names of earlier releases.
 #[doc(hidden)]
@@ -155,6 +157,7 @@ pub fn description(scenario: &Scenario) -> String {
     let mut text = format!("{scenario:?}").replacen(&format!(", deployment: {:?}", scenario.deployment), "", 1);
     text = text.replacen(", store: 0, consumer_kill", ", consumer_kill", 1);
     text = text.replacen(", migration: None", "", 1);
+    text = text.replacen(", features: {}, controller_settings: {}", "", 1);
     // Stored checkpoints have the fixed order.
     if scenario.placement_order == PlacementOrder::Fixed || !order_decides_placement(scenario) {
         text = text.replacen(&format!(", placement_order: {:?}", scenario.placement_order), "", 1);
@@ -179,7 +182,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
     let (controller, brokers) = switches::of_nodes(scenario)?;
     start_state::add(scenario, &controller, &mut placed)?;
     let quorum = quorum::of(scenario, &brokers)?.map(|roster| quorum::idle(roster, pace, &controller));
-    let config = Config {
+    let mut config = Config {
         pace,
         control: match quorum {
             Some(_) => models::config::Control::Quorum,
@@ -203,6 +206,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         times,
         balance: times::balance(scenario),
         flush: placed.flush,
+        releases: upgrade::releases(scenario)?,
         fetch_batches: FETCH_BATCHES,
         reads: Reads::default(),
         idempotent: roster.idempotent(scenario),
@@ -210,6 +214,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         senders: roster.senders(),
         tiers: placed.tiers,
     };
+    config.releases.inherited_min_isr = upgrade::inherited_min_isr(scenario, &config);
     let admin = scenario
         .faults
         .admin
@@ -436,6 +441,11 @@ pub fn commands(config: &Config, command: &AdminCommand) -> Vec<models::message:
             .into_iter()
             .map(|partition| Command::DeleteRecords(partition, below.map(Offset)))
             .collect(),
+        AdminCommand::RestartAs { .. }
+        | AdminCommand::UpgradeFeatures { .. }
+        | AdminCommand::DowngradeFeatures { .. }
+        | AdminCommand::Unregister { .. }
+        | AdminCommand::FormatStandalone { .. } => upgrade::command(config, command).into_iter().collect(),
         AdminCommand::AddController { controller } => quorum::controller(config, *controller)
             .map(Command::AddController)
             .into_iter()

@@ -225,6 +225,8 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
         Need::Coordinators => pace == TimeModel::Clock || is_hosted(scenario),
         Need::Tiers => tiers::are_used(scenario),
         Need::Migration => scenario.migration.is_some(),
+        Need::Upgrade => super::upgrade::is_used(scenario),
+        Need::AutoJoin => scenario.has_auto_join(),
         Need::Numbering => has_numbering(scenario),
     }
 }

@@ -1,6 +1,7 @@
 //! The switches of each node: its preset with the changes of the scenario.
 
-use models::rules::{ExpiredController, Features, NotASwitch, ZkWriteFencing, coordination, preset};
+use models::levels::Feature;
+use models::rules::{ExpiredController, Features, NotASwitch, Switch, ZkWriteFencing, coordination, preset};
 use models::terms::ids::BrokerId;
 
 use super::ensemble::is_of_ensemble;
@@ -11,12 +12,12 @@ use crate::scenario::schema::Scenario;
 
 /// The controller's switches, and those of each broker in order of ids.
 pub(super) fn of_nodes(scenario: &Scenario) -> Result<(Features, Vec<(BrokerId, Features)>), Refusal> {
-    let controller = switched(scenario, &scenario.preset, "preset")?;
+    let controller = at_start(scenario, &scenario.preset, "preset")?;
     let mut brokers = Vec::new();
     for node in &scenario.brokers {
         let id = BrokerId(node.0);
         let features = match scenario.broker_presets.get(node) {
-            Some(other) => switched(scenario, other, "broker_presets")?,
+            Some(other) => at_start(scenario, other, "broker_presets")?,
             None => controller,
         };
         brokers.push((id, features));
@@ -25,9 +26,27 @@ pub(super) fn of_nodes(scenario: &Scenario) -> Result<(Features, Vec<(BrokerId, 
     Ok((controller, brokers))
 }
 
-fn switched(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Refusal> {
+/// Returns the rules of a preset under the first levels. A switch that the scenario names keeps its value.
+fn at_start(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Refusal> {
+    let mut program = switched(scenario, name, path)?;
+    if !scenario.has_own_levels() {
+        return Ok(program);
+    }
+    let levels = scenario.levels();
+    // 4.0 has ELR, although its preset has the level of a new cluster.
+    if levels.get(Feature::Elr) > 0 {
+        program.elr = Switch::On;
+    }
+    with_changes(scenario, program.under(&levels))
+}
+
+pub(super) fn switched(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Refusal> {
     let known = preset(name).ok_or_else(|| refuse(path, format!("there is no preset `{name}`")))?;
-    let mut features = known.features;
+    with_changes(scenario, known.features)
+}
+
+fn with_changes(scenario: &Scenario, before: Features) -> Result<Features, Refusal> {
+    let mut features = before;
     // KRaft brokers have KIP-903. The others ignore the epochs in fetches.
     if scenario.migration.is_some() {
         features.isr_broker_epoch = models::rules::Switch::On;
@@ -41,8 +60,8 @@ fn switched(scenario: &Scenario, name: &str, path: &str) -> Result<Features, Ref
         })?;
     }
     // `zk_write_fencing` once said alone what a controller does after its session has ended. Files of that time still mean both.
-    let fence_removed = features.zk_write_fencing != known.features.zk_write_fencing
-        && features.zk_write_fencing == ZkWriteFencing::None;
+    let fence_removed =
+        features.zk_write_fencing != before.zk_write_fencing && features.zk_write_fencing == ZkWriteFencing::None;
     if fence_removed && !scenario.switches.contains_key("expired_controller") {
         features.expired_controller = ExpiredController::Continues;
     }

@@ -33,6 +33,8 @@ impl Scenario {
             clock: None,
             switches: BTreeMap::new(),
             broker_presets: BTreeMap::new(),
+            features: BTreeMap::new(),
+            controller_settings: BTreeMap::new(),
             racks: BTreeMap::new(),
             zookeeper_racks: BTreeMap::new(),
             placement: RackAwareness::default(),

@@ -44,6 +44,7 @@ pub mod extension;
 mod faults;
 pub mod gaps;
 mod layout;
+pub mod levels;
 pub mod load;
 pub mod migration;
 pub mod names;

@@ -94,6 +94,12 @@ pub struct Scenario {
     /// Brokers with another preset than the rest.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub broker_presets: BTreeMap<NodeId, String>,
+    /// Finalized feature levels, such as `"metadata.version": "3.9"`. Default: those of a new cluster of the oldest release.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub features: BTreeMap<String, ConfigValue>,
+    /// Settings in which the files of the KRaft controllers differ from `settings`. Only `min.insync.replicas` can.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub controller_settings: BTreeMap<String, ConfigValue>,
     /// The rack or site of each broker and controller (Kafka: `broker.rack`).
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub racks: BTreeMap<NodeId, String>,

@@ -223,6 +223,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
                     world.has(Slot::RemoteStore(*partition))
                         && matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
                 }
+                Command::Upgrade(_) => *node == Node::Controller,
                 Command::Write(write) => can_write(config, *node, write),
                 Command::SendNext | Command::Poll | Command::Refresh => true,
                 Command::Relay(relay, to, partition, request) => {
@@ -278,6 +279,7 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::CheckQuorum | Timer::QuorumWait | Timer::Idle => matches!(node, Node::Voter(_)),
         Timer::FetchTimeout | Timer::Channel => matches!(node, Node::Broker(_) | Node::Voter(_)),
         Timer::IsrNotice => matches!(node, Node::ZooKeeper | Node::Server(_)),
+        Timer::Registration => matches!(node, Node::Controller | Node::Voter(_)),
         Timer::Flush => matches!(node, Node::Server(_)),
         Timer::Leave => matches!(node, Node::Broker(_) | Node::Voter(_)),
         Timer::Halt => matches!(node, Node::Broker(_) | Node::Voter(_) | Node::Client(_)),

@@ -11,6 +11,8 @@ use crate::decisions::isr::Candidate;
 use crate::decisions::partition_change::{PartitionChangeBuilder, default_election, without};
 use crate::decisions::reassignment::difference;
 use crate::fact::{Fact, Moved};
+use crate::levels::Levels;
+use crate::message::upgrade::RegisterBroker;
 use crate::message::{AlterPartition, Altered, Msg, Standing};
 use crate::metadata::{
     Assignment, BrokerState, LogRecord, PartitionChange, PartitionState, Record, Recovery, Registration,
@@ -31,13 +33,13 @@ sim_core::footprint! { crate::Kafka, Slot, Value;
 }
 
 /// A batch of records under construction.
-pub(super) struct Batch {
-    pub(super) log: Vec<LogRecord>,
+pub(crate) struct Batch {
+    pub(crate) log: Vec<LogRecord>,
     records: Vec<Record>,
 }
 
 impl Batch {
-    pub(super) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self {
             log: Vec::new(),
             records: Vec::new(),
@@ -51,15 +53,42 @@ impl Batch {
 
 /// Registers a broker with a new epoch (KIP-631, KIP-966). Kafka: `ClusterControlManager.registerBroker`.
 pub fn on_register(
-    mut at: ControllerSide<'_>,
+    at: ControllerSide<'_>,
     cx: &mut Context<'_>,
     id: BrokerId,
     epoch: BrokerEpoch,
     previous: Option<BrokerEpoch>,
     directory: Directory,
 ) {
+    let release = cx.config().releases.of_broker(id);
+    at.receive_registration(
+        cx,
+        id,
+        RegisterBroker {
+            epoch,
+            previous,
+            directory,
+            release,
+        },
+    );
+}
+
+/// Handles a registration that has to support these levels.
+pub(crate) fn register(
+    mut at: ControllerSide<'_>,
+    cx: &mut Context<'_>,
+    id: BrokerId,
+    request: RegisterBroker,
+    levels: &Levels,
+) {
+    let RegisterBroker {
+        epoch,
+        previous,
+        directory,
+        release,
+    } = request;
     let known = at.controller.cluster.broker(id).copied();
-    if known.is_some_and(|known| known.epoch > epoch) {
+    if known.is_some_and(|known| known.epoch > epoch) || at.controller.cluster.is_unregistered(id, epoch) {
         // Ignores a late request of an earlier process.
         //
         // Differs from Kafka: `ClusterControlManager.registerBroker` cannot detect such requests. Kafka's event queue rules them out,
@@ -71,11 +100,16 @@ pub fn on_register(
         return cx.reply(Node::Broker(id), Msg::DuplicateRegistration);
     }
     if !same_life {
+        if at.refuses(cx, id, release, levels) {
+            return;
+        }
+        // Without the last registration, the controller cannot know that the shutdown was clean.
+        let was_unregistered = at.controller.cluster.is_unregistered(id, BrokerEpoch(0));
         let mut batch = Batch::new();
-        let handles_shutdown = cx.config().controller_rules().unclean_shutdown() == UncleanShutdown::LeavesElr;
+        let handles_shutdown = at.rules(cx).unclean_shutdown() == UncleanShutdown::LeavesElr;
         let unclean = handles_shutdown
-            && cx.config().controller_rules().elr().is_on()
-            && known.is_some_and(|known| previous != Some(known.epoch));
+            && at.rules(cx).elr().is_on()
+            && known.map_or(was_unregistered, |known| previous != Some(known.epoch));
         // Without ELR, a fenced broker can still be the last member of an ISR. Kafka: `handleBrokerShutdown`.
         if unclean {
             at.leave_all(cx, &mut batch, id, Leaving::Unclean);
@@ -94,6 +128,7 @@ pub fn on_register(
                 },
             ),
         );
+        at.complete_registration(cx, &mut batch, id, release);
         at.controller.timers.cancel(Timer::Session(id));
         at.controller.departures.forget(id);
         cx.announce(Fact::Registered(id, epoch));
@@ -165,11 +200,11 @@ pub fn on_assign(
     let targets = PartitionTarget {
         election: Some(Election::Online),
         // Kafka up to 4.2 does not enable the ELR feature in this `PartitionChangeBuilder`.
-        forgets_elr: !cx.config().controller_rules().elr_kept_by_report().is_on(),
+        forgets_elr: !at.rules(cx).elr_kept_by_report().is_on(),
         ..PartitionTarget::default()
     };
     let mut batch = Batch::new();
-    let sees_new_directory = cx.config().controller_rules().report_elects().is_on();
+    let sees_new_directory = at.rules(cx).report_elects().is_on();
     if sees_new_directory {
         at.put(&mut batch, Record::Placed(partition, id));
     }
@@ -210,10 +245,12 @@ pub fn on_balance(mut at: ControllerSide<'_>, cx: &mut Context<'_>) {
 
 /// Reason for removing a broker from all its ISRs.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Leaving {
+pub(crate) enum Leaving {
     Fenced,
     ShuttingDown,
     Unclean,
+    /// As `Fenced`, but the partitions with the broker in their ELR are looked at, too.
+    Unregistered,
 }
 
 /// Targets of a partition change. Absent ones keep their value, or follow the default rules.
@@ -235,9 +272,20 @@ pub(super) struct PartitionTarget {
 }
 
 impl ControllerSide<'_> {
+    /// The rules of this controller's release under the finalized levels.
+    pub(crate) fn rules<'c>(&self, cx: &Context<'c>) -> Rules<'c> {
+        self.controller.cluster.controller_rules(cx.config())
+    }
+
     fn session_is_valid(&self, config: &Config, id: BrokerId, known: Option<Registration>) -> bool {
         let Some(known) = known else { return false };
-        let counts = config.controller_rules().fenced_sessions().is_on() || !known.is_fenced();
+        let counts = self
+            .controller
+            .cluster
+            .controller_rules(config)
+            .fenced_sessions()
+            .is_on()
+            || !known.is_fenced();
         counts && self.controller.timers.is_armed(Timer::Session(id))
     }
 
@@ -254,7 +302,7 @@ impl ControllerSide<'_> {
         let remembered = match standing {
             Standing::Unfenced | Standing::ShuttingDown => true,
             Standing::Fenced | Standing::ShutDownNow => {
-                cx.config().controller_rules().fenced_sessions().is_on() && cx.config().pace == TimeModel::Clock
+                self.rules(cx).fenced_sessions().is_on() && cx.config().pace == TimeModel::Clock
             }
             Standing::Stale => false,
         };
@@ -289,10 +337,11 @@ impl ControllerSide<'_> {
     }
 
     /// Removes a broker from all ISRs, and after an unclean shutdown also from all ELRs.
-    pub(super) fn leave_all(&mut self, cx: &mut Context<'_>, batch: &mut Batch, id: BrokerId, why: Leaving) {
+    pub(crate) fn leave_all(&mut self, cx: &mut Context<'_>, batch: &mut Batch, id: BrokerId, why: Leaving) {
         let eligible_too = why == Leaving::Unclean;
+        let visits_elr = eligible_too || why == Leaving::Unregistered;
         let concerned =
-            self.partitions_where(|state| state.isr.contains(&id) || (eligible_too && state.elr.contains(&id)));
+            self.partitions_where(|state| state.isr.contains(&id) || (visits_elr && state.elr.contains(&id)));
         for partition in concerned {
             let isr = self
                 .controller
@@ -326,7 +375,7 @@ impl ControllerSide<'_> {
 
     /// Returns other brokers whose sessions end in the same event. Before KAFKA-13173, one event could fence several brokers.
     fn ending_with(&self, cx: &mut Context<'_>, id: BrokerId) -> Brokers {
-        if cx.config().controller_rules().fence_one_at_a_time().is_on() {
+        if self.rules(cx).fence_one_at_a_time().is_on() {
             return Brokers::new();
         }
         let controller = &self.controller;
@@ -394,7 +443,7 @@ impl ControllerSide<'_> {
             return PartitionChange::default();
         };
         let cluster = &self.controller.cluster;
-        let features = cx.config().controller_rules();
+        let features = self.rules(cx);
         let placed = |id: BrokerId| cluster.is_placed(partition, id) || !features.directories().is_on();
         let acceptable = |id: BrokerId| Some(id) != targets.gone && cluster.is_active(id) && placed(id);
         let proposed = targets.isr.iter().flatten().copied();
@@ -435,13 +484,13 @@ impl ControllerSide<'_> {
         change
     }
 
-    pub(super) fn put(&mut self, batch: &mut Batch, record: Record) {
+    pub(crate) fn put(&mut self, batch: &mut Batch, record: Record) {
         self.controller.cluster.apply(&record);
         batch.records.push(record);
     }
 
     /// Commits a batch, and sends its records to all brokers except `but`, which receives a snapshot instead.
-    pub(super) fn commit(&mut self, cx: &mut Context<'_>, batch: Batch, but: Option<BrokerId>) {
+    pub(crate) fn commit(&mut self, cx: &mut Context<'_>, batch: Batch, but: Option<BrokerId>) {
         for record in batch.log {
             cx.announce(Fact::Wrote(Box::new(record)));
         }
@@ -454,6 +503,12 @@ impl ControllerSide<'_> {
             let records = Msg::Metadata(batch.records.into());
             for (id, _) in self.controller.cluster.brokers() {
                 if Some(*id) != but {
+                    cx.send(Node::Broker(*id), records.clone());
+                }
+            }
+            // A broker needs no registration to fetch the metadata log.
+            if let Some(versions) = self.controller.cluster.versions() {
+                for id in versions.unregistered.keys() {
                     cx.send(Node::Broker(*id), records.clone());
                 }
             }
@@ -494,7 +549,7 @@ impl ControllerSide<'_> {
             return Err(Code::StaleBrokerEpoch);
         }
         let state = cluster.proposed(cx.config(), alter)?;
-        check_epochs(cx.config().controller_rules(), state, from, alter)?;
+        check_epochs(self.rules(cx), state, from, alter)?;
         let isr: Brokers = alter.isr.iter().map(|(id, _)| *id).collect();
         let duplicates = (1..isr.len()).any(|at| isr[..at].contains(&isr[at]));
         let foreign = isr.iter().any(|id| !state.replicas.contains(id));
@@ -513,7 +568,7 @@ impl ControllerSide<'_> {
             progress: None,
         });
         for candidate in candidates {
-            if !candidate.may_enter(cx.config().controller_rules()) {
+            if !candidate.may_enter(self.rules(cx)) {
                 return Err(Code::IneligibleReplica);
             }
         }

@@ -28,7 +28,14 @@ pub fn on_heartbeat(
         .copied()
         .filter(|known| known.epoch == epoch)
     else {
-        return cx.reply(Node::Broker(id), Msg::HeartbeatAnswer(epoch, Standing::Stale));
+        // Differs from Kafka: there the shutdown of an unregistered broker gets this error, too, and waits for its timeout.
+        let may_end = requested_state == RequestedState::ShutDown && at.controller.cluster.is_unregistered(id, epoch);
+        let standing = if may_end {
+            Standing::ShutDownNow
+        } else {
+            Standing::Stale
+        };
+        return cx.reply(Node::Broker(id), Msg::HeartbeatAnswer(epoch, standing));
     };
     at.heard(cx, id);
     at.controller.departures.heard(id, read);

@@ -28,6 +28,7 @@ pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Co
         Command::CancelReassignment(partition) => at.cancel_reassignment(cx, *partition),
         Command::AddPartitions(topic, count) => at.add_partitions(cx, *topic, *count),
         Command::DeleteTopic(topic) => at.delete_topic(cx, *topic),
+        Command::Upgrade(command) => at.on_upgrade_command(cx, command),
         Command::Restore(states) => at.restore(cx, states),
         // The voter list of a single controller is fixed. A quorum handles these commands before this point.
         Command::AddController(_) | Command::RemoveController(_) => Err(Code::UnsupportedVersion),
@@ -73,7 +74,7 @@ impl ControllerSide<'_> {
         if settings != TopicSettings::STOCK {
             batch.log.push(LogRecord::Config(topic, settings));
         }
-        if settings.min_isr != TopicSettings::STOCK.min_isr && cx.config().controller_rules().elr().is_on() {
+        if settings.min_isr != TopicSettings::STOCK.min_isr && self.rules(cx).elr().is_on() {
             batch.log.push(LogRecord::ClearElr(Some(topic)));
         }
         self.put(&mut batch, Record::Topic(topic, settings));
@@ -218,7 +219,7 @@ impl ControllerSide<'_> {
         let may_lead =
             |id: &&BrokerId| state.elr.contains(id) && cluster.is_active(**id) && cluster.is_placed(partition, **id);
         let elected = replicas.iter().find(may_lead);
-        cx.config().controller_rules().directories().is_on() && elected.is_some_and(|id| !state.replicas.contains(id))
+        self.rules(cx).directories().is_on() && elected.is_some_and(|id| !state.replicas.contains(id))
     }
 
     /// Cancels a reassignment. Kafka: `ReplicationControlManager.cancelPartitionReassignment`.
@@ -258,7 +259,7 @@ impl ControllerSide<'_> {
         let mut batch = Batch::new();
         batch.log.push(LogRecord::Config(topic, settings));
         self.put(&mut batch, Record::Topic(topic, settings));
-        if known.min_isr != settings.min_isr && cx.config().controller_rules().elr().is_on() {
+        if known.min_isr != settings.min_isr && self.rules(cx).elr().is_on() {
             batch.log.push(LogRecord::ClearElr(Some(topic)));
             for partition in cx.config().partitions_of(topic) {
                 self.clear_elr(cx, &mut batch, partition);
@@ -314,7 +315,7 @@ impl ControllerSide<'_> {
                 self.put(&mut batch, Record::Topic(*topic, settings));
             }
         }
-        if cx.config().controller_rules().elr().is_on() {
+        if self.rules(cx).elr().is_on() {
             batch.log.push(LogRecord::ClearElr(of));
             for partition in self.partitions_where(|_| true) {
                 if of.is_none_or(|topic| cx.config().placed(partition).topic == topic) {
@@ -330,7 +331,7 @@ impl ControllerSide<'_> {
         let Some(state) = self.controller.cluster.partition(partition) else {
             return;
         };
-        let rules = cx.config().controller_rules();
+        let rules = self.rules(cx);
         if state.elr.is_empty() && state.last_known_elr.is_empty() && !rules.min_isr_epoch().is_on() {
             return;
         }

@@ -20,7 +20,7 @@ use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
 use crate::state::raft_host::{Committed, Pending, RaftManager};
 use crate::state::{Slot, Value};
 use crate::terms::members::{Epoch, NodeId};
-use crate::terms::{BrokerId, Mark, Moment, Node, Offset, Partition, Timer, supplied};
+use crate::terms::{BrokerId, Lane, Mark, Moment, Node, Offset, Partition, Timer, supplied};
 use crate::{Context, Kafka};
 
 pub use crate::state::raft_host::QuorumController;
@@ -80,6 +80,7 @@ fn asked(side: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &M
             partition,
             directory,
         } => kraft::on_assign(side, cx, from, *epoch, *partition, *directory),
+        Msg::Upgrade(request) => side.on_upgrade_request(cx, from, *request),
         msg => panic!("a broker does not ask a controller: {msg}"),
     }
 }
@@ -96,12 +97,22 @@ fn about(msg: &Msg) -> Option<Partition> {
 /// Returns true if the broker finds the result of its request in the metadata log.
 fn answers_itself(msg: &Msg) -> bool {
     matches!(msg, Msg::Register { .. } | Msg::AssignDirectory { .. })
+        || matches!(msg, Msg::Upgrade(request) if request.lane() == Lane::Control)
 }
 
 /// Handles a session timeout, the periodic leader balance, or the timer for idle records.
 pub fn on_timer(mut at: ActiveSide<'_>, cx: &mut Context<'_>, timer: Timer) {
     if !at.is_current() {
         return at.controller.renounce(cx);
+    }
+    if timer == Timer::Registration {
+        let asked = at
+            .controller
+            .controller
+            .registrations
+            .first()
+            .map(|(from, ..)| (*from, None, true));
+        return at.decide(cx, asked, |side, inner| side.on_registration_event(inner));
     }
     if timer == Timer::Idle {
         return at.on_idle(cx);
@@ -115,9 +126,14 @@ pub fn on_timer(mut at: ActiveSide<'_>, cx: &mut Context<'_>, timer: Timer) {
 
 /// Handles an operator's command. Only the active controller executes it.
 pub fn on_command(mut at: ActiveSide<'_>, cx: &mut Context<'_>, command: &Command) {
+    // Differs from Kafka: operators reach only the first quorum, whatever their bootstrap server is.
+    if at.manager.is_standalone() {
+        return;
+    }
     let change = match command {
         Command::AddController(id) => raft::Command::AddVoter(cx.config().roster().controller(*id)),
         Command::RemoveController(id) => raft::Command::RemoveVoter(cx.config().roster().controller(*id)),
+        Command::Upgrade(command) if at.is_current() => return at.on_upgrade_command(cx, command),
         command if at.is_current() => {
             return at.decide(cx, None, |side, inner| kraft::on_command(side, inner, command));
         }
@@ -137,7 +153,10 @@ pub fn on_notice(at: QuorumControllerSide<'_>, cx: &mut Context<'_>, notice: &No
         Notice::Lost => {
             at.controller.renounce(cx);
             for (from, msg) in core::mem::take(&mut at.controller.early) {
-                cx.send(Node::Broker(from), Msg::NotController(about(&msg)));
+                // Another controller repeats its request to the next leader without a response.
+                if msg.lane() != Lane::Ask {
+                    cx.send(Node::Broker(from), Msg::NotController(about(&msg)));
+                }
             }
         }
     }
@@ -148,6 +167,7 @@ pub fn on_queued_requests(mut at: ActiveSide<'_>, cx: &mut Context<'_>) {
     if !at.is_current() {
         return;
     }
+    at.register_itself(cx);
     for (from, msg) in core::mem::take(&mut at.controller.early) {
         let read = at.read_by(cx, from);
         at.decide(cx, Some((from, about(&msg), answers_itself(&msg))), |side, inner| {
@@ -240,8 +260,14 @@ impl QuorumController {
             self.controller.cluster = *stable;
         }
         self.controller.departures = ControlledShutdowns::default();
+        self.controller.registrations.clear();
         let silent = &mut self.controller.timers;
-        silent.cancel_where(|timer| matches!(timer, Timer::Session(_) | Timer::Balance | Timer::Idle));
+        silent.cancel_where(|timer| {
+            matches!(
+                timer,
+                Timer::Session(_) | Timer::Balance | Timer::Idle | Timer::Registration
+            )
+        });
         for pending in core::mem::take(&mut self.pending) {
             cx.send(Node::Broker(pending.to), Msg::NotController(pending.about));
         }
@@ -250,7 +276,7 @@ impl QuorumController {
 
 impl ActiveSide<'_> {
     /// Returns the raft member of this process.
-    fn part(&mut self) -> Part<'_> {
+    pub(crate) fn part(&mut self) -> Part<'_> {
         Part {
             me: self.me,
             manager: self.manager,
@@ -259,7 +285,7 @@ impl ActiveSide<'_> {
     }
 
     /// Returns true if the controller is active, and its process is still the raft leader of that epoch.
-    fn is_current(&self) -> bool {
+    pub(crate) fn is_current(&self) -> bool {
         self.controller.active == Some(self.manager.member.epoch()) && self.manager.member.leads()
     }
 
@@ -293,7 +319,7 @@ impl ActiveSide<'_> {
 
     /// Runs a handler of the single controller on the latest state, and appends its records to the log. Responses wait until these
     /// records, or all earlier ones, are committed. Kafka: `ControllerWriteEvent`, `DeferredEventQueue`.
-    fn decide(
+    pub(crate) fn decide(
         &mut self,
         cx: &mut Context<'_>,
         asked: Option<(BrokerId, Option<Partition>, bool)>,

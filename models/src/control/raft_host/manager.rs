@@ -7,7 +7,6 @@ use sim_core::{Arrival, Effects, Hold, Op, Since, Timers};
 
 use crate::Context;
 use crate::config::TimeModel;
-use crate::config::roster::Voters;
 use crate::consensus::net;
 use crate::consensus::raft::member::Role;
 use crate::consensus::raft::{self, Raft, election, process, reconfig, replication};
@@ -66,6 +65,7 @@ impl<'a> From<ObserverSide<'a>> for Part<'a> {
 /// Starts the process, and looks for the leader.
 pub fn on_start(mut at: Part<'_>, cx: &mut Context<'_>) {
     at.manager.lives = at.manager.lives.next();
+    at.manager.host.start();
     at.manager.patience = PATIENCE;
     at.run(cx, process::on_start);
     at.run(cx, replication::on_seek);
@@ -101,6 +101,7 @@ pub fn on_end(mut at: Part<'_>, cx: &mut Context<'_>, end: End) {
 
 /// Empties the data folder.
 pub fn on_wipe(mut at: Part<'_>, cx: &mut Context<'_>) {
+    at.prepare_format(cx.config());
     at.run(cx, process::on_wipe);
 }
 
@@ -122,12 +123,13 @@ pub fn on_message(mut at: Part<'_>, cx: &mut Context<'_>, from: NodeId, msg: &Ra
         RaftMsg::Current(epoch, _) => *epoch == at.manager.member.epoch() && at.manager.leader() == Some(from),
         _ => false,
     };
-    if resigned && cx.config().roster().voters == Voters::Logged {
+    if resigned && at.manager.has_logged_voters(cx.config()) {
         at.manager.patience = PATIENCE;
     }
     if brings && at.manager.leader() == Some(from) && matches!(at.manager.member.role, Role::Follower(_)) {
         at.manager.patience = 0;
         at.contacted(cx);
+        at.request_membership(cx);
     }
     if asks && at.manager.member.leads() && cx.arrival() == Arrival::InOrder {
         at.heard_of(cx, from);
@@ -157,6 +159,7 @@ fn received(side: raft::Side<'_>, cx: &mut raft::Context<'_>, from: NodeId, msg:
 /// Handles the loss of a connection that this member had opened to another.
 pub fn on_connection_lost(mut at: Part<'_>, cx: &mut Context<'_>, peer: NodeId) {
     at.run(cx, |side, inner| election::on_connection_lost(side, inner, peer));
+    at.request_membership(cx);
 }
 
 /// State that is compared before and after a handler.
@@ -211,7 +214,7 @@ impl Standing {
 impl Part<'_> {
     /// Runs a handler of the `raft` model on this member, after flushing the entries that a leader appended earlier. Kafka flushes them
     /// right after it has completed waiting fetches, so only a power loss can happen in between.
-    pub(super) fn run(&mut self, cx: &mut Context<'_>, handler: impl FnOnce(raft::Side<'_>, &mut raft::Context<'_>)) {
+    pub(crate) fn run(&mut self, cx: &mut Context<'_>, handler: impl FnOnce(raft::Side<'_>, &mut raft::Context<'_>)) {
         if cx.config().roster().raft.rules.flush_before_ack.is_on() {
             self.manager.log.flush();
         }
@@ -240,8 +243,8 @@ impl Part<'_> {
     }
 
     /// Writes a new voter set. Kafka: `KafkaRaftClient.handleAddVoterRequest`, `handleRemoveVoterRequest`.
-    pub(super) fn change_voters(&mut self, cx: &mut Context<'_>, change: raft::Command) -> Result<(), Code> {
-        if cx.config().roster().voters == Voters::Listed {
+    pub(crate) fn change_voters(&mut self, cx: &mut Context<'_>, change: raft::Command) -> Result<(), Code> {
+        if !self.manager.has_logged_voters(cx.config()) {
             return Err(Code::UnsupportedVersion);
         }
         let mut answer = Ok(());
@@ -265,13 +268,13 @@ impl Part<'_> {
     }
 
     fn embedded(&mut self, cx: &mut Context<'_>, handler: impl FnOnce(raft::Side<'_>, &mut raft::Context<'_>)) {
+        let config = self.manager.raft_config(cx.config());
         let side = raft::Side {
             me: self.me,
             member: &mut self.manager.member,
             log: &mut self.manager.log,
         };
-        let config = &cx.config().roster().raft;
-        let effects = cx.within::<Raft>(self.me, config, |inner| handler(side, inner));
+        let effects = cx.within::<Raft>(self.me, &config, |inner| handler(side, inner));
         self.translate(cx, effects);
     }
 
@@ -280,6 +283,9 @@ impl Part<'_> {
         for (slot, op) in effects.ops {
             match (slot, op) {
                 (_, Op::Push(RaftMsg::Notice(notice))) => self.notice(cx, notice),
+                // A second quorum knows no other nodes, and its log is not the metadata of the cluster.
+                (_, Op::Push(RaftMsg::Begin(_)) | Op::Record(_, raft::Fact::Committed { .. }))
+                    if self.manager.is_standalone() => {}
                 (net::Slot::Queue(_, to, _), Op::Push(msg)) => cx.send(roster.node(to), Msg::Raft(Box::new(msg))),
                 // Needed only by searches, where equivalent states must compare equal. With a clock, ignored responses have no effect.
                 (net::Slot::Queue(from, to, _), Op::Mark(net::Mark::Outdated(epoch, waiting))) => {
@@ -301,6 +307,9 @@ impl Part<'_> {
     /// Passes a notification from the log on to the controller and the broker of this process.
     fn notice(&mut self, cx: &mut Context<'_>, notice: Notice) {
         let roster = cx.config().roster();
+        if roster.is_controller(self.me) && !self.supports(cx, &notice) {
+            return;
+        }
         if let Some(broker) = roster.broker(self.me) {
             match &notice {
                 Notice::Committed(from, entries) => {

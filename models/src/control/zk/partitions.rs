@@ -67,7 +67,9 @@ impl KafkaControllerSide<'_> {
             Command::CancelReassignment(partition) => self.target(cx, *partition, None).map(|_| ()),
             Command::AddPartitions(topic, count) => self.added(cx, *topic, *count).map(|_| ()),
             Command::DeleteTopic(topic) => self.may_go(*topic),
-            Command::AddController(_) | Command::RemoveController(_) => Err(Code::UnsupportedVersion),
+            Command::AddController(_) | Command::RemoveController(_) | Command::Upgrade(_) => {
+                Err(Code::UnsupportedVersion)
+            }
             Command::SendNext
             | Command::Send { .. }
             | Command::Write(_)
@@ -97,7 +99,7 @@ impl KafkaControllerSide<'_> {
             Command::CancelReassignment(partition) => self.reassign(cx, *partition, None),
             Command::AddPartitions(topic, count) => self.add_partitions(cx, *topic, *count),
             Command::DeleteTopic(topic) => self.doom(cx, *topic),
-            Command::AddController(_) | Command::RemoveController(_) => {}
+            Command::AddController(_) | Command::RemoveController(_) | Command::Upgrade(_) => {}
             Command::SendNext
             | Command::Send { .. }
             | Command::Write(_)

@@ -2,7 +2,7 @@
 
 use sim_core::{Action, Hold, Input, Offer, Op};
 
-use super::parts::{Offers, cost, environment, firing, to_keepers};
+use super::parts::{Offers, cost, cost_of_start, environment, firing, to_keepers};
 use super::threads::of_threads;
 use super::{hosting, raft_host, zookeeper};
 use crate::Kafka;
@@ -101,7 +101,9 @@ fn firing_of_life(config: &Config, id: BrokerId, life: &Life, timer: Timer) -> O
 fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
     let me = Node::Broker(id);
     if life.disk != Disk::Failed {
-        out.add(Action::Environment(Event::Start(id)), None, |_| start(config, id));
+        out.add(Action::Environment(Event::Start(id)), cost_of_start(&life.host), |_| {
+            start(config, id, life)
+        });
     }
     let spends = (life.disk != Disk::Failed).then_some(Fault::Wipe);
     out.add(Action::Environment(Event::Wipe(id)), spends, |offer| {
@@ -120,7 +122,7 @@ fn stops_while_loading(config: &Config, id: BrokerId) -> bool {
     !config.has_zookeeper() && !config.rules(id).marker_after_loading().is_on()
 }
 
-fn start(config: &Config, id: BrokerId) -> Offer<Kafka> {
+fn start(config: &Config, id: BrokerId, life: &Life) -> Offer<Kafka> {
     let me = Node::Broker(id);
     // A broker accepts requests of a ZooKeeper-mode controller only after its registration.
     let inbound = lanes_at(config, me).filter(|(_, to, lane)| *to == me && *lane != Lane::Channel);
@@ -138,7 +140,14 @@ fn start(config: &Config, id: BrokerId) -> Offer<Kafka> {
     let offer = zookeeper::without_client(config, offer, id).step(me, Input::Local(Local::Start));
     match &config.quorum {
         None => offer,
-        Some(roster) => raft_host::start_member(config, offer, roster.host(id)),
+        Some(roster) => {
+            let member = roster.host(id);
+            let offer = match life.host.reserved_epoch {
+                Some(epoch) => offer.step(roster.node(member), Input::Local(Local::UsedEpochs(epoch))),
+                None => offer,
+            };
+            raft_host::start_member(config, offer, member)
+        }
     }
 }
 

@@ -10,6 +10,7 @@ mod queues;
 mod raft_host;
 mod senders;
 mod threads;
+mod upgrade;
 mod zookeeper;
 
 use sim_core::{Action, Input, Offer};
@@ -34,13 +35,19 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::Replica(id, partition), Value::Replica(replica)) => of_replica(config, (id, partition), replica, out),
         (Slot::Controller, Value::Controller(controller)) => of_controller(config, controller, out),
         (Slot::Client(id), Value::Client(client)) => of_client(config, id, client, out),
-        (Slot::Faults, Value::Faults(faults)) => of_faults(config, faults, out),
+        (Slot::Faults, Value::Faults(faults)) => {
+            of_faults(config, faults, out);
+            upgrade::of_budget(config, faults, out);
+        }
         (Slot::Links, Value::Links(links)) => of_links(config, links, out),
         (Slot::ZooKeeper, Value::ZooKeeper(tree)) => zookeeper::of_tree(config, tree, out),
         (Slot::KafkaController(id), Value::KafkaController(controller)) => {
             fire(Node::Broker(id), controller.timers.ready(), out);
         }
-        (Slot::RaftManager(id), Value::RaftManager(manager)) => raft_host::of_manager(config, id, manager, out),
+        (Slot::RaftManager(id), Value::RaftManager(manager)) => {
+            raft_host::of_manager(config, id, manager, out);
+            upgrade::of_manager(config, id, manager, out);
+        }
         (Slot::QuorumController(id), Value::QuorumController(controller)) => {
             raft_host::of_controller(config, id, controller, out);
         }
@@ -65,13 +72,16 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
     match action {
         Action::Deliver(queue) | Action::DeliverOverdue(queue) => *queue,
         _ if config.migration.is_some() && migration::is_offered(action) => Slot::MigrationStatus,
+        Action::Command(_, Command::Upgrade(command)) if command.is_for_host() => Slot::Faults,
         Action::Fire(Node::Controller, _) => Slot::Controller,
         Action::Fire(Node::ZooKeeper, _) | Action::Command(Node::ZooKeeper, _) => Slot::ZooKeeper,
         Action::Fire(Node::Client(id), _) | Action::Command(Node::Client(id), _) => Slot::Client(*id),
         Action::Fire(Node::Broker(id), timer) => with_timer(config, *id, *timer),
         Action::Fire(Node::Server(id), _) => Slot::ZkServer(*id),
         Action::Fire(Node::Voter(id), timer) => match timer {
-            Timer::Session(_) | Timer::Balance | Timer::Idle => Slot::QuorumController(config.roster().controller(*id)),
+            Timer::Session(_) | Timer::Balance | Timer::Idle | Timer::Registration => {
+                Slot::QuorumController(config.roster().controller(*id))
+            }
             _ => Slot::RaftManager(config.roster().controller(*id)),
         },
         Action::Command(
@@ -145,7 +155,13 @@ fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
         | Timer::Batch(..) => {
             panic!("a broker has no timer `{timer}`")
         }
-        Timer::ReadReplica | Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush | Timer::Lookup(_) => {
+        Timer::ReadReplica
+        | Timer::Idle
+        | Timer::Backoff(_)
+        | Timer::MetadataAge
+        | Timer::Flush
+        | Timer::Registration
+        | Timer::Lookup(_) => {
             panic!("a broker has no timer `{timer}`")
         }
     }
@@ -163,6 +179,9 @@ pub(super) fn teller(config: &Config, id: BrokerId) -> Node {
 pub fn scripted(config: &Config, action: &Action<Kafka>) -> Option<Offer<Kafka>> {
     match action {
         Action::Command(_, Command::Migration(command)) => migration::scripted(config, *command),
+        Action::Command(_, command @ Command::Upgrade(inner)) if inner.is_for_host() => {
+            upgrade::on_host(config, command)
+        }
         Action::Command(node, command) => Some(ordered(config, *node, command)),
         Action::Environment(Event::Cut(a, b)) => Some(cut(config, Offer::new(action.clone()), &[(*a, *b), (*b, *a)])),
         Action::Environment(Event::CutOneWay(from, to)) => {

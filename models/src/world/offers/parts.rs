@@ -6,6 +6,7 @@ use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::Command;
 use crate::state::Slot;
+use crate::state::host::Host;
 use crate::state::missed_heartbeats::MissedHeartbeats;
 use crate::terms::tiered::TierTimer;
 use crate::terms::{BatchTimer, Control, Event, Fault, Mark, Node, Timer};
@@ -88,7 +89,7 @@ pub(super) fn cost(timer: Timer) -> Option<Fault> {
         Timer::ClientRetry | Timer::Delivery | Timer::IsrCheck | Timer::Propose(_) => None,
         Timer::IsrNotice | Timer::Leave | Timer::Halt | Timer::Exit(_) | Timer::LookAgain(_) => None,
         Timer::Election(_) | Timer::FetchTimeout | Timer::CheckQuorum | Timer::QuorumWait | Timer::Channel => None,
-        Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush => None,
+        Timer::Idle | Timer::Backoff(_) | Timer::MetadataAge | Timer::Flush | Timer::Registration => None,
         Timer::Coordinator(..) | Timer::Lookup(_) | Timer::Respond(_) | Timer::Migration(_) => None,
         Timer::Tier(_, TierTimer::Age) => Some(Fault::Expiry),
         Timer::Tier(_, TierTimer::Fail(_)) => Some(Fault::Store),
@@ -114,4 +115,9 @@ pub(super) fn fire_sessions(
         };
         add_timer(keeper, *timer, spends, out);
     }
+}
+
+/// A start that ends the process again spends a `kill`, because a search could otherwise repeat it forever.
+pub(super) fn cost_of_start(host: &Host) -> Option<Fault> {
+    host.would_fail_again().then_some(Fault::Kill)
 }

@@ -208,7 +208,7 @@ fn note_departures(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, reco
     let leaving = records.iter().filter_map(|record| match record {
         Record::Broker(other, known) if known.state == BrokerState::ShuttingDown && *other != id => Some(*other),
         Record::Broker(..) | Record::Topic(..) | Record::Partition(..) | Record::Placed(..) => None,
-        Record::NoTopic(_) | Record::NoPartition(_) => None,
+        Record::NoTopic(_) | Record::NoPartition(_) | Record::Upgrade(_) => None,
     });
     for leaving in leaving {
         offer.change(|offer| to_keepers(config, offer, Mark::Applied(id, leaving)));
@@ -222,7 +222,7 @@ fn publish_changed(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, reco
         match record {
             // Kafka: `ReplicaManager.applyDelta` gets only the topics that have changed.
             Record::Topic(topic, ..) if config.pace == TimeModel::Clock => changed.extend(config.partitions_of(*topic)),
-            Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) => {
+            Record::Broker(..) | Record::Topic(..) | Record::NoTopic(_) | Record::Upgrade(_) => {
                 return publish(offer, id, config.hosted(id));
             }
             Record::Partition(partition, _) | Record::Placed(partition, _) | Record::NoPartition(partition) => {

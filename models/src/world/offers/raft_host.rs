@@ -2,7 +2,7 @@
 
 use sim_core::{Action, Hold, Input, Offer, Op};
 
-use super::parts::{Offers, environment, fire_sessions, firing, ordered};
+use super::parts::{Offers, cost_of_start, environment, fire_sessions, firing, ordered};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::consensus::raft::member::{Contact, Following, Role};
@@ -21,6 +21,8 @@ pub(super) fn of_manager(config: &Config, id: NodeId, manager: &RaftManager, out
     let node = roster.node(id);
     for timer in manager.timers.ready() {
         out.push(match timer {
+            // This end includes the broker of the process, so `upgrade` offers it.
+            Timer::Halt if manager.host.is_unsupported => continue,
             // The controlled shutdown ends: there is a new leader, or the timeout has expired.
             Timer::Leave | Timer::Halt => end_member(config, Offer::new(Action::Fire(node, *timer)), id, End::Clean),
             timer => firing(node, *timer),
@@ -41,7 +43,8 @@ pub(super) fn of_manager(config: &Config, id: NodeId, manager: &RaftManager, out
 fn of_elections(config: &Config, id: NodeId, manager: &RaftManager, out: &mut Offers<'_>) {
     let roster = config.roster();
     let (voters, own) = (roster.voters(&manager.log), manager.member.key(id));
-    if !voters.iter().any(|voter| roster.raft.rules.is_same(voter, own)) {
+    let raft = manager.raft_config(config);
+    if !voters.iter().any(|voter| raft.rules.is_same(voter, own)) {
         return;
     }
     let fired = |timer| Offer::new(Action::Fire(roster.node(id), timer)).step(roster.node(id), Input::Fired(timer));
@@ -83,7 +86,9 @@ fn of_process(config: &Config, id: ControllerId, manager: &RaftManager, out: &mu
     let member = config.roster().controller(id);
     if !manager.member.is_up() {
         let start = Action::Environment(Event::StartController(id));
-        out.add(start, None, |offer| start_member(config, offer, member));
+        out.add(start, cost_of_start(&manager.host), |offer| {
+            start_member(config, offer, member)
+        });
         let wipe = environment(Event::WipeController(id)).spending(Fault::Wipe);
         return out.push(wipe.step(Node::Voter(id), Input::Local(Local::WipeMember)));
     }

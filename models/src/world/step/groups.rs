@@ -4,7 +4,7 @@
 /// Requests of a broker to the controller, except ISR proposals.
 macro_rules! to_controller {
     () => {
-        Msg::Register { .. } | Msg::Heartbeat(..) | Msg::AssignDirectory { .. }
+        Msg::Register { .. } | Msg::Heartbeat(..) | Msg::AssignDirectory { .. } | Msg::Upgrade(_)
     };
 }
 

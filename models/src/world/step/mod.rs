@@ -17,6 +17,7 @@ use crate::config::Config;
 use crate::control::kraft::{self, ControllerSide};
 use crate::control::zk::{self, ControllerEndSide, KafkaControllerSide};
 use crate::control::zookeeper::{self, ZooKeeperSide};
+use crate::message::upgrade::{UpgradeCommand, UpgradeMsg};
 use crate::message::zookeeper::ZkResponse;
 use crate::message::{Command, Msg};
 use crate::replication::{self, OrderedSide, PartitionSide, ReplicaSide, StoppingSide};
@@ -85,6 +86,9 @@ pub fn step(config: &Config, node: Node, input: &Input<Kafka>, stage: &mut Stage
                 replication::on_relayed(at, cx, *relay, *request);
             });
         }
+        (Node::Broker(me), Input::Commanded(Command::Upgrade(UpgradeCommand::RestartAs(_, release)))) => {
+            stage.run::<LifeSide>((me,), |mut at, cx| at.install(cx, *release));
+        }
         (Node::Broker(me), Input::Commanded(command)) => {
             stage.run::<KafkaControllerSide>((me,), |at, cx| zk::on_command(at, cx, command));
         }
@@ -100,6 +104,7 @@ fn at_controller(input: &Input<Kafka>, stage: &mut Stage<'_>) {
         Input::Fired(Timer::Session(id)) => {
             stage.run::<ControllerSide>((), |at, cx| kraft::on_session_end(at, cx, *id));
         }
+        Input::Fired(Timer::Registration) => stage.run::<ControllerSide>((), |at, cx| at.on_registration_event(cx)),
         Input::Fired(Timer::Balance) => stage.run::<ControllerSide>((), kraft::on_balance),
         Input::Fired(timer) => unexpected(Node::Controller, timer),
         Input::Commanded(command) => stage.run::<ControllerSide>((), |at, cx| kraft::on_command(at, cx, command)),
@@ -122,6 +127,7 @@ fn asked_at_controller(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
         } => stage.run::<ControllerSide>((), |at, cx| {
             kraft::on_register(at, cx, id, *epoch, *previous, *directory);
         }),
+        Msg::Upgrade(request) => stage.run::<ControllerSide>((), |at, cx| at.on_upgrade_request(cx, id, *request)),
         Msg::Heartbeat(epoch, requested_state) => stage.run::<ControllerSide>((), |at, cx| {
             kraft::on_heartbeat(at, cx, id, *epoch, *requested_state, Read::default());
         }),
@@ -147,6 +153,9 @@ fn asked_at_controller(from: Node, msg: &Msg, stage: &mut Stage<'_>) {
 /// Dispatches a message to a broker.
 fn at_broker(me: BrokerId, from: Node, msg: &Msg, stage: &mut Stage<'_>) {
     match (from, msg) {
+        (_, Msg::Upgrade(UpgradeMsg::Unsupported(_))) => {
+            stage.run::<LifeSide>((me,), |mut at, cx| at.on_unsupported(cx))
+        }
         (_, Msg::DuplicateRegistration) => stage.run::<LifeSide>((me,), broker::on_duplicate),
         (_, Msg::HeartbeatAnswer(epoch, standing)) => {
             stage.run::<LifeSide>((me,), |at, cx| broker::on_heartbeat_response(at, cx, *epoch, *standing));
@@ -382,6 +391,7 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         | Timer::Backoff(_)
         | Timer::MetadataAge
         | Timer::Flush
+        | Timer::Registration
         | Timer::Coordinator(..)
         | Timer::Lookup(_)
         | Timer::Batch(..)
@@ -427,6 +437,8 @@ fn local(config: &Config, me: BrokerId, local: Local, stage: &mut Stage<'_>) {
         Local::Reconnected => stage.run::<KafkaControllerSide>((me,), zk::on_reconnected),
         Local::LossNoticed(lane) => ensemble::loss_noticed(me, lane, stage),
         Local::EndController => stage.run::<ControllerEndSide>((me,), zk::on_end),
+        Local::Unsupported => stage.run::<LifeSide>((me,), |at, _| at.life.host.is_unsupported = true),
+        Local::UsedEpochs(_) => raft_host::local(config, config.roster().host(me), local, stage),
         Local::StartMember | Local::EndMember(_) | Local::WipeMember | Local::Refused | Local::Snapshot => {
             raft_host::local(config, config.roster().host(me), local, stage);
         }

@@ -8,8 +8,9 @@ use crate::config::Config;
 use crate::control::raft_host::{
     self, ActiveSide, ObserverSide, Part, QuorumControllerSide, VoterSide, controller, manager,
 };
-use crate::message::Msg;
 use crate::message::raft::Msg as RaftMsg;
+use crate::message::upgrade::UpgradeCommand;
+use crate::message::{Command, Msg};
 use crate::replication::{PartitionSide, on_alter_lane_lost, on_alter_partition_response};
 use crate::state::Slot;
 use crate::terms::members::NodeId;
@@ -29,10 +30,16 @@ fn at_member(config: &Config, id: NodeId, stage: &mut Stage<'_>, handler: impl F
 pub(super) fn at_voter(config: &Config, me: NodeId, input: &Input<crate::Kafka>, stage: &mut Stage<'_>) {
     match input {
         Input::Received { from, msg, .. } => received(config, me, *from, msg, stage),
-        Input::Fired(timer @ (Timer::Session(_) | Timer::Balance | Timer::Idle)) => {
+        Input::Fired(timer @ (Timer::Session(_) | Timer::Balance | Timer::Idle | Timer::Registration)) => {
             stage.run::<ActiveSide>((me,), |at, cx| controller::on_timer(at, cx, *timer));
         }
         Input::Fired(timer) => fired(config, me, *timer, stage),
+        Input::Commanded(Command::Upgrade(UpgradeCommand::RestartAs(_, release))) => {
+            at_member(config, me, stage, |mut at, cx| at.install(cx, *release));
+        }
+        Input::Commanded(Command::Upgrade(UpgradeCommand::FormatStandalone(_))) => {
+            at_member(config, me, stage, |mut at, cx| at.format_standalone(cx));
+        }
         Input::Commanded(command) => stage.run::<ActiveSide>((me,), |at, cx| controller::on_command(at, cx, command)),
         Input::Local(what) => local(config, me, *what, stage),
         Input::Disconnected(Slot::Queue(from, to, Lane::Ask | Lane::Answer)) => {
@@ -51,6 +58,9 @@ fn received(config: &Config, me: NodeId, from: Node, msg: &Msg, stage: &mut Stag
             }
             raft => said(config, me, from, raft, stage),
         },
+        (Node::Voter(id), Msg::Upgrade(request)) => {
+            stage.run::<ActiveSide>((me,), |mut at, cx| at.on_member_request(cx, id, *request));
+        }
         (Node::Broker(id), Msg::Forwarded(request)) => {
             stage.run::<ActiveSide>((me,), |at, cx| controller::on_request(at, cx, id, request));
         }
@@ -77,6 +87,9 @@ pub(super) fn at_broker(config: &Config, me: BrokerId, from: Node, msg: &Msg, st
         Msg::Snapshot(cluster) => stage.run::<BrokerSide>((me,), |at, cx| broker::on_snapshot(at, cx, cluster)),
         Msg::Metadata(records) => stage.run::<BrokerSide>((me,), |at, cx| broker::on_metadata(at, cx, records)),
         Msg::Register { .. } | Msg::Heartbeat(..) | Msg::AlterPartition(_) | Msg::AssignDirectory { .. } => {
+            at_member(config, host, stage, |at, cx| raft_host::on_forward(at, cx, me, msg));
+        }
+        Msg::Upgrade(request) if request.is_request() => {
             at_member(config, host, stage, |at, cx| raft_host::on_forward(at, cx, me, msg));
         }
         Msg::DuplicateRegistration => stage.run::<LifeSide>((me,), broker::on_duplicate),
@@ -107,6 +120,7 @@ pub(super) fn fired(config: &Config, me: NodeId, timer: Timer, stage: &mut Stage
 pub(super) fn local(config: &Config, me: NodeId, local: Local, stage: &mut Stage<'_>) {
     match (local, config.roster().broker(me)) {
         (Local::StartMember, _) => at_member(config, me, stage, manager::on_start),
+        (Local::UsedEpochs(epoch), _) => at_member(config, me, stage, |at, _| at.manager.lives = epoch),
         (Local::Stop, _) => at_member(config, me, stage, manager::on_stop),
         (Local::EndMember(end), _) => at_member(config, me, stage, |at, cx| manager::on_end(at, cx, end)),
         (Local::WipeMember, _) => at_member(config, me, stage, manager::on_wipe),

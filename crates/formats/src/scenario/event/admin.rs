@@ -81,6 +81,16 @@ pub enum AdminCommand {
     AddController { controller: NodeId },
     /// See [`Event::RemoveController`](super::Event::RemoveController).
     RemoveController { controller: NodeId },
+    /// Shuts a node down cleanly. It then starts with this release, such as `"4.1"`.
+    RestartAs { node: NodeId, release: String },
+    /// Raises feature levels (`kafka-features upgrade`). They are written as in `features`.
+    UpgradeFeatures { to: BTreeMap<String, ConfigValue> },
+    /// Lowers feature levels (`kafka-features downgrade`).
+    DowngradeFeatures { to: BTreeMap<String, ConfigValue> },
+    /// Removes the registration of a broker, or of a dedicated controller (`kafka-cluster unregister`).
+    Unregister { node: NodeId },
+    /// Ends a controller, and gives it a new disk that is formatted with `--standalone`.
+    FormatStandalone { controller: NodeId },
 }
 
 /// Types of leader elections.

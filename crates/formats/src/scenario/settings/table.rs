@@ -41,6 +41,8 @@ pub const SETTINGS: &[Setting] = &[
         "replication factor of new topics, unless the command names one")),
     int(own(Node, "num.partitions", Count(1), Same("1"),
         "partitions of new topics, unless the command names a number")),
+    own(Node, "controller.quorum.auto.join.enable", Flag, Same("false"),
+        "a controller adds itself to voters that can change (from 4.2)"),
     own(Node, "auto.leader.rebalance.enable", Flag, Same("true"),
         "preferred leaders are elected periodically"),
     own(Node, "leader.imbalance.check.interval.seconds", Seconds(1), Same("300"),

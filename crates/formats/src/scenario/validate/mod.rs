@@ -12,6 +12,7 @@ mod script;
 mod settings;
 mod start_state;
 mod topics;
+mod upgrade;
 
 use std::cell::OnceCell;
 
@@ -45,6 +46,7 @@ pub fn validate(scenario: &Scenario, names: &Names<'_>, gaps: &Gaps) -> Vec<Find
     };
     let mut findings = Vec::new();
     cluster::check(&judge, &mut findings);
+    upgrade::check(&judge, &mut findings);
     settings::check(&judge, &mut findings);
     topics::check(&judge, &mut findings);
     start_state::check(&judge, &mut findings);

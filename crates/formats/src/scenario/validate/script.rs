@@ -355,6 +355,11 @@ fn admin(judge: &Judge<'_>, command: &AdminCommand, path: &Path, findings: &mut 
         AdminCommand::DeleteRecords { topic, partition, .. } => {
             findings.extend(exists("deletes records of", topic, Some(*partition)));
         }
+        AdminCommand::RestartAs { .. }
+        | AdminCommand::UpgradeFeatures { .. }
+        | AdminCommand::DowngradeFeatures { .. }
+        | AdminCommand::Unregister { .. }
+        | AdminCommand::FormatStandalone { .. } => super::upgrade::command(judge, command, path, findings),
         AdminCommand::AddController { controller } | AdminCommand::RemoveController { controller } => {
             findings.extend(voter(judge, *controller, path));
         }

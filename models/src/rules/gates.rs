@@ -1,0 +1,82 @@
+//! The switches that a feature level turns on. All others follow the program of a node alone. Kafka: `MetadataVersion`.
+
+use super::{Features, Switch};
+use crate::levels::{Feature, Levels, metadata_version};
+
+/// What decides the value of a switch during an upgrade.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Follows {
+    /// The release of the node that reads it.
+    Program,
+    /// It is on if the release has it, and the node has applied at least this level.
+    Level(Feature, u16),
+}
+
+/// A switch of [`Features`] that needs a level.
+struct Gate {
+    name: &'static str,
+    feature: Feature,
+    level: u16,
+    switch: fn(&mut Features) -> &mut Switch,
+}
+
+macro_rules! gate {
+    ($switch:ident, $feature:ident, $level:expr) => {
+        Gate {
+            name: stringify!($switch),
+            feature: Feature::$feature,
+            level: $level,
+            switch: |rules| &mut rules.$switch,
+        }
+    };
+}
+
+/// Each level here needs those before it, so the number of open gates says which ones are open.
+const GATES: [Gate; 4] = [
+    gate!(isr_broker_epoch, Metadata, metadata_version::BROKER_EPOCHS),
+    gate!(shrink_keeps_epoch, Metadata, metadata_version::SHRINK_KEEPS_EPOCH),
+    gate!(directories, Metadata, metadata_version::DIRECTORIES),
+    gate!(elr, Elr, 1),
+];
+
+/// The rules of one program, by the number of open gates.
+pub(crate) type ByGates = [Features; GATES.len() + 1];
+
+/// Returns what decides the value of a switch of brokers, controllers or the quorum.
+pub fn follows(switch: &str) -> Follows {
+    match GATES.iter().find(|gate| gate.name == switch) {
+        Some(gate) => Follows::Level(gate.feature, gate.level),
+        None if switch == "voter_identity" => Follows::Level(Feature::Kraft, 1),
+        None => Follows::Program,
+    }
+}
+
+/// Returns the number of switches that these levels allow.
+pub fn open_gates(levels: &Levels) -> usize {
+    GATES
+        .iter()
+        .take_while(|gate| levels.get(gate.feature) >= gate.level)
+        .count()
+}
+
+/// Returns the rules of a program under all levels.
+pub(crate) fn by_gates(program: Features) -> ByGates {
+    core::array::from_fn(|open| {
+        let mut rules = program;
+        for gate in &GATES[open..] {
+            *(gate.switch)(&mut rules) = Switch::Off;
+        }
+        if !program.shrink_epoch_by_level.is_on() {
+            rules.shrink_keeps_epoch = program.shrink_keeps_epoch;
+        }
+        rules
+    })
+}
+
+impl Features {
+    /// Returns the rules of this program in a cluster with these levels.
+    #[must_use]
+    pub fn under(self, levels: &Levels) -> Self {
+        by_gates(self)[open_gates(levels)]
+    }
+}
