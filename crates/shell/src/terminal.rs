@@ -11,7 +11,7 @@ use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::{NodeId, Scenario};
 use sim_tools::command::Command;
 use sim_tools::command::client::{ACTIONS, ClientCommand};
-use sim_tools::command::process::{FAULTS, ProcessCommand, STORE};
+use sim_tools::command::process::{FAULTS, ProcessCommand, STORE, UPGRADE};
 use sim_tools::command::tools::Tool;
 use sim_tools::tools::ToolOutput;
 use sim_tools::tools::logs::logs;
@@ -45,7 +45,11 @@ const OWN: [(&str, &str); 10] = [
 
 /// Returns the examples of all commands that begin with a dot.
 pub fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
-    OWN.into_iter().chain(FAULTS).chain(STORE).chain(ACTIONS)
+    OWN.into_iter()
+        .chain(FAULTS)
+        .chain([UPGRADE])
+        .chain(STORE)
+        .chain(ACTIONS)
 }
 
 fn help() -> Vec<String> {
@@ -58,7 +62,7 @@ fn help() -> Vec<String> {
     let others = "All other lines are commands of Kafka's tools, of docker, or of a shell.";
     [
         table(&OWN),
-        table(&[&FAULTS[..], &STORE, &ACTIONS].concat()),
+        table(&[&FAULTS[..], &[UPGRADE], &STORE, &ACTIONS].concat()),
         vec![others.to_owned()],
     ]
     .concat()

@@ -68,7 +68,14 @@ pub fn writes(world: &World<'_>, partition: Partition) -> Writes {
     let Some((leader, leading)) = state.leader.and_then(|id| Some((id, leading(world, id, partition)?))) else {
         return Writes::NoLeader;
     };
-    if state.isr.len() < metadata.min_isr(config, config.rules(leader), partition, Some(state.replicas.len())) {
+    if state.isr.len()
+        < metadata.min_isr(
+            config,
+            metadata.rules(config, leader),
+            partition,
+            Some(state.replicas.len()),
+        )
+    {
         return Writes::Refused;
     }
     // The leader commits by its own view of the ISR, which includes the members that it has asked to add or to remove.

@@ -149,7 +149,12 @@ fn decision(world: &World<'_>, partition: Partition) -> Option<Decision> {
         replicas: state.replicas.to_vec(),
         isr: state.isr.to_vec(),
         elr: state.elr.to_vec(),
-        min_isr: metadata.min_isr(config, config.controller_rules(), partition, Some(state.replicas.len())),
+        min_isr: metadata.min_isr(
+            config,
+            metadata.controller_rules(config),
+            partition,
+            Some(state.replicas.len()),
+        ),
     })
 }
 

@@ -93,7 +93,7 @@ pub fn has_controller(world: &World<'_>) -> bool {
 pub fn quorum_leader(world: &World<'_>) -> Option<BrokerId> {
     let active = |id: Member| match (world.get(Slot::QuorumController(id)), world.get(Slot::RaftManager(id))) {
         (Value::QuorumController(controller), Value::RaftManager(manager)) => {
-            manager.member.leads() && controller.active == Some(manager.member.epoch())
+            manager.member.leads() && !manager.is_standalone() && controller.active == Some(manager.member.epoch())
         }
         (other, _) => panic!("the slot of a controller holds {other:?}"),
     };

@@ -31,6 +31,7 @@ pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<
         | ProcessCommand::Links(..)
         | ProcessCommand::HealAll => None,
         ProcessCommand::Store(_) => Some("the cluster has no remote store"),
+        ProcessCommand::RestartAs(..) => Some("a node cannot get another release or mode"),
         ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
     }
 }
@@ -158,6 +159,7 @@ impl Cluster {
             | ProcessCommand::Disks(..)
             | ProcessCommand::Between(..)
             | ProcessCommand::Snapshot(_)
+            | ProcessCommand::RestartAs(..)
             | ProcessCommand::Store(_) => {}
         }
         Ok(match command {

@@ -131,13 +131,16 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                 Mode::Consume => clients::run_kcat_consumer(self, flags, call.words.is_background)?,
                 Mode::List | Mode::Query => operator::run_kcat(self, self.files(), flags, asked)?,
             },
-            Tool::Cluster(flags) => operator::run_cluster(self, &flags.verb, asked),
+            Tool::Cluster(flags) => operator::run_cluster(self, &flags.verb, asked)?,
             Tool::BrokerApiVersions => operator::run_api_versions(self, asked),
             Tool::LogDirs(flags) => self
                 .log_manager()
                 .describe_log_dirs(&flags.broker_list, &flags.topic_list),
             Tool::MetadataQuorum(flags) => operator::run_metadata_quorum(self, flags, &call.bootstrap)?,
-            Tool::Features(_) => operator::run_features(self),
+            Tool::Features(flags) => {
+                let asked = operator::bootstrap_server(self.world(), call).unwrap_or(asked);
+                operator::run_features(self, flags, asked)?
+            }
             Tool::Storage(flags) => operator::run_storage(self, &flags.verb)?,
             Tool::DumpLog(flags) => self.log_manager().dump_log(flags)?,
             Tool::Help(text) => ToolOutput::success(text.lines().map(str::to_owned).collect()),

@@ -167,5 +167,5 @@ fn leads(world: &World<'_>, id: BrokerId, partition: Partition) -> bool {
 fn accepts_writes(world: &World<'_>, leader: BrokerId, partition: Partition, state: &PartitionState) -> bool {
     let config = world.config();
     let copies = Some(state.replicas.len());
-    state.isr.len() >= controlled(world).min_isr(config, config.rules(leader), partition, copies)
+    state.isr.len() >= controlled(world).min_isr(config, controlled(world).rules(config, leader), partition, copies)
 }

@@ -1,6 +1,7 @@
-//! The tools that only ask a broker for metadata: `kafka-cluster`, `kafka-broker-api-versions`, `kcat -L` and `kcat -Q`.
+//! The tools that ask a broker for metadata: `kafka-cluster`, `kafka-broker-api-versions`, `kcat -L` and `kcat -Q`.
 
-use models::terms::ids::BrokerId;
+use models::message::upgrade::UpgradeCommand;
+use models::terms::ids::{BrokerId, ControllerId};
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::kcat::{Kcat, Mode};
 use sim_tools::command::tools::nodes::ClusterVerb;
@@ -8,8 +9,10 @@ use sim_tools::tools::endpoints::{self, Endpoint};
 use sim_tools::tools::kcat::{self, Metadata};
 use sim_tools::tools::{ToolOutput, TopicPartition};
 
+use super::session::OperatorContext;
+use super::upgrade::unregister;
 use crate::context::{Context, address};
-use crate::execution::NotModelled;
+use crate::execution::{Executed, NotModelled};
 use crate::files::Files;
 use crate::state::image;
 use crate::view::{CLUSTER_ID, View};
@@ -29,14 +32,18 @@ fn brokers(context: &dyn Context<'_>, asked: BrokerId, has_fenced: bool) -> Vec<
 }
 
 /// `kafka-cluster`
-pub(crate) fn run_cluster(context: &dyn Context<'_>, verb: &ClusterVerb, asked: BrokerId) -> ToolOutput {
+pub(crate) fn run_cluster(context: &mut dyn OperatorContext<'_>, verb: &ClusterVerb, asked: BrokerId) -> Executed {
     let text = match verb {
+        ClusterVerb::Unregister { id } => return unregister(context, *id, UpgradeCommand::UnregisterBroker(*id)),
+        ClusterVerb::UnregisterController { id } => {
+            return unregister(context, *id, UpgradeCommand::UnregisterController(ControllerId(id.0)));
+        }
         ClusterVerb::ClusterId => format!("Cluster ID: {CLUSTER_ID}"),
         ClusterVerb::ListEndpoints { include_fenced_brokers } => {
             endpoints::table(&brokers(context, asked, *include_fenced_brokers))
         }
     };
-    ToolOutput::success(text.lines().map(str::to_owned).collect())
+    Ok(ToolOutput::success(text.lines().map(str::to_owned).collect()))
 }
 
 /// `kafka-broker-api-versions`

@@ -23,6 +23,7 @@ mod session;
 mod storage;
 mod topics;
 mod transactions;
+mod upgrade;
 
 pub(crate) use brokers::{run_api_versions, run_cluster, run_kcat};
 pub(crate) use calls::{
@@ -33,13 +34,14 @@ pub(crate) use configs::{FLUSH, alter_configs, check_settings, run_configs, wait
 pub(crate) use elections::{elect_leaders, run_leader_election};
 pub(crate) use groups::run_consumer_groups;
 pub(crate) use inspect::{list_containers, print_logs, read_znode, znode_children, znode_data};
-pub(crate) use quorum::{metadata_offset, run_features, run_metadata_quorum};
+pub(crate) use quorum::{metadata_offset, run_metadata_quorum};
 pub(crate) use reassignments::run_reassign_partitions;
 pub(crate) use records::{run_delete_records, run_get_offsets};
 pub(crate) use session::{Operator, OperatorContext};
 pub(crate) use storage::run_storage;
 pub(crate) use topics::{AdminFailure, add_partitions, create_topic, delete_topic, run_topics};
 pub(crate) use transactions::run_transactions;
+pub(crate) use upgrade::run_features;
 
 pub use calls::{CALL_TIMEOUT, timed_out};
 pub use session::{SettingsWait, Timeouts};

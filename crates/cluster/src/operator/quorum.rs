@@ -1,17 +1,15 @@
-//! `kafka-metadata-quorum` and `kafka-features`
+//! `kafka-metadata-quorum`
 
 use models::World;
-use models::config::roster::Voters;
 use models::message::Command;
 use models::terms::ids::ControllerId;
 use sim_tools::command::tools::nodes::{MetadataQuorum, QuorumVerb};
 use sim_tools::ids::DirectoryId;
 use sim_tools::tools::quorum::{FetchTimes, VoterChange};
-use sim_tools::tools::{ToolOutput, features};
 
 use super::session::OperatorContext;
 use crate::execution::{Executed, NoOutput};
-use crate::view::{CLUSTER_ID, Hosts, quorum, quorum_of, unchanged};
+use crate::view::{CLUSTER_ID, Hosts, quorum, quorum_at, unchanged};
 
 /// `kafka-metadata-quorum`. The tool gets no response without a leader of the quorum.
 pub(crate) fn run_metadata_quorum(
@@ -24,7 +22,13 @@ pub(crate) fn run_metadata_quorum(
     } else {
         Hosts::Localhost
     };
-    let before = quorum_of(context.world(), hosts, &context.settings().nodes);
+    let nodes = &context.settings().nodes;
+    let asked = bootstrap
+        .split(':')
+        .next()
+        .and_then(|host| nodes.node(host))
+        .filter(|_| matches!(flags.verb, QuorumVerb::Describe { .. }));
+    let before = quorum_at(context.world(), hosts, nodes, asked);
     let (change, id) = match flags.verb {
         QuorumVerb::Describe { status, .. } => {
             let mut quorum = before.ok_or(NoOutput::Unanswered)?;
@@ -74,21 +78,6 @@ pub(crate) fn run_metadata_quorum(
         (Some(before), result) => Ok(before.changed(change, id.0 as i32, result)),
         (None, _) => Err(answer.err().map_or(NoOutput::Unanswered, NoOutput::Failed)),
     }
-}
-
-/// `kafka-features describe`
-pub(crate) fn run_features(context: &dyn OperatorContext<'_>) -> ToolOutput {
-    let world = context.world();
-    let is_dynamic = world
-        .config()
-        .quorum
-        .iter()
-        .any(|roster| roster.voters == Voters::Logged);
-    features::describe_with(
-        context.settings().release(),
-        metadata_offset(world),
-        u16::from(is_dynamic),
-    )
 }
 
 /// Returns the end of the metadata log of a quorum. It is 0 without a quorum, which has no such log in the model.

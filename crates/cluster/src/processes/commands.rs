@@ -55,6 +55,7 @@ pub(crate) fn change_processes(
 fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Result<ToolOutput, NotModelled> {
     match command {
         ProcessCommand::Change(change, processes, names) => return change_each(context, *change, processes, names),
+        ProcessCommand::RestartAs(nodes, program) => return super::upgrade::restart_as(context, nodes, *program),
         ProcessCommand::Restart(processes, names) => {
             drop(change_each(context, ProcessChange::Stop, processes, &[String::new()])?);
             let limit = context.now() + STOP_MAX;

@@ -167,6 +167,7 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
     match command {
         ProcessCommand::Change(change, processes, _) => of_all(*change, processes),
         ProcessCommand::Restart(processes, _) => of_all(ProcessChange::Stop, processes),
+        ProcessCommand::RestartAs(..) => Vec::new(),
         ProcessCommand::PowerAll => vec![Event::PowerAll],
         ProcessCommand::Disk(_, id) if !config.broker_ids().any(|broker| broker == *id) => Vec::new(),
         ProcessCommand::Disk(DiskChange::Fail, id) => vec![Event::FailDisk(*id)],

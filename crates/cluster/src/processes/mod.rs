@@ -5,12 +5,14 @@
 //! | `events` | translates commands to the events of the model |
 //! | `faults` | the lasting effects of faults that the model does not store |
 //! | `pings` | breaks the connections of ZooKeeper on the cut links of a site |
+//! | `upgrade` | restarts a node with another release or mode |
 //! | `commands` | executes the commands that start and stop processes, or cut and slow links |
 
 mod commands;
 mod events;
 mod faults;
 pub(crate) mod pings;
+mod upgrade;
 
 pub(crate) use commands::{ProcessContext, change_process, change_processes};
 pub(crate) use events::{Process, find_process, is_ending, is_running, process_state};

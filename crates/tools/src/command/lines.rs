@@ -5,6 +5,8 @@
 use std::ops::{Deref, Range};
 
 use models::config::Config;
+use models::levels::UpdateKind;
+use models::message::upgrade::UpgradeCommand;
 use models::message::{Command as Order, Election};
 use models::terms::ids::Partition;
 use serde_json::{Value, json};
@@ -88,6 +90,23 @@ pub(super) fn of_order(config: &Config, order: &Order) -> Option<Words> {
         Order::CancelReassignment(partition) => cancel_reassignment(topic(partition), only(partition)),
         Order::DeleteRecords(partition, below) => {
             delete_records(topic(partition), index(partition), below.map(|offset| offset.0))
+        }
+        Order::Upgrade(UpgradeCommand::UnregisterBroker(id)) => {
+            Words::new("kafka-cluster", ["unregister"]).with("--id", id)
+        }
+        Order::Upgrade(UpgradeCommand::UpdateFeatures(request)) => {
+            let verb = if request.kind == UpdateKind::Upgrade {
+                "upgrade"
+            } else {
+                "downgrade"
+            };
+            let levels = request
+                .updates
+                .iter()
+                .map(|(feature, level)| format!("{feature}={level}"));
+            levels.fold(Words::new("kafka-features", [verb]), |words, level| {
+                words.with("--feature", level)
+            })
         }
         Order::DeleteTopic(index) => delete_topic(&config.topics[usize::from(index.0)].name),
         _ => return None,

@@ -200,7 +200,7 @@ impl<'de> Deserialize<'de> for Command {
 
 /// Returns true if a program that begins with a dot is a command for a cluster. The other ones belong to a session.
 pub fn is_for_cluster(program: &str) -> bool {
-    program == ".advance"
+    [".advance", ".upgrade"].contains(&program)
         || usage(&process::FAULTS, program)
             .or_else(|| usage(&process::STORE, program))
             .or_else(|| usage(&client::ACTIONS, program))

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use models::levels::{Mode, Program, Release};
 use models::terms::tiered::StoreHealth;
 use sim_core::Span;
 
@@ -82,6 +83,8 @@ pub enum ProcessCommand {
     Disks(DiskChange, Vec<Process>),
     /// `.store down`: all requests to the remote store fail, or work again.
     Store(StoreHealth),
+    /// `.upgrade kafka2 4.1`: restarts these nodes with another release or mode, one after the other.
+    RestartAs(Vec<NodeId>, Program),
 }
 
 /// The verbs of Docker.
@@ -120,6 +123,9 @@ pub const FAULTS: [(&str, &str); 7] = [
 /// The fault of the remote store, in the form of [`FAULTS`].
 pub const STORE: [(&str, &str); 1] = [(".store down", "the remote store fails, until `.store up`")];
 
+/// The restart with another program, as a row of [`FAULTS`].
+pub const UPGRADE: (&str, &str) = (".upgrade kafka1 4.1", "restart nodes in turn with another release");
+
 impl ProcessCommand {
     /// Returns the change of one node.
     pub fn change(change: ProcessChange, node: NodeId) -> Self {
@@ -145,6 +151,7 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
             Some("stop") => of_zookeeper(ProcessChange::Stop),
             _ => Err("zkServer has start and stop here: `zkCli get /controller` shows whether it responds".to_owned()),
         },
+        ".upgrade" => restart_as(&words.args, context.nodes),
         "rm" => wipe(words, context.nodes),
         "kafka-server-start" => of_meant(ProcessChange::Start),
         "kafka-server-stop" => of_meant(ProcessChange::Stop),
@@ -155,6 +162,28 @@ pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Proce
             fault(words, context.nodes).and_then(|found| found.ok_or(usage))
         }
     })
+}
+
+/// Parses nodes, followed by a release, a mode, or both.
+fn restart_as(args: &[String], nodes: &Nodes) -> Result<ProcessCommand, String> {
+    let (mut named, mut program) = (Vec::new(), Program::default());
+    for word in args {
+        match (Release::parse(word), Mode::parse(word)) {
+            (Some(release), _) if program.release.is_none() => program.release = Some(release),
+            (_, Some(mode)) if program.mode.is_none() => program.mode = Some(mode),
+            _ if word.contains('.') && word.starts_with(|first: char| first.is_ascii_digit()) => {
+                let (oldest, newest) = (Release::ALL[0], Release::NEWEST);
+                return Err(format!(
+                    ".upgrade takes one release from {oldest} to {newest}, not `{word}`"
+                ));
+            }
+            _ => named.push(nodes.id(word)?),
+        }
+    }
+    if named.is_empty() || program == Program::default() {
+        return Err(format!("write .upgrade as in `{}`: {}", UPGRADE.0, UPGRADE.1));
+    }
+    Ok(ProcessCommand::RestartAs(named, program))
 }
 
 /// Parses one of [`FAULTS`]. Returns `None` if the arguments have another form.
@@ -399,6 +428,10 @@ impl fmt::Display for ProcessCommand {
             Self::Links(_, id) => format!(".cut kafka{id}"),
             Self::Store(StoreHealth::Down) => ".store down".to_owned(),
             Self::Store(StoreHealth::Up) => ".store up".to_owned(),
+            Self::RestartAs(nodes, program) => {
+                let names: Vec<String> = nodes.iter().map(|id| format!("kafka{id}")).collect();
+                format!(".upgrade {} {program}", names.join(" "))
+            }
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
             Self::Between(change, from, to) => {

@@ -141,7 +141,6 @@ fn a_wrong_command_is_explained_in_one_sentence() {
         "kafka-configs --describe --entity-type users",
         "kafka-transactions",
         "kafka-metadata-quorum --bootstrap-server localhost:9092",
-        "kafka-features upgrade",
         "kafka-delete-records --offset-json-file missing.json",
         "kafka-delete-records --offset-json-file d.json\nd.json: {\"partitions\":[{\"topic\":\"t\"}]}",
         "kafka-verifiable-producer --topic t --max-messages 1000000000",
@@ -163,7 +162,6 @@ fn a_wrong_command_is_explained_in_one_sentence() {
         kafka-configs: --entity-type takes one of topics, brokers, got `users`
         kafka-transactions needs a verb: see `kafka-transactions --help`
         kafka-metadata-quorum needs a verb: see `kafka-metadata-quorum --help`
-        kafka-features upgrade is not modelled: --preset selects the features, and describe prints them
         there is no file missing.json
         kafka-delete-records: --offset-json-file: the file is wrong: missing field `partition` at line 1 column 28
         kafka-verifiable-producer: --max-messages: the tool writes at most 100000 records here

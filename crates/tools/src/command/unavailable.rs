@@ -1,5 +1,7 @@
 //! The nodes that each admin tool needs, and its output if the controller does not respond.
 
+use super::tools::features::FeatureVerb;
+use super::tools::nodes::ClusterVerb;
 use super::tools::{Tool, ToolCall};
 use crate::tools::topics::{AdminCall, Failure, Timeout, TimeoutPhase, failed};
 use crate::tools::{BrokerId, KafkaRelease, ToolOutput};
@@ -28,6 +30,15 @@ impl Needed {
             // Kafka: `--verify` clears the throttles, and all verbs but `--generate` ask the controller for the reassignments.
             Tool::ReassignPartitions(flags) if flags.execute || flags.cancel || flags.verify => Self::MetadataWrite,
             Tool::ReassignPartitions(flags) if !flags.generate => Self::Controller,
+            Tool::Features(flags) if flags.verb != FeatureVerb::Describe => Self::MetadataWrite,
+            Tool::Cluster(flags)
+                if matches!(
+                    flags.verb,
+                    ClusterVerb::Unregister { .. } | ClusterVerb::UnregisterController { .. }
+                ) =>
+            {
+                Self::MetadataWrite
+            }
             Tool::MetadataQuorum(_) => Self::Controller,
             tool if tool.is_admin() || matches!(tool, Tool::Features(_)) => Self::Broker,
             _ => return None,
@@ -75,6 +86,8 @@ pub fn controller_timeout(release: KafkaRelease, call: &ToolCall, asked: BrokerI
             let error = timed_out(AdminCall::ListPartitionReassignments.name());
             (Some(format!("Error: {error}")), Vec::new())
         }
+        Tool::Features(_) => (None, vec![timed_out("updateFeatures")]),
+        Tool::Cluster(_) => (None, vec![timed_out("unregisterBroker")]),
         _ => (None, vec![timed_out("describeMetadataQuorum")]),
     };
     ToolOutput::failure(stdout.into_iter().collect(), stderr)

@@ -116,8 +116,8 @@ pub const TABLE: &[Row] = &[
     row(Broker, Warned, "the time of a move between log directories", &[
         "replica.alter.log.dirs.io.max.bytes.per.second",
     ]),
-    row(Broker, Warned, "controllers that join the quorum by themselves", &[
-        "controller.quorum.auto.join.enable!=false",
+    row(Broker, Modelled, "controllers that join the quorum by themselves", &[
+        "controller.quorum.auto.join.enable",
     ]),
     row(Broker, Warned, "denied requests", &[
         "authorizer.class.name",
@@ -209,9 +209,6 @@ pub const TABLE: &[Row] = &[
     row(Flag, Warned, "timestamps of records", &[
         "kafka-verifiable-producer --message-create-time=",
     ]),
-    row(Flag, Warned, "a controller that is formatted without voters", &[
-        "kafka-storage --no-initial-controllers",
-    ]),
     row(Flag, Warned, "the time of a move between log directories", &[
         "kafka-reassign-partitions --replica-alter-log-dirs-throttle=",
     ]),
@@ -242,8 +239,8 @@ pub const TABLE: &[Row] = &[
     row(Flag, Refused, "run the command, and undo it with `.back`", &[
         "kafka-metadata-quorum --dry-run",
     ]),
-    row(Flag, Refused, "--preset selects the release and its features", &[
-        "kafka-storage --release-version=", "kafka-storage --feature=",
+    row(Flag, Refused, "`features` in a scenario has the first levels, and kafka-features changes them", &[
+        "kafka-storage --feature=",
     ]),
     row(Flag, Refused, "the whole file is printed without this flag", &[
         "kafka-dump-log --verify-index-only", "kafka-dump-log --index-sanity-check",

@@ -66,11 +66,19 @@ pub const fn supported_features(release: Release) -> &'static [Feature] {
 /// Returns the names and levels in the first records of a new metadata log: `metadata.version`, then all other levels above
 /// 0 by name.
 pub fn bootstrap_levels(release: Release) -> Vec<(&'static str, u16)> {
-    let mut levels: Vec<(&'static str, u16)> = supported_features(release)
+    let version = supported_features(release)
         .iter()
-        .filter(|feature| feature.name != KRAFT_VERSION && feature.finalized_level > 0)
-        .map(|feature| (feature.name, feature.finalized_level))
-        .collect();
+        .find(|feature| feature.name == METADATA_VERSION);
+    bootstrap_levels_at(version.map_or(0, |feature| feature.finalized_level))
+}
+
+/// Like [`bootstrap_levels`], for a level of `metadata.version`.
+pub(super) fn bootstrap_levels_at(metadata_version: u16) -> Vec<(&'static str, u16)> {
+    let all = levels::Levels::of_metadata_version(metadata_version);
+    let mut levels = levels::Feature::ALL
+        .map(|feature| (feature.name(), all.get(feature)))
+        .to_vec();
+    levels.retain(|(_, level)| *level > 0);
     levels.sort_by_key(|(name, _)| *name != METADATA_VERSION);
     levels
 }
@@ -104,15 +112,30 @@ pub fn describe_with(edition: KafkaRelease, epoch: i64, kraft_version: u16) -> T
             ToolOutput::success(
                 features
                     .iter()
-                    .map(|feature| describe_line(release, &finalized(feature), epoch))
+                    .map(|feature| describe_line(release.version(), &finalized(feature), epoch))
                     .collect(),
             )
         }
     }
 }
 
+/// Returns the output of `kafka-features describe` from a node of this release in a cluster with these levels.
+pub fn describe_levels(release: levels::Release, levels: &levels::Levels, epoch: i64) -> ToolOutput {
+    let line = |feature: levels::Feature| {
+        let range = release.range(feature)?;
+        let row = Feature {
+            name: feature.name(),
+            min_version: range.min,
+            max_version: range.max,
+            finalized_level: levels.get(feature),
+        };
+        Some(describe_line((release.major.into(), release.minor.into()), &row, epoch))
+    };
+    ToolOutput::success(levels::Feature::ALL.into_iter().filter_map(line).collect())
+}
+
 /// Formats a feature. Tabs separate the columns. From 4.3 on, spaces also pad them (KAFKA-19941).
-fn describe_line(release: Release, feature: &Feature, epoch: i64) -> String {
+fn describe_line(version: (u32, u32), feature: &Feature, epoch: i64) -> String {
     let name = feature.name;
     let [min, max, finalized] = [feature.min_version, feature.max_version, feature.finalized_level].map(|level| {
         if name == METADATA_VERSION {
@@ -121,7 +144,7 @@ fn describe_line(release: Release, feature: &Feature, epoch: i64) -> String {
             level.to_string()
         }
     });
-    if release >= Release::V4_3 {
+    if version >= (4, 3) {
         format!(
             "Feature: {name:<40}  SupportedMinVersion: {min:<15}  SupportedMaxVersion: {max:<15}  \
              FinalizedVersionLevel: {finalized:<15}  Epoch: {epoch}"

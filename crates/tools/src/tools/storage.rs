@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::tools::features::{METADATA_VERSION, bootstrap_levels, metadata_version_name};
+use crate::tools::features::{METADATA_VERSION, bootstrap_levels, bootstrap_levels_at, metadata_version_name};
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{ControlPlane, KafkaRelease, Release};
 
@@ -74,8 +74,20 @@ impl fmt::Display for DirectoryKind {
 ///
 /// Recorded for one empty metadata directory; the rest is from Kafka's source.
 pub fn format(edition: KafkaRelease, directories: &[LogDirectory], already: AlreadyFormatted) -> ToolOutput {
+    format_at(edition, None, directories, already)
+}
+
+/// Like [`format()`], with the level of `--release-version`.
+pub fn format_at(
+    edition: KafkaRelease,
+    metadata_version: Option<u16>,
+    directories: &[LogDirectory],
+    already: AlreadyFormatted,
+) -> ToolOutput {
     let levels = match (edition.control_plane(), edition.release()) {
-        (ControlPlane::Kraft, release) => bootstrap_levels(release),
+        (ControlPlane::Kraft, release) => {
+            metadata_version.map_or_else(|| bootstrap_levels(release), bootstrap_levels_at)
+        }
         (ControlPlane::ZooKeeper, Release::V2_5) => return ToolOutput::no_such_script("kafka-storage.sh"),
         (ControlPlane::ZooKeeper, _) => return refuse(LEGACY_CLUSTER.to_owned()),
     };
@@ -133,6 +145,11 @@ pub fn inconsistent_cluster_id(edition: KafkaRelease, node: u32, votes: bool, (c
         ),
     }
 }
+
+/// The refusal of voters for the disk of a node with listed voters, from 4.2 on (KAFKA-19489).
+pub const LISTED_VOTERS: &str = "You cannot specify controller.quorum.voters and format the node with \
+    --initial-controllers or --standalone. If you want to use dynamic quorum, please remove controller.quorum.voters \
+    and specify controller.quorum.bootstrap.servers instead.";
 
 const LEGACY_CLUSTER: &str = "The kafka configuration file appears to be for a legacy cluster. Formatting is only \
                               supported for clusters in KRaft mode.";

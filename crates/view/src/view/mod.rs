@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::config::{Config, TopicSettings, UncleanElection};
 use models::consensus::net::NodeId as Member;
 use models::consensus::raft::member::Role as Raft;
-use models::control::kraft::quorum::roster::Voters;
 use models::message::Code;
 use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
@@ -79,13 +78,18 @@ pub fn quorum_status(built: &ClusterSetup, world: &World<'_>) -> String {
 
 /// Returns the quorum of a simulated cluster whose nodes have these host names, unless the deployment has their addresses.
 pub fn quorum_of(world: &World<'_>, hosts: Hosts, nodes: &Nodes) -> Option<Quorum> {
+    quorum_at(world, hosts, nodes, None)
+}
+
+/// Like [`quorum_of`], for a tool that asks this node. After `--standalone`, it may lead a quorum of its own.
+pub fn quorum_at(world: &World<'_>, hosts: Hosts, nodes: &Nodes, asked: Option<BrokerId>) -> Option<Quorum> {
     let declared = |id: i32| {
         nodes
             .row(Process::Node(BrokerId(id.cast_unsigned())))?
             .controller
             .clone()
     };
-    quorum(world, CLUSTER_ID, |id| match (declared(id), hosts) {
+    quorum_for(world, asked, CLUSTER_ID, |id| match (declared(id), hosts) {
         (Some(address), _) => address,
         (None, Hosts::Localhost) => format!("localhost:{}", CONTROLLER_PORT + id),
         (None, Hosts::Own) => format!("node-{id}:{}", CONTROLLER_PORT + id),
@@ -129,13 +133,24 @@ pub fn unreverted(code: Code, partition: &TopicPartition) -> String {
 /// Returns the quorum of controllers as its leader sees it. Returns `None` without a leader or without a quorum. `address`
 /// returns the address of the controller with this id.
 pub fn quorum(world: &World<'_>, cluster_id: &str, address: impl Fn(i32) -> String) -> Option<Quorum> {
+    quorum_for(world, None, cluster_id, address)
+}
+
+fn quorum_for(
+    world: &World<'_>,
+    asked: Option<BrokerId>,
+    cluster_id: &str,
+    address: impl Fn(i32) -> String,
+) -> Option<Quorum> {
     let roster = world.config().quorum.as_ref()?;
     let manager = |id: Member| match world.get(Slot::RaftManager(id)) {
         Value::RaftManager(manager) => manager,
         other => panic!("the slot of a member holds {other:?}"),
     };
     let leaders = roster.controllers().filter(|(id, _)| manager(*id).member.leads());
-    let (leader, controller) = leaders.max_by_key(|(id, _)| manager(*id).member.epoch())?;
+    let leaders = leaders.filter(|(id, node)| !manager(*id).is_standalone() || asked == Some(BrokerId(node.0)));
+    let (leader, controller) =
+        leaders.max_by_key(|(id, _)| (manager(*id).is_standalone(), manager(*id).member.epoch()))?;
     let Raft::Leader(leading) = &manager(leader).member.role else {
         return None;
     };
@@ -163,7 +178,9 @@ pub fn quorum(world: &World<'_>, cluster_id: &str, address: impl Fn(i32) -> Stri
     };
     let row = |key: VoterKey, node: u32| tools::quorum::Member {
         id: node as i32,
-        directory: (roster.voters == Voters::Logged).then(|| DirectoryId::of_node(node, key.directory.0)),
+        directory: manager(leader)
+            .has_logged_voters(world.config())
+            .then(|| DirectoryId::of_node(node, key.directory.0)),
         address: address(node as i32),
         log_end: end_of(key).map(offset),
     };

@@ -5,6 +5,7 @@
 
 pub mod admin;
 pub mod clients;
+pub mod features;
 mod flags;
 pub mod groups;
 pub mod kcat;
@@ -70,7 +71,7 @@ pub enum Tool {
     /// Describes and changes the quorum of controllers.
     #[command(name = "kafka-metadata-quorum")]
     MetadataQuorum(nodes::MetadataQuorum),
-    /// Describes the feature levels of the cluster.
+    /// Describes and changes the feature levels of the cluster.
     #[command(name = "kafka-features")]
     Features(nodes::Features),
     /// Formats the disk of a node.
@@ -85,7 +86,7 @@ pub enum Tool {
     /// Reads a number of records, and prints the rate.
     #[command(name = "kafka-consumer-perf-test")]
     ConsumerPerfTest(perf::ConsumerPerfTest),
-    /// Prints the id of the cluster, or its brokers.
+    /// Prints the id of the cluster or its brokers, and unregisters nodes.
     #[command(name = "kafka-cluster")]
     Cluster(nodes::Cluster),
     /// Lists the live brokers.

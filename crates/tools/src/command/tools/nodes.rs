@@ -7,6 +7,8 @@ use crate::command::Context;
 use crate::command::files::SegmentPath;
 use crate::ids::NodeId;
 
+pub use super::features::Features;
+
 /// `kafka-log-dirs`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 pub struct LogDirs {
@@ -39,6 +41,18 @@ pub enum ClusterVerb {
         /// Lists fenced brokers, too.
         #[arg(long)]
         include_fenced_brokers: bool,
+    },
+    /// Removes the registration of a broker.
+    Unregister {
+        /// The id of the broker.
+        #[arg(long, short = 'i')]
+        id: NodeId,
+    },
+    /// Removes the registration of a controller.
+    UnregisterController {
+        /// The id of the controller.
+        #[arg(long, short = 'i', alias = "controller-id")]
+        id: NodeId,
     },
 }
 
@@ -96,23 +110,6 @@ impl MetadataQuorum {
     }
 }
 
-/// `kafka-features`
-#[derive(Clone, Debug, PartialEq, Eq, Args)]
-pub struct Features {
-    /// Only describe is modelled: --preset selects the release and its features.
-    #[arg(value_parser = feature_verb)]
-    verb: String,
-}
-
-fn feature_verb(verb: &str) -> Result<String, String> {
-    match verb {
-        "describe" => Ok(verb.to_owned()),
-        _ => Err(format!(
-            "{verb} is not modelled: --preset selects the features, and describe prints them"
-        )),
-    }
-}
-
 /// `kafka-storage`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 pub struct Storage {
@@ -148,6 +145,12 @@ pub struct Format {
     /// The first voters of a quorum that can change.
     #[arg(long, short = 'I')]
     pub initial_controllers: Option<String>,
+    /// Makes a controller an observer, until it is added to the voters.
+    #[arg(long, short = 'N', conflicts_with_all = ["standalone", "initial_controllers"])]
+    pub no_initial_controllers: bool,
+    /// The metadata.version of a new cluster. A node that joins a cluster takes the levels of that one.
+    #[arg(long, short = 'r')]
+    pub release_version: Option<String>,
     /// The node that the file or the comment names.
     #[arg(skip)]
     pub node: NodeId,

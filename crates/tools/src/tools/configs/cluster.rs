@@ -38,6 +38,7 @@ pub struct ClusterConfigs {
     topics: BTreeMap<String, Settings>,
     brokers: BTreeMap<BrokerId, Settings>,
     everywhere: Settings,
+    has_elr: bool,
 }
 
 impl ClusterConfigs {
@@ -52,7 +53,24 @@ impl ClusterConfigs {
             topics: BTreeMap::new(),
             brokers: BTreeMap::new(),
             everywhere: first.into_iter().collect(),
+            has_elr,
         }
+    }
+
+    /// Gives the cluster a dynamic `min.insync.replicas` unless it has one, and removes those of single brokers.
+    pub fn enable_elr(&mut self, controller_min_isr: u8) {
+        self.has_elr = true;
+        self.everywhere
+            .entry(MIN_INSYNC_REPLICAS.to_owned())
+            .or_insert_with(|| controller_min_isr.to_string());
+        for settings in self.brokers.values_mut() {
+            settings.remove(MIN_INSYNC_REPLICAS);
+        }
+    }
+
+    /// Allows all changes of `min.insync.replicas` again. The dynamic default stays.
+    pub fn disable_elr(&mut self) {
+        self.has_elr = false;
     }
 
     /// Returns the release and the control plane of the cluster.
@@ -206,7 +224,7 @@ impl ClusterConfigs {
             Entity::BrokerDefault if takes => Some("Cluster-level min.insync.replicas cannot be removed"),
             Entity::Broker(_) | Entity::BrokerDefault | Entity::Topic(_) => None,
         };
-        if let Some(held) = held.filter(|_| self.edition.dialect() == Dialect::Kraft4_3) {
+        if let Some(held) = held.filter(|_| self.has_elr) {
             let message = format!("{held} while ELR is enabled.");
             return rejected("InvalidConfigurationException", message);
         }
