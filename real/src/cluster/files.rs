@@ -7,6 +7,8 @@ use sim_formats::recording::{NodeId, TopicPartition};
 use super::{Cluster, disk};
 use crate::Error;
 
+const EPOCHS: &str = "leader-epoch-checkpoint";
+
 impl Cluster {
     /// Returns the offset, the value and the leader epoch of each record of a replica. An absent replica has none.
     pub fn log(&self, broker: NodeId, partition: &TopicPartition) -> Vec<(i64, String, i64)> {
@@ -17,6 +19,25 @@ impl Cluster {
             (record.offset, disk::shown(record.value.as_ref()), epoch)
         });
         entries.collect()
+    }
+
+    /// Returns the base offset of each local segment of a replica.
+    pub(crate) fn local_segments(&self, broker: NodeId, partition: &TopicPartition) -> Option<Vec<i64>> {
+        let segments = disk::segments(&self.folder(broker, partition)?);
+        segments
+            .iter()
+            .map(|path| path.file_stem()?.to_str()?.parse().ok())
+            .collect()
+    }
+
+    /// Returns the first and the last offset of each segment in the remote store.
+    pub(crate) fn remote_segments(&self, partition: &TopicPartition) -> Option<Vec<(i64, i64)>> {
+        Some(self.layout.store().ok()?.segments(partition))
+    }
+
+    /// Returns the lines of a replica's leader epoch file, each an epoch with its first offset.
+    pub(crate) fn epochs(&self, broker: NodeId, partition: &TopicPartition) -> Option<Vec<String>> {
+        disk::checkpoint(&self.folder(broker, partition)?.join(EPOCHS))
     }
 
     /// Returns the name of the log directory that has a replica, and of the one that the metadata names.
@@ -54,11 +75,9 @@ impl Cluster {
 
     /// Adds the leader epochs of a replica to the transcript.
     pub(crate) fn show_epochs(&self, broker: NodeId, partition: &TopicPartition) {
-        let name = "leader-epoch-checkpoint";
-        let folder = self.folder(broker, partition);
-        if let Some(entries) = folder.and_then(|folder| disk::checkpoint(&folder.join(name))) {
+        if let Some(entries) = self.epochs(broker, partition) {
             self.transcript
-                .add(format!("@ node {broker} {partition} {name}: {}", entries.join("; ")));
+                .add(format!("@ node {broker} {partition} {EPOCHS}: {}", entries.join("; ")));
         }
     }
 

@@ -4,6 +4,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
+use super::store;
 use crate::kafka::{finish, jdk};
 use crate::{Error, Kafka};
 
@@ -12,6 +13,7 @@ const SOURCES: [(&str, &str); 3] = [
     ("Applications.java", include_str!("../../agent/Applications.java")),
     ("Node.java", include_str!("../../agent/Node.java")),
 ];
+const STORE: (&str, &str) = ("FolderStore.java", include_str!("../../agent/FolderStore.java"));
 /// The settings of Log4j 1, which Kafka uses up to 3.9, and of Log4j 2.
 const LOGGING: [(&str, &str, &str); 2] = [
     (
@@ -42,7 +44,9 @@ pub struct Runtime {
 impl Runtime {
     /// Compiles the agent, unless the cache has it.
     pub(super) fn compile(kafka: &Kafka) -> Result<Self, Error> {
-        let classes = kafka.compile("agent", &SOURCES)?;
+        let mut sources = SOURCES.to_vec();
+        sources.extend((kafka.release() >= store::SINCE).then_some(STORE));
+        let classes = kafka.compile("agent", &sources)?;
         // The JVM shares classes only from jars.
         let jar = classes.with_extension("jar");
         if !jar.is_file() {

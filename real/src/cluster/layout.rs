@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use sim_formats::recording::{Head, Mode, NodeId};
 use tempfile::TempDir;
 
+use super::store::{self, Store};
 use super::text::list;
 use crate::Error;
 
@@ -26,7 +27,7 @@ const COMMON: [(&str, &str); 8] = [
     ("group.initial.rebalance.delay.ms", "0"),
 ];
 /// Parts of the names of settings that would lead a node to an address or a folder outside of the cluster.
-const RESERVED: [&str; 9] = [
+const RESERVED: [&str; 12] = [
     "listener",
     "log.dir",
     "zookeeper.connect",
@@ -36,6 +37,9 @@ const RESERVED: [&str; 9] = [
     "broker.id",
     "process.roles",
     "metric.reporters",
+    "manager.class.",
+    "manager.impl.prefix",
+    "rsm.config.",
 ];
 
 /// A listener of a server.
@@ -64,6 +68,9 @@ impl Layout {
         if let Some(key) = reserved_setting(&head) {
             return Err(Error::new(format!("the cluster sets {key} itself")));
         }
+        if Store::of(&head, Path::new("")).is_ok() && head.version.line() < store::SINCE {
+            return Err(Error::new("tiered storage needs Kafka 3.6 or newer"));
+        }
         let brokers = head.brokers.iter().map(|id| Listener::Broker(*id));
         let controllers = head.controllers.iter().map(|id| Listener::Controller(*id));
         let servers = (1..=head.zookeepers).flat_map(|id| [0, 1, 2].map(|port| Listener::ZooKeeper(id, port)));
@@ -84,6 +91,10 @@ impl Layout {
 
     pub fn root(&self) -> &Path {
         self.root.path()
+    }
+
+    pub fn store(&self) -> Result<Store, Error> {
+        Store::of(&self.head, self.root())
     }
 
     /// Returns the address that clients and other nodes use.
@@ -130,16 +141,17 @@ impl Layout {
 
     /// Writes the configuration of a node, and returns its path in the folder of the cluster.
     pub fn configure(&self, node: NodeId) -> Result<String, Error> {
-        let copies = self.head.brokers.len().min(3).to_string();
+        let copies = self.head.brokers.len().min(3);
         let folders: Vec<String> = self.data(node).iter().map(|path| path.display().to_string()).collect();
         let mut settings = vec![
             ("log.dirs", folders.join(",").replace('\\', "/")),
-            ("offsets.topic.replication.factor", copies.clone()),
-            ("transaction.state.log.replication.factor", copies),
+            ("offsets.topic.replication.factor", copies.to_string()),
+            ("transaction.state.log.replication.factor", copies.to_string()),
         ];
         let fixed = COMMON.iter().chain(&self.tuning);
         settings.extend(fixed.map(|(key, value)| (*key, (*value).to_owned())));
         settings.extend(self.roles(node));
+        settings.extend(self.store().iter().flat_map(|store| store.settings(copies)));
         settings.extend(
             self.head
                 .settings

@@ -8,6 +8,7 @@
 //! | [`relay`], `classify` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
+//! | `store` | the remote store of tiered storage |
 //! | `poller`, `transcript`, `text` | observations in the format of recordings |
 
 mod agent;
@@ -24,6 +25,7 @@ mod processes;
 pub mod relay;
 pub(crate) mod requests;
 mod shorten;
+mod store;
 mod text;
 mod tools;
 mod transcript;
@@ -35,6 +37,7 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use sim_formats::recording::{Head, Mode, NodeId, Process, Version};
 use sim_tools::command::Command;
+use sim_tools::command::process::ProcessCommand;
 use sim_tools::tools::ToolOutput;
 
 use self::agent::Agent;
@@ -178,6 +181,11 @@ impl Cluster {
     pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
         match command {
             Command::Tool(call) => self.tool(&self.addressed(call)?),
+            Command::Process(change @ ProcessCommand::Store(health)) => {
+                self.layout.store()?.set_health(*health)?;
+                self.transcript.add(change.to_string().replacen('.', "== ", 1));
+                Ok(ToolOutput::default())
+            }
             Command::Process(change) => self.change(change),
             Command::Client(action) => self.client(action),
             Command::Wait(span) => {

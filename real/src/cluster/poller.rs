@@ -100,7 +100,9 @@ impl PollerState {
             self.live.insert(broker, live.collect());
         }
         let topics = response.topics.iter().filter(|topic| !topic.is_internal);
-        for (name, topic) in topics.filter_map(|topic| Some((topic.name.as_ref()?.0.as_str(), topic))) {
+        let named = topics.filter_map(|topic| Some((topic.name.as_ref()?.0.as_str(), topic)));
+        // Kafka does not mark this topic as internal.
+        for (name, topic) in named.filter(|(name, _)| *name != "__remote_log_metadata") {
             for partition in &topic.partitions {
                 let isr = list(partition.isr_nodes.iter().map(|id| id.0));
                 let state = (partition.leader_id.0, partition.leader_epoch, isr);

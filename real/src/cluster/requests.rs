@@ -12,10 +12,12 @@ use kafka_protocol::messages::create_topics_request::{
 };
 use kafka_protocol::messages::elect_leaders_request::TopicPartitions;
 use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
+use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use kafka_protocol::messages::{
     AlterPartitionReassignmentsRequest, BrokerId, CreateTopicsRequest, DeleteTopicsRequest, ElectLeadersRequest,
-    FetchRequest, MetadataRequest, MetadataResponse, ProduceRequest, RequestHeader, ResponseHeader, TopicName,
+    FetchRequest, ListOffsetsRequest, MetadataRequest, MetadataResponse, ProduceRequest, RequestHeader, ResponseHeader,
+    TopicName,
 };
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
@@ -98,6 +100,24 @@ pub fn high_watermark(leader: SocketAddr, partition: &TopicPartition, from: i64)
     let mut partitions = response.responses.iter().flat_map(|topic| &topic.partitions);
     let found = partitions.next().ok_or("no answer")?;
     check([found.error_code]).map(|()| found.high_watermark)
+}
+
+/// Returns the log start offset of a leader or a follower.
+pub fn log_start(broker: SocketAddr, partition: &TopicPartition) -> Result<i64, Rejection> {
+    const EARLIEST: i64 = -2;
+    // A follower responds only to this replica id.
+    const DEBUGGING_REPLICA: BrokerId = BrokerId(-2);
+    let wanted = ListOffsetsPartition::default()
+        .with_partition_index(partition.partition.0 as i32)
+        .with_timestamp(EARLIEST);
+    let topic = ListOffsetsTopic::default().with_name(name(&partition.topic));
+    let request = ListOffsetsRequest::default()
+        .with_replica_id(DEBUGGING_REPLICA)
+        .with_topics(vec![topic.with_partitions(vec![wanted])]);
+    let response = call(broker, 5, &request, SHORT)?;
+    let mut partitions = response.topics.iter().flat_map(|topic| &topic.partitions);
+    let found = partitions.next().ok_or("no answer")?;
+    check([found.error_code]).map(|()| found.offset)
 }
 
 /// Writes one batch, and returns its first offset.

@@ -372,7 +372,15 @@ impl TestCluster for LiveCluster {
             Act::Await(Subject::Broker(id), expected) if expected.starts_with(state::UNFENCED) => {
                 self.serving.insert(*id);
             }
-            Act::Await(Subject::Of(subject), state) => self.cluster.transcript.add(format!("# {subject}: {state}")),
+            // No other line of the transcript shows these states.
+            Act::Await(
+                subject @ (Subject::Of(_)
+                | Subject::LogStart(..)
+                | Subject::Segments(..)
+                | Subject::Epochs(..)
+                | Subject::Store(_)),
+                state,
+            ) => self.cluster.transcript.add(format!("# {subject}: {state}")),
             Act::Await(..) => {}
             Act::Run(command) => self.run(command)?,
             Act::Order(order) => self.order(order)?,
@@ -464,6 +472,22 @@ impl TestCluster for LiveCluster {
             Subject::Result if self.result.is_empty() => Some("nothing".to_owned()),
             Subject::Result => Some(self.result.join(" ")),
             Subject::Of(subject) => Some(self.cluster.observe(subject)),
+            Subject::LogStart(id, partition) => {
+                let start = requests::log_start(self.cluster.address(Listener::Broker(*id)), partition);
+                Some(start.map_or_else(|why| why, |offset| offset.to_string()))
+            }
+            Subject::Segments(id, partition) => {
+                let bases = self.cluster.local_segments(*id, partition);
+                bases.map(|bases| state::list(bases.iter().map(ToString::to_string)))
+            }
+            Subject::Epochs(id, partition) => {
+                let lines = self.cluster.epochs(*id, partition);
+                lines.map(|lines| state::list(lines.iter().map(|line| format!("e{}", line.replace(' ', " from ")))))
+            }
+            Subject::Store(partition) => {
+                let segments = self.cluster.remote_segments(partition);
+                segments.map(|segments| state::list(segments.iter().map(|(first, last)| format!("{first}-{last}"))))
+            }
         };
         found.unwrap_or_else(|| state::ABSENT.to_owned())
     }

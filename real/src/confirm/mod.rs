@@ -37,6 +37,10 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "late-proposal" ".plan.ron",
         "unfinished-removal" ".trace.ron",
         "fenced-static-member" ".plan.ron",
+        "unfinished-rebuild" ".plan.ron",
+        "truncated-tiers" ".plan.ron",
+        "double-counted-size" ".plan.ron",
+        "stale-log-start" ".plan.ron",
     ])
 }
 

@@ -130,6 +130,15 @@ impl Plan {
 }
 
 fn supported(config: &Config, property: &str) -> Result<(Symptom, bool), String> {
+    if config.migration.is_some() {
+        return Err("the steps of a migration's driver cannot be forced".to_owned());
+    }
+    if !config.tiers.is_empty() {
+        let example = "`sim confirm unfinished-rebuild --plan` prints a plan that waits for them instead";
+        return Err(format!(
+            "the tasks of tiered storage cannot be forced step by step; {example}"
+        ));
+    }
     if config.control != Control::Kraft {
         return Err("a plan has one KRaft controller, and this trace has ZooKeeper or a quorum".to_owned());
     }
@@ -164,6 +173,11 @@ impl<'t> ModelState<'t, '_> {
             Some(Value::Life(life)) => life,
             _ => unreachable!("each broker has a life"),
         }
+    }
+
+    fn has_interrupted_thread(self, slot: Slot) -> bool {
+        let value = self.replayed.value(slot, self.number);
+        matches!(value, Some(Value::Replica(replica)) if !replica.continuations.is_empty())
     }
 
     fn partition(self, partition: Partition) -> Act {
@@ -275,6 +289,16 @@ impl Planner {
 
     fn step(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) -> Result<(), String> {
         self.metadata.push(model.cluster().clone());
+        if step
+            .changed
+            .iter()
+            .any(|change| model.has_interrupted_thread(change.slot))
+        {
+            return Err(
+                "a thread of the broker stops halfway through this step, which cannot be forced from outside"
+                    .to_owned(),
+            );
+        }
         match &step.action {
             Action::Command(Node::Client(_), _) | Action::Deliver(_) | Action::DeliverOverdue(_) => {}
             Action::Command(_, order) => self.order(model, step, order)?,

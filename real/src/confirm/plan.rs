@@ -137,6 +137,14 @@ pub enum Subject {
     /// Of the last command of a client: `ok`, an error, or records such as `0:a 2:b`. A consumer without records has `nothing`.
     Result,
     Of(Observable),
+    /// The log start offset of a running replica.
+    LogStart(NodeId, #[serde(with = "text")] TopicPartition),
+    /// The base offsets of a replica's local segments: `0, 2`.
+    Segments(NodeId, #[serde(with = "text")] TopicPartition),
+    /// A replica's leader epochs with their first offsets: `e0 from 0, e1 from 4` or `empty`.
+    Epochs(NodeId, #[serde(with = "text")] TopicPartition),
+    /// The first and the last offset of each segment in the remote store: `0-1, 2-3` or `empty`.
+    Store(#[serde(with = "text")] TopicPartition),
 }
 
 /// The observation after the last step that confirms the claim.
@@ -246,7 +254,10 @@ impl Act {
                 | Subject::Process(id)
                 | Subject::Log(id, ..)
                 | Subject::HighWatermark(id, ..)
-                | Subject::Directory(id, _),
+                | Subject::Directory(id, _)
+                | Subject::LogStart(id, _)
+                | Subject::Segments(id, _)
+                | Subject::Epochs(id, _),
                 _,
             ) => vec![*id],
             Self::Fetch { from, to, .. } | Self::Fetched { from, to } => vec![*from, *to],
@@ -270,6 +281,10 @@ impl fmt::Display for Subject {
             Self::Directory(id, partition) => write!(f, "the directory of {partition} on broker {id}"),
             Self::Result => f.write_str("the result"),
             Self::Of(observable) => observable.fmt(f),
+            Self::LogStart(id, partition) => write!(f, "the log start of {partition} on broker {id}"),
+            Self::Segments(id, partition) => write!(f, "the local segments of {partition} on broker {id}"),
+            Self::Epochs(id, partition) => write!(f, "the leader epochs of {partition} on broker {id}"),
+            Self::Store(partition) => write!(f, "the remote segments of {partition}"),
         }
     }
 }
@@ -286,9 +301,11 @@ pub(super) mod state {
     }
 
     pub fn log(records: impl Iterator<Item = (i64, String, i64)>) -> String {
-        let texts: Vec<String> = records
-            .map(|(offset, value, epoch)| format!("{offset}:{value} e{epoch}"))
-            .collect();
+        list(records.map(|(offset, value, epoch)| format!("{offset}:{value} e{epoch}")))
+    }
+
+    pub fn list(items: impl Iterator<Item = String>) -> String {
+        let texts: Vec<String> = items.collect();
         if texts.is_empty() {
             "empty".to_owned()
         } else {

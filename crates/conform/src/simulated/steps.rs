@@ -5,6 +5,7 @@ use models::terms::ids::Node;
 use sim_cluster::state::tree;
 use sim_cluster::{NotModelled, events_of, link_end};
 use sim_formats::recording::{NodeId, Process};
+use sim_tools::command::Command;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 
 use super::{RecordedCluster, RecordingGuide, zookeeper};
@@ -141,6 +142,7 @@ impl RecordedCluster<'_, '_> {
             ),
             ProcessCommand::Change(change, processes, _) => self.each(*change, processes),
             ProcessCommand::Link(change, from, to) => self.change_link(*change, *from, *to),
+            ProcessCommand::Store(_) => self.execute(&Command::Process(command.clone())).map(drop),
             other => Err(NotModelled(format!("`{other}` is not modelled in a recording"))),
         }
     }

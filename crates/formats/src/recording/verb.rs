@@ -1,5 +1,6 @@
 //! Parses the changes of processes, disks and links in a recording (`==`).
 
+use models::terms::tiered::StoreHealth;
 use sim_tools::command::process::{LinkChange, Process, ProcessChange, ProcessCommand};
 use sim_tools::ids::{NodeId, list};
 
@@ -21,6 +22,8 @@ pub(super) fn parse(text: &str) -> Result<Content, String> {
     let content = match text.strip_prefix("relabel ") {
         Some(rest) => relabel(rest),
         None if text == "end" => Some(Content::End),
+        None if text == "store down" => Some(Content::Process(ProcessCommand::Store(StoreHealth::Down))),
+        None if text == "store up" => Some(Content::Process(ProcessCommand::Store(StoreHealth::Up))),
         None => change(text).or_else(|| link(text)).map(Content::Process),
     };
     content.ok_or_else(|| format!("`{text}` is not a verb of a transcript"))
@@ -77,6 +80,8 @@ mod tests {
             ("kill -9 zk2", "docker compose kill zookeeper2"),
             ("power 1,2", ".power kafka1 kafka2"),
             ("wipe 2", ".disk wipe kafka2"),
+            ("store down", ".store down"),
+            ("store up", ".store up"),
             ("cut 1--10", ".cut kafka1 kafka10"),
             ("cut 1->10", ".cut kafka1 kafka10 one-way"),
             ("heal 1--10", ".heal kafka1 kafka10"),
