@@ -7,6 +7,7 @@ use models::control::kraft::quorum::Roster;
 use models::replication::{Leading, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition};
+use models::world::migration::MigrationView;
 use models::{World, authority};
 use serde::Serialize;
 
@@ -118,6 +119,9 @@ pub fn has_majority(world: &World<'_>) -> bool {
     let config = world.config();
     if let Some(roster) = &config.quorum {
         return roster.controllers().any(|(id, _)| can_lead(world, roster, id));
+    }
+    if let Some(view) = MigrationView::of(world).filter(MigrationView::has_left_zookeeper) {
+        return view.status.has_quorum;
     }
     if !config.has_zookeeper() {
         return true;

@@ -11,6 +11,7 @@ use models::state::log::Log;
 use models::state::slots::{Links, Slot, Value};
 use models::terms::Disk;
 use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
+use models::world::migration::MigrationView;
 use models::{World, authority};
 use sim_core::Queue;
 
@@ -84,9 +85,12 @@ pub fn has_lost_zookeeper(world: &World<'_>, id: BrokerId) -> bool {
     })
 }
 
-/// Returns true if an active controller leads the quorum. Always true without a quorum.
+/// Returns true if an active controller leads the quorum. Always true without a quorum and without a migration.
 pub fn has_controller(world: &World<'_>) -> bool {
-    !world.config().has_quorum() || quorum_leader(world).is_some()
+    match MigrationView::of(world) {
+        Some(view) => view.is_governed(),
+        None => !world.config().has_quorum() || quorum_leader(world).is_some(),
+    }
 }
 
 /// Returns the node that is the active controller of a quorum.

@@ -53,6 +53,11 @@ impl<'w> MigrationView<'w> {
         })
     }
 
+    /// Whether the KRaft controller has claimed `/controller`, and no broker has been elected since.
+    pub fn has_left_zookeeper(&self) -> bool {
+        self.status.ruler == ControllerKind::Kraft || self.nodes.claimed_in.is_some()
+    }
+
     /// Whether a controller leads the brokers. None does between a claim and dual write, nor in the middle of a rollback.
     pub fn is_governed(&self) -> bool {
         let is_final = self.status.has_quorum && self.status.state == MigrationState::PostMigration;

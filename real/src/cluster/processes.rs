@@ -30,6 +30,7 @@ pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<
         | ProcessCommand::Link(..)
         | ProcessCommand::Links(..)
         | ProcessCommand::HealAll => None,
+        ProcessCommand::Znode(_) => Some("the cluster cannot migrate to KRaft"),
         ProcessCommand::Store(_) => Some("the cluster has no remote store"),
         ProcessCommand::RestartAs(..) => Some("a node cannot get another release or mode"),
         ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
@@ -160,6 +161,7 @@ impl Cluster {
             | ProcessCommand::Between(..)
             | ProcessCommand::Snapshot(_)
             | ProcessCommand::RestartAs(..)
+            | ProcessCommand::Znode(_)
             | ProcessCommand::Store(_) => {}
         }
         Ok(match command {

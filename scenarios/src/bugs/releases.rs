@@ -131,6 +131,9 @@ pub fn under(
 /// Returns the scenario of an entry under the rules and on the control plane of a release. Returns `None` if the entry
 /// is about the other control plane.
 fn scenario_for_release(bug: &Bug, preset: &str) -> Option<Scenario> {
+    if bug.scenario.migration.is_some() && preset != bug.scenario.preset {
+        return None;
+    }
     let mut scenario = bug.scenario.clone();
     if needed_plane(&scenario.control, preset).is_some() {
         if matches!(bug.card.layer, Layer::Quorum | Layer::ZooKeeper) {

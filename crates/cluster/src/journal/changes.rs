@@ -1,10 +1,14 @@
 //! Describes the changes of an action in sentences: metadata, processes, logs, and responses to clients.
 
+use std::collections::BTreeMap;
+
 use models::decisions::partition_change::Choice;
 use models::fact::Fact;
 use models::message::{Acks, Code};
 use models::metadata::{BrokerState, Cluster, LogRecord, PartitionState};
-use models::terms::ids::{BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
+use models::state::migration::DriverState;
+use models::terms::ids::{BrokerEpoch, BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
+use models::world::migration::MigrationView;
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
@@ -21,6 +25,10 @@ pub(super) struct Changes {
     metadata: Cluster,
     /// The epoch of the last controller with ZooKeeper.
     controller_epoch: ControllerEpoch,
+    /// The brokers that are registered in ZooKeeper.
+    registered: BTreeMap<BrokerId, BrokerEpoch>,
+    /// The state of the driver of a migration.
+    driver: Option<DriverState>,
     /// A topic whose partitions have no lines.
     hidden: Vec<TopicIndex>,
 }
@@ -29,7 +37,24 @@ fn controller_epoch(world: &World<'_>) -> ControllerEpoch {
     tree(world).map_or_else(ControllerEpoch::default, |tree| tree.controller_epoch)
 }
 
+fn registered(world: &World<'_>) -> BTreeMap<BrokerId, BrokerEpoch> {
+    let brokers = tree(world).into_iter().flat_map(|tree| tree.cluster.brokers());
+    brokers.map(|(id, registration)| (*id, registration.epoch)).collect()
+}
+
+fn driver_state(world: &World<'_>) -> Option<DriverState> {
+    MigrationView::of(world).map(|view| view.driver.memory.state)
+}
+
 impl Changes {
+    /// Describes a new state of the driver of a migration. Some states share a name in Kafka, and get one line.
+    fn driver_change(&mut self, world: &World<'_>) -> Option<String> {
+        let now = driver_state(world)?;
+        let before = self.driver.replace(now)?;
+        (before != now && before.to_string() != now.to_string())
+            .then(|| format!("controller: the migration driver is in {now}"))
+    }
+
     /// Describes registrations, ended sessions and new controllers with ZooKeeper.
     fn sessions(&mut self, world: &World<'_>) -> Vec<String> {
         let mut lines = Vec::new();
@@ -37,18 +62,26 @@ impl Changes {
             return lines;
         };
         for id in world.config().broker_ids() {
-            match (self.metadata.broker(id), tree.cluster.broker(id)) {
-                (Some(old), Some(new)) if old.epoch == new.epoch => {}
+            match (self.registered.get(&id), tree.cluster.broker(id)) {
+                (Some(old), Some(new)) if *old == new.epoch => {}
                 (_, Some(new)) => lines.push(format!("zookeeper: broker {id} registers ({})", new.epoch)),
                 (Some(_), None) => lines.push(format!("zookeeper: the session of broker {id} is over")),
                 (None, None) => {}
             }
         }
+        if !lines.is_empty() {
+            self.registered = registered(world);
+        }
         if tree.controller_epoch > self.controller_epoch
             && let Some(id) = tree.controller
         {
+            let kind = if world.config().is_migration_controller(id) {
+                "KRaft node"
+            } else {
+                "broker"
+            };
             lines.push(format!(
-                "zookeeper: broker {id} is the controller (controller epoch {})",
+                "zookeeper: {kind} {id} is the controller (controller epoch {})",
                 tree.controller_epoch.0
             ));
         }
@@ -62,6 +95,8 @@ impl Changes {
             hidden,
             metadata: controlled(world).clone(),
             controller_epoch: controller_epoch(world),
+            registered: registered(world),
+            driver: driver_state(world),
         }
     }
 
@@ -93,7 +128,7 @@ impl Changes {
             .collect();
         let keeper = authority_slot(&built.config);
         if scratch.touched.contains(&world.index(keeper)) {
-            let sessions = self.sessions(world).into_iter();
+            let sessions = self.sessions(world).into_iter().chain(self.driver_change(world));
             lines.extend(sessions.map(|line| (About::ControlPlane, line)));
             let now = controlled(world);
             if *now == self.metadata {

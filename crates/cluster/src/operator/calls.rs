@@ -2,6 +2,7 @@
 
 use models::World;
 use models::terms::ids::BrokerId;
+use models::world::migration::MigrationView;
 use sim_core::Span;
 use sim_stream::availability::has_majority;
 use sim_tools::command::tools::{Tool, ToolCall};
@@ -78,6 +79,9 @@ pub(crate) fn await_cluster(context: &mut dyn Driver<'_>, call: &ToolCall) -> Re
 
 /// Returns true if a controller works, and reaches a majority of its quorum or of ZooKeeper.
 fn can_write_metadata(world: &World<'_>) -> bool {
+    if MigrationView::of(world).is_some_and(|view| view.has_left_zookeeper()) {
+        return has_controller(world);
+    }
     let reaches_zookeeper = |id| is_working(world, id) && !has_lost_zookeeper(world, id);
     has_majority(world)
         && has_controller(world)

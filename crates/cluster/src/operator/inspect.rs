@@ -2,8 +2,10 @@
 
 use models::World;
 use models::control::zookeeper::ZooKeeper;
+use models::message::migration::MigrationZnode;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Partition};
+use models::world::migration::MigrationView;
 use sim_core::Action;
 use sim_formats::names;
 use sim_tools::command::inspect::Containers;
@@ -131,6 +133,20 @@ pub(crate) fn znode_children(
     Ok(Some(format!("[{}]", names.join(", "))))
 }
 
+/// Returns the content of `/migration`. Kafka: `MigrationZNode`.
+fn migration_json(controller: BrokerId, znode: MigrationZnode) -> String {
+    let unknown = || "-1".to_owned();
+    let offset = znode.position.map_or_else(unknown, |at| at.offset.to_string());
+    let log_epoch = znode.position.map_or_else(unknown, |at| at.epoch.0.to_string());
+    let fields = [
+        format!(r#""kraft_metadata_offset":{offset}"#),
+        format!(r#""kraft_controller_id":{controller}"#),
+        format!(r#""kraft_metadata_epoch":{log_epoch}"#),
+        format!(r#""kraft_controller_epoch":{}"#, znode.epoch.0),
+    ];
+    format!(r#"{{"version":0,{}}}"#, fields.join(","))
+}
+
 /// `get PATH`. Returns `None` if the node does not exist. Kafka: `ZkData`.
 pub(crate) fn znode_data(core: &Core<'_>, tree: &ZooKeeper, path: &[&str]) -> Result<Option<String>, NotModelled> {
     let state = |partition: Partition| {
@@ -143,13 +159,20 @@ pub(crate) fn znode_data(core: &Core<'_>, tree: &ZooKeeper, path: &[&str]) -> Re
             r#"{{"controller_epoch":{writer},"leader":{leader},"version":1,"leader_epoch":{epoch},"isr":[{isr}]}}"#
         ))
     };
+    let migration = MigrationView::of(core.world()).map(|view| view.nodes);
+    let claim = migration
+        .and_then(|nodes| nodes.claimed_in)
+        .map_or(-1, |epoch| i64::from(epoch.0));
     // Differs from Kafka: the timestamp is the start of the cluster, and not the time of the election.
     let controller = |id: BrokerId| match core.settings.version() >= (3, 4) {
-        true => format!(r#"{{"version":2,"brokerid":{id},"timestamp":"{TIME}","kraftControllerEpoch":-1}}"#),
+        true => format!(r#"{{"version":2,"brokerid":{id},"timestamp":"{TIME}","kraftControllerEpoch":{claim}}}"#),
         false => format!(r#"{{"version":1,"brokerid":{id},"timestamp":"{TIME}"}}"#),
     };
     Ok(match path {
         ["controller"] => tree.controller.map(controller),
+        ["migration"] => migration
+            .and_then(|nodes| nodes.migration)
+            .map(|znode| migration_json(core.world().config().migration().controller, znode)),
         ["controller_epoch"] => Some(tree.controller_epoch.0.to_string()),
         ["brokers", "topics", topic, "partitions", number, "state"] => {
             let config = core.world().config();
@@ -158,7 +181,7 @@ pub(crate) fn znode_data(core: &Core<'_>, tree: &ZooKeeper, path: &[&str]) -> Re
             named.and_then(state)
         }
         _ => {
-            let known = "/controller, /controller_epoch and /brokers/topics/TOPIC/partitions/0/state";
+            let known = "/controller, /controller_epoch, /migration and /brokers/topics/TOPIC/partitions/0/state";
             return Err(NotModelled(format!("get is modelled for {known}")));
         }
     })

@@ -10,7 +10,7 @@ use sim_tools::tools::ToolOutput;
 
 use super::events::{events_of, find_process, is_running, link_end, links_between};
 use super::faults::Processes;
-use super::pings;
+use super::{migration, pings};
 use crate::driver::Driver;
 use crate::execution::NotModelled;
 use crate::files::{shared_command, tiered_partitions};
@@ -56,6 +56,7 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
     match command {
         ProcessCommand::Change(change, processes, names) => return change_each(context, *change, processes, names),
         ProcessCommand::RestartAs(nodes, program) => return super::upgrade::restart_as(context, nodes, *program),
+        ProcessCommand::Znode(change) => return migration::change_znode(context, *change),
         ProcessCommand::Restart(processes, names) => {
             drop(change_each(context, ProcessChange::Stop, processes, &[String::new()])?);
             let limit = context.now() + STOP_MAX;
@@ -125,6 +126,7 @@ fn change_each(
     processes: &[Named],
     names: &[String],
 ) -> Result<ToolOutput, NotModelled> {
+    migration::check_change(context.world().config(), change, processes)?;
     // The fault of a rack must reach all its processes, even if some of them are down already.
     let ends_group =
         processes.len() > 1 && names.is_empty() && matches!(change, ProcessChange::Kill | ProcessChange::PowerLoss);

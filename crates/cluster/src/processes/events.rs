@@ -52,7 +52,8 @@ pub(crate) fn find_process(world: &World<'_>, id: u32) -> Option<Process> {
         return Some(Process::Broker(BrokerId(id)));
     }
     let mut separate = config.quorum.iter().flat_map(Roster::separate);
-    let is_one = separate.any(|(_, controller)| controller == ControllerId(id));
+    let is_one =
+        config.is_migration_controller(BrokerId(id)) || separate.any(|(_, controller)| controller == ControllerId(id));
     is_one.then_some(Process::Controller(ControllerId(id)))
 }
 
@@ -97,6 +98,7 @@ pub(crate) fn is_running(world: &World<'_>, node: NodeId) -> bool {
 pub(crate) fn is_ending(world: &World<'_>, process: Process) -> bool {
     match process {
         Process::Broker(id) => matches!(life(world, id).stage, Stage::Stopping | Stage::Leaving(_)),
+        Process::Controller(_) if world.config().migration.is_some() => false,
         Process::Controller(id) => {
             let member = world.config().roster().controller(id);
             match world.get(Slot::RaftManager(member)) {
@@ -111,6 +113,7 @@ pub(crate) fn is_ending(world: &World<'_>, process: Process) -> bool {
 pub fn link_end(world: &World<'_>, id: u32) -> Node {
     match find_process(world, id) {
         Some(Process::Broker(id)) => Node::Broker(id),
+        Some(Process::Controller(_)) if world.config().migration.is_some() => Node::Controller,
         Some(Process::Controller(id)) => Node::Voter(id),
         None => world.config().keeper(),
     }
@@ -167,7 +170,7 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
     match command {
         ProcessCommand::Change(change, processes, _) => of_all(*change, processes),
         ProcessCommand::Restart(processes, _) => of_all(ProcessChange::Stop, processes),
-        ProcessCommand::RestartAs(..) => Vec::new(),
+        ProcessCommand::RestartAs(..) | ProcessCommand::Znode(_) => Vec::new(),
         ProcessCommand::PowerAll => vec![Event::PowerAll],
         ProcessCommand::Disk(_, id) if !config.broker_ids().any(|broker| broker == *id) => Vec::new(),
         ProcessCommand::Disk(DiskChange::Fail, id) => vec![Event::FailDisk(*id)],
@@ -201,7 +204,12 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
                 .map(|(_, id)| Node::Voter(id));
             let keeper = Some(config.keeper()).filter(|_| !config.has_quorum());
             let node = link_end(world, id.0);
-            let all = config.broker_ids().map(Node::Broker).chain(controllers);
+            let migrating = config.migration.iter().map(|_| Node::Controller);
+            let all = config
+                .broker_ids()
+                .map(Node::Broker)
+                .chain(controllers)
+                .chain(migrating);
             let event = |other: Node| match change {
                 LinkChange::Heal => Event::Heal(node.min(other), node.max(other)),
                 _ => Event::Cut(node, other),

@@ -5,12 +5,14 @@
 //! | `events` | translates commands to the events of the model |
 //! | `faults` | the lasting effects of faults that the model does not store |
 //! | `pings` | breaks the connections of ZooKeeper on the cut links of a site |
+//! | `migration` | changes modes and the nodes of ZooKeeper in a migration to KRaft |
 //! | `upgrade` | restarts a node with another release or mode |
 //! | `commands` | executes the commands that start and stop processes, or cut and slow links |
 
 mod commands;
 mod events;
 mod faults;
+mod migration;
 pub(crate) mod pings;
 mod upgrade;
 

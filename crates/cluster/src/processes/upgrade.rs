@@ -12,6 +12,7 @@ use sim_tools::command::process::ProcessChange;
 use sim_tools::tools::ToolOutput;
 
 use super::events::{Process, find_process, is_running};
+use super::migration;
 use crate::driver::{Driver, Goal};
 use crate::execution::NotModelled;
 use crate::state::controlled;
@@ -28,7 +29,7 @@ pub(super) fn restart_as(
     nodes: &[NodeId],
     program: Program,
 ) -> Result<ToolOutput, NotModelled> {
-    check(context.world(), program)?;
+    check(context.world(), nodes, program)?;
     for node in nodes {
         // A controller without a quorum has no process that could stop.
         let process = find_process(context.world(), node.0);
@@ -53,11 +54,9 @@ pub(super) fn restart_as(
     Ok(ToolOutput::default())
 }
 
-fn check(world: &World<'_>, program: Program) -> Result<(), NotModelled> {
-    if program.mode.is_some() {
-        return Err(NotModelled(
-            "a node can change its mode only in a scenario with a migration".to_owned(),
-        ));
+fn check(world: &World<'_>, nodes: &[NodeId], program: Program) -> Result<(), NotModelled> {
+    if let Some(mode) = program.mode {
+        migration::check_mode(world.config(), nodes, mode)?;
     }
     if program.release.is_some() && world.config().has_zookeeper() {
         return Err(NotModelled("a node can change its release only with KRaft".to_owned()));
@@ -77,6 +76,9 @@ fn stop(context: &mut dyn Driver<'_>, node: NodeId, process: Process) {
 
 /// Gives a stopped node the program of its next start.
 fn install(context: &mut dyn Driver<'_>, node: NodeId, program: Program) {
+    if let Some(mode) = program.mode {
+        migration::configure(context, node, mode);
+    }
     if let Some(release) = program.release {
         let command = UpgradeCommand::RestartAs(process_node(context.world().config(), node), release);
         context.perform(&Action::Command(Node::Controller, Command::Upgrade(command)));

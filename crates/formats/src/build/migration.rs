@@ -110,7 +110,7 @@ fn check_cluster(scenario: &Scenario, migration: &Migration, pace: TimeModel) ->
 }
 
 /// Returns the reason why a step is not possible in this cluster.
-pub(super) fn problem_of(scenario: &Scenario, migration: &Migration, step: Step) -> Option<String> {
+fn problem_of(scenario: &Scenario, migration: &Migration, step: Step) -> Option<String> {
     match step {
         Step::RestartAs { node, mode } | Step::Configure { node, mode } if node == migration.controller => {
             (mode == Mode::ZooKeeper).then(|| "the mode of the controller is `Hybrid` or `Kraft`".to_owned())

@@ -19,6 +19,7 @@ impl HasNodes for Scenario {
         let servers = servers.map(|(number, rack)| (Process::ZooKeeper(*number), rack));
         let permanent = controllers.and_then(<[_]>::first).filter(|_| !has_quorum(self));
         Nodes::new(&self.brokers, controllers)
+            .with_migration_controller(self.migration.as_ref().map(|migration| migration.controller))
             .with_racks(nodes.chain(servers))
             .with_deployment(&self.deployment)
             .with_permanent(permanent.copied())

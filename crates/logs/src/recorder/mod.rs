@@ -9,6 +9,7 @@ use models::fact::Fact;
 use models::state::slots::{Slot, Value};
 use models::terms::actions::{Event as Happening, Timer};
 use models::terms::ids::{BrokerId, Node};
+use models::world::migration::MigrationView;
 use models::{Kafka, World, authority_slot};
 use sim_core::{Action, Op, Timed};
 
@@ -47,7 +48,8 @@ impl Recorder {
         if let Some(Happening::Wipe(id)) = happening {
             self.broker(*id).replicas.clear();
         }
-        if let (Action::Fire(_, Timer::Session(id)), true) = (action, timed.world.config().has_zookeeper())
+        if let (Action::Fire(owner, Timer::Session(id)), true) = (action, timed.world.config().has_zookeeper())
+            && *owner != Node::Controller
             && let Some(registration) = self.metadata.broker(*id)
         {
             self.log(*id, Event::Server(ServerEvent::SessionExpired(registration.epoch)));
@@ -60,6 +62,22 @@ impl Recorder {
         self.compare(&timed.world, &timed.scratch.written, happening, &facts);
         for (id, fact) in facts {
             self.on_fact(&timed.world, id, fact);
+        }
+    }
+
+    /// Follows the controller that is in charge of a migrating cluster.
+    fn on_migration(&mut self, world: &World<'_>) {
+        match MigrationView::of(world) {
+            Some(view) if view.has_left_zookeeper() => {
+                self.controller = Some(world.config().migration().controller);
+                self.on_metadata(world);
+            }
+            Some(view) => {
+                self.controller
+                    .take_if(|id| world.config().is_migration_controller(*id));
+                self.on_tree(view.tree);
+            }
+            None => {}
         }
     }
 
@@ -82,6 +100,9 @@ impl Recorder {
         let authority = authority_slot(world.config());
         for (slot, value) in slots() {
             match (slot, value) {
+                (Slot::ZooKeeper | Slot::MigrationStatus, _) if world.config().migration.is_some() => {
+                    self.on_migration(world)
+                }
                 (Slot::ZooKeeper, Value::ZooKeeper(tree)) => self.on_tree(tree),
                 (Slot::Image(id), Value::Image(image)) if !world.config().has_zookeeper() => {
                     self.on_image(world, id, &image.0);

@@ -104,7 +104,7 @@ const TABLE: &str = r"table {{.ID}}\t{{.Image}}\t{{.Status}}\t{{.Names}}";
 const TABLE_WITH_PORTS: &str = r"table {{.ID}}\t{{.Image}}\t{{.Status}}\t{{.Ports}}\t{{.Names}}";
 const TABLE_OF_COMPOSE: &str = r"table {{.Name}}\t{{.Image}}\t{{.Service}}\t{{.Status}}\t{{.Ports}}";
 /// The paths with which `ls` and `get` are commands of ZooKeeper's shell.
-const ROOTS: [&str; 2] = ["/brokers", "/controller"];
+const ROOTS: [&str; 3] = ["/brokers", "/controller", "/migration"];
 
 /// Parses a command that only shows something. Returns `None` for other commands.
 pub(super) fn parse(words: &Words, context: &Context<'_>) -> Option<Result<Inspect, String>> {

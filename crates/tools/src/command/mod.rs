@@ -8,6 +8,7 @@
 //! | `steps` | the actions of clients that scenario files store, too |
 //! | [`files`] | the files of a broker |
 //! | [`inspect`] | shows containers, small files and the nodes of ZooKeeper |
+//! | [`znodes`] | changes the nodes of ZooKeeper in the rollback of a migration |
 //! | [`logs`] | selects the log lines of processes |
 //! | [`lines`] | builds the command lines that both scripts and traces need |
 //! | [`unavailable`] | the nodes that each admin tool needs, and its timeout without them |
@@ -34,6 +35,7 @@ pub mod steps;
 pub mod tools;
 pub mod unavailable;
 mod words;
+pub mod znodes;
 
 use std::fmt;
 use std::str::FromStr;
@@ -97,6 +99,9 @@ impl Command {
     pub fn parse(words: Words, context: &Context<'_>) -> Result<Self, String> {
         if let Some(command) = client::parse(&words) {
             return command.map(Self::Client);
+        }
+        if let Some(change) = znodes::parse(&words, context) {
+            return change.map(|change| Self::Process(process::ProcessCommand::Znode(change)));
         }
         if let Some(command) = inspect::parse(&words, context) {
             return command.map(Self::Inspect);

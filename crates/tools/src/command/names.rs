@@ -68,6 +68,13 @@ impl Nodes {
         }
     }
 
+    /// Adds the controller that a cluster with ZooKeeper migrates to, if there is one.
+    #[must_use]
+    pub fn with_migration_controller(mut self, controller: Option<NodeId>) -> Self {
+        self.all.extend(controller);
+        self
+    }
+
     /// Adds the rows of a deployment, without those of processes that the cluster does not have.
     #[must_use]
     pub fn with_deployment(mut self, deployment: &[Instance]) -> Self {

@@ -9,6 +9,7 @@ use sim_core::Span;
 pub use crate::deployment::Process;
 use sim_text::input::time_span::TimeSpan;
 
+use super::znodes::ZnodeChange;
 use super::{Context, Nodes, Words};
 use crate::ids::NodeId;
 
@@ -85,6 +86,8 @@ pub enum ProcessCommand {
     Store(StoreHealth),
     /// `.upgrade kafka2 4.1`: restarts these nodes with another release or mode, one after the other.
     RestartAs(Vec<NodeId>, Program),
+    /// `zookeeper-shell localhost:2181 delete /controller`
+    Znode(ZnodeChange),
 }
 
 /// The verbs of Docker.
@@ -432,6 +435,7 @@ impl fmt::Display for ProcessCommand {
                 let names: Vec<String> = nodes.iter().map(|id| format!("kafka{id}")).collect();
                 format!(".upgrade {} {program}", names.join(" "))
             }
+            Self::Znode(change) => change.to_string(),
             Self::HealAll => ".heal".to_owned(),
             Self::Snapshot(id) => format!(".snapshot kafka{id}"),
             Self::Between(change, from, to) => {

@@ -14,6 +14,7 @@ use models::replication::Role;
 use models::rules::Switch;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Brokers, Node, Partition, RecordId, TopicIndex};
+use models::world::migration::MigrationView;
 use models::{World, authority_slot};
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN};
 use sim_formats::names;
@@ -310,6 +311,8 @@ impl<'v, 'm> View<'v, 'm> {
     fn is_doomed(&self, topic: TopicIndex) -> bool {
         match (self.seen, self.world.get(authority_slot(self.world.config()))) {
             (Seen::ByController, Value::ZooKeeper(tree)) => tree.doomed.contains(&topic),
+            (Seen::ByController, Value::MigrationStatus(_)) => MigrationView::of(self.world)
+                .is_some_and(|view| !view.has_left_zookeeper() && view.tree.doomed.contains(&topic)),
             _ => false,
         }
     }

@@ -10,22 +10,14 @@ use crate::state::Slot;
 use crate::state::migration::MigrationStatus;
 use crate::state::slots::lanes_at;
 use crate::terms::migration::{MigrationCommand, Step};
-use crate::terms::{ControllerId, Event, Fault, Lane, Mark, Node};
+use crate::terms::{ControllerId, Event, Lane, Mark, Node};
 
-/// The restarts of the budget, the next planned step, and a failover. The last two spend no fault, because the migration counts them.
+/// The next planned step, and a failover. They spend no fault, because the migration counts them.
 pub(super) fn of_status(config: &Config, status: &MigrationStatus, out: &mut Offers<'_>) {
     if config.pace == TimeModel::Clock {
         return of_process(config, status, out);
     }
-    for command in &config.admin {
-        if let Command::Migration(step) = command {
-            out.add(
-                Action::Command(Node::Controller, command.clone()),
-                Some(Fault::Admin),
-                |_| commanded(config, *step).spending(Fault::Admin),
-            );
-        }
-    }
+
     let next = status.next_step(config).filter(|step| !status.delays(*step));
     let may_fail_over = status.has_quorum && status.failovers < config.migration().failovers;
     let commands = [

@@ -53,7 +53,13 @@ impl<'a> Judge<'a> {
             Control::Kraft { controllers } if has_quorum(self.scenario) => &controllers[..],
             Control::Kraft { .. } | Control::KraftCombined { .. } | Control::ZooKeeper { .. } => &[],
         };
-        self.scenario.brokers.iter().chain(controllers).copied()
+        let migrating = self.scenario.migration.iter().map(|migration| migration.controller);
+        self.scenario
+            .brokers
+            .iter()
+            .chain(controllers)
+            .copied()
+            .chain(migrating)
     }
 
     /// Returns the controllers of a KRaft cluster.

@@ -1,0 +1,74 @@
+//! The operator's steps in a migration to KRaft: the mode of a node, and the writes to ZooKeeper of a rollback.
+
+use models::config::Config;
+use models::message::Command;
+use models::terms::ids::Node;
+use models::terms::migration::{MigrationCommand, Mode, Step};
+use models::world::migration::MigrationView;
+use sim_core::Action;
+use sim_formats::build::EPOCH_MAX;
+use sim_formats::scenario::schema::NodeId;
+use sim_tools::command::process::{Process, ProcessChange};
+use sim_tools::command::znodes::ZnodeChange;
+use sim_tools::tools::ToolOutput;
+
+use crate::driver::Driver;
+use crate::execution::NotModelled;
+
+/// Refuses a mode that one of these nodes cannot have.
+pub(super) fn check_mode(config: &Config, nodes: &[NodeId], mode: Mode) -> Result<(), NotModelled> {
+    let reason = match &config.migration {
+        None => "a node can change its mode only in a scenario with a migration",
+        Some(migration) if mode == Mode::ZooKeeper && nodes.contains(&migration.controller) => {
+            "the mode of the controller is `hybrid` or `kraft`"
+        }
+        Some(_) => return Ok(()),
+    };
+    Err(NotModelled(reason.to_owned()))
+}
+
+/// Refuses to suspend the controller of a migration.
+pub(super) fn check_change(config: &Config, change: ProcessChange, processes: &[Process]) -> Result<(), NotModelled> {
+    let is_controller = |process: &Process| matches!(process, Process::Node(id) if config.is_migration_controller(*id));
+    if change == ProcessChange::Pause && processes.iter().any(is_controller) {
+        return Err(NotModelled(
+            "the controller of a migration cannot be paused: `.cut` isolates it".to_owned(),
+        ));
+    }
+    Ok(())
+}
+
+/// Sets the mode for the next start of a node.
+pub(super) fn configure(context: &mut dyn Driver<'_>, node: NodeId, mode: Mode) {
+    perform(context, Step::Configure { node, mode });
+}
+
+/// Executes a `delete` or a `set` of ZooKeeper's shell.
+pub(super) fn change_znode(context: &mut dyn Driver<'_>, change: ZnodeChange) -> Result<ToolOutput, NotModelled> {
+    let (world, path) = (context.world(), change.path());
+    let view = MigrationView::of(world)
+        .ok_or_else(|| NotModelled(format!("{path} can be changed only in a scenario with a migration")))?;
+    let (step, exists) = match change {
+        ZnodeChange::DeleteController => (Step::DeleteController, view.tree.controller.is_some()),
+        ZnodeChange::DeleteMigration => (Step::DeleteMigration, view.nodes.migration.is_some()),
+        ZnodeChange::SetControllerEpoch(epoch) => match u16::try_from(epoch) {
+            Ok(epoch @ ..=EPOCH_MAX) => (Step::SetControllerEpoch(epoch), true),
+            _ => return Err(NotModelled(format!("the epoch must be at most {EPOCH_MAX}"))),
+        },
+    };
+    let failure = |text: &str| Ok(ToolOutput::failure(Vec::new(), vec![format!("{text} {path}")]));
+    if !world.config().has_majority(view.tree.servers_down) {
+        return failure("KeeperErrorCode = ConnectionLoss for");
+    }
+    if !exists {
+        return failure("Node does not exist:");
+    }
+    perform(context, step);
+    context.disturb();
+    Ok(ToolOutput::default())
+}
+
+fn perform(context: &mut dyn Driver<'_>, step: Step) {
+    let command = Command::Migration(MigrationCommand::Typed(step));
+    context.perform(&Action::Command(Node::Controller, command));
+}
