@@ -1,4 +1,4 @@
-//! Messages between nodes, with one file per protocol. `docs/notation.md` explains the one-line texts.
+//! Messages between nodes, with one file per protocol. `docs/notation.md` explains the short forms in their texts.
 
 pub mod command;
 pub mod controller;

@@ -37,7 +37,7 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::Client(id), Value::Client(client)) => of_client(config, id, client, out),
         (Slot::Faults, Value::Faults(faults)) => {
             of_faults(config, faults, out);
-            upgrade::of_budget(config, faults, out);
+            upgrade::of_budget(config, out);
         }
         (Slot::Links, Value::Links(links)) => of_links(config, links, out),
         (Slot::ZooKeeper, Value::ZooKeeper(tree)) => zookeeper::of_tree(config, tree, out),

@@ -10,14 +10,12 @@ use crate::message::Command;
 use crate::message::upgrade::UpgradeCommand;
 use crate::state::raft_host::RaftManager;
 use crate::terms::members::NodeId;
-use crate::terms::{End, Fault, Faults, Local, Node, Timer};
+use crate::terms::{End, Fault, Local, Node, Timer};
 
 /// Offers the commands of the budget that act on a host. They are possible in each state of its process.
-pub(super) fn of_budget(config: &Config, faults: &Faults, out: &mut Offers<'_>) {
-    if faults.left(Fault::Admin).allows() {
-        let offers = config.admin.iter().filter_map(|command| on_host(config, command));
-        out.extend(offers.map(|offer| offer.spending(Fault::Admin)));
-    }
+pub(super) fn of_budget(config: &Config, out: &mut Offers<'_>) {
+    let offers = config.admin.iter().filter_map(|command| on_host(config, command));
+    out.extend(offers.map(|offer| offer.spending(Fault::Admin)));
 }
 
 /// Returns the offer of a command that acts on a host of this cluster.
