@@ -39,6 +39,7 @@ mod live;
 mod look;
 mod losses;
 mod merge;
+mod migration;
 mod not_modelled;
 mod old_traces;
 mod outage;
