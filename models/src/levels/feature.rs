@@ -94,7 +94,7 @@ impl fmt::Display for Feature {
     }
 }
 
-/// The levels of a feature that a program supports. The default is the range of a feature that it does not know.
+/// The levels of a feature that a program supports. The default is the range of an unknown feature.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Range {
     pub min: u16,

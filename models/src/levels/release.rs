@@ -77,7 +77,7 @@ impl Release {
         }
     }
 
-    /// Returns the supported levels of a feature, or `None` if the release does not know it.
+    /// Returns the supported levels of a feature, or `None` if the release does not have it.
     pub const fn range(self, feature: Feature) -> Option<Range> {
         let max = match (feature, self.major, self.minor) {
             // These releases have the feature, but a new cluster does not use it.

@@ -25,7 +25,7 @@ pub enum UpdateKind {
 /// The nodes that have to support a new level.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Members {
-    /// The active controller.
+    /// The controller that decides, whose own release is always checked.
     pub active: (ControllerId, Release),
     /// All registered brokers, also those that are fenced or gone for good.
     pub brokers: Vec<(BrokerId, Release)>,
@@ -151,7 +151,7 @@ impl Members {
         for (id, release) in &self.brokers {
             check(Member::Broker(*id), *release)?;
         }
-        // Without registrations, the active controller knows nothing about the releases of the others.
+        // Without registrations, the active controller cannot check the releases of the others.
         if levels.get(Feature::Metadata) < metadata_version::CONTROLLER_REGISTRATION {
             return Ok(());
         }

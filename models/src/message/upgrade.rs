@@ -30,7 +30,7 @@ pub struct UpdateFeatures {
     pub updates: Vec<(Feature, u16)>,
     pub kind: UpdateKind,
     /// The topics that have their `min.insync.replicas` from the files of the brokers, each with that value. The metadata
-    /// of the model has only effective values, so the controller cannot know this.
+    /// of the model has only effective values, so the controller cannot derive this.
     pub inherited_min_isr: Vec<(TopicIndex, u8)>,
 }
 

@@ -3,7 +3,7 @@
 use super::{Features, Switch};
 use crate::levels::{Feature, Levels, metadata_version};
 
-/// What decides the value of a switch during an upgrade.
+/// The source of the value of a switch during an upgrade.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Follows {
     /// The release of the node that reads it.

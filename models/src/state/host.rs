@@ -1,4 +1,4 @@
-//! What an operator has installed on the host of a node.
+//! The program that an operator has installed on the host of a node.
 
 use serde::{Deserialize, Serialize};
 

@@ -63,7 +63,7 @@ impl RaftManager {
         self.member.state().leader.filter(|_| self.member.is_up())
     }
 
-    /// Returns true if the voters can change and have directory ids, as far as this member knows (`kraft.version=1`).
+    /// Returns true if the voters can change and have directory ids, according to this member's log (`kraft.version=1`).
     pub fn has_logged_voters(&self, config: &Config) -> bool {
         config.roster().voters == Voters::Logged || self.host.format == Format::Observer || self.log.voters().is_some()
     }

@@ -1,7 +1,7 @@
 //! A leader from before KAFKA-15021 under a controller that shrinks an ISR without a new leader epoch.
 //!
 //! Such a leader lets its high watermark wait for each follower that was caught up within `replica.lag.time.max.ms`, also
-//! for one that cannot enter the ISR. Only a new leader epoch makes it forget that time. Kafka 3.5:
+//! for one that cannot enter the ISR. Only a new leader epoch resets that time. Kafka 3.5:
 //! `Partition.maybeIncrementLeaderHW`, `Replica.resetReplicaState`.
 
 use sim_core::Since;

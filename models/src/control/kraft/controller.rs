@@ -103,7 +103,7 @@ pub(crate) fn register(
         if at.refuses(cx, id, release, levels) {
             return;
         }
-        // Without the last registration, the controller cannot know that the shutdown was clean.
+        // Without the last registration, the shutdown counts as unclean.
         let was_unregistered = at.controller.cluster.is_unregistered(id, BrokerEpoch(0));
         let mut batch = Batch::new();
         let handles_shutdown = at.rules(cx).unclean_shutdown() == UncleanShutdown::LeavesElr;

@@ -283,7 +283,7 @@ impl Part<'_> {
         for (slot, op) in effects.ops {
             match (slot, op) {
                 (_, Op::Push(RaftMsg::Notice(notice))) => self.notice(cx, notice),
-                // A second quorum knows no other nodes, and its log is not the metadata of the cluster.
+                // A second quorum has no other nodes, and its log is not the metadata of the cluster.
                 (_, Op::Push(RaftMsg::Begin(_)) | Op::Record(_, raft::Fact::Committed { .. }))
                     if self.manager.is_standalone() => {}
                 (net::Slot::Queue(_, to, _), Op::Push(msg)) => cx.send(roster.node(to), Msg::Raft(Box::new(msg))),

@@ -33,12 +33,12 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::Queue(from, to, lane), Value::Queue(queue)) => of_queue(config, (from, to, lane), queue, out),
         (Slot::Life(id), Value::Life(life)) => of_life(config, id, life, out),
         (Slot::Replica(id, partition), Value::Replica(replica)) => of_replica(config, (id, partition), replica, out),
-        (Slot::Controller, Value::Controller(controller)) => of_controller(config, controller, out),
-        (Slot::Client(id), Value::Client(client)) => of_client(config, id, client, out),
-        (Slot::Faults, Value::Faults(faults)) => {
-            of_faults(config, faults, out);
-            upgrade::of_budget(config, out);
+        (Slot::Controller, Value::Controller(controller)) => {
+            of_controller(config, controller, out);
+            upgrade::of_operator(config, out);
         }
+        (Slot::Client(id), Value::Client(client)) => of_client(config, id, client, out),
+        (Slot::Faults, Value::Faults(faults)) => of_faults(config, faults, out),
         (Slot::Links, Value::Links(links)) => of_links(config, links, out),
         (Slot::ZooKeeper, Value::ZooKeeper(tree)) => zookeeper::of_tree(config, tree, out),
         (Slot::KafkaController(id), Value::KafkaController(controller)) => {
@@ -51,7 +51,10 @@ pub fn offers(config: &Config, slot: Slot, value: &Value, out: &mut Offers<'_>) 
         (Slot::QuorumController(id), Value::QuorumController(controller)) => {
             raft_host::of_controller(config, id, controller, out);
         }
-        (Slot::Committed, Value::Committed(_)) => raft_host::of_committed(config, out),
+        (Slot::Committed, Value::Committed(_)) => {
+            raft_host::of_committed(config, out);
+            upgrade::of_operator(config, out);
+        }
         (Slot::ZkServer(id), Value::ZkServer(server)) => zookeeper::of_server(config, id, server, out),
         (Slot::ZkSession(id), Value::ZkSession(session)) => fire(Node::Broker(id), session.timers.ready(), out),
         (Slot::Coordinator(id, partition), Value::Coordinator(own)) => {
@@ -72,7 +75,6 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
     match action {
         Action::Deliver(queue) | Action::DeliverOverdue(queue) => *queue,
         _ if config.migration.is_some() && migration::is_offered(action) => Slot::MigrationStatus,
-        Action::Command(_, Command::Upgrade(command)) if command.is_for_host() => Slot::Faults,
         Action::Fire(Node::Controller, _) => Slot::Controller,
         Action::Fire(Node::ZooKeeper, _) | Action::Command(Node::ZooKeeper, _) => Slot::ZooKeeper,
         Action::Fire(Node::Client(id), _) | Action::Command(Node::Client(id), _) => Slot::Client(*id),

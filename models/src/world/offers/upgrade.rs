@@ -13,7 +13,7 @@ use crate::terms::members::NodeId;
 use crate::terms::{End, Fault, Local, Node, Timer};
 
 /// Offers the commands of the budget that act on a host. They are possible in each state of its process.
-pub(super) fn of_budget(config: &Config, out: &mut Offers<'_>) {
+pub(super) fn of_operator(config: &Config, out: &mut Offers<'_>) {
     let offers = config.admin.iter().filter_map(|command| on_host(config, command));
     out.extend(offers.map(|offer| offer.spending(Fault::Admin)));
 }
