@@ -61,6 +61,7 @@ mod suggestions;
 mod tidy;
 mod trials;
 mod typed_commands;
+mod upgrades;
 mod verdicts;
 mod verify;
 mod waits;

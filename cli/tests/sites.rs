@@ -303,16 +303,6 @@ fn a_voter_is_removed_only_with_its_own_directory_id() {
 }
 
 #[test]
-fn a_second_quorum_is_refused_as_not_modelled() {
-    let folder = folder();
-    let output = shell(&folder, "dynamic.ron", &folder.read("standalone.sh"));
-    assert!(
-        output.contains("the only voter of a second quorum, which is not modelled"),
-        "{output}"
-    );
-}
-
-#[test]
 fn an_audit_suggests_only_the_flags_that_are_missing() {
     let folder = folder();
     let hint = |flags: &str| {

@@ -80,6 +80,7 @@ builtins! {
     "labs/29-members-come-and-go/29-without-delay",
     "labs/30-one-copy-of-the-offsets/30-one-copy",
     "labs/30-one-copy-of-the-offsets/30-three-copies",
+    "labs/32-finish-the-upgrade",
     "labs/33-from-zookeeper-to-kraft/33-migration",
     "labs/33-from-zookeeper-to-kraft/33-rollback",
     "lessons/a-leader-dies",

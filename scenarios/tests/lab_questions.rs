@@ -261,6 +261,7 @@ const DERIVED: &[(u16, usize, From)] = &[
     (29, 4, Numbers(&[3], |n| n[0])),
     (30, 2, Numbers(&[50, 3], |n| (n[0] + n[1] - 1) / n[1])),
     (30, 3, Numbers(&[5], |n| n[0] + n[0])),
+    (32, 3, Text(&["leaves a too small ISR", "stop broker 2 once more"])),
 ];
 
 /// Numbers that texts write as words.
