@@ -60,6 +60,7 @@ fn inputs(verb: &Verb) -> Vec<&String> {
         Verb::Plan(plan) => match &plan.verb {
             PlanVerb::Restart(args) => vec![&args.layout],
             PlanVerb::Recover(args) => vec![&args.layout],
+            PlanVerb::Upgrade(_) | PlanVerb::Migration(_) => Vec::new(),
         },
         Verb::New(args) => args.from.iter().collect(),
         Verb::Page(args) => args.scenario.iter().collect(),

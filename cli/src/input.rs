@@ -5,7 +5,7 @@ use std::path::Path;
 
 use autopsy::world::Moment;
 use scenarios::builtin::{self, Builtin};
-use sim_advisor::import::{Files, ImportResult};
+use sim_advisor::import::{DescribedFeatures, Files, ImportResult};
 use sim_cluster::compare::Plane;
 use sim_formats::build::names;
 use sim_formats::preset::for_control;
@@ -90,6 +90,25 @@ pub fn apply_overrides(
     Ok(scenario)
 }
 
+/// Gives a cluster the levels of `kafka-features describe`, and the release too, unless the user has named one.
+pub fn with_features(
+    base: Scenario,
+    file: &str,
+    text: &str,
+    settings: &Settings,
+    out: &mut Output,
+) -> Result<Scenario, CallError> {
+    let features = DescribedFeatures::parse(file, text)?;
+    let change = |scenario: &mut Scenario| {
+        if settings.named_preset().is_none() {
+            scenario.preset = features.release.preset();
+        }
+        features.apply(scenario);
+        Ok(())
+    };
+    apply_overrides(base, file, settings, change, out)
+}
+
 /// Returns the text of a file if it is a pasted table.
 fn table(given: &str) -> Option<String> {
     let is_file = given == "-" || !given.ends_with(".ron") && Path::new(given).exists();
@@ -107,6 +126,7 @@ pub fn empty_files(settings: &Settings) -> Files {
 /// Makes a scenario of a pasted table, whose state it has.
 pub fn imported(given: &str, text: &str, settings: &Settings) -> Result<ImportResult, CallError> {
     let mut files = empty_files(settings);
+    files.add_features(given, text)?;
     let unread = files.add_topics(text);
     if !unread.is_empty() {
         return Err(CallError(crate::pasted::unread(given, &unread)));

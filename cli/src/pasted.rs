@@ -72,6 +72,12 @@ pub fn no_table(file: &str, text: &str) -> CallError {
     if let Some(other) = File::of(text).or_else(|| File::of_output(text)) {
         return other.refusal(file, Kind::Layout, "a table of `kafka-topics --describe`");
     }
+    if sim_advisor::import::DescribedFeatures::is_in(text) {
+        let refusal = CallError::io(format!(
+            "{file} has the features of a cluster, and no table of its topics"
+        ));
+        return refusal.help("add the output of `kafka-topics.sh --describe` to it, or give it to `sim plan upgrade`");
+    }
     let name = if file == "-" { "standard input" } else { file };
     if text.trim().is_empty() {
         return CallError::io(format!("{name} is empty")).help(HELP);

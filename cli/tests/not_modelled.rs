@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::folder::{Folder, root};
 
 const FIRST: &str = "Not modelled, and able to change this answer: ";
-const TIERS: &str = "local.retention.ms=60000, remote.storage.enable=true (tiered storage)";
+const TIERS: &str = "the remote segments of clicks (this command tries only the local logs of tiered topics)";
 
 fn folder() -> Folder {
     let folder = Folder::new();
@@ -31,27 +31,27 @@ fn gaps(folder: &Folder, line: &str) -> Option<String> {
 #[test]
 fn a_pasted_table_with_tiers_is_named_first_by_each_adviser() {
     let folder = folder();
-    for verb in [
-        "audit --max-faults 1",
-        "plan restart",
-        "plan recover",
-        "run",
-        "new scenario t --from",
-    ] {
+    for verb in ["audit --max-faults 1", "plan restart", "plan recover"] {
         assert_eq!(
             gaps(&folder, &format!("{verb} tiered.txt")).as_deref(),
             Some(TIERS),
             "{verb}"
         );
     }
-    assert_eq!(
-        gaps(&folder, "run t.ron").as_deref(),
-        Some(TIERS),
-        "the scenario keeps them"
-    );
+    assert_eq!(gaps(&folder, "new scenario t --from tiered.txt"), None);
+    let audit = folder.line("audit t.ron --max-faults 1 --faults kill").stdout;
+    for part in [
+        TIERS,
+        "local.retention.ms=60000 are only in the remote store",
+        "__remote_log_metadata",
+    ] {
+        assert!(audit.contains(part), "{audit}");
+    }
     let answer: Value = serde_json::from_str(&folder.line("plan restart tiered.txt --format json").stdout).unwrap();
-    let expected = json!({ "name": "remote.storage.enable=true", "reason": "tiered storage" });
-    assert_eq!(answer["not_modelled"][1], expected);
+    assert_eq!(
+        answer["not_modelled"][0]["name"],
+        json!("the remote segments of clicks")
+    );
 }
 
 #[test]
@@ -63,10 +63,45 @@ fn a_topic_with_tiers_is_refused_as_not_modelled() {
 }
 
 #[test]
-fn a_migration_and_its_controller_are_named_first() {
+fn the_files_of_a_migration_become_a_scenario_in_its_phase() {
+    let folder = folder();
+    folder.write("zk.properties", "broker.id=2\nzookeeper.connect=zk1:2181\n");
+    folder.write("kraft.properties", "node.id=2\nprocess.roles=broker\n");
+    for (name, files, expected) in [
+        ("hybrid", "b.properties", "controller: 3000, phase: DualWrite"),
+        (
+            "waiting",
+            "b.properties --from zk.properties",
+            "phase: Provisioned, modes: {1: Hybrid}",
+        ),
+        (
+            "mixed",
+            "b.properties --from kraft.properties",
+            "phase: DualWrite, modes: {2: Kraft}",
+        ),
+        ("late", "kraft.properties", "phase: KraftBrokers"),
+    ] {
+        assert_eq!(
+            gaps(
+                &folder,
+                &format!("new scenario {name} --from {files} --from c.properties")
+            ),
+            None
+        );
+        let scenario = folder.read(&format!("{name}.ron"));
+        assert!(scenario.contains(expected), "{scenario}");
+        assert_eq!(gaps(&folder, &format!("plan migration {name}.ron")), None);
+    }
+}
+
+#[test]
+fn a_migration_of_an_earlier_release_and_its_controller_are_named_first() {
     let expected = "a controller beside ZooKeeper in c.properties, zookeeper.metadata.migration.enable=true \
                     (the migration from ZooKeeper to KRaft)";
-    let found = gaps(&folder(), "new scenario m --from b.properties --from c.properties");
+    let found = gaps(
+        &folder(),
+        "new scenario m --from b.properties --from c.properties --preset zk-2.8",
+    );
     assert_eq!(found.as_deref(), Some(expected));
 }
 

@@ -6,8 +6,10 @@
 //! | [`audit`] | finds the fewest faults that stop a partition or lose its records |
 //! | [`plan`] | plans for the operator of a cluster, such as the order of restarts |
 //! | [`infer`] | finds the events that lead from one table to another |
+//! | [`rules`] | the rules that audits and plans take from a cluster, and the parts that they leave out |
 
 pub mod audit;
 pub mod import;
 pub mod infer;
 pub mod plan;
+pub mod rules;

@@ -25,6 +25,9 @@ pub struct Audit {
     /// The `min.insync.replicas` of all topics, if the table does not show it.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..), hide_short_help = true)]
     pub min_isr: Option<u16>,
+    /// Output of `kafka-features describe`, unless it is beside the table. An upgraded cluster may have no ELR.
+    #[arg(long, value_name = "FILE", conflicts_with = "bootstrap_server")]
+    pub features: Option<String>,
     /// Maximum number of failures.
     #[arg(long, value_name = "N", default_value = "3", value_parser = clap::value_parser!(u16).range(1..=6))]
     pub max_faults: u16,

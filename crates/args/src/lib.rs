@@ -29,7 +29,7 @@ pub use kafka::Ctl;
 pub use layout::{Audit, Lag, Whence};
 pub use live::Live;
 pub use page::Page;
-pub use plan::{Plan, PlanVerb, Recover, Restart};
+pub use plan::{ClusterFiles, Migration, Plan, PlanVerb, Recover, Restart, Upgrade};
 pub use search::{Check, Expect, Explore, Graph, GraphFormat, Merge, Order, Reduce, ReduceQuorum, Spec, Sweep};
 pub use serve::Serve;
 pub use shell::Shell;

@@ -1,6 +1,7 @@
 //! Arguments of `sim plan`.
 
 use clap::{Args, Subcommand};
+use sim_advisor::plan::rollout::{Release, parse_release};
 
 use crate::live::Live;
 use crate::parse;
@@ -26,6 +27,68 @@ pub enum PlanVerb {
     Restart(Restart),
     /// Find the brokers to start first if partitions have no leader.
     Recover(Recover),
+    /// Find the next step of an upgrade, and whether there is still a way back.
+    Upgrade(Upgrade),
+    /// Find the next step from ZooKeeper to KRaft, and whether a rollback is safe now.
+    Migration(Migration),
+}
+
+/// `sim plan upgrade`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+The plan reads the output of `kafka-features describe`, `kafka-cluster list-endpoints`, `kafka-metadata-quorum describe`, \
+`kafka-topics --describe` and `kafka-configs --describe`.
+
+Examples:
+  $ kafka-features.sh --bootstrap-server HOST:PORT describe | sim plan upgrade - --running 3.9 --to 4.1
+  $ sim plan upgrade tour --preset 3.9 --to 4.1
+
+The exit code is 1 if the cluster has a problem, and else 3 if the input leaves a question open.")]
+pub struct Upgrade {
+    /// The inputs.
+    #[command(flatten)]
+    pub cluster: ClusterFiles,
+    /// The release to upgrade to (default: the newest one that a node runs).
+    #[arg(long, value_name = "RELEASE", value_parser = parse_release)]
+    pub to: Option<Release>,
+}
+
+/// `sim plan migration`
+#[derive(Args, Debug)]
+#[command(after_long_help = "\
+The plan reads the output of `kafka-metadata-quorum describe --status` and `kafka-topics --describe`, and that of \
+`get /migration`, `get /controller`, `get /controller_epoch` and `ls /brokers/ids` in zookeeper-shell.
+
+Examples:
+  $ sim plan migration 23-zookeeper
+
+The exit code is 1 if the cluster has a problem, and else 3 if the input leaves a question open.")]
+pub struct Migration {
+    /// The inputs.
+    #[command(flatten)]
+    pub cluster: ClusterFiles,
+}
+
+/// The inputs of a plan that changes all nodes.
+#[derive(Args, Debug)]
+pub struct ClusterFiles {
+    /// Properties or compose files of the nodes, output of Kafka's tools, a scenario, or - for standard input.
+    #[arg(default_value = "-")]
+    pub files: Vec<String>,
+    /// The release that a node runs now, or without an id that of all nodes whose files name none.
+    #[arg(long, value_name = "[ID=]RELEASE,..", value_delimiter = ',', value_parser = running)]
+    pub running: Vec<(Option<u32>, Release)>,
+}
+
+fn running(text: &str) -> Result<(Option<u32>, Release), String> {
+    let Some((id, release)) = text.split_once('=') else {
+        return Ok((None, parse_release(text.trim())?));
+    };
+    let id = id
+        .trim()
+        .parse()
+        .map_err(|_| "expected the number of a node before `=`")?;
+    Ok((Some(id), parse_release(release.trim())?))
 }
 
 /// `sim plan recover`

@@ -42,6 +42,7 @@ pub(super) fn json(audited: &AuditReport<'_>) -> Value {
         |one: &Voter| json!({"id": one.id, "rack": one.rack, "is_broker": one.is_broker, "is_down": one.is_down});
     json!({
         "preset": audited.layout.base.preset,
+        "has_elr": audited.release.has_elr,
         "summary": single.sentences(),
         "single_failures": failures,
         "assumption": single.assumption(),

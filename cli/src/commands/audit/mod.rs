@@ -31,8 +31,14 @@ use results::{AuditReport, ChangeResult, GroupResult, Layout};
 pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     call.settings.flag("out", args.out.clone());
     traces::check_folder(&call.settings)?;
-    let layout = layout(call, args)?;
-    call.out.gaps.extend(sim_tools::coverage::of_topics(&layout.topics));
+    let mut layout = layout(call, args)?;
+    if let Some(file) = &args.features {
+        let text = input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)?;
+        layout.base = input::with_features(layout.base, file, &text, &call.settings, call.out)?;
+    }
+    call.out
+        .gaps
+        .extend(sim_advisor::rules::untried(&layout.base, &layout.topics));
     let voters = voters(args, &layout, call.autopsy.as_ref())?;
     let single = single_failures_with(
         &layout.base,
@@ -109,7 +115,7 @@ fn layout(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError> {
         }
         Some((text, Some(File::Table) | None)) => {
             let read = pasted::topics(given, text)?;
-            let base = shell::scenario(call, None, None)?;
+            let base = shell::for_table(call, given, text)?;
             Ok(Layout {
                 topics: read.topics.into_iter().map(|topic| topic.view).collect(),
                 is_pasted: true,

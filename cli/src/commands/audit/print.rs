@@ -54,6 +54,7 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         "assumed   release {}; in the tables below, the controllers survive; replicas outside the ISR have crashed",
         layout.base.preset
     );
+    print_levels(out, audited);
     if single.assumption().is_some() {
         print_missing_flags(out, audited);
     }
@@ -76,6 +77,28 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
     if single.already.contains_key(&Impact::Leader) {
         let layout = quoted(&args.layout);
         writeln!(out, "\n  get leaders back  sim plan recover {layout}");
+    }
+}
+
+/// Prints the feature levels of the input, or says that ELR is only assumed.
+fn print_levels(out: &mut Output, audited: &AuditReport<'_>) {
+    let Layout {
+        base,
+        topics,
+        is_pasted,
+        ..
+    } = &audited.layout;
+    let shows_elr = topics
+        .iter()
+        .flat_map(|topic| &topic.partitions)
+        .any(|partition| !partition.elr.is_empty());
+    let is_known = shows_elr || audited.args.live.bootstrap_server.is_some() || base.switches.contains_key("elr");
+    if base.has_own_levels() {
+        writeln!(out, "features  {}", sim_advisor::plan::rollout::summary(&base.levels()));
+    } else if *is_pasted && audited.release.has_elr && !is_known {
+        out.line(
+            "assumed   ELR is on, as in a new cluster; `--features` takes the output of `kafka-features describe`",
+        );
     }
 }
 

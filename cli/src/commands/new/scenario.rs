@@ -55,12 +55,14 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
 /// Adds a file of a cluster.
 pub fn add(files: &mut Files, file: &str) -> Result<(), CallError> {
     let text = text(file)?;
+    let has_features = files.add_features(file, &text)?;
     match File::of(&text) {
         Some(File::Table) => {
             pasted::topics(file, &text)?;
             files.add_topics(&text);
         }
         Some(File::Quorum) => files.add_quorum(&text),
+        None if has_features => {}
         Some(other) if !other.is_of_cluster() => {
             return Err(other.refusal(file, Kind::Layout, "a file of a Kafka cluster"));
         }

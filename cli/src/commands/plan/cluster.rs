@@ -55,7 +55,7 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallEr
             Ok(PlanInput {
                 without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),
                 topics: read.topics.into_iter().map(cautious).collect(),
-                base: shell::scenario(call, None, None)?,
+                base: shell::for_table(call, given, text)?,
                 is_table: true,
                 controller: None,
             })

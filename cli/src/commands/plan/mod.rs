@@ -3,6 +3,7 @@
 mod cluster;
 mod recover;
 mod restart;
+mod rollout;
 
 use sim_args::{Plan, PlanVerb};
 
@@ -13,5 +14,7 @@ pub fn run(call: &mut Call<'_>, args: &Plan) -> CommandResult {
     match &args.verb {
         PlanVerb::Restart(args) => restart::run(call, args),
         PlanVerb::Recover(args) => recover::run(call, args),
+        PlanVerb::Upgrade(args) => rollout::upgrade(call, args),
+        PlanVerb::Migration(args) => rollout::migration(call, &args.cluster),
     }
 }

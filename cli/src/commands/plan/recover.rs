@@ -7,6 +7,7 @@ use models::decisions::partition_change::Choice;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
 use sim_advisor::plan::recover::{Case, Recovery, Start, recover, recover_by};
+use sim_advisor::rules::{copy_rules, untried};
 use sim_args::Recover;
 use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
@@ -33,6 +34,7 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
         }
         None => outage(call, &args.layout)?,
     };
+    call.out.gaps.extend(untried(&imported.scenario, &topics));
     let overruling = call
         .autopsy
         .as_ref()
@@ -110,6 +112,8 @@ fn outage(call: &mut Call<'_>, given: &str) -> Result<(Vec<TopicView>, ImportRes
         files.add_views(&given.topics);
         let mut imported = files.scenario("recover").map_err(CallError::io)?;
         imported.assumed.clear();
+        copy_rules(&given.base, &mut imported.scenario);
+        call.out.gaps.extend(untried(&given.base, &[]));
         return Ok((given.topics, imported));
     };
     let topics = pasted::topics(given, &text)?.topics.into_iter().map(|topic| topic.view);

@@ -65,7 +65,9 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
         Some(snapshot) => of_snapshot(call, &snapshot)?,
         None => read(call, &args.layout)?,
     };
-    call.out.gaps.extend(sim_tools::coverage::of_topics(&given.topics));
+    call.out
+        .gaps
+        .extend(sim_advisor::rules::untried(&given.base, &given.topics));
     let mut layout = Layout::of(&given.topics, args.min_isr.map(usize::from));
     if !given.is_table {
         layout = layout.with(&given.base);

@@ -1,6 +1,7 @@
 //! The cluster on which commands run: a scenario, or some brokers without topics.
 
 use scenarios::bugs::releases::plane;
+use sim_advisor::import::DescribedFeatures;
 use sim_advisor::import::beside_notes::need_zookeeper;
 use sim_args::Run;
 use sim_args::parse::Brokers;
@@ -41,6 +42,15 @@ pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Broke
         return input::scenario(given, &call.settings, |_| Ok(()), call.out);
     }
     without_topics(call, brokers, false)
+}
+
+/// Returns a cluster with the rules for a pasted table, beside which the output of `kafka-features describe` may stand.
+pub fn for_table(call: &mut Call<'_>, file: &str, text: &str) -> Result<Scenario, CallError> {
+    let base = without_topics(call, None, false)?;
+    match DescribedFeatures::is_in(text) {
+        true => input::with_features(base, file, text, &call.settings, call.out),
+        false => Ok(base),
+    }
 }
 
 /// Returns a cluster with these brokers. It has ZooKeeper if the commands or the preset need it.

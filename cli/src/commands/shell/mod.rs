@@ -28,7 +28,7 @@ use sim_shell::terminal::Pause;
 use sim_text::input::diagnostic::Kind;
 use sim_tools::tools::pasted::parse_with_coverage;
 
-pub use self::cluster::scenario;
+pub use self::cluster::{for_table, scenario};
 use self::lines::{Prompt, Source};
 use self::session::{Session, hint_skipped};
 use super::Call;

@@ -17,6 +17,7 @@
 //! | `single` | decides which single broker or rack may fail |
 //! | `summary` | says so in short sentences |
 //! | `site` | simulates the failure of a node or site with all voters |
+//! | `tiered` | the risks of topics with tiered storage |
 //! | `trial` | simulates faults |
 //! | `voters` | the controllers or ZooKeeper servers, and their racks |
 //! | `warnings` | problems that the table shows by itself |
@@ -33,6 +34,7 @@ mod shrink;
 mod single;
 mod site;
 mod summary;
+mod tiered;
 mod trial;
 mod voters;
 mod warnings;

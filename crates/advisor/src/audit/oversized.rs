@@ -34,10 +34,9 @@ pub fn large(text: &str) -> Option<Result<OversizedScenario, Refusal>> {
         Control::KraftCombined { nodes } => nodes.iter().map(|id| id.0).collect(),
         Control::Kraft { .. } | Control::ZooKeeper { .. } => scenario.brokers.iter().take(1).map(|id| id.0).collect(),
     };
-    let mut base = Scenario::new(&scenario.name, scenario.control, brokers);
-    base.preset = scenario.preset;
+    let mut base = Scenario::new(&scenario.name, scenario.control.clone(), brokers);
+    crate::rules::copy_rules(&scenario, &mut base);
     base.settings = scenario.settings;
-    base.switches = scenario.switches;
     base.racks = scenario.racks;
     base.zookeeper_racks = scenario.zookeeper_racks;
     base.initial_controllers = scenario.initial_controllers;

@@ -21,14 +21,13 @@ pub struct Release {
 }
 
 impl Release {
-    /// Returns the rules of this preset, with the switches of the scenario.
+    /// Returns the rules of this preset, with the switches and the feature levels of the scenario.
     ///
     /// # Errors
     /// If the preset or a switch is unknown.
     pub fn of(base: &Scenario) -> Result<Self, Refusal> {
         let mut smallest = Scenario::new("audit", control(base, 2), [1]);
-        smallest.preset.clone_from(&base.preset);
-        smallest.switches.clone_from(&base.switches);
+        crate::rules::copy_rules(base, &mut smallest);
         let built = build(&smallest, Some(TimeModel::Clock))?;
         let rules = built.config.controller_rules();
         let is_kraft = !built.config.has_zookeeper();

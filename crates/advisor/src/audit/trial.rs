@@ -132,9 +132,8 @@ impl Trial<'_> {
         let controller = condition.replicas.iter().max().map_or(0, |id| id.saturating_add(1));
         let control = control(self.base, controller);
         let mut scenario = Scenario::new("audit", control, condition.replicas.iter().copied());
-        scenario.preset.clone_from(&self.base.preset);
+        crate::rules::copy_rules(self.base, &mut scenario);
         scenario.settings = without_short_periods(&self.base.settings);
-        scenario.switches.clone_from(&self.base.switches);
         let (topic, number) = self.name();
         scenario.first_partition = BTreeMap::from([(topic.to_owned(), number)]);
         scenario.first_partition.retain(|_, first| *first > 0);

@@ -69,6 +69,9 @@ pub fn warnings(topics: &[TopicView], min_isr: Option<usize>) -> Vec<String> {
         }),
         "unclean elections are allowed, and they lose records",
     );
+    for (problem, names) in super::tiered::problems(topics, min_isr) {
+        warn(names, &problem);
+    }
     warnings.extend(single_preferred_leader(topics));
     warnings
 }

@@ -12,11 +12,13 @@ mod configs;
 mod container;
 mod deployment;
 mod environment;
+mod features;
 mod gate;
 mod inspect;
 mod inventory;
 mod kubernetes;
 mod limits;
+mod migration;
 mod nodes;
 mod plan;
 mod racks;
@@ -35,6 +37,7 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::levels::Mode;
 use models::rules::NEWEST;
 use models::rules::plane;
 use sim_formats::preset::{for_control, of_release};
@@ -53,7 +56,10 @@ use inventory::Inventory;
 use limits::NAMES_MAX;
 use nodes::Node;
 
+pub use features::DescribedFeatures;
+pub(crate) use features::named_levels;
 pub use inventory::ReadRelativeFile;
+pub(crate) use nodes::{MIGRATION_SETTING, voters};
 pub use read::Form;
 pub(crate) use state::{down, replicas};
 
@@ -73,6 +79,7 @@ pub struct Files {
     dialect: Option<Dialect>,
     moves: Vec<(TopicPartition, Vec<NodeId>)>,
     voters: BTreeSet<u32>,
+    features: Option<DescribedFeatures>,
 }
 
 /// A scenario, and the parts of it that the files do not determine.
@@ -134,6 +141,22 @@ impl Files {
         self.voters.extend(nodes::voters(text));
     }
 
+    /// Adds the output of `kafka-features describe`. Returns false if the text has none.
+    ///
+    /// # Errors
+    /// If that output is damaged.
+    pub fn add_features(&mut self, name: &str, text: &str) -> Result<bool, Box<Diagnostic>> {
+        let has_features = DescribedFeatures::is_in(text);
+        if has_features {
+            self.features = Some(DescribedFeatures::parse(name, text)?);
+        }
+        Ok(has_features)
+    }
+
+    pub(crate) fn has_strimzi(&self) -> bool {
+        self.found.strimzi.count() > 0
+    }
+
     /// Returns the scenario.
     ///
     /// # Errors
@@ -162,6 +185,7 @@ impl Files {
         let mut scenario = Scenario::new(name, control, brokers.iter().copied());
         let release = self.add_preset(&nodes, &mut scenario, &mut assumed);
         racks::add(&nodes, &self.found.zones, &mut scenario);
+        scenario.migration = migration::of(&nodes, &scenario, &mut assumed);
         let others = [self.found.others.clone(), self.found.strimzi.servers()].concat();
         deployment::add(&nodes, &others, &mut scenario);
         let own: Vec<&Node> = nodes.iter().map(|(_, node)| node).collect();
@@ -174,6 +198,11 @@ impl Files {
             client.add(&mut scenario, &mut assumed, &mut gate);
         }
         let without_effect = gate.close(&mut scenario);
+        if let Some(features) = &self.features
+            && !matches!(scenario.control, Control::ZooKeeper { .. })
+        {
+            features.apply(&mut scenario);
+        }
         Ok(ImportResult {
             scenario,
             release,
@@ -191,7 +220,7 @@ impl Files {
     }
 
     /// Returns all nodes with their ids. Dynamic settings replace those of the files.
-    fn nodes(&self, named: &BTreeSet<u32>, assumed: &mut Vec<String>) -> Vec<(Option<u32>, Node)> {
+    pub(crate) fn nodes(&self, named: &BTreeSet<u32>, assumed: &mut Vec<String>) -> Vec<(Option<u32>, Node)> {
         let mut nodes = self.found.nodes.clone();
         nodes.extend(self.found.strimzi.nodes());
         let ids = nodes::ids(&nodes, named, assumed);
@@ -228,11 +257,11 @@ impl Files {
     }
 
     fn control(&self, nodes: &[(Option<u32>, Node)], brokers: &BTreeSet<u32>, assumed: &mut Vec<String>) -> Control {
-        let without_roles = nodes.iter().filter(|(_, node)| node.get("process.roles").is_none());
-        if let Some(servers) = without_roles
-            .filter_map(|(_, node)| node.get("zookeeper.connect"))
-            .next()
-        {
+        // The controllers of a migration use ZooKeeper until its end, even if no broker does.
+        let uses_zookeeper =
+            |node: &Node| node.mode() != Some(Mode::Kraft) && !(node.is_controller() && node.is_broker());
+        let clients = nodes.iter().filter(|(_, node)| uses_zookeeper(node));
+        if let Some(servers) = clients.filter_map(|(_, node)| node.get("zookeeper.connect")).next() {
             return Control::ZooKeeper {
                 ensemble: servers.split(',').count() as u32,
                 protocol: None,
@@ -331,6 +360,10 @@ impl Files {
             } else {
                 format!("{named}; its preset is {preset}")
             });
+        }
+        if let (Some(features), ControlPlane::Kraft) = (&self.features, plane) {
+            scenario.preset = features.release.preset();
+            return Some(format!("Kafka {}, from its features", features.release));
         }
         let preset = match (plane, self.dialect) {
             (ControlPlane::ZooKeeper, Some(Dialect::Zk2_5)) => "zk-2.5",

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::levels::Mode;
 use sim_formats::preset::INTER_BROKER_PROTOCOL;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, Scenario};
@@ -20,9 +21,12 @@ use super::yaml::Yaml;
 /// The first id that Kafka gives to a broker without one: `reserved.broker.max.id` is 1000.
 const FIRST_GENERATED: u32 = 1001;
 
+/// The setting with which a node takes part in the migration to KRaft.
+pub(crate) const MIGRATION_SETTING: &str = "zookeeper.metadata.migration.enable";
+
 /// How a node without an id in its settings gets one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Numbering {
+pub(crate) enum Numbering {
     /// Kafka generates the id, or the node cannot start.
     #[default]
     Kafka,
@@ -34,7 +38,7 @@ pub(super) enum Numbering {
 
 /// A node of the cluster.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Node {
+pub(crate) struct Node {
     /// Name of the file, service or container.
     pub name: String,
     /// Names under which other nodes reach it.
@@ -144,16 +148,33 @@ impl Node {
     }
 
     /// Returns true for a broker. Without roles, the cluster has ZooKeeper, and each node is a broker.
-    pub(super) fn is_broker(&self) -> bool {
+    pub(crate) fn is_broker(&self) -> bool {
         self.has_role("broker").unwrap_or(true)
     }
 
-    pub(super) fn is_controller(&self) -> bool {
+    pub(crate) fn is_controller(&self) -> bool {
         self.has_role("controller").unwrap_or(false)
     }
 
+    /// Returns its control plane, if its settings show one.
+    pub(crate) fn mode(&self) -> Option<Mode> {
+        let is_migrating = self
+            .get(MIGRATION_SETTING)
+            .is_some_and(|value| value.eq_ignore_ascii_case("true"));
+        match (self.has_role("controller"), is_migrating) {
+            // A broker with `process.roles` is in KRaft mode even if its file still has the setting.
+            (Some(false), _) | (Some(true), false) => Some(Mode::Kraft),
+            (Some(true) | None, true) => Some(Mode::Hybrid),
+            (None, false) => self.get("zookeeper.connect").map(|_| Mode::ZooKeeper),
+        }
+    }
+
+    pub(crate) fn into_settings(self) -> BTreeMap<String, String> {
+        self.settings
+    }
+
     /// Returns the ids and hosts in `controller.quorum.voters`, such as `1@node-1:9093`.
-    pub(super) fn voters(&self) -> impl Iterator<Item = (u32, &str)> {
+    pub(crate) fn voters(&self) -> impl Iterator<Item = (u32, &str)> {
         let voters = self.get("controller.quorum.voters").unwrap_or_default();
         voters.split(',').filter_map(|voter| {
             let (id, host) = voter.split_once('@')?;
@@ -319,7 +340,8 @@ pub(super) fn ids(nodes: &[Node], brokers: &BTreeSet<u32>, assumed: &mut Vec<Str
 
 /// Adds the settings of all nodes to those of a scenario. The gate gets those that it cannot have.
 pub(super) fn settings(nodes: &[&Node], scenario: &mut Scenario, assumed: &mut Vec<String>, gate: &mut Gate) {
-    if matches!(scenario.control, Control::ZooKeeper { .. }) {
+    let is_migrating = scenario.migration.is_some();
+    if matches!(scenario.control, Control::ZooKeeper { .. }) && !is_migrating {
         let controllers = nodes.iter().filter(|node| node.is_controller());
         controllers.for_each(|node| gate.drop_part(&node.name, "a controller beside ZooKeeper"));
     }
@@ -330,7 +352,7 @@ pub(super) fn settings(nodes: &[&Node], scenario: &mut Scenario, assumed: &mut V
     let brokers = nodes.iter().filter(|node| node.is_broker());
     let controllers = nodes.iter().filter(|node| !node.is_broker());
     for (name, value) in brokers.chain(controllers).flat_map(|node| &node.settings) {
-        if has_class(Owner::Broker, name, Class::Structure) {
+        if has_class(Owner::Broker, name, Class::Structure) || is_migrating && name == MIGRATION_SETTING {
             continue;
         }
         let Some(setting) = modelled(name) else {
@@ -357,7 +379,7 @@ pub(super) fn settings(nodes: &[&Node], scenario: &mut Scenario, assumed: &mut V
 }
 
 /// Returns the controllers in the output of `kafka-metadata-quorum describe`.
-pub(super) fn voters(text: &str) -> Vec<u32> {
+pub(crate) fn voters(text: &str) -> Vec<u32> {
     let digits = |text: &str| {
         text.split(|letter: char| !letter.is_ascii_digit())
             .find_map(|word| word.parse().ok())

@@ -28,7 +28,7 @@ const CONFLUENT: [((u32, u32), (u32, u32)); 16] = [
 
 /// A feature release of Kafka, and where the files name it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Release {
+pub(crate) struct Release {
     /// Such as `(3, 9)`.
     pub line: (u32, u32),
     /// Such as `apache/kafka:3.9.1`.

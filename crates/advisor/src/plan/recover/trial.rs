@@ -68,7 +68,7 @@ fn scenario(base: &Scenario, shape: &LeaderlessPartition, ended: ShutdownKind) -
         Control::Kraft { .. } | Control::KraftCombined { .. } => Control::kraft([more + 1]),
     };
     let mut scenario = Scenario::new("recover", control, shape.replicas.iter().copied().chain([more]));
-    scenario.preset.clone_from(&base.preset);
+    crate::rules::copy_rules(base, &mut scenario);
     let unclean = shape.unclean == models::terms::UncleanElection::Allowed;
     let topic = Topic::new(TOPIC, [shape.replicas.clone()]);
     scenario.topics = vec![

@@ -183,9 +183,8 @@ fn scenario(base: &Scenario, partitions: &[&Partition], plan: &Plan) -> Scenario
         }
     };
     let mut scenario = Scenario::new("restart", control, brokers);
-    scenario.preset.clone_from(&base.preset);
+    crate::rules::copy_rules(base, &mut scenario);
     scenario.settings = without_short_periods(&base.settings);
-    scenario.switches.clone_from(&base.switches);
     scenario.properties = vec!["no-acked-loss".to_owned()];
     let records = RECORDS_OF_ROUND * (plan.rounds.len().min(8) as u32 + 1);
     for (number, partition) in partitions.iter().enumerate() {

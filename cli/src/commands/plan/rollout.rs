@@ -1,0 +1,131 @@
+//! `sim plan upgrade` and `sim plan migration`: the next step, and whether there is a way back.
+
+use std::path::Path;
+
+use serde_json::Value;
+use sim_advisor::import::{Files, Form, beside_notes};
+use sim_advisor::plan::rollout::{self, Evidence, Procedure, parse_release};
+use sim_args::{ClusterFiles, Upgrade};
+use sim_text::input::diagnostic::Kind;
+use sim_tools::tools::pasted::has_topics;
+
+use crate::commands::Call;
+use crate::commands::new::scenario::text;
+use crate::exit::{CallError, CommandResult, Exit};
+use crate::file_kind::File;
+use crate::output::Output;
+use crate::report::Report;
+use crate::{input, pasted};
+
+pub fn upgrade(call: &mut Call<'_>, args: &Upgrade) -> CommandResult {
+    let plan = rollout::upgrade(&read(call, &args.cluster)?, args.to);
+    call.answer(&UpgradePlan(&plan), exit(&plan))
+}
+
+pub fn migration(call: &mut Call<'_>, args: &ClusterFiles) -> CommandResult {
+    let plan = rollout::migration(&read(call, args)?);
+    call.answer(&MigrationPlan(&plan), exit(&plan))
+}
+
+fn exit(plan: &Procedure) -> Exit {
+    match (plan.problems.is_empty(), plan.unknown.is_empty()) {
+        (false, _) => Exit::Unexpected,
+        (true, false) => Exit::Inconclusive,
+        (true, true) => Exit::Expected,
+    }
+}
+
+fn read(call: &mut Call<'_>, args: &ClusterFiles) -> Result<Evidence, CallError> {
+    let mut evidence = Evidence::default();
+    let mut files = Files::default();
+    let is_scenario = |given: &String| given.ends_with(".ron") || input::built_in(given).is_some();
+    for given in &args.files {
+        if is_scenario(given) && args.files.len() > 1 {
+            return Err(CallError::usage(format!(
+                "{given} is a whole scenario, and takes no other file"
+            )));
+        } else if is_scenario(given) {
+            let scenario = input::scenario(given, &call.settings, |_| Ok(()), call.out)?;
+            evidence
+                .add_scenario(&scenario)
+                .map_err(|problem| input::with_position(*problem, given))?;
+        } else if Path::new(given).is_dir() {
+            let names = beside_notes::cluster_files(Path::new(given), "", &|name| text(name).ok());
+            for name in names.map_err(CallError::io)? {
+                add_file(&mut evidence, &mut files, &name)?;
+            }
+        } else {
+            add_file(&mut evidence, &mut files, given)?;
+        }
+    }
+    evidence.add_files(&files);
+    if !call.settings.overrides.is_empty() && !args.files.iter().any(is_scenario) {
+        call.ignores(
+            "--set has no effect here: each node has the settings of its file",
+            "edit a copy of the file",
+        );
+    }
+    let preset = call.settings.named_preset().and_then(|name| parse_release(name).ok());
+    for (id, release) in preset.map(|release| (None, release)).iter().chain(&args.running) {
+        match id {
+            None => evidence.set_usual_release(*release),
+            Some(id) if evidence.set_release(*id, *release) => {}
+            Some(id) => return Err(CallError::usage(format!("--running: no input has node {id}")).help("add its file")),
+        }
+    }
+    Ok(evidence)
+}
+
+fn add_file(evidence: &mut Evidence, files: &mut Files, name: &str) -> Result<(), CallError> {
+    let content = text(name)?;
+    let has_table = has_topics(&content, usize::MAX);
+    if has_table {
+        pasted::topics(name, &content)?
+            .topics
+            .iter()
+            .for_each(|topic| evidence.add_topic(&topic.view));
+    }
+    let form = Form::of(name, &content).filter(|form| ![Form::Client, Form::Plan].contains(form));
+    let is_output = form != Some(Form::Yaml) && evidence.add_output(name, &content)? || has_table;
+    if let Some(form) = form.filter(|form| !is_output || *form == Form::Configs) {
+        let folder = Path::new(name).parent().unwrap_or(Path::new(""));
+        files.add(form, name, &content, &|other| text(folder.join(other).to_str()?).ok())?;
+    } else if !is_output {
+        return Err(match File::of(&content) {
+            Some(other) => other.refusal(name, Kind::Layout, "an input of this plan"),
+            None => CallError::io(format!(
+                "{name} has neither the settings of a node nor the output of a tool"
+            ))
+            .help("`--help` lists the inputs"),
+        });
+    }
+    Ok(())
+}
+
+struct UpgradePlan<'p>(&'p Procedure);
+
+impl Report for UpgradePlan<'_> {
+    const SCHEMA: &'static str = "sim.plan.upgrade/1";
+
+    fn text(&self, out: &mut Output) {
+        out.text(self.0);
+    }
+
+    fn json(&self) -> Value {
+        self.0.json()
+    }
+}
+
+struct MigrationPlan<'p>(&'p Procedure);
+
+impl Report for MigrationPlan<'_> {
+    const SCHEMA: &'static str = "sim.plan.migration/1";
+
+    fn text(&self, out: &mut Output) {
+        out.text(self.0);
+    }
+
+    fn json(&self) -> Value {
+        self.0.json()
+    }
+}

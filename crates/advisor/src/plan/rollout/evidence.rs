@@ -1,0 +1,172 @@
+//! The facts about a cluster that its files and the output of its tools show. `None` means that no input shows one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use models::levels::{Levels, Mode, Release};
+use models::state::migration::MigrationState;
+use sim_core::words::labelled_list;
+
+/// Everything that the inputs of a plan show.
+#[derive(Clone, Debug, Default)]
+pub struct Evidence {
+    pub(super) nodes: BTreeMap<u32, Member>,
+    /// The release of the nodes that have none of their own.
+    pub(super) usual_release: Option<Release>,
+    /// The releases of the nodes that have described the features.
+    pub(super) responding: BTreeSet<Release>,
+    pub(super) levels: Option<Levels>,
+    pub(super) quorum: Quorum,
+    pub(super) znodes: Znodes,
+    pub(super) migration_state: Option<MigrationState>,
+    /// The partitions with a replica outside the ISR.
+    pub(super) under_replicated: Vec<String>,
+    pub(super) assumed: Vec<String>,
+    /// Finalized features that Apache Kafka does not have.
+    pub(super) foreign_features: BTreeSet<String>,
+}
+
+/// A node.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Member {
+    pub is_broker: bool,
+    pub is_controller: bool,
+    pub is_fenced: bool,
+    pub has_replicas: bool,
+    pub release: Option<Release>,
+    /// An input that shows the mode also has all `settings` of the node.
+    pub mode: Option<Mode>,
+    pub settings: BTreeMap<String, String>,
+    /// Whether the settings are from a file. A scenario has no listeners and addresses.
+    pub has_file: bool,
+}
+
+/// The state of the KRaft quorum.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Quorum {
+    pub leader: Option<u32>,
+    /// The highest epoch in any input.
+    pub epoch: Option<i64>,
+    pub high_watermark: Option<i64>,
+    /// Only a scenario shows that its quorum is down.
+    pub is_stopped: bool,
+}
+
+/// The nodes in ZooKeeper that a migration depends on.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Znodes {
+    /// `/migration`.
+    pub progress: Option<Progress>,
+    /// Whether `/migration` has a position from a later epoch than that of its writer, and so from another quorum.
+    pub is_inherited: bool,
+    /// Whether a KRaft controller has `/controller`.
+    pub is_claimed: Option<bool>,
+    pub controller_epoch: Option<i64>,
+    /// `/brokers/ids`.
+    pub brokers: Option<BTreeSet<u32>>,
+}
+
+/// How much of the metadata log ZooKeeper has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Progress {
+    /// `/migration` does not exist, or has no offset.
+    NotCopied,
+    /// The offset of the last record.
+    Written(i64),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    Broker,
+    Controller,
+}
+
+impl Role {
+    /// Returns `brokers 1 and 2`. No ids stand for all nodes of a role that the input does not name.
+    pub(super) fn list(self, ids: &[u32]) -> String {
+        let noun = match self {
+            Self::Broker => "broker",
+            Self::Controller => "controller",
+        };
+        if ids.is_empty() {
+            format!("the {noun}s")
+        } else {
+            labelled_list(noun, ids)
+        }
+    }
+}
+
+impl Member {
+    pub(super) fn get(&self, name: &str) -> Option<&str> {
+        self.settings.get(name).map(String::as_str)
+    }
+}
+
+impl Evidence {
+    /// Sets the release of the nodes whose files name none.
+    pub fn set_usual_release(&mut self, release: Release) {
+        self.usual_release = Some(release);
+    }
+
+    /// Sets the release of a node, whatever its file says. Returns false if no input has the node.
+    pub fn set_release(&mut self, id: u32, release: Release) -> bool {
+        self.nodes
+            .get_mut(&id)
+            .map(|node| node.release = Some(release))
+            .is_some()
+    }
+
+    pub(super) fn node(&mut self, id: u32) -> &mut Member {
+        self.nodes.entry(id).or_default()
+    }
+
+    pub(super) fn members(&self, role: Role) -> impl Iterator<Item = (u32, &Member)> {
+        let has_role = move |(_, node): &(u32, &Member)| match role {
+            Role::Broker => node.is_broker,
+            Role::Controller => node.is_controller,
+        };
+        self.nodes.iter().map(|(id, node)| (*id, node)).filter(has_role)
+    }
+
+    /// Returns the nodes that fit. The active controller is the last one, so that a rolling restart has one failover.
+    pub(super) fn ids(&self, role: Role, fits: impl Fn(&Member) -> bool) -> Vec<u32> {
+        let mut ids: Vec<u32> = self
+            .members(role)
+            .filter(|(_, node)| fits(node))
+            .map(|(id, _)| id)
+            .collect();
+        ids.sort_by_key(|id| Some(*id) == self.quorum.leader);
+        ids
+    }
+
+    /// Like [`Self::ids`], but `None` if no node fits. The list is empty if no node has the role and an unnamed one fits.
+    pub(super) fn select(&self, role: Role, fits: impl Fn(&Member) -> bool) -> Option<Vec<u32>> {
+        if self.members(role).next().is_none() {
+            return fits(&Member::default()).then(Vec::new);
+        }
+        Some(self.ids(role, fits)).filter(|ids| !ids.is_empty())
+    }
+
+    pub(super) fn in_mode(&self, role: Role, mode: Mode) -> Vec<u32> {
+        self.ids(role, |node| node.mode == Some(mode))
+    }
+
+    pub(super) fn release(&self, node: &Member) -> Option<Release> {
+        node.release.or(self.usual_release)
+    }
+
+    /// Returns all releases that some node runs.
+    pub(super) fn releases(&self) -> BTreeSet<Release> {
+        let named = self.nodes.values().filter_map(|node| self.release(node));
+        let unnamed = self
+            .usual_release
+            .filter(|_| self.members(Role::Broker).next().is_none());
+        named.chain(unnamed).chain(self.responding.iter().copied()).collect()
+    }
+
+    /// Returns the values that the nodes of a role have for a setting.
+    pub(super) fn values<'e>(&'e self, role: Role, name: &str, default: &'e str) -> BTreeSet<&'e str> {
+        self.members(role)
+            .filter_map(|(_, node)| node.get(name).or(node.mode.map(|_| default)))
+            .collect()
+    }
+}

@@ -1,0 +1,60 @@
+//! Gives the small cluster of a trial the rules of a user's cluster, and names the parts that it leaves out.
+
+use sim_formats::scenario::migration::Phase;
+use sim_formats::scenario::schema::Scenario;
+use sim_text::input::spelling::listed;
+use sim_tools::coverage::{self, Gap};
+use sim_tools::tools::view::TopicView;
+
+use crate::import::named_levels;
+
+/// Number of topics that a gap lists.
+const NAMES_MAX: usize = 3;
+
+/// Copies the preset, the switches and the feature levels.
+pub fn copy_rules(base: &Scenario, trial: &mut Scenario) {
+    trial.preset.clone_from(&base.preset);
+    trial.switches.clone_from(&base.switches);
+    if base.has_own_levels() {
+        trial.features = named_levels(&base.levels());
+    }
+}
+
+/// Returns the parts of a cluster that the trials of audits and plans do not have.
+pub fn untried(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
+    let mut gaps: Vec<Gap> = coverage::of_topics(topics).collect();
+    let tiered: Vec<&String> = topics
+        .iter()
+        .filter(|topic| is_tiered(topic))
+        .map(|topic| &topic.name)
+        .collect();
+    if !tiered.is_empty() {
+        gaps.push(Gap {
+            name: format!("the remote segments of {}", listed(&tiered, NAMES_MAX)),
+            reason: "this command tries only the local logs of tiered topics".to_owned(),
+        });
+    }
+    if let Some(migration) = &base.migration
+        && (migration.phase != Phase::ZooKeeper || !migration.done.is_empty())
+    {
+        gaps.push(Gap {
+            name: "the migration to KRaft".to_owned(),
+            reason: "this command tries only the ZooKeeper controller".to_owned(),
+        });
+    }
+    gaps
+}
+
+/// Returns the value of a setting, if the table shows it.
+pub(crate) fn setting<'t>(topic: &'t TopicView, name: &str) -> Option<&'t str> {
+    let entry = topic.configs.iter().find(|entry| entry.name == name)?;
+    Some(&entry.value)
+}
+
+pub(crate) fn is_enabled(topic: &TopicView, name: &str) -> bool {
+    setting(topic, name).is_some_and(|value| value.eq_ignore_ascii_case("true"))
+}
+
+pub(crate) fn is_tiered(topic: &TopicView) -> bool {
+    is_enabled(topic, "remote.storage.enable")
+}
