@@ -37,6 +37,13 @@ impl Cluster {
         changed.copied().unwrap_or(was_registered.then_some(first.release))
     }
 
+    /// Returns the epoch of a broker's last registration. An unregistered broker still sends it.
+    #[inline]
+    pub fn last_broker_epoch(&self, id: BrokerId) -> Option<BrokerEpoch> {
+        let removed = || self.versions()?.unregistered.get(&id).map(|(epoch, _)| *epoch);
+        self.broker(id).map(|registration| registration.epoch).or_else(removed)
+    }
+
     /// Returns true if an operator has removed the registration of this process, or of a later one.
     pub fn is_unregistered(&self, id: BrokerId, epoch: BrokerEpoch) -> bool {
         let removed = self.versions().and_then(|versions| versions.unregistered.get(&id));

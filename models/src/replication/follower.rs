@@ -207,7 +207,7 @@ impl PartitionSide<'_> {
     /// Fetches from the log end offset.
     pub(super) fn fetch(&mut self, cx: &mut Context<'_>) {
         let features = self.image.0.rules(cx.config(), self.me);
-        let own = self.cluster().broker(self.me).map(|registration| registration.epoch);
+        let own = self.cluster().last_broker_epoch(self.me);
         let position = self.fetch_position();
         let from = position.offset;
         let Role::Follower(following) = &mut self.replica.role else {
