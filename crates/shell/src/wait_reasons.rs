@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use models::metadata::{Cluster as Metadata, PartitionState};
 use models::terms::actions::Timer;
 use models::terms::ids::Node;
+use models::world::migration::MigrationView;
 use sim_cluster::state::{controlled, quorum_leader, tree};
 use sim_cluster::{Cluster, Entry, MemberTimeout, ProcessState};
 use sim_core::{Action, Instant};
@@ -65,7 +66,8 @@ impl Observation {
     /// Describes the changes since this observation, to follow the word "until".
     pub(super) fn reasons(&self, cluster: &Cluster<'_>) -> String {
         let now = Self::of(cluster);
-        let has_zookeeper = cluster.world().config().has_zookeeper();
+        let has_migrated = MigrationView::of(cluster.world()).is_some_and(|view| view.has_left_zookeeper());
+        let has_zookeeper = cluster.world().config().has_zookeeper() && !has_migrated;
         let mut reasons = self.node_changes(&now, has_zookeeper);
         reasons.extend(self.controller_change(&now, has_zookeeper));
         reasons.extend(self.partition_changes(&now, cluster));

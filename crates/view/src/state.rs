@@ -8,6 +8,7 @@ use models::message::Msg;
 use models::metadata::Cluster;
 use models::replication::{Leadership, Replica};
 use models::state::log::Log;
+use models::state::migration::ControllerKind;
 use models::state::slots::{Links, Slot, Value};
 use models::terms::Disk;
 use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
@@ -88,6 +89,8 @@ pub fn has_lost_zookeeper(world: &World<'_>, id: BrokerId) -> bool {
 /// Returns true if an active controller leads the quorum. Always true without a quorum and without a migration.
 pub fn has_controller(world: &World<'_>) -> bool {
     match MigrationView::of(world) {
+        // The KRaft controller responds to tools even if its driver is stuck.
+        Some(view) if view.status.ruler == ControllerKind::Kraft => view.status.has_quorum,
         Some(view) => view.is_governed(),
         None => !world.config().has_quorum() || quorum_leader(world).is_some(),
     }

@@ -66,7 +66,7 @@ impl Effect {
 /// A time in which no leader and no ISR could change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LostMajority {
-    /// `the controller quorum` or `the ZooKeeper ensemble`.
+    /// `the controller quorum`, `the ZooKeeper ensemble`, or in a migration `the control plane`.
     pub of: &'static str,
     pub lasted_us: u64,
     pub is_over: bool,
@@ -82,6 +82,7 @@ impl LostMajority {
             .map(|(from, to)| to.unwrap_or(now).saturating_sub(*from).as_us());
         let lost = Self {
             of: match config.has_zookeeper() {
+                true if config.migration.is_some() => "the control plane",
                 true => "the ZooKeeper ensemble",
                 false => "the controller quorum",
             },

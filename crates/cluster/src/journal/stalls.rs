@@ -41,6 +41,8 @@ impl Stalls {
                     is_all_due |= self.running.insert(slot, runs) != Some(runs);
                 }
                 Slot::Replica(_, partition) => partitions.extend([partition]),
+                // The other control plane may be in charge now.
+                Slot::MigrationStatus => is_all_due = true,
                 // An election or a smaller ISR can end a stall before the leader has learned of it.
                 _ if slot == authority_slot(world.config()) => partitions.extend(self.periods.open()),
                 _ => {}
