@@ -44,14 +44,14 @@ pub struct Scenario {
     pub preset: String,
     /// The control plane of the cluster.
     pub control: Control,
-    /// The KRaft quorum that a cluster with ZooKeeper migrates to.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub migration: Option<Migration>,
     /// Ids of the brokers.
     pub brokers: Vec<NodeId>,
     /// Topics that exist at the start.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub topics: Vec<Topic>,
+    /// The KRaft quorum that a cluster with ZooKeeper migrates to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub migration: Option<Migration>,
     /// The number of the first partition of a topic, if the scenario has only a part of it. Default: 0.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub first_partition: BTreeMap<String, u32>,
