@@ -14,6 +14,7 @@ const SOURCES: [(&str, &str); 3] = [
     ("Node.java", include_str!("../../agent/Node.java")),
 ];
 const STORE: (&str, &str) = ("FolderStore.java", include_str!("../../agent/FolderStore.java"));
+const ZNODES: (&str, &str) = ("Znodes.java", include_str!("../../agent/Znodes.java"));
 /// The settings of Log4j 1, which Kafka uses up to 3.9, and of Log4j 2.
 const LOGGING: [(&str, &str, &str); 2] = [
     (
@@ -46,6 +47,7 @@ impl Runtime {
     pub(super) fn compile(kafka: &Kafka) -> Result<Self, Error> {
         let mut sources = SOURCES.to_vec();
         sources.extend((kafka.release() >= store::SINCE).then_some(STORE));
+        sources.extend((kafka.release() < (4, 0)).then_some(ZNODES));
         let classes = kafka.compile("agent", &sources)?;
         // The JVM shares classes only from jars.
         let jar = classes.with_extension("jar");

@@ -6,6 +6,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use models::levels::Mode as NodeMode;
 use sim_formats::recording::{Head, Mode, NodeId};
 use tempfile::TempDir;
 
@@ -56,6 +57,8 @@ pub(super) struct Layout {
     pub head: Head,
     /// Further settings of all nodes.
     pub tuning: Vec<(&'static str, &'static str)>,
+    /// The modes that nodes have got in a migration to KRaft.
+    pub modes: BTreeMap<NodeId, NodeMode>,
     /// The number of log directories of each broker.
     directories: u8,
     root: TempDir,
@@ -85,6 +88,7 @@ impl Layout {
             root: root.map_err(Error::at(&std::env::temp_dir()))?,
             head,
             tuning: Vec::new(),
+            modes: BTreeMap::new(),
             directories,
         })
     }
@@ -191,6 +195,19 @@ impl Layout {
         written.map(|()| name).map_err(Error::at(&path))
     }
 
+    /// Whether a node has `process.roles`, and so needs a formatted disk.
+    pub fn has_kraft_role(&self, node: NodeId) -> bool {
+        self.mode(node) == NodeMode::Kraft || self.head.controllers.contains(&node)
+    }
+
+    fn mode(&self, node: NodeId) -> NodeMode {
+        self.modes.get(&node).copied().unwrap_or(match self.head.mode {
+            Mode::Zk if self.head.controllers.contains(&node) => NodeMode::Hybrid,
+            Mode::Zk => NodeMode::ZooKeeper,
+            Mode::Kraft | Mode::Combined => NodeMode::Kraft,
+        })
+    }
+
     fn roles(&self, node: NodeId) -> Vec<(&'static str, String)> {
         let all = [
             ("broker", "PLAINTEXT", Listener::Broker(node)),
@@ -203,22 +220,27 @@ impl Layout {
         let advertised = advertising.map(|(_, name, listener)| format!("{name}://{}", self.relayed(*listener)));
         let voters = self.head.controllers.iter();
         let voters = voters.map(|id| format!("{id}@{}", self.relayed(Listener::Controller(*id))));
-        let mut settings = match self.head.mode {
-            Mode::Zk => vec![
-                ("broker.id", node.to_string()),
-                ("zookeeper.connect", self.zookeepers()),
-            ],
-            Mode::Kraft | Mode::Combined => vec![
+        let mut settings = match self.has_kraft_role(node) {
+            true => vec![
                 ("node.id", node.to_string()),
                 ("process.roles", list(roles().map(|(role, ..)| role))),
-                ("controller.listener.names", "CONTROLLER".to_owned()),
-                ("controller.quorum.voters", list(voters)),
-                (
-                    "listener.security.protocol.map",
-                    "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT".to_owned(),
-                ),
             ],
+            false => vec![("broker.id", node.to_string())],
         };
+        let mode = self.mode(node);
+        if mode != NodeMode::Kraft {
+            settings.push(("zookeeper.connect", self.zookeepers()));
+        }
+        if mode != NodeMode::ZooKeeper {
+            let protocols = "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT";
+            settings.push(("controller.listener.names", "CONTROLLER".to_owned()));
+            settings.push(("controller.quorum.voters", list(voters)));
+            settings.push(("listener.security.protocol.map", protocols.to_owned()));
+        }
+        if mode == NodeMode::Hybrid {
+            settings.push(("zookeeper.metadata.migration.enable", "true".to_owned()));
+            settings.push(("inter.broker.listener.name", "PLAINTEXT".to_owned()));
+        }
         settings.push(("listeners", list(bound)));
         settings.push(("advertised.listeners", list(advertised)));
         settings.retain(|(_, value)| !value.is_empty());

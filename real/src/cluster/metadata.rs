@@ -163,7 +163,8 @@ impl Metadata {
     fn shown(&self, kind: &str, mut data: Value) -> Option<Value> {
         let topic_id = data["topicId"].as_str().and_then(|id| id.parse().ok());
         let topic = topic_id.and_then(|id| self.topic_name(id)).cloned();
-        let is_internal = topic.as_ref().is_some_and(|name| name.starts_with("__"));
+        let name = topic.as_deref().or(data["topicName"].as_str());
+        let is_internal = name.is_some_and(|name| name.starts_with("__"));
         let fields = data.as_object_mut().filter(|_| SHOWN.contains(&kind) && !is_internal)?;
         fields.retain(|name, _| !OMITTED.contains(&name.as_str()));
         fields.extend(topic.map(|name| ("topicId".to_owned(), name.into())));

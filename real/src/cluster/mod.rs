@@ -8,6 +8,7 @@
 //! | [`relay`], `classify` | carries all connections, and delays messages on command |
 //! | `requests` | single requests to one node |
 //! | `disk`, `metadata`, `files` | the logs of replicas and the metadata log |
+//! | `upgrade`, `znodes` | other releases and modes of nodes, and the nodes in ZooKeeper |
 //! | `store` | the remote store of tiered storage |
 //! | `poller`, `transcript`, `text` | observations in the format of recordings |
 
@@ -29,6 +30,8 @@ mod store;
 mod text;
 mod tools;
 mod transcript;
+mod upgrade;
+mod znodes;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -37,7 +40,7 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use sim_formats::recording::{Head, Mode, NodeId, Process, Version};
 use sim_tools::command::Command;
-use sim_tools::command::process::ProcessCommand;
+use sim_tools::command::inspect::{Inspect, Target};
 use sim_tools::tools::ToolOutput;
 
 use self::agent::Agent;
@@ -70,6 +73,8 @@ pub struct Cluster {
     pub(crate) relay: Relay,
     layout: Layout,
     runtime: Runtime,
+    /// The releases of upgraded nodes. The tools keep the first one.
+    installed: BTreeMap<Process, Runtime>,
     metadata: Metadata,
     pub(crate) transcript: Transcript,
     pub(crate) patience: WaitLimit,
@@ -155,6 +160,7 @@ impl Cluster {
                 .map(|id| Metadata::of(&layout.data(*id)[0]))
                 .unwrap_or_default(),
             runtime: runtime.clone(),
+            installed: BTreeMap::new(),
             relay,
             layout,
             transcript,
@@ -181,13 +187,12 @@ impl Cluster {
     pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
         match command {
             Command::Tool(call) => self.tool(&self.addressed(call)?),
-            Command::Process(change @ ProcessCommand::Store(health)) => {
-                self.layout.store()?.set_health(*health)?;
-                self.transcript.add(change.to_string().replacen('.', "== ", 1));
-                Ok(ToolOutput::default())
-            }
             Command::Process(change) => self.change(change),
             Command::Client(action) => self.client(action),
+            Command::Inspect(Inspect {
+                target: Target::Data(path),
+                ..
+            }) => self.show_znode(path),
             Command::Wait(span) => {
                 let waited = self.patience.pass(Duration::from_micros(span.as_us()));
                 waited.map(|()| ToolOutput::default())

@@ -7,7 +7,7 @@ use sim_formats::recording::{NodeId, Process, TopicPartition};
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
 use sim_tools::tools::ToolOutput;
 
-use super::{Cluster, Listener, disk, list, requests};
+use super::{Cluster, Listener, Metadata, disk, list, requests};
 use crate::Error;
 
 /// A JVM may need this multiple of the limit of other waits to start or to end.
@@ -29,10 +29,10 @@ pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<
         | ProcessCommand::PowerAll
         | ProcessCommand::Link(..)
         | ProcessCommand::Links(..)
+        | ProcessCommand::Store(_)
+        | ProcessCommand::RestartAs(..)
+        | ProcessCommand::Znode(_)
         | ProcessCommand::HealAll => None,
-        ProcessCommand::Znode(_) => Some("the cluster cannot migrate to KRaft"),
-        ProcessCommand::Store(_) => Some("the cluster has no remote store"),
-        ProcessCommand::RestartAs(..) => Some("a node cannot get another release or mode"),
         ProcessCommand::Snapshot(_) => Some("a snapshot of the metadata log cannot be forced"),
     }
 }
@@ -44,7 +44,11 @@ impl Cluster {
     /// If a broker does not start.
     pub fn boot(&mut self) -> Result<(), Error> {
         let head = self.head().clone();
-        let dedicated = head.controllers.iter().filter(|id| !head.brokers.contains(id));
+        // To start the controller of a migration is a step of its operator.
+        let dedicated = head
+            .controllers
+            .iter()
+            .filter(|id| !head.brokers.contains(id) && head.migration_controller().is_none());
         let servers = (1..=head.zookeepers).map(Process::ZooKeeper);
         let control: Vec<Process> = dedicated.copied().map(Process::Node).chain(servers).collect();
         let brokers: Vec<Process> = head.brokers.iter().copied().map(Process::Node).collect();
@@ -143,6 +147,13 @@ impl Cluster {
                 self.await_end(processes)?;
                 self.apply(ProcessChange::Start, processes)?;
             }
+            ProcessCommand::RestartAs(nodes, program) => return self.restart_as(nodes, *program),
+            ProcessCommand::Znode(change) => return self.change_znode(*change),
+            ProcessCommand::Store(health) => {
+                self.layout.store()?.set_health(*health)?;
+                self.transcript
+                    .add(format!("== {}", command.to_string().trim_start_matches('.')));
+            }
             ProcessCommand::PowerAll => {
                 let brokers: Vec<Process> = self.head().brokers.iter().copied().map(Process::Node).collect();
                 self.apply(ProcessChange::PowerLoss, &brokers)?;
@@ -159,10 +170,7 @@ impl Cluster {
             ProcessCommand::Disk(..)
             | ProcessCommand::Disks(..)
             | ProcessCommand::Between(..)
-            | ProcessCommand::Snapshot(_)
-            | ProcessCommand::RestartAs(..)
-            | ProcessCommand::Znode(_)
-            | ProcessCommand::Store(_) => {}
+            | ProcessCommand::Snapshot(_) => {}
         }
         Ok(match command {
             ProcessCommand::Change(_, _, names) | ProcessCommand::Restart(_, names) => {
@@ -172,7 +180,7 @@ impl Cluster {
         })
     }
 
-    fn nodes(&self) -> Vec<NodeId> {
+    pub(super) fn nodes(&self) -> Vec<NodeId> {
         let mut nodes = [&self.head().brokers[..], &self.head().controllers].concat();
         nodes.sort();
         nodes.dedup();
@@ -234,11 +242,11 @@ impl Cluster {
         if self.transcript.has_no_step() {
             self.format(self.head().brokers[0])?;
         }
-        let mut commands = Vec::new();
+        let mut files = Vec::new();
         for process in processes {
-            commands.push(match process {
-                Process::Node(id) => ("kafka.Kafka", self.format(*id)?),
-                Process::ZooKeeper(id) => (ZOOKEEPER, self.layout.configure_zookeeper(*id)?),
+            files.push(match process {
+                Process::Node(id) => self.format(*id)?,
+                Process::ZooKeeper(id) => self.layout.configure_zookeeper(*id)?,
             });
         }
         let names = match processes.iter().all(|process| matches!(process, Process::ZooKeeper(_))) {
@@ -246,17 +254,26 @@ impl Cluster {
             false => list(processes),
         };
         self.transcript.add(format!("== start {names}"));
-        for (process, (main, file)) in processes.iter().zip(commands) {
-            let jvm = self
-                .runtime
-                .server(self.layout.root(), [main, &file], &self.log_of(*process))?;
-            self.servers.insert(*process, jvm);
-            self.set_awake(*process, true);
+        for (process, file) in processes.iter().zip(files) {
+            self.spawn(*process, &file)?;
         }
         Ok(())
     }
 
-    fn kill(&mut self, processes: &[Process]) {
+    /// Starts the JVM of a server with this configuration file.
+    pub(super) fn spawn(&mut self, process: Process, file: &str) -> Result<(), Error> {
+        let main = match process {
+            Process::Node(_) => "kafka.Kafka",
+            Process::ZooKeeper(_) => ZOOKEEPER,
+        };
+        let runtime = self.installed.get(&process).unwrap_or(&self.runtime);
+        let jvm = runtime.server(self.layout.root(), [main, file], &self.log_of(process))?;
+        self.servers.insert(process, jvm);
+        self.set_awake(process, true);
+        Ok(())
+    }
+
+    pub(super) fn kill(&mut self, processes: &[Process]) {
         for (_, jvm) in self.servers.iter_mut().filter(|(known, _)| processes.contains(known)) {
             // It fails only if the process has ended.
             let _ = jvm.0.kill();
@@ -284,6 +301,11 @@ impl Cluster {
 
     fn wipe(&mut self, processes: &[Process]) -> Result<(), Error> {
         self.transcript.add(format!("== wipe {}", list(processes)));
+        if let Some(&first) = self.head().controllers.first()
+            && processes.contains(&Process::Node(first))
+        {
+            self.metadata = Metadata::of(&self.layout.data(first)[0]);
+        }
         let folders = processes.iter().flat_map(|process| match process {
             Process::Node(id) => self.layout.data(*id),
             Process::ZooKeeper(id) => vec![self.layout.root().join(format!("zk{id}"))],

@@ -89,6 +89,22 @@ pub fn metadata(broker: SocketAddr) -> Result<MetadataResponse, Rejection> {
     call(broker, 7, &request.with_allow_auto_topic_creation(false), SHORT)
 }
 
+/// Returns the leader, or -1, and the sorted ISR of a partition in a broker's view.
+pub fn leader_and_isr(broker: SocketAddr, partition: &TopicPartition) -> Option<(i32, Vec<i32>)> {
+    let response = metadata(broker).ok()?;
+    let topic = response
+        .topics
+        .iter()
+        .find(|topic| topic.name == Some(name(&partition.topic)))?;
+    let found = topic
+        .partitions
+        .iter()
+        .find(|found| found.partition_index == partition.partition.0 as i32)?;
+    let mut isr: Vec<i32> = found.isr_nodes.iter().map(|id| id.0).collect();
+    isr.sort_unstable();
+    Some((found.leader_id.0, isr))
+}
+
 /// Returns the high watermark of a leader whose log contains the offset `from`, or ends there.
 pub fn high_watermark(leader: SocketAddr, partition: &TopicPartition, from: i64) -> Result<i64, Rejection> {
     let wanted = FetchPartition::default()

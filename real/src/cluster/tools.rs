@@ -36,7 +36,7 @@ const PACKAGES: [&str; 6] = [
     "kafka.tools",
 ];
 /// The tools that anyone may run, with their main classes.
-const TOOLS: [(&str, &str); 15] = [
+const TOOLS: [(&str, &str); 16] = [
     ("kafka-topics", "TopicCommand"),
     ("kafka-configs", "ConfigCommand"),
     ("kafka-leader-election", "LeaderElectionCommand"),
@@ -51,6 +51,7 @@ const TOOLS: [(&str, &str); 15] = [
     ("kafka-log-dirs", "LogDirsCommand"),
     ("kafka-metadata-quorum", "MetadataQuorumCommand"),
     ("kafka-features", "FeatureCommand"),
+    ("kafka-cluster", "ClusterTool"),
     ("kafka-dump-log", "DumpLogSegments"),
 ];
 
@@ -96,7 +97,7 @@ impl Cluster {
         };
         if call.words.program != "kafka-dump-log" {
             let addresses = list(listeners.iter().map(|listener| self.layout.shown(*listener)));
-            args.splice(0..0, [flag.to_owned(), addresses]);
+            insert_address(&call.words.program, &mut args, flag, addresses);
         }
         let words = Words {
             args,
@@ -124,7 +125,7 @@ impl Cluster {
             }
         }
         if let Some((flag, addresses)) = given {
-            args.splice(0..0, [flag.to_owned(), self.reachable(flag, &addresses)?]);
+            insert_address(&words.program, &mut args, flag, self.reachable(flag, &addresses)?);
         }
         let class = TOOLS.iter().find(|(name, _)| *name == words.program);
         let (_, class) = class.expect("other tools are unsupported");
@@ -137,20 +138,38 @@ impl Cluster {
     /// Writes the configuration of a node and returns its path. Formats the log directories of the node if they are empty.
     pub(super) fn format(&mut self, node: NodeId) -> Result<String, Error> {
         let file = self.layout.configure(node)?;
-        if self.head().mode == Mode::Zk || self.layout.data(node)[0].join("meta.properties").is_file() {
+        if !self.layout.has_kraft_role(node) || self.layout.data(node)[0].join("meta.properties").is_file() {
             return Ok(file);
         }
-        let words = Words::new("kafka-storage", ["format", "-t", CLUSTER_ID, "-c", &file]);
+        let cluster_id = self.cluster_id()?;
+        let words = Words::new("kafka-storage", ["format", "-t", &cluster_id, "-c", &file]);
         let began = self.transcript.now();
         let output = self.main("StorageTool", &words.args, &words)?;
         if output.exit_code != 0 {
             let why = output.stderr.first().map_or("it timed out", String::as_str);
             return Err(Error::new(format!("kafka-storage cannot format node {node}: {why}")));
         }
-        if self.head().brokers.first() == Some(&node) || self.layout.root().join(format!("node-{node}.log")).is_file() {
+        let has_run = self.layout.root().join(format!("node-{node}.log")).is_file();
+        if self.head().mode != Mode::Zk && (self.head().brokers.first() == Some(&node) || has_run) {
             self.transcript.add_at(began, block(&words, &output));
         }
         Ok(file)
+    }
+
+    /// Returns the id for a new disk. With ZooKeeper, the first broker has chosen it.
+    fn cluster_id(&self) -> Result<String, Error> {
+        if self.head().mode != Mode::Zk {
+            return Ok(CLUSTER_ID.to_owned());
+        }
+        let on_disk = |broker: &NodeId| {
+            let properties = std::fs::read_to_string(self.layout.data(*broker)[0].join("meta.properties")).ok()?;
+            properties
+                .lines()
+                .find_map(|line| line.strip_prefix("cluster.id="))
+                .map(str::to_owned)
+        };
+        let found = self.head().brokers.iter().find_map(on_disk);
+        found.ok_or_else(|| Error::new("no broker has the id of the cluster on its disk"))
     }
 
     fn main(&mut self, class: &str, args: &[String], words: &Words) -> Result<ToolOutput, Error> {
@@ -226,6 +245,12 @@ fn without_address(args: &[String]) -> (Vec<String>, Option<(&'static str, Strin
         }
     }
     (kept, found)
+}
+
+fn insert_address(program: &str, args: &mut Vec<String>, flag: &str, addresses: String) {
+    // Only this tool takes the address after its verb. The last address counts, also against the short form `-b`.
+    let at = if program == "kafka-cluster" { args.len() } else { 0 };
+    args.splice(at..at, [flag.to_owned(), addresses]);
 }
 
 /// Removes the time from a line of a log.

@@ -62,9 +62,10 @@ impl Transcript {
 }
 
 fn cluster_line(head: &Head) -> String {
-    let control = match head.zookeepers {
-        0 => format!("controllers {}", list(&head.controllers)),
-        servers => format!("{servers} zookeeper"),
+    let control = match (head.zookeepers, head.migration_controller()) {
+        (0, _) => format!("controllers {}", list(&head.controllers)),
+        (servers, Some(controller)) => format!("controllers {controller} · {servers} zookeeper"),
+        (servers, None) => format!("{servers} zookeeper"),
     };
     let brokers = list(&head.brokers);
     format!("kafka {} · {} · brokers {brokers} · {control}", head.version, head.mode)

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use sim_formats::recording::{Isolation, Mode, NodeId, Process, TopicPartition};
+use sim_formats::scenario::migration::Migration;
 use sim_tools::command::Command;
 use sim_tools::command::process::ProcessCommand;
 
@@ -74,6 +75,10 @@ impl LiveCluster {
     /// If it does not start.
     pub fn start(runtime: &Runtime, plan: &Plan, timeouts: Timeouts) -> Result<Self, Error> {
         let mut head = runtime.head(&plan.name, Mode::Kraft, &plan.brokers);
+        if plan.has_migration() {
+            head = runtime.head(&plan.name, Mode::Zk, &plan.brokers);
+            head.controllers = vec![Migration::default().controller];
+        }
         head.settings = LISTED.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
         let session = timeouts.session.as_millis().to_string();
         head.settings.push(("broker.session.timeout.ms".to_owned(), session));
@@ -83,20 +88,25 @@ impl LiveCluster {
         head.sentence = format!("sim confirm delays messages between the nodes. Claim: {}", plan.claim);
         let controller = head.controllers[0];
         let mut cluster = Cluster::new(runtime, head, plan.directories, timeouts.patience)?;
-        cluster.add_relay_settings(
-            SUSPENDED
-                .map(|key| (key, SUSPENDED_MS))
-                .into_iter()
-                .chain([NO_SESSIONS]),
-        );
+        // A rollback stops the quorum, and the brokers need their timeouts to give it up.
+        if !plan.has_migration() {
+            cluster.add_relay_settings(
+                SUSPENDED
+                    .map(|key| (key, SUSPENDED_MS))
+                    .into_iter()
+                    .chain([NO_SESSIONS]),
+            );
+        }
         cluster.boot()?;
+        // In a migration, the log of the controller need not be the metadata that counts.
+        let serving = plan.brokers.iter().copied().filter(|_| !plan.has_migration());
         Ok(Self {
             cluster,
             controller,
             writes: Vec::new(),
             result: Vec::new(),
             open: BTreeSet::new(),
-            serving: plan.brokers.iter().copied().collect(),
+            serving: serving.collect(),
             metadata_before: Vec::new(),
         })
     }
@@ -134,8 +144,12 @@ impl LiveCluster {
         {
             self.serving.retain(|id| !processes.contains(&Process::Node(*id)));
         }
+        if let Command::Process(ProcessCommand::RestartAs(nodes, _)) = command {
+            self.serving.retain(|id| !nodes.contains(id));
+        }
         let output = self.cluster.execute(command)?;
-        if matches!(command, Command::Client(_)) {
+        let is_consumer = matches!(command, Command::Tool(call) if call.words.program == "kafka-console-consumer");
+        if is_consumer || matches!(command, Command::Client(_)) {
             self.result.clone_from(&output.stdout);
         }
         match output.stderr.first().or(output.stdout.first()) {
@@ -472,6 +486,10 @@ impl TestCluster for LiveCluster {
             Subject::Result if self.result.is_empty() => Some("nothing".to_owned()),
             Subject::Result => Some(self.result.join(" ")),
             Subject::Of(subject) => Some(self.cluster.observe(subject)),
+            Subject::View(id, partition) => {
+                let view = requests::leader_and_isr(self.cluster.address(Listener::Broker(*id)), partition);
+                view.map(|(leader, isr)| format!("leader {leader}, ISR {}", list(isr)))
+            }
             Subject::LogStart(id, partition) => {
                 let start = requests::log_start(self.cluster.address(Listener::Broker(*id)), partition);
                 Some(start.map_or_else(|why| why, |offset| offset.to_string()))

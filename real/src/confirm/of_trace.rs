@@ -75,6 +75,15 @@ impl Plan {
         let violated = trace.header.violated.as_ref();
         let violated = violated.ok_or_else(|| Obstacle::before("the trace has no violation"))?;
         let (symptom, needs_all) = supported(replayed.config(), &violated.property).map_err(Obstacle::before)?;
+        let scenario = &trace.scenario;
+        if !scenario.features.is_empty()
+            || !scenario.broker_presets.is_empty()
+            || !scenario.controller_settings.is_empty()
+        {
+            return Err(Obstacle::before(
+                "a plan begins with one release, its default feature levels, and the same settings on all nodes",
+            ));
+        }
         let mut planner = Planner {
             acts: Vec::new(),
             exchanges: Exchanges::default(),
@@ -301,6 +310,7 @@ impl Planner {
         }
         match &step.action {
             Action::Command(Node::Client(_), _) | Action::Deliver(_) | Action::DeliverOverdue(_) => {}
+            Action::Command(_, Given::Upgrade(_)) => return Err("the steps of an upgrade cannot be forced".to_owned()),
             Action::Command(_, order) => self.order(model, step, order)?,
             Action::Environment(event) => self.event(model, step, *event)?,
             Action::Fire(_, timer) => self.timer(model, step, *timer),

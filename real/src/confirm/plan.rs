@@ -5,6 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use sim_formats::recording::{NodeId, TopicPartition};
 use sim_tools::command::Command;
+use sim_tools::command::process::ProcessCommand;
 
 use crate::Error;
 use crate::cluster::Observable;
@@ -19,7 +20,7 @@ pub use self::FetchPosition as Place;
 const BROKERS_MAX: usize = 12;
 const DIRECTORIES_MAX: u8 = 8;
 
-/// A run on a cluster with one KRaft controller.
+/// A run on a cluster with one KRaft controller. If it changes the mode of a node, it begins with ZooKeeper.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
@@ -137,6 +138,8 @@ pub enum Subject {
     /// Of the last command of a client: `ok`, an error, or records such as `0:a 2:b`. A consumer without records has `nothing`.
     Result,
     Of(Observable),
+    /// In a broker's metadata, whichever controller rules: `leader 1, ISR 1,2`. Without a leader, it has `leader -1`.
+    View(NodeId, #[serde(with = "text")] TopicPartition),
     /// The log start offset of a running replica.
     LogStart(NodeId, #[serde(with = "text")] TopicPartition),
     /// The base offsets of a replica's local segments: `0, 2`.
@@ -178,6 +181,14 @@ impl Plan {
     pub fn parse(text: &str) -> Result<Self, Error> {
         let plan: Self = ron::from_str(text).map_err(|why| Error::new(why.to_string()))?;
         plan.check().map(|()| plan)
+    }
+
+    pub(super) fn has_migration(&self) -> bool {
+        let mut acts = self.steps.iter().flat_map(|step| &step.acts);
+        acts.any(|act| match act {
+            Act::Run(Command::Process(ProcessCommand::RestartAs(_, program))) => program.mode.is_some(),
+            _ => false,
+        })
     }
 
     /// Checks the limits of a plan, and the brokers of its acts.
@@ -255,6 +266,7 @@ impl Act {
                 | Subject::Log(id, ..)
                 | Subject::HighWatermark(id, ..)
                 | Subject::Directory(id, _)
+                | Subject::View(id, _)
                 | Subject::LogStart(id, _)
                 | Subject::Segments(id, _)
                 | Subject::Epochs(id, _),
@@ -281,6 +293,7 @@ impl fmt::Display for Subject {
             Self::Directory(id, partition) => write!(f, "the directory of {partition} on broker {id}"),
             Self::Result => f.write_str("the result"),
             Self::Of(observable) => observable.fmt(f),
+            Self::View(id, partition) => write!(f, "{partition} as broker {id} sees it"),
             Self::LogStart(id, partition) => write!(f, "the log start of {partition} on broker {id}"),
             Self::Segments(id, partition) => write!(f, "the local segments of {partition} on broker {id}"),
             Self::Epochs(id, partition) => write!(f, "the leader epochs of {partition} on broker {id}"),

@@ -45,6 +45,11 @@ impl Recorder {
             },
             Control::ZooKeeper { ensemble, .. } => sim_formats::recording::Head {
                 zookeepers: *ensemble,
+                controllers: scenario
+                    .migration
+                    .iter()
+                    .map(|migration| migration.controller)
+                    .collect(),
                 ..head(Mode::Zk)
             },
         };
@@ -55,7 +60,7 @@ impl Recorder {
             .collect();
         let mut cluster = Cluster::new(runtime, head, 1, patience)?;
         cluster.boot()?;
-        let running = [&cluster.head().brokers[..], &cluster.head().controllers].concat();
+        let running = running_nodes(&mut cluster);
         Ok(Self {
             cluster,
             pause,
@@ -90,13 +95,15 @@ impl Recorder {
             }
             self.cluster.settle()?;
         }
-        let nodes = [&self.cluster.head().brokers[..], &self.cluster.head().controllers].concat();
-        self.running = nodes
-            .into_iter()
-            .filter(|id| self.cluster.runs(Process::Node(*id)))
-            .collect();
+        self.running = running_nodes(&mut self.cluster);
         Ok(output)
     }
+}
+
+fn running_nodes(cluster: &mut Cluster) -> Vec<NodeId> {
+    let mut nodes = [&cluster.head().brokers[..], &cluster.head().controllers].concat();
+    nodes.retain(|id| cluster.runs(Process::Node(*id)));
+    nodes
 }
 
 /// Waits until started servers respond, or until stopped ones have ended.

@@ -28,6 +28,11 @@ pub fn obstacle(recording: &Recording, release: (u32, u32)) -> Option<String> {
             Content::Process(ProcessCommand::Change(ProcessChange::PowerLoss, ..)) if flushes => {
                 Some("a power loss cannot spare the flushed records".to_owned())
             }
+            Content::Process(ProcessCommand::RestartAs(_, program))
+                if program.release.is_some() && release != head.version.line() =>
+            {
+                Some("an upgrade is repeated only from its own first release".to_owned())
+            }
             Content::Process(command) => cluster::unsupported_change(command, &nodes).map(str::to_owned),
             Content::Command(run) if run.words.program == "kafka-storage" => None,
             Content::Command(run) => cluster::unsupported_tool(&run.words),
@@ -128,6 +133,7 @@ fn act(cluster: &mut Cluster, block: &Block, line: &str, is_shown: bool) -> Resu
             let name = line.split([' ', ':']).find(|word| word.ends_with("-checkpoint"));
             cluster.show_checkpoint(*node, name.unwrap_or_default());
         }
+        Content::Disk(Disk::Znode { path, .. }) => drop(cluster.show_znode(path)?),
         Content::Disk(Disk::Metadata(_)) => cluster.show_metadata(),
         _ => {}
     }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use real::record::Recorder;
 use sim_args::Record;
+use sim_formats::scenario::schema::Control;
 use sim_shell::terminal::Pause;
 use sim_shell::{Shell, commands};
 use sim_text::input::diagnostic::Kind;
@@ -47,6 +48,11 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Command
         return Err(CallError::io(format!("there is no command in {file}")));
     }
     let mut scenario = shell::scenario(call, None, args.brokers.as_ref())?;
+    // With ZooKeeper, `.upgrade` changes the mode of a node, so the cluster needs a controller to migrate to.
+    let mut lines = entered.iter().flat_map(|command| &command.lines);
+    if matches!(scenario.control, Control::ZooKeeper { .. }) && lines.any(|line| line.contains(".upgrade ")) {
+        scenario.migration.get_or_insert_default();
+    }
     let stem = Path::new(file).file_stem().filter(|_| file != "-");
     scenario.name = stem.map_or("notes".into(), |stem| stem.to_string_lossy().into_owned());
     let pause = if args.no_wait { Pause::No } else { Pause::UntilSettled };

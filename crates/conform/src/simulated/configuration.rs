@@ -8,6 +8,7 @@ use sim_formats::build::{ClusterSetup, build_session};
 use sim_formats::preset::{DisabledRule, INTER_BROKER_PROTOCOL, Preset};
 use sim_formats::recording::{Content, Head, Mode, NodeId, Recording};
 use sim_formats::scenario::config_value::ConfigValue;
+use sim_formats::scenario::migration::Migration;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::scenario::settings::{Support, node_setting};
 use sim_tools::tools::configs::MESSAGE_FORMAT;
@@ -41,6 +42,10 @@ pub(super) fn scenario(recording: &Recording) -> Result<Scenario, NotModelled> {
     Ok(Scenario {
         preset: preset(head)?.name.to_owned(),
         settings: settings(head)?,
+        migration: head.migration_controller().map(|controller| Migration {
+            controller,
+            ..Migration::default()
+        }),
         initial_controllers: first_voters(recording),
         ..Scenario::new("recording", control(head), head.brokers.iter().map(|id| id.0))
     })

@@ -13,8 +13,12 @@ use crate::recorded::{CLEAR_ELR_RECORD, CONFIG_RECORD};
 /// Returns the feature records of a new cluster of this release.
 pub(super) fn features(edition: KafkaRelease) -> Vec<MetadataRecord> {
     let all = bootstrap_levels(edition.release()).into_iter();
-    all.map(|(name, level)| record("FEATURE_LEVEL_RECORD", json!({"name": name, "featureLevel": level})))
-        .collect()
+    all.map(|(name, level)| feature_level(name, level)).collect()
+}
+
+pub(super) fn feature_level(name: &str, level: impl Into<Value>) -> MetadataRecord {
+    let level: Value = level.into();
+    record("FEATURE_LEVEL_RECORD", json!({"name": name, "featureLevel": level}))
 }
 
 /// Returns the record of a setting: of a topic, or of all brokers without a topic.

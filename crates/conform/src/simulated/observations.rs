@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::consensus::raft::log::Content;
 use models::fact::Fact;
-use models::metadata::{LogRecord, PartitionState};
+use models::metadata::{LogRecord, PartitionState, UpgradeFact, UpgradeRecord};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition};
 use models::{Kafka, World};
@@ -89,6 +89,7 @@ impl Observations {
                 self.truncations
                     .push((id, blueprint.name(*partition), Offset(i64::from(to.0))));
             }
+            (_, Fact::Upgrade(_)) if !blueprint.config().has_quorum() => self.note_level(fact, 1),
             (Node::Broker(id), Fact::Ended) => *self.ends.entry(id).or_default() += 1,
             _ => {}
         }
@@ -110,6 +111,7 @@ impl Observations {
                 }
                 Content::Decision(decision) => {
                     for fact in &decision.facts {
+                        self.note_level(fact, epoch);
                         if let Fact::Wrote(record) = fact {
                             self.written(blueprint, delays, record, epoch);
                         }
@@ -128,11 +130,22 @@ impl Observations {
         }
     }
 
+    fn note_level(&mut self, fact: &Fact, epoch: i32) {
+        if let Fact::Upgrade(UpgradeFact::Wrote(UpgradeRecord::Level(feature, level))) = fact {
+            let record = metadata_records::feature_level(feature.name(), *level);
+            self.metadata.push(MetadataRecord { epoch, ..record });
+        }
+    }
+
     fn written(&mut self, blueprint: &Blueprint, delays: &mut Delays, record: &LogRecord, epoch: i32) {
         delays.written(record);
         let written = metadata_records::written(blueprint, record);
         self.metadata
             .extend(written.map(|record| MetadataRecord { epoch, ..record }));
+        // In a migration, `updated` notes the changes of both controllers.
+        if blueprint.config().migration.is_some() {
+            return;
+        }
         let (partition, state) = match record {
             LogRecord::Partition(partition, state) => (*partition, state.clone()),
             LogRecord::PartitionChange(partition, change) => match self.states.get(partition) {

@@ -78,7 +78,7 @@ impl RecordedCluster<'_, '_> {
                 self.environment(Event::StartServer(down - 1))?;
             }
         }
-        let has_quorum = self.guide().blueprint.config().has_quorum();
+        let has_quorum = self.has_controller_processes();
         // The single controller of the model exists from the beginning. It has nothing to do before the brokers start.
         let is_the_controller = |process: &Process| matches!(process, Process::Node(id) if !self.is_broker(*id) && self.is_controller(*id) && !has_quorum);
         let has_begun = |process: &Process| is_the_controller(process) || matches!(process, Process::ZooKeeper(_));
@@ -101,6 +101,21 @@ impl RecordedCluster<'_, '_> {
             self.environment(Event::Start(id))?;
         }
         Ok(())
+    }
+
+    fn has_controller_processes(&self) -> bool {
+        let config = self.guide().blueprint.config();
+        config.has_quorum() || config.migration.is_some()
+    }
+
+    fn upgrade(&mut self, nodes: &[NodeId], command: &ProcessCommand) -> Result<(), NotModelled> {
+        for &id in nodes {
+            // Only brokers announce their end.
+            if !self.is_broker(id) && (self.runs(id) || !self.has_controller_processes()) {
+                *self.guide_mut().observations.controller_ends.entry(id).or_default() += 1;
+            }
+        }
+        self.execute(&Command::Process(command.clone())).map(drop)
     }
 
     fn change_link(&mut self, change: LinkChange, from: NodeId, to: NodeId) -> Result<(), NotModelled> {
@@ -142,7 +157,10 @@ impl RecordedCluster<'_, '_> {
             ),
             ProcessCommand::Change(change, processes, _) => self.each(*change, processes),
             ProcessCommand::Link(change, from, to) => self.change_link(*change, *from, *to),
-            ProcessCommand::Store(_) => self.execute(&Command::Process(command.clone())).map(drop),
+            ProcessCommand::RestartAs(nodes, _) => self.upgrade(nodes, command),
+            ProcessCommand::Store(_) | ProcessCommand::Znode(_) => {
+                self.execute(&Command::Process(command.clone())).map(drop)
+            }
             other => Err(NotModelled(format!("`{other}` is not modelled in a recording"))),
         }
     }

@@ -8,6 +8,7 @@ use models::message::{Lane, Msg};
 use models::metadata::{Cluster, PartitionState};
 use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, LeaderEpoch, Node, Partition, PartitionEpoch};
+use models::world::migration::MigrationView;
 use models::{Kafka, World};
 use serde_json::{Value as Json, json};
 use sim_cluster::NotModelled;
@@ -49,7 +50,9 @@ pub(super) fn znode(world: &World<'_>, blueprint: &Blueprint, path: &str) -> Res
         None => None,
         Some(Znode::Controller(id)) if old => Some((0, json!({"version": 1, "brokerid": id.0, "timestamp": CREATED}))),
         Some(Znode::Controller(id)) => {
-            let fields = json!({"version": 2, "brokerid": id.0, "timestamp": CREATED, "kraftControllerEpoch": -1});
+            let claim = MigrationView::of(world).and_then(|view| view.nodes.claimed_in);
+            let epoch = claim.map_or(-1, |epoch| i64::from(epoch.0));
+            let fields = json!({"version": 2, "brokerid": id.0, "timestamp": CREATED, "kraftControllerEpoch": epoch});
             Some((0, fields))
         }
         Some(Znode::ControllerEpoch(epoch)) => {

@@ -90,7 +90,7 @@ pub struct Head {
     pub mode: Mode,
     /// Ids of the brokers.
     pub brokers: Vec<NodeId>,
-    /// Ids of the KRaft controllers. Empty with ZooKeeper.
+    /// Ids of the KRaft controllers. With ZooKeeper, only a cluster that migrates has one.
     pub controllers: Vec<NodeId>,
     /// Number of ZooKeeper servers. 0 with KRaft.
     pub zookeepers: u32,
@@ -127,6 +127,11 @@ impl Head {
     pub fn address_of(&self, broker: NodeId) -> String {
         let at = self.brokers.iter().position(|id| *id == broker).unwrap_or(0);
         format!("/localhost:{}", FIRST_PORT + at)
+    }
+
+    /// Returns the controller to which a cluster with ZooKeeper migrates.
+    pub fn migration_controller(&self) -> Option<NodeId> {
+        self.controllers.first().copied().filter(|_| self.mode == Mode::Zk)
     }
 
     /// Returns the value of a setting that differs from Kafka's default.
@@ -217,8 +222,10 @@ fn cluster_line(name: &str, line: &str) -> Option<Head> {
             (None, None) => return None,
         }
     }
-    let complete =
-        (head.mode == Mode::Zk) == (head.zookeepers > 0) && (head.mode == Mode::Zk) == head.controllers.is_empty();
+    let complete = match head.mode {
+        Mode::Zk => head.zookeepers > 0 && head.controllers.len() <= 1,
+        Mode::Kraft | Mode::Combined => head.zookeepers == 0 && !head.controllers.is_empty(),
+    };
     (complete && !head.brokers.is_empty()).then_some(head)
 }
 
@@ -247,7 +254,9 @@ mod tests {
     }
 
     #[test]
-    fn zookeeper_and_controllers_exclude_each_other() {
+    fn a_head_has_the_nodes_that_its_mode_needs() {
+        let migrating = cluster_line("x", "# kafka 3.9.1 · zk · brokers 1,2 · controllers 3000 · 1 zookeeper");
+        assert_eq!(migrating.unwrap().migration_controller(), Some(NodeId(3000)));
         assert!(cluster_line("x", "# kafka 3.9.1 · zk · brokers 1,2 · 1 zookeeper").is_some());
         assert!(cluster_line("x", "# kafka 3.9.1 · zk · brokers 1,2 · controllers 10").is_none());
         assert!(cluster_line("x", "# kafka 3.9.1 · kraft · brokers 1,2").is_none());

@@ -1,6 +1,6 @@
 //! Parses the changes of processes, disks and links in a recording (`==`).
 
-use models::terms::tiered::StoreHealth;
+use sim_tools::command::Command;
 use sim_tools::command::process::{LinkChange, Process, ProcessChange, ProcessCommand};
 use sim_tools::ids::{NodeId, list};
 
@@ -22,9 +22,10 @@ pub(super) fn parse(text: &str) -> Result<Content, String> {
     let content = match text.strip_prefix("relabel ") {
         Some(rest) => relabel(rest),
         None if text == "end" => Some(Content::End),
-        None if text == "store down" => Some(Content::Process(ProcessCommand::Store(StoreHealth::Down))),
-        None if text == "store up" => Some(Content::Process(ProcessCommand::Store(StoreHealth::Up))),
-        None => change(text).or_else(|| link(text)).map(Content::Process),
+        None => change(text)
+            .or_else(|| link(text))
+            .or_else(|| of_shell(text))
+            .map(Content::Process),
     };
     content.ok_or_else(|| format!("`{text}` is not a verb of a transcript"))
 }
@@ -68,6 +69,20 @@ fn link(text: &str) -> Option<ProcessCommand> {
     ))
 }
 
+/// `store down`, `upgrade 2 4.1`, `delete /controller`: the verbs that have the arguments of the shell's commands.
+fn of_shell(text: &str) -> Option<ProcessCommand> {
+    let typed = match text.split_once(' ')? {
+        ("store", health) => format!(".store {health}"),
+        ("upgrade", rest) => format!(".upgrade kafka{rest}"),
+        ("delete" | "set", _) => format!("zookeeper-shell localhost:2181 {text}"),
+        _ => return None,
+    };
+    match typed.parse::<Command>() {
+        Ok(Command::Process(command)) => Some(command),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -81,6 +96,9 @@ mod tests {
             ("power 1,2", ".power kafka1 kafka2"),
             ("wipe 2", ".disk wipe kafka2"),
             ("store down", ".store down"),
+            ("upgrade 2 4.1", ".upgrade kafka2 4.1"),
+            ("upgrade 2 hybrid", ".upgrade kafka2 hybrid"),
+            ("delete /migration", "zookeeper-shell localhost:2181 delete /migration"),
             ("store up", ".store up"),
             ("cut 1--10", ".cut kafka1 kafka10"),
             ("cut 1->10", ".cut kafka1 kafka10 one-way"),
@@ -95,7 +113,15 @@ mod tests {
         let (node, from, to) = (NodeId(2), "one".to_owned(), "other".to_owned());
         assert_eq!(parse("relabel 2 one->other"), Ok(Content::Relabel { node, from, to }));
         assert_eq!(parse("end"), Ok(Content::End));
-        for wrong in ["kill 1", "stop", "relabel 2 one", "slow 1--10", "explode 1"] {
+        for wrong in [
+            "kill 1",
+            "stop",
+            "relabel 2 one",
+            "slow 1--10",
+            "explode 1",
+            "store full",
+            "upgrade 2",
+        ] {
             assert!(parse(wrong).is_err(), "{wrong}");
         }
     }
