@@ -329,7 +329,9 @@ fn error_name(refusal: &TopicRefusal) -> &'static str {
         TopicRefusal::TooFewBrokers { .. }
         | TopicRefusal::AllBrokersFenced { .. }
         | TopicRefusal::ReplicationFactorOutOfRange => Code::InvalidReplicationFactor.name(),
-        TopicRefusal::AllReplicasDown { .. } => Code::InvalidReplicaAssignment.name(),
+        TopicRefusal::AllReplicasDown { .. } | TopicRefusal::Unregistered { .. } => {
+            Code::InvalidReplicaAssignment.name()
+        }
         TopicRefusal::NoPartitions | TopicRefusal::NotAnIncrease { .. } => Code::InvalidPartitions.name(),
         TopicRefusal::WrongSetting { .. } => INVALID_CONFIG,
         TopicRefusal::ReassignmentInProgress { .. } => "REASSIGNMENT_IN_PROGRESS",

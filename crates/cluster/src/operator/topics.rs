@@ -241,6 +241,13 @@ fn not_created(world: &World<'_>, topic: TopicIndex, code: Code) -> TopicRefusal
 fn refused_numbers(world: &World<'_>, flags: &Topics) -> Option<TopicRefusal> {
     let brokers = controlled(world).brokers().len() as u32;
     let wanted = wanted_topic(flags);
+    // Kafka: `ReplicationControlManager.validateManualPartitionAssignment`.
+    let mut assigned = wanted.assignment.iter().flatten().flatten();
+    if let Some(versions) = controlled(world).versions()
+        && let Some(id) = assigned.find(|id| versions.unregistered.contains_key(id))
+    {
+        return Some(TopicRefusal::Unregistered { broker: id.0 });
+    }
     match (wanted.partitions, wanted.replication) {
         (_, Some(0 | 32_768..)) => Some(TopicRefusal::ReplicationFactorOutOfRange),
         (Some(0), _) => Some(TopicRefusal::NoPartitions),

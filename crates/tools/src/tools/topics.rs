@@ -58,6 +58,11 @@ pub enum TopicRefusal {
     },
     /// Create: the replication factor is not from 1 to 32767. Not recorded.
     ReplicationFactorOutOfRange,
+    /// Create: the assignment names a broker whose registration was removed.
+    Unregistered {
+        /// The id of the broker.
+        broker: u32,
+    },
     /// Create: no partitions. Not recorded.
     NoPartitions,
     /// Create: a setting has a value that Kafka refuses.
@@ -217,6 +222,10 @@ fn exception(edition: KafkaRelease, refusal: &TopicRefusal) -> (FoundBy, String,
             by_tool("The replication factor must be between 1 and 32767 inclusive".to_owned())
         }
         TopicRefusal::WrongSetting { message } => by_cluster("InvalidConfigurationException", message.clone()),
+        TopicRefusal::Unregistered { broker } => by_cluster(
+            "InvalidReplicaAssignmentException",
+            format!("The manual partition assignment includes broker {broker}, but no such broker is registered."),
+        ),
         TopicRefusal::NoPartitions => by_tool("The partitions must be greater than 0".to_owned()),
         TopicRefusal::NotAnIncrease {
             topic,
