@@ -35,7 +35,7 @@ pub(super) fn clear_elr(topic: Option<&str>) -> MetadataRecord {
 }
 
 /// Converts a record of the model. Returns `None` if recordings do not show its kind.
-pub(super) fn written(blueprint: &Blueprint, written: &LogRecord) -> Option<MetadataRecord> {
+pub(super) fn written(blueprint: &Blueprint, written: &LogRecord, hybrid: &[BrokerId]) -> Option<MetadataRecord> {
     let partition = |partition| {
         let name = blueprint.name(partition);
         json!({"partitionId": name.partition, "topicId": name.topic})
@@ -46,7 +46,7 @@ pub(super) fn written(blueprint: &Blueprint, written: &LogRecord) -> Option<Meta
         LogRecord::RegisterBroker(id, epoch) => {
             let fields = json!({
                 "brokerId": id.0,
-                "isMigratingZkBroker": false,
+                "isMigratingZkBroker": hybrid.contains(id),
                 "brokerEpoch": epoch.0,
                 "fenced": true,
                 "inControlledShutdown": false,

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use models::consensus::raft::log::Content;
 use models::fact::Fact;
+use models::levels::{Feature, Mode};
 use models::metadata::{LogRecord, PartitionState, UpgradeFact, UpgradeRecord};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition};
+use models::world::migration::MigrationView;
 use models::{Kafka, World};
 use sim_core::Timed;
 use sim_formats::build::MIN_ISR;
@@ -39,6 +41,8 @@ pub(super) struct Observations {
     read: usize,
     states: BTreeMap<Partition, PartitionState>,
     updates: MetadataUpdates,
+    /// The brokers in hybrid mode. The model keeps this outside of their registrations.
+    hybrid: Vec<BrokerId>,
 }
 
 impl Observations {
@@ -60,6 +64,7 @@ impl Observations {
             read: 0,
             states: BTreeMap::new(),
             updates: MetadataUpdates::default(),
+            hybrid: Vec::new(),
         }
     }
 
@@ -124,6 +129,13 @@ impl Observations {
 
     /// Notes the changes in the metadata of brokers with ZooKeeper.
     pub(super) fn updated(&mut self, blueprint: &Blueprint, delays: &mut Delays, timed: &Timed<'_, Kafka>) {
+        let brokers = MigrationView::of(&timed.world)
+            .into_iter()
+            .flat_map(|view| view.brokers);
+        self.hybrid = brokers
+            .filter(|(_, broker)| broker.mode == Mode::Hybrid)
+            .map(|(id, _)| id)
+            .collect();
         for change in self.updates.note(blueprint, timed) {
             delays.hints.reached(&change.partition, &change.state);
             self.changes.push(change);
@@ -131,7 +143,10 @@ impl Observations {
     }
 
     fn note_level(&mut self, fact: &Fact, epoch: i32) {
-        if let Fact::Upgrade(UpgradeFact::Wrote(UpgradeRecord::Level(feature, level))) = fact {
+        // Kafka keeps `kraft.version` in a control record of the quorum.
+        if let Fact::Upgrade(UpgradeFact::Wrote(UpgradeRecord::Level(feature, level))) = fact
+            && *feature != Feature::Kraft
+        {
             let record = metadata_records::feature_level(feature.name(), *level);
             self.metadata.push(MetadataRecord { epoch, ..record });
         }
@@ -139,7 +154,7 @@ impl Observations {
 
     fn written(&mut self, blueprint: &Blueprint, delays: &mut Delays, record: &LogRecord, epoch: i32) {
         delays.written(record);
-        let written = metadata_records::written(blueprint, record);
+        let written = metadata_records::written(blueprint, record, &self.hybrid);
         self.metadata
             .extend(written.map(|record| MetadataRecord { epoch, ..record }));
         // In a migration, `updated` notes the changes of both controllers.
