@@ -40,6 +40,7 @@ pub fn findings() -> impl Iterator<Item = (&'static str, &'static str)> {
         "unfinished-rebuild" ".plan.ron",
         "truncated-tiers" ".plan.ron",
         "double-counted-size" ".plan.ron",
+        "shadowed-segment" ".plan.ron",
         "stale-log-start" ".plan.ron",
     ])
 }

@@ -58,6 +58,22 @@ fn each_bug_of_the_catalogue_has_a_plan_that_can_be_read_back_or_an_obstacle() {
 }
 
 #[test]
+fn a_trace_with_steps_that_cannot_be_forced_is_refused() {
+    let migration = include_str!("../../../docs/findings/migration/second-attempt.trace.ron");
+    assert!(plan_of(migration).unwrap_err().why.contains("a migration's driver"));
+    let bugs = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/bugs")).unwrap();
+    let texts = bugs.filter_map(|bug| std::fs::read_to_string(bug.unwrap().path().join("regression.trace.ron")).ok());
+    let words = ["Tier(", "Continue(", "Upgrade(", "Migration("];
+    let unforced: Vec<String> = texts
+        .filter(|text| words.iter().any(|word| text.contains(word)))
+        .collect();
+    assert!(unforced.len() >= 8, "{}", unforced.len());
+    for text in unforced {
+        assert!(plan_of(&text).is_err(), "{text}");
+    }
+}
+
+#[test]
 fn a_wrong_plan_is_refused_before_a_cluster_starts() {
     let text = finding("moved-directory").to_string();
     for (from, to, expected) in [
