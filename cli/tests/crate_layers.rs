@@ -7,6 +7,7 @@ const LAYERS: &[&[&str]] = &[
     &["sim-core"],
     &["crates/search", "crates/http", "crates/judge"],
     &["models", "crates/text", "crates/specs"],
+    &["crates/storage"],
     &["checker", "crates/tools"],
     &[
         "crates/formats",
@@ -16,6 +17,7 @@ const LAYERS: &[&[&str]] = &[
         "crates/logs",
     ],
     &["crates/view"],
+    &["crates/records"],
     &["crates/cluster"],
     &["crates/advisor", "crates/diagnosis"],
     &["crates/conform", "crates/args"],

@@ -23,9 +23,8 @@
 //! | [`external`] | the relay for clients outside the simulation |
 //! | `context` | the state that all parts share: the world, the clock, the settings, the records |
 //! | `guide` | the traits through which the owner of a cluster makes its choices and observes it |
-//! | `producer_state` | the epochs, sequence numbers and open transactions in each log |
-//! | `agenda`, `replies`, `records`, `settings`, `notes` | scheduled tasks, responses, contents of records, settings, notes for a shell |
-//! | `execution`, `exchanges`, `external_batch`, `intervention` | plain types of the others |
+//! | `agenda`, `replies`, `settings`, `notes` | scheduled tasks, responses, settings, notes for a shell |
+//! | `execution`, `exchanges`, `intervention` | plain types of the others |
 
 pub mod admin;
 mod agenda;
@@ -39,7 +38,6 @@ mod driver;
 mod exchanges;
 mod execution;
 pub mod external;
-mod external_batch;
 mod files;
 mod growth;
 mod guide;
@@ -50,13 +48,12 @@ mod notes;
 mod operator;
 pub mod play;
 mod processes;
-mod producer_state;
 mod quiescence;
-mod records;
 mod replies;
 mod settings;
 pub mod timeline;
 
+use sim_records::{external_batch, producer_state, records};
 pub use sim_tools::command::files::LogFile;
 pub use sim_tools::command::process::ProcessChange;
 use sim_view::metadata;

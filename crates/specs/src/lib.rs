@@ -36,6 +36,20 @@ pub fn run_spec(spec: &Specification) -> SpecReport {
     run_spec_watched(spec, &mut |_| ControlFlow::Continue(()))
 }
 
+/// Searches a small model. Returns the violated properties, and whether all witnesses were reached.
+pub fn violations<S: sim_search::System>(system: &S) -> (Vec<&'static str>, bool) {
+    let search = Search {
+        on_violation: sim_search::search::OnViolation::CountAll,
+        ..Search::breadth_first()
+    };
+    let report = search.run(system);
+    let violated = report.properties.iter().filter(|one| one.first.is_some());
+    (
+        violated.map(|one| one.name).collect(),
+        report.unreached().next().is_none(),
+    )
+}
+
 /// Like [`run_spec`], and reports progress to `watch`. When `watch` breaks, the report covers the states reached by
 /// then.
 pub fn run_spec_watched(spec: &Specification, watch: &mut dyn FnMut(Progress) -> ControlFlow<()>) -> SpecReport {

@@ -139,7 +139,7 @@ impl Coordinators {
         let Some(external) = &mut self.external else {
             return;
         };
-        if core.records.len() < COLLECT_FROM.max(2 * external.collected) {
+        if core.records.entry_count() < COLLECT_FROM.max(2 * external.collected) {
             return;
         }
         let mut kept: BTreeSet<RecordId> = self.requests.batches().collect();
@@ -155,6 +155,6 @@ impl Coordinators {
         }
         core.records.retain(&kept);
         self.stored.retain(|first, _| kept.contains(first));
-        external.collected = core.records.len();
+        external.collected = core.records.entry_count();
     }
 }

@@ -11,13 +11,13 @@ use models::state::log::Batch;
 use models::terms::ids::{LeaderEpoch, Offset, RecordId};
 use models::terms::{Header, Stamp};
 use sim_core::Instant;
+use sim_view::state::{Place, replica_log};
 
 use crate::external_batch::{BatchKind, ExternalBatch, ProducerHeader};
-use crate::state::{Place, replica_log};
 
 /// The content of each record, by its number.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Records {
+pub struct Records {
     next: u32,
     contents: BTreeMap<RecordId, Content>,
     /// The batches of external clients, by their first records.
@@ -37,15 +37,15 @@ struct Content {
 
 /// The identity of a record of an idempotent producer without a transaction (KIP-98).
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct SequencedRecord {
+pub struct SequencedRecord {
     /// Its producer and its own sequence number.
-    pub(crate) stamp: Stamp,
-    pub(crate) time: Instant,
+    pub stamp: Stamp,
+    pub time: Instant,
 }
 
 /// The part of a record that belongs to a transaction. The batches of a play have no headers, because stored traces have their digests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mark {
+pub enum Mark {
     /// A record of a transaction, with its sequence number.
     Written(Producer, u32, Instant),
     /// The end of a transaction, with the epoch of its coordinator.
@@ -88,7 +88,7 @@ impl Mark {
 
 impl Records {
     /// Returns an empty store that numbers its records from here on.
-    pub(crate) fn numbered_from(first: RecordId) -> Self {
+    pub fn numbered_from(first: RecordId) -> Self {
         Self {
             next: first.0,
             ..Self::default()
@@ -96,7 +96,7 @@ impl Records {
     }
 
     /// Adds a record, and returns its number.
-    pub(crate) fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
+    pub fn record(&mut self, key: Option<String>, value: Option<String>) -> RecordId {
         let id = RecordId(self.next);
         self.next += 1;
         self.bytes += BATCH_BYTES + record_bytes(0, key.as_deref(), value.as_deref());
@@ -110,18 +110,18 @@ impl Records {
         id
     }
 
-    pub(crate) fn add_external(&mut self, batch: ExternalBatch) {
+    pub fn add_external(&mut self, batch: ExternalBatch) {
         self.bytes += u64::from(batch.bytes);
         self.external.insert(batch.first, batch);
     }
 
     /// Returns the batch of an external client that begins with this record.
-    pub(crate) fn external(&self, first: RecordId) -> Option<&ExternalBatch> {
+    pub fn external(&self, first: RecordId) -> Option<&ExternalBatch> {
         self.external.get(&first)
     }
 
     /// Returns the header of the batch that begins with this record, if a transaction or an idempotent external client has written it.
-    pub(crate) fn producer_header(&self, first: RecordId) -> Option<ProducerHeader> {
+    pub fn producer_header(&self, first: RecordId) -> Option<ProducerHeader> {
         match self.external.get(&first) {
             Some(batch) => batch.producer_header(),
             None => self.marked(first).map(Mark::producer_header),
@@ -129,12 +129,12 @@ impl Records {
     }
 
     /// Returns the number of entries, which [`Self::retain`] can reduce.
-    pub(crate) fn len(&self) -> usize {
+    pub fn entry_count(&self) -> usize {
         self.contents.len() + self.external.len()
     }
 
     /// Drops all records and external batches but these.
-    pub(crate) fn retain(&mut self, kept: &BTreeSet<RecordId>) {
+    pub fn retain(&mut self, kept: &BTreeSet<RecordId>) {
         self.contents.retain(|record, _| kept.contains(record));
         self.external.retain(|first, _| kept.contains(first));
     }
@@ -145,7 +145,7 @@ impl Records {
     }
 
     /// Notes the numbers of records that an idempotent producer sends. They keep the time of their first attempt.
-    pub(crate) fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
+    pub fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
         for (record, sequence) in records.iter().zip(first.sequence..) {
             if let Some(content) = self.contents.get_mut(record) {
                 let time = content.numbered.map_or(now, |sequenced| sequenced.time);
@@ -157,43 +157,43 @@ impl Records {
         }
     }
 
-    pub(crate) fn numbered(&self, record: RecordId) -> Option<SequencedRecord> {
+    pub fn numbered(&self, record: RecordId) -> Option<SequencedRecord> {
         self.content(record)?.numbered
     }
 
     /// Notes that a record belongs to a transaction.
-    pub(crate) fn mark(&mut self, record: RecordId, mark: Mark) {
+    pub fn mark(&mut self, record: RecordId, mark: Mark) {
         self.contents.get_mut(&record).expect("the record has a content").mark = Some(mark);
     }
 
     /// Returns true if a record is the end of a transaction. Consumers skip it.
-    pub(crate) fn is_marker(&self, record: RecordId) -> bool {
+    pub fn is_marker(&self, record: RecordId) -> bool {
         matches!(self.marked(record), Some(Mark::Ended(..)))
     }
 
     /// Returns the part of a record that belongs to a transaction.
-    pub(crate) fn marked(&self, record: RecordId) -> Option<Mark> {
+    pub fn marked(&self, record: RecordId) -> Option<Mark> {
         self.content(record)?.mark
     }
 
     /// Returns the key of a record, if it has one.
-    pub(crate) fn key(&self, record: RecordId) -> Option<&str> {
+    pub fn key(&self, record: RecordId) -> Option<&str> {
         self.content(record)?.key.as_deref()
     }
 
     /// Returns the value of a record, if a client of the cluster sent it. The tools print `null` for a tombstone.
-    pub(crate) fn value(&self, record: RecordId) -> Option<&str> {
+    pub fn value(&self, record: RecordId) -> Option<&str> {
         let content = self.content(record)?;
         Some(content.value.as_deref().unwrap_or("null"))
     }
 
     /// Returns the number of bytes of all records, as if each were a batch.
-    pub(crate) fn bytes(&self) -> u64 {
+    pub fn bytes(&self) -> u64 {
         self.bytes
     }
 
     /// Returns the size of a batch as it was written.
-    pub(crate) fn batch_bytes(&self, batch: &Batch) -> u64 {
+    pub fn batch_bytes(&self, batch: &Batch) -> u64 {
         if let Some(external) = batch.records.first().and_then(|first| self.external(*first)) {
             return external.bytes.into();
         }
@@ -205,7 +205,7 @@ impl Records {
     }
 
     /// Converts a batch to the form in which files have it. `time` is in milliseconds.
-    pub(crate) fn stored(&self, batch: &Batch, time: i64) -> StoredBatch {
+    pub fn stored(&self, batch: &Batch, time: i64) -> StoredBatch {
         let first = batch.offsets().next().map(|(_, record)| record);
         if let Some(external) = first.and_then(|first| self.external(first)) {
             return external.stored(batch, time);
@@ -251,7 +251,7 @@ impl Records {
     }
 
     /// Returns the records and the markers of transactions in a replica, with the headers that the rules for producers read.
-    pub(crate) fn transactional_batches(&self, world: &World<'_>, (id, partition): Place) -> Vec<Batch> {
+    pub fn transactional_batches(&self, world: &World<'_>, (id, partition): Place) -> Vec<Batch> {
         let log = replica_log(world, id, partition).into_iter();
         let kept = log.flat_map(|log| log.batches().iter().filter(|batch| batch.end() > log.start()));
         let with_header = |batch: &Batch| {

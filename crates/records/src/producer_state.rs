@@ -13,14 +13,14 @@ use models::decisions::sequence::{BATCHES_RETAINED, Numbered, place};
 use models::message::Sequence;
 use models::state::log::{Batch, Log};
 use models::terms::ids::{LeaderEpoch, Offset, RecordId, TopicId};
+use sim_view::state::{Place, leadership, replica_log};
 
 use crate::external_batch::{BatchKind, ProducerHeader};
 use crate::records::Records;
-use crate::state::{Place, leadership, replica_log};
 
 /// The producers of the replicas that requests have used. It is a cache of their logs, so a reader may update it.
 #[derive(Clone, Default)]
-pub(crate) struct ProducerStates(RefCell<BTreeMap<Place, ProducerStateManager>>);
+pub struct ProducerStates(RefCell<BTreeMap<Place, ProducerStateManager>>);
 
 /// The producers of one log.
 #[derive(Clone, Default)]
@@ -64,7 +64,7 @@ pub struct CompletedTxn {
 
 impl ProducerStates {
     /// Applies the new batches of a replica, and returns its producers.
-    pub(crate) fn of(&self, world: &World<'_>, records: &Records, place: Place) -> RefMut<'_, ProducerStateManager> {
+    pub fn of(&self, world: &World<'_>, records: &Records, place: Place) -> RefMut<'_, ProducerStateManager> {
         let mut producers = RefMut::map(self.0.borrow_mut(), |all| all.entry(place).or_default());
         match replica_log(world, place.0, place.1) {
             Some(log) => producers.replay(log, records),
@@ -79,12 +79,12 @@ impl ProducerStates {
 
 impl ProducerStateManager {
     /// Returns the entry of a producer. An unknown one has the default.
-    pub(crate) fn entry(&self, producer: i64) -> ProducerEntry {
+    pub fn entry(&self, producer: i64) -> ProducerEntry {
         self.states.get(&producer).map(|state| state.entry).unwrap_or_default()
     }
 
     /// Returns true if a marker at the offset `since` or later has ended the transaction of a batch with this epoch.
-    pub(crate) fn has_ended(&self, producer: i64, epoch: i16, since: Offset, version: Version) -> bool {
+    pub fn has_ended(&self, producer: i64, epoch: i16, since: Offset, version: Version) -> bool {
         // With version 2, a marker with the epoch of the batch ends the previous transaction.
         let is_previous = |of_marker| version == Version::Two && of_marker == epoch;
         let marker = self.states.get(&producer).and_then(|state| state.marker);
@@ -97,7 +97,7 @@ impl ProducerStateManager {
     }
 
     /// Notes a batch that waits for its coordinator, so that no later one is appended before it.
-    pub(crate) fn start_verification(&mut self, producer: i64, batch: Numbered) {
+    pub fn start_verification(&mut self, producer: i64, batch: Numbered) {
         let known = self.verifying.entry(producer).or_insert(batch);
         if batch.epoch > known.epoch || batch.epoch == known.epoch && batch.first < known.first {
             *known = batch;
@@ -105,7 +105,7 @@ impl ProducerStateManager {
     }
 
     /// Returns the place of a batch among those of its producer, and its first record if the log has it.
-    pub(crate) fn check_sequence(&self, producer: i64, batch: Numbered) -> (Sequence, Option<RecordId>) {
+    pub fn check_sequence(&self, producer: i64, batch: Numbered) -> (Sequence, Option<RecordId>) {
         let recent = || self.states.get(&producer).into_iter().flat_map(|state| &state.recent);
         let overtakes = |awaited: &Numbered| batch.epoch == awaited.epoch && batch.first > awaited.first;
         let sequence = match self.entry(producer).check_record(batch.epoch) {

@@ -80,7 +80,7 @@ pub enum BatchKind {
 }
 
 impl ExternalBatch {
-    pub(crate) fn producer_header(&self) -> Option<ProducerHeader> {
+    pub fn producer_header(&self) -> Option<ProducerHeader> {
         let producer = self.producer?;
         Some(ProducerHeader {
             id: producer.id,
@@ -99,7 +99,7 @@ impl ExternalBatch {
     }
 
     /// Converts the batch to the form in which segments have it. Blanks stand for its values, so that it keeps about its size.
-    pub(crate) fn stored(&self, in_log: &Batch, time: i64) -> StoredBatch {
+    pub fn stored(&self, in_log: &Batch, time: i64) -> StoredBatch {
         let share = u64::from(self.bytes).saturating_sub(BATCH_BYTES) / u64::from(self.count);
         let mut records = Vec::new();
         for at in 0..self.count {

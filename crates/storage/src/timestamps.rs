@@ -4,9 +4,9 @@ use std::fmt::{self, Display, Formatter};
 
 use models::replication::segments::{Bounds, LogFiles};
 use sim_search::system::{Steps, System};
+use sim_specs::Guard;
 
-use super::Guard;
-use super::cleaner::{batch, one_batch_segments};
+use crate::cleaner::{batch, one_batch_segments};
 
 /// Retention deletes no record before its time.
 pub const KEEPS_YOUNG: &str = "retention-keeps-young";
@@ -23,9 +23,9 @@ const FAR: i8 = 9;
 /// A partition with a record in each segment.
 ///
 /// ```
-/// use checker::spec::Guard;
-/// use checker::spec::timestamps::Timestamps;
-/// use checker::{Search, Verdict};
+/// use sim_specs::Guard;
+/// use sim_storage::timestamps::Timestamps;
+/// use sim_search::{Search, Verdict};
 ///
 /// let limited = Timestamps::new(2);
 /// assert!(matches!(Search::breadth_first().run(&limited).verdict, Verdict::Holds));
@@ -162,8 +162,9 @@ impl System for Timestamps {
 
 #[cfg(test)]
 mod tests {
+    use sim_specs::violations;
+
     use super::*;
-    use crate::spec::violations;
 
     #[test]
     fn each_limit_is_needed() {

@@ -3,8 +3,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use sim_search::system::{Findings, Steps, System};
-
-use super::Guard;
+use sim_specs::Guard;
 
 /// The leader has all acknowledged records that are left on a working disk.
 pub const KEPT: &str = "left-records-stay";
@@ -16,9 +15,9 @@ const ADOPTED: &str = "copy-adopted";
 /// A partition on two brokers. Broker 1 has two log directories, and broker 2 never fails.
 ///
 /// ```
-/// use checker::spec::Guard;
-/// use checker::spec::directories::Directories;
-/// use checker::{Search, Verdict};
+/// use sim_specs::Guard;
+/// use sim_storage::directories::Directories;
+/// use sim_search::{Search, Verdict};
 ///
 /// let today = Directories::new(2);
 /// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Violated { .. }));
@@ -373,8 +372,9 @@ impl System for Directories {
 
 #[cfg(test)]
 mod tests {
+    use sim_specs::violations;
+
     use super::*;
-    use crate::spec::violations;
 
     #[test]
     fn each_rule_is_needed() {

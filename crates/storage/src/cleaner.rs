@@ -6,8 +6,7 @@ use std::fmt::{self, Display, Formatter};
 
 use models::replication::segments::{Bounds, LogFiles, LogSettings, Segment, StoredBatch, StoredRecord};
 use sim_search::system::{Findings, Steps, System};
-
-use super::Guard;
+use sim_specs::Guard;
 
 /// The leader has the newest committed record of each key, unless it is a tombstone.
 pub const KEEPS_NEWEST: &str = "compaction-keeps-newest";
@@ -34,9 +33,9 @@ pub enum Policy {
 /// A partition with its bounds and rules.
 ///
 /// ```
-/// use checker::spec::Guard;
-/// use checker::spec::cleaner::{Cleaner, Policy};
-/// use checker::{Search, Verdict};
+/// use sim_specs::Guard;
+/// use sim_storage::cleaner::{Cleaner, Policy};
+/// use sim_search::{Search, Verdict};
 ///
 /// let cleaner = Cleaner::new(Policy::Compact, 3);
 /// assert!(matches!(Search::breadth_first().run(&cleaner).verdict, Verdict::Holds));
@@ -181,7 +180,7 @@ impl State {
 }
 
 /// Returns the settings of a log that begins a segment for each batch, and compacts any new record.
-pub(super) fn one_batch_segments(retention_ms: i64) -> LogSettings {
+pub(crate) fn one_batch_segments(retention_ms: i64) -> LogSettings {
     LogSettings {
         segment_bytes: 0,
         dirty_ratio: 0,
@@ -192,7 +191,7 @@ pub(super) fn one_batch_segments(retention_ms: i64) -> LogSettings {
 }
 
 /// Returns a batch with one offset.
-pub(super) fn batch(offset: i64, time: i64) -> StoredBatch {
+pub(crate) fn batch(offset: i64, time: i64) -> StoredBatch {
     StoredBatch {
         base: offset,
         last: offset,
@@ -398,8 +397,9 @@ impl System for Cleaner {
 
 #[cfg(test)]
 mod tests {
+    use sim_specs::violations;
+
     use super::*;
-    use crate::spec::violations;
 
     #[test]
     fn with_all_safeguards_nothing_is_violated() {

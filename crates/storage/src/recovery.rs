@@ -3,8 +3,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use sim_search::system::{Findings, Steps, System};
-
-use super::Guard;
+use sim_specs::Guard;
 
 /// A running broker has checked all records that a power loss may have damaged.
 pub const CHECKED: &str = "damage-is-found";
@@ -16,9 +15,9 @@ const ROLLED: &str = "segment-rolled";
 /// A log with the rules of its broker.
 ///
 /// ```
-/// use checker::spec::Guard;
-/// use checker::spec::recovery::Recovery;
-/// use checker::{Search, Verdict};
+/// use sim_specs::Guard;
+/// use sim_storage::recovery::Recovery;
+/// use sim_search::{Search, Verdict};
 ///
 /// let today = Recovery::new(3);
 /// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Holds));
@@ -266,8 +265,9 @@ impl System for Recovery {
 
 #[cfg(test)]
 mod tests {
+    use sim_specs::violations;
+
     use super::*;
-    use crate::spec::violations;
 
     /// Returns the violated properties.
     fn violated(recovery: Recovery) -> Vec<&'static str> {
