@@ -9,6 +9,7 @@ use models::fact::Fact as Announced;
 use models::message::{Acks, Msg};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use models::terms::tiered::TierFact;
 use models::{Kafka, World, authority};
 use sim_core::{Action, Op, Scratch};
 
@@ -73,6 +74,7 @@ impl Facts {
                     }
                     may_have_lost |= may_lose(scope, fact, action);
                     self.of_announced(scope, fact, &mut facts);
+                    facts.extend(of_tier(scope, *node, fact));
                 }
                 _ => {}
             }
@@ -192,6 +194,17 @@ impl Facts {
     }
 }
 
+fn of_tier(scope: Scope<'_, '_>, node: Node, fact: &Announced) -> Option<Fact> {
+    let (Node::Broker(broker), &Announced::Tier(partition, event)) = (node, fact) else {
+        return None;
+    };
+    scope.has(partition).then(|| Fact::Tier {
+        partition: scope.name(partition),
+        broker,
+        event,
+    })
+}
+
 fn last<T>(records: &[T]) -> &[T] {
     &records[records.len().saturating_sub(BATCH_MAX)..]
 }
@@ -208,10 +221,14 @@ fn of_removal(scope: Scope<'_, '_>, removal: &Removal<'_>, facts: &mut Vec<Fact>
     }
 }
 
-/// Returns true if a record can be gone after this fact: a new leader begins, or a replaced leader acknowledges.
+/// Returns true if a record can be gone after this fact: a new leader begins, a segment is given up, or a replaced leader acknowledges.
 fn may_lose(scope: Scope<'_, '_>, fact: &Announced, action: &Action<Kafka>) -> bool {
     match (fact, action) {
-        (Announced::Led { partition, .. }, _) => scope.has(*partition),
+        (
+            Announced::Led { partition, .. }
+            | Announced::Tier(partition, TierFact::RaisedLogStart(_) | TierFact::Deleted(_) | TierFact::DeletedLocal(_)),
+            _,
+        ) => scope.has(*partition),
         (Announced::Acked { partition, .. }, Action::Deliver(Slot::Queue(Node::Broker(sender), ..))) => {
             let leader = authority(scope.world)
                 .partition(*partition)

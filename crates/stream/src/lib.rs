@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `recorder` | follows the actions of a world |
 //! | `states`, `flights`, `facts` | find the changes, the messages and the facts of an action |
+//! | `tiers`, `versions` | the states that only tiered storage, an upgrade or a migration has |
 //! | `api_names` | the name and the main fields of a message in a release |
 //! | `scope` | the recorded partitions, and the names of nodes and records |
 //! | `step` | the values of a stream |
@@ -20,9 +21,11 @@ mod recorder;
 mod scope;
 mod states;
 mod step;
+mod tiers;
+mod versions;
 
 pub use recorder::{Clock, Recorder, Selection};
 pub use step::{
-    Cause, Change, ControlPlane, Decision, Fact, Field, Log, Member, Message, MessageId, Party, Record, State, Step,
-    Stream, Timer, TimerKind,
+    Cause, Change, ControlPlane, Decision, Fact, Field, LocalTier, Log, Member, Message, MessageId, Party, Program,
+    Record, RemoteTier, State, Step, Stream, Timer, TimerKind, Versions,
 };

@@ -10,6 +10,7 @@ use models::{World, authority};
 use crate::availability::{self, Writes};
 use crate::scope::Scope;
 use crate::step::{Change, ControlPlane, Decision, Log, Member, Party, RECORDS_MAX, State};
+use crate::{tiers, versions};
 
 /// The states that the stream has reported so far.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +19,8 @@ pub(crate) struct States {
     partitions: BTreeMap<Partition, (Option<Decision>, Writes)>,
     control: Option<ControlPlane>,
     cuts: BTreeMap<Party, Vec<Party>>,
+    /// The states of tiered storage and of upgrades, by node and partition.
+    optional: BTreeMap<(Party, Option<Partition>), State>,
 }
 
 impl States {
@@ -35,13 +38,29 @@ impl States {
             }
         }
         let may_have_decided = |slot: &Slot| {
-            let is_metadata = matches!(slot, Slot::Controller | Slot::ZooKeeper | Slot::Committed);
+            let is_metadata = matches!(
+                slot,
+                Slot::Controller | Slot::ZooKeeper | Slot::Committed | Slot::MigrationStatus
+            );
             is_metadata || matches!(slot, Slot::RaftManager(_) | Slot::ZkServer(_) | Slot::Links)
         };
         if !changes.is_empty() || written.iter().any(may_have_decided) {
             self.of_control_plane(scope, &mut changes);
         }
+        self.of_optional(scope, written, &mut changes);
         changes
+    }
+
+    fn of_optional(&mut self, scope: Scope<'_, '_>, written: &[Slot], changes: &mut Vec<Change>) {
+        let tiers = written.iter().filter_map(|slot| tiers::of_slot(scope, *slot));
+        let tiers = tiers.map(|(node, partition, state)| (node, Some(partition), state));
+        let versions = versions::of(scope.world).map(|now| (Party::Controller, None, State::Versions(now)));
+        for (node, partition, state) in tiers.chain(versions) {
+            if self.optional.insert((node.clone(), partition), state.clone()).as_ref() != Some(&state) {
+                let partition = partition.map(|partition| scope.name(partition));
+                changes.push(Change { node, partition, state });
+            }
+        }
     }
 
     fn of_slot(&mut self, scope: Scope<'_, '_>, broker: BrokerId, slot: Slot) -> Option<Change> {
@@ -178,9 +197,11 @@ fn control_plane(world: &World<'_>) -> ControlPlane {
             (active, newest_epoch) = (Some(id.0), Some(manager.member.epoch()));
         }
     }
+    let kraft = versions::kraft_controller(world);
     ControlPlane {
         has_zookeeper: config.has_zookeeper(),
-        active,
+        is_migrated: kraft.is_some(),
+        active: kraft.or(active),
         has_majority: availability::has_majority(world),
         members,
         live: config.broker_ids().filter(|id| authority(world).is_live(*id)).collect(),

@@ -8,6 +8,8 @@ use models::decisions::partition_change::Choice;
 use models::message::Lane;
 use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, LeaderEpoch, Node, Offset};
+use models::terms::migration::Mode;
+use models::terms::tiered::{Extent, TierFact};
 use serde::{Serialize, Serializer};
 
 use crate::availability::Writes;
@@ -73,6 +75,8 @@ pub enum Party {
     Broker(BrokerId),
     Controller,
     ZooKeeper,
+    /// The remote store of tiered storage.
+    Store,
 }
 
 impl fmt::Display for Party {
@@ -82,6 +86,7 @@ impl fmt::Display for Party {
             Self::Broker(id) => write!(f, "broker:{id}"),
             Self::Controller => f.write_str("controller"),
             Self::ZooKeeper => f.write_str("zookeeper"),
+            Self::Store => f.write_str("store"),
         }
     }
 }
@@ -115,6 +120,46 @@ pub enum State {
     Control(ControlPlane),
     /// The parties to which packets of this node are dropped.
     CutFrom(Vec<Party>),
+    LocalTier(LocalTier),
+    RemoteTier(RemoteTier),
+    Versions(Versions),
+}
+
+/// The part of a tiered log that is on its broker's disk.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct LocalTier {
+    /// The records below this offset are only in the remote store.
+    pub start: Offset,
+    /// The first offset for which the epoch cache has an epoch. A remote record below it cannot be looked up.
+    pub epochs_start: Offset,
+}
+
+/// The part of a partition that is in the remote store.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct RemoteTier {
+    pub is_up: bool,
+    /// The offsets of its segments, with neighbours and overlaps merged.
+    pub ranges: Vec<Extent>,
+    /// The last records. Where two lineages overlap, these are of the newer upload.
+    pub records: Vec<Record>,
+}
+
+/// The programs and levels of a cluster during an upgrade or a migration.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Versions {
+    pub brokers: Vec<(BrokerId, Program)>,
+    /// Named values of the whole cluster, such as `metadata.version`.
+    pub cluster: Vec<(&'static str, String)>,
+}
+
+/// The current or last process of a broker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Program {
+    Release(String),
+    /// A release that does not support a finalized level, so its process ends.
+    Unsupported(String),
+    Mode(Mode),
 }
 
 /// The offsets of a log, and its new records.
@@ -153,6 +198,9 @@ pub struct Decision {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ControlPlane {
     pub has_zookeeper: bool,
+    /// Whether a KRaft controller is in charge although there is a ZooKeeper.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_migrated: bool,
     /// The node that is the active controller. A single KRaft controller has no id.
     pub active: Option<u32>,
     pub has_majority: bool,
@@ -264,6 +312,13 @@ pub enum Fact {
         epoch: LeaderEpoch,
         choice: Choice,
     },
+    /// A step of tiered storage.
+    Tier {
+        partition: String,
+        broker: BrokerId,
+        #[serde(serialize_with = "as_text")]
+        event: TierFact,
+    },
     /// No replica that can still lead has this acknowledged record.
     Lost {
         partition: String,
@@ -309,8 +364,10 @@ impl Stream {
     pub fn rename_records(&mut self, rename: &mut dyn FnMut(&mut String)) {
         for step in [&mut self.start].into_iter().chain(&mut self.steps) {
             for change in &mut step.changes {
-                if let State::Log(log) = &mut change.state {
-                    log.appended.iter_mut().for_each(|record| rename(&mut record.name));
+                if let State::Log(Log { appended: records, .. }) | State::RemoteTier(RemoteTier { records, .. }) =
+                    &mut change.state
+                {
+                    records.iter_mut().for_each(|record| rename(&mut record.name));
                 }
             }
             for (name, _) in step.sent.iter_mut().flat_map(|message| &mut message.records) {
@@ -321,7 +378,7 @@ impl Stream {
                     Fact::Offered { record, .. } | Fact::Acknowledged { record, .. } => rename(record),
                     Fact::Failed { record, .. } | Fact::Lost { record, .. } => rename(record),
                     Fact::Committed { record, .. } | Fact::Removed { record, .. } => rename(&mut record.name),
-                    Fact::Elected { .. } => {}
+                    Fact::Elected { .. } | Fact::Tier { .. } => {}
                 }
             }
         }

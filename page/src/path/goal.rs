@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::terms::ids::BrokerId;
 use serde::Deserialize;
 use sim_stream::availability::Writes;
-use sim_stream::{Fact, Party, Step};
+use sim_stream::{Fact, Party, Program, Step};
 
 use crate::viewer::footage::Footage;
 use crate::viewer::scene::{Position, Scene};
@@ -45,6 +45,18 @@ pub enum Goal {
     /// The controller's ISR has this number of members.
     IsrSize(usize),
     WritesWork,
+    /// The remote store has this record.
+    Stored(String),
+    /// The remote store does not have it.
+    NotStored(String),
+    /// The broker is in the controller's ISR.
+    InSync(u32),
+    /// The broker's release does not support a finalized level.
+    Unsupported(u32),
+    /// A value of the whole cluster, such as `metadata.version`, has this text.
+    Cluster(String, String),
+    /// A controller of either kind is active, or none is.
+    HasController(bool),
     /// These goals, one after the other.
     Then(Vec<Goal>),
 }
@@ -178,6 +190,16 @@ fn holds(goal: &Goal, scene: &Scene) -> bool {
         Goal::Leads(id) => scene.working_leader().is_some_and(|(leader, _)| leader.0 == *id),
         Goal::IsrSize(size) => scene.isr().len() == *size,
         Goal::WritesWork => scene.writes == Writes::Ok,
+        Goal::Stored(name) => scene.remote_record(name).is_some(),
+        Goal::NotStored(name) => scene.remote_record(name).is_none(),
+        Goal::InSync(id) => scene.isr().contains(&BrokerId(*id)),
+        Goal::Unsupported(id) => matches!(scene.program(BrokerId(*id)), Some(Program::Unsupported(_))),
+        Goal::Cluster(name, value) => scene
+            .versions
+            .cluster
+            .iter()
+            .any(|(own, now)| own == name && now == value),
+        Goal::HasController(is_active) => scene.control.active.is_some() == *is_active,
         _ => false,
     }
 }

@@ -12,6 +12,7 @@ use sim_stream::{Cause, Fact, Field, Message, Party, State, Step};
 
 use super::footage::Footage;
 use super::scene::Scene;
+use super::tier_captions;
 use crate::words::{Words, plural, say, sentences, subject, verbatim};
 
 /// Number of sentences about one step.
@@ -23,6 +24,7 @@ pub fn party(party: &Party) -> Words {
         Party::Broker(id) => say!("broker {id}", "브로커 {id}"),
         Party::Controller => say!("the controller", "컨트롤러"),
         Party::ZooKeeper => verbatim("ZooKeeper"),
+        Party::Store => say!("the remote store", "원격 저장소"),
         Party::Client(name) => say!("client {name}", "클라이언트 {name}"),
     }
 }
@@ -79,6 +81,7 @@ pub fn step(footage: &Footage, scene: &Scene) -> Words {
         .chunk_by(|one, next| std::mem::discriminant(one) == std::mem::discriminant(next));
     all.extend(kinds.filter_map(<[Fact]>::last).map(fact));
     all.extend(step.changes.iter().filter_map(|change| match &change.state {
+        State::RemoteTier(store) if step.facts.is_empty() => Some(tier_captions::health(store)),
         State::Decision(Some(decision)) => {
             let isr = joined(&decision.isr, ",");
             Some(match isr.as_str() {
@@ -196,6 +199,7 @@ fn fact(fact: &Fact) -> Words {
             broker, record, cause, ..
         } => removal(*broker, &record.name, cause),
         Fact::Elected { leader, choice, .. } => election(*leader, *choice),
+        Fact::Tier { broker, event, .. } => tier_captions::event(*broker, *event),
         Fact::Lost { record, .. } => say!(
             "record {record} was acknowledged, and is lost",
             "확인 응답을 받은 {record} 레코드가 유실됩니다"
@@ -262,7 +266,8 @@ pub fn verdict(footage: &Footage, scene: &Scene, followed: Option<&str>, is_fina
     }
     if let Some(name) = followed {
         let holders = scene.brokers.values().filter(|broker| broker.record(name).is_some());
-        let count = holders.filter(|broker| broker.is_up()).count();
+        let is_remote = scene.remote_record(name).is_some() && scene.store.as_ref().is_some_and(|store| store.is_up);
+        let count = holders.filter(|broker| broker.is_up()).count() + usize::from(is_remote);
         let copies = plural(count, "copy", "copies");
         return match count {
             0 => (Mood::Bad, say!("No live copy", "살아 있는 사본 없음")),
@@ -291,7 +296,7 @@ pub fn description(footage: &Footage, scene: &Scene) -> Words {
             ReplicaRole::Follower { .. } => say!("follower", "팔로워"),
             ReplicaRole::Offline => say!("offline", "오프라인"),
         };
-        let last: Vec<&str> = broker.records.values().map(|record| record.name.as_str()).collect();
+        let last: Vec<&str> = broker.local_records().map(|record| record.name.as_str()).collect();
         let (records, watermark) = (
             last[last.len().saturating_sub(5)..].join(" "),
             broker.log.high_watermark,
@@ -301,6 +306,14 @@ pub fn description(footage: &Footage, scene: &Scene) -> Words {
             "브로커 {id}: {ko}, 로그 [{records}], 하이워터마크 {watermark}"
         ));
     }
+    all.extend(scene.store.as_ref().map(tier_captions::content));
+    all.extend(
+        scene
+            .versions
+            .cluster
+            .iter()
+            .map(|(name, value)| verbatim(format!("{name} {value}"))),
+    );
     all.push(verbatim(format!("ISR [{}]", joined(scene.isr(), ","))));
     sentences(all)
 }

@@ -93,6 +93,14 @@ impl Footage {
         Hue((first + self.epochs.range(..epoch).count()) % 3)
     }
 
+    /// Returns true if any part of any node is ever in such a state.
+    pub fn has_state(&self, is_wanted: fn(&State) -> bool) -> bool {
+        let steps = [&self.stream.start].into_iter().chain(self.steps());
+        steps
+            .flat_map(|step| &step.changes)
+            .any(|change| is_wanted(&change.state))
+    }
+
     pub fn has_clock(&self) -> bool {
         self.stream.start.time_us.is_some()
     }
@@ -158,7 +166,7 @@ impl Footage {
     pub fn has_row(&self, party: &Party) -> bool {
         match party {
             Party::Broker(id) => self.rows.contains(id),
-            Party::Client(_) | Party::Controller | Party::ZooKeeper => true,
+            Party::Client(_) | Party::Controller | Party::ZooKeeper | Party::Store => true,
         }
     }
 
@@ -264,7 +272,7 @@ fn rows(stream: &Stream) -> Vec<BrokerId> {
     if rows.is_empty() {
         let brokers = changes().filter_map(|change| match change.node {
             Party::Broker(id) => Some(id),
-            Party::Client(_) | Party::Controller | Party::ZooKeeper => None,
+            Party::Client(_) | Party::Controller | Party::ZooKeeper | Party::Store => None,
         });
         return brokers
             .collect::<BTreeSet<_>>()

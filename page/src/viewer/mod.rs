@@ -9,7 +9,7 @@
 //! | `browse` | selects the moments at which a learner can stop |
 //! | `film` | the pictures of some runs, with each item stored once |
 //! | `draw` | the items of one picture |
-//! | `captions` | the sentences about a moment |
+//! | `captions`, `tier_captions` | the sentences about a moment |
 //! | `footage` | a stream with hindsight: the steps and messages that are worth showing |
 //! | `scene` | the state of a partition after some steps |
 
@@ -21,6 +21,7 @@ pub(crate) mod draw;
 pub(crate) mod film;
 pub(crate) mod footage;
 pub(crate) mod scene;
+mod tier_captions;
 
 pub use draw::Size;
 pub use film::Film;

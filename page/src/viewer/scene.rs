@@ -9,7 +9,8 @@ use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use sim_stream::availability::Writes;
 use sim_stream::{
-    Cause, Change, ControlPlane, Decision, Fact, Log, MessageId, Party, Record, State, Step, Timer, TimerKind,
+    Cause, Change, ControlPlane, Decision, Fact, LocalTier, Log, MessageId, Party, Program, Record, RemoteTier, State,
+    Step, Timer, TimerKind, Versions,
 };
 
 /// Number of records of a log, and of acknowledgements, that a scene keeps.
@@ -49,6 +50,7 @@ pub struct Broker {
     /// The offsets of its log. The records are in `records`.
     pub log: Log,
     pub records: BTreeMap<Offset, Record>,
+    pub local: LocalTier,
     /// The records that it has removed, and has not fetched again.
     pub removed: Vec<Hole>,
     /// The last time at which it left the ISR.
@@ -68,8 +70,13 @@ impl Broker {
         }
     }
 
+    /// Returns a record that is on its disk.
     pub fn record(&self, name: &str) -> Option<&Record> {
-        self.records.values().rfind(|record| record.name == name)
+        self.local_records().rfind(|record| record.name == name)
+    }
+
+    pub fn local_records(&self) -> impl DoubleEndedIterator<Item = &Record> {
+        self.records.range(self.local.start..).map(|(_, record)| record)
     }
 
     /// Returns the removed records whose offsets are still empty.
@@ -131,6 +138,8 @@ pub struct Scene {
     pub election: Option<Election>,
     pub writes: Writes,
     pub control: ControlPlane,
+    pub store: Option<RemoteTier>,
+    pub versions: Versions,
     pub cuts: BTreeMap<Party, Vec<Party>>,
     pub timers: BTreeMap<(TimerKind, BrokerId), Timer>,
     pub flying: BTreeSet<MessageId>,
@@ -183,6 +192,9 @@ impl Scene {
                 self.brokers.entry(*id).or_default().replica = replica.clone()
             }
             (Party::Broker(id), State::Log(log)) => self.brokers.entry(*id).or_default().apply_log(log),
+            (Party::Broker(id), State::LocalTier(local)) => self.brokers.entry(*id).or_default().local = *local,
+            (_, State::RemoteTier(store)) => self.store = Some(store.clone()),
+            (_, State::Versions(versions)) => self.versions = versions.clone(),
             (_, State::Decision(decision)) => {
                 let isr_before = self.isr().to_vec();
                 self.decision.clone_from(decision);
@@ -197,7 +209,9 @@ impl Scene {
             (from, State::CutFrom(others)) => {
                 self.cuts.insert(from.clone(), others.clone());
             }
-            (node, State::Process(_) | State::Replica(_) | State::Log(_)) => panic!("{node} is no broker"),
+            (node, State::Process(_) | State::Replica(_) | State::Log(_) | State::LocalTier(_)) => {
+                panic!("{node} is no broker")
+            }
         }
     }
 
@@ -238,7 +252,7 @@ impl Scene {
                 offset: *offset,
                 copies: copies.clone(),
             }),
-            Fact::Committed { .. } => {}
+            Fact::Committed { .. } | Fact::Tier { .. } => {}
         }
     }
 
@@ -269,13 +283,32 @@ impl Scene {
         is_stopped || self.is_cut(&Party::Broker(id), to)
     }
 
+    pub fn remote_record(&self, name: &str) -> Option<&Record> {
+        self.store.as_ref()?.records.iter().rfind(|record| record.name == name)
+    }
+
+    /// Returns true if a broker has a record on its disk, or can look it up in the remote store.
+    pub fn can_read(&self, broker: &Broker, name: &str) -> bool {
+        let remote = broker.log.start.max(broker.local.epochs_start)..broker.local.start;
+        broker.record(name).is_some()
+            || self
+                .remote_record(name)
+                .is_some_and(|record| remote.contains(&record.offset))
+    }
+
+    /// Returns the program of a broker during an upgrade or a migration.
+    pub fn program(&self, broker: BrokerId) -> Option<&Program> {
+        let mut programs = self.versions.brokers.iter();
+        programs.find(|(id, _)| *id == broker).map(|(_, program)| program)
+    }
+
     /// Returns the acknowledged records that a leader has lacked, unless the present leader has them.
     pub fn lost(&self) -> impl Iterator<Item = &LostRecord> {
         let leader = self
             .decision
             .as_ref()
             .and_then(|decision| self.brokers.get(&decision.leader?));
-        let is_back = move |lost: &LostRecord| leader.is_some_and(|leader| leader.record(&lost.record).is_some());
+        let is_back = move |lost: &LostRecord| leader.is_some_and(|leader| self.can_read(leader, &lost.record));
         self.lost.iter().filter(move |lost| !is_back(lost))
     }
 

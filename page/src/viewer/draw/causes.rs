@@ -94,7 +94,11 @@ fn of_broker(frame: &Frame<'_>, id: BrokerId, broker: &Broker, record: &str) -> 
             tone: Tone::Bad,
         });
     }
-    let has_record = broker.record(record).is_some();
+    let has_record = frame.scene.can_read(broker, record);
+    let is_remote = frame
+        .scene
+        .lost_record(record)
+        .is_some_and(|lost| lost.offset < broker.local.start);
     if frame.scene.working_leader().is_some_and(|(leader, _)| leader == id) {
         let (text, tone) = match has_record {
             true => (
@@ -103,6 +107,13 @@ fn of_broker(frame: &Frame<'_>, id: BrokerId, broker: &Broker, record: &str) -> 
                     "{ko} {record} 레코드를 가진 채 리더가 됩니다"
                 ),
                 Tone::Good,
+            ),
+            false if is_remote => (
+                say!(
+                    "Broker {id} cannot find {record} in the store",
+                    "{ko} 저장소에서 {record} 레코드를 찾지 못합니다"
+                ),
+                Tone::Bad,
             ),
             false => (
                 say!(

@@ -27,6 +27,10 @@ impl Columns {
             .max()
             .unwrap_or(0);
         let start = brokers.iter().map(|broker| broker.log.start.0).min().unwrap_or(0);
+        let remote = scene.store.iter().flat_map(|store| &store.ranges);
+        let (start, end) = remote.fold((start, end), |(start, end), range| {
+            (start.min(range.base.0), end.max(range.end.0))
+        });
         let start = match end <= count as u32 {
             true => 0,
             false => lost().fold(start, u32::min),

@@ -19,8 +19,8 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let bottom = layout.sessions.filter(|_| !has_own_row).unwrap_or(top).bottom();
     let place = match (control.active, control.has_zookeeper) {
         _ if !control.has_majority && !control.has_zookeeper => (say!("no majority", "과반수 없음"), Tone::Bad),
-        (Some(id), true) => (say!("on broker {id}", "브로커 {id}"), Tone::Soft),
-        (Some(id), false) => (say!("KRaft, {id}", "KRaft, {id}"), Tone::Soft),
+        (Some(id), true) if !control.is_migrated => (say!("on broker {id}", "브로커 {id}"), Tone::Soft),
+        (Some(id), _) => (say!("KRaft, {id}", "KRaft, {id}"), Tone::Soft),
         (None, false) if control.members.is_empty() => (verbatim("KRaft"), Tone::Soft),
         (None, _) => (say!("none active", "없음"), Tone::Bad),
     };
@@ -51,7 +51,8 @@ pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     session(frame, row, items);
 }
 
-fn card(frame: &Frame<'_>, height: i32, name: &Words, (note, tone): &(Words, Tone), shapes: &mut Svg) {
+/// Draws the frame of a row, with its name and a note.
+pub fn card(frame: &Frame<'_>, height: i32, name: &Words, (note, tone): &(Words, Tone), shapes: &mut Svg) {
     let layout = frame.layout;
     let x = layout.pick(17, 13);
     shapes.framed(
@@ -81,6 +82,11 @@ fn decision(frame: &Frame<'_>, shapes: &mut Svg) {
     fields.extend(frame.shows(Layer::Isr).then(|| (verbatim("ISR"), list(&decision.isr))));
     let has_elr = frame.shows(Layer::Elr) && !decision.elr.is_empty();
     fields.extend(has_elr.then(|| (verbatim("ELR"), list(&decision.elr))));
+    named_values(frame, fields, shapes);
+}
+
+/// Draws values side by side, each below its name.
+pub fn named_values(frame: &Frame<'_>, fields: Vec<(Words, String)>, shapes: &mut Svg) {
     let (name_font, font) = (
         Font::new(11, Tone::Soft),
         Font::new(frame.layout.pick(16, 14), Tone::Ink).bold(),

@@ -1,7 +1,7 @@
 //! The places of rows and columns. They depend on the whole run, so that no row ever moves.
 
 use serde::Deserialize;
-use sim_stream::Party;
+use sim_stream::{Party, State};
 
 use crate::viewer::footage::Footage;
 
@@ -55,9 +55,13 @@ pub struct Layout {
     pub below_log: i32,
     pub producer: Row,
     pub brokers: Vec<Row>,
+    /// The remote store of a tiered partition.
+    pub store: Option<Row>,
     pub controller: Row,
     /// The row of ZooKeeper, or the lower tier of a KRaft controller.
     pub sessions: Option<Row>,
+    /// The levels of an upgrade, or the state of a migration.
+    pub versions: Option<Row>,
     pub strip_top: i32,
 }
 
@@ -77,8 +81,15 @@ impl Layout {
             top: first + at * (row_height + 13),
             height: row_height,
         });
+        let below_brokers = first + footage.rows.len() as i32 * (row_height + 13) + 2;
+        let store = footage
+            .has_state(|state| matches!(state, State::RemoteTier(_)))
+            .then_some(Row {
+                top: below_brokers,
+                height: tile_height + 12,
+            });
         let controller = Row {
-            top: first + footage.rows.len() as i32 * (row_height + 13) + 2,
+            top: store.map_or(below_brokers, |row| row.bottom() + 6),
             height: TIER_HEIGHT,
         };
         let control = footage.scene(0).control;
@@ -87,7 +98,13 @@ impl Layout {
             top: controller.bottom() + 6,
             height: TIER_HEIGHT,
         });
-        let strip_top = sessions.unwrap_or(controller).bottom() + 18;
+        let versions = footage
+            .has_state(|state| matches!(state, State::Versions(_)))
+            .then_some(Row {
+                top: sessions.unwrap_or(controller).bottom() + 6,
+                height: TIER_HEIGHT,
+            });
+        let strip_top = versions.or(sessions).unwrap_or(controller).bottom() + 18;
         Self {
             size,
             width: pick(812, 370),
@@ -100,8 +117,10 @@ impl Layout {
             below_log,
             producer,
             brokers: brokers.collect(),
+            store,
             controller,
             sessions,
+            versions,
             strip_top,
         }
     }
@@ -131,6 +150,8 @@ impl Layout {
             }
             Party::Controller => Some((count + 1, self.controller)),
             Party::ZooKeeper => Some((count + 2, self.sessions?)),
+            // A request to the store is one step, without messages.
+            Party::Store => None,
         }
     }
 }

@@ -1,16 +1,15 @@
 //! Draws the log of each replica: its records, its holes, its high watermark, and a leader's bars for its followers.
 
-use std::ops::Range;
-
 use checker::losses::CopyLossCause;
 use checker::steps::LeaderState;
-use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
+use models::terms::ids::{BrokerId, Offset};
 use sim_stream::{Party, TimerKind};
 
 use super::control::time_left;
 use super::frame::{Frame, Layer};
 use super::layout::{BAR_HEIGHT, BARS_MAX};
-use super::shapes::{Font, Items, Rect, Svg, Tone};
+use super::shapes::{Font, Items, Rect, Tone};
+use super::tiles::{Fill, content, remote_tile, tile};
 use crate::viewer::scene::Broker;
 use crate::words::{Words, say, verbatim};
 
@@ -21,15 +20,6 @@ struct Replica<'r> {
     broker: &'r Broker,
     /// The upper edge of its records.
     top: i32,
-}
-
-/// The look of a tile.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Fill {
-    /// The record is below the high watermark of this replica.
-    Solid,
-    Hollow,
-    Removed,
 }
 
 pub fn draw(frame: &Frame<'_>, items: &mut Items) {
@@ -83,7 +73,17 @@ impl Replica<'_> {
             if offsets.is_empty() {
                 continue;
             }
-            let (name, epochs) = self.content(&offsets);
+            if offsets.end <= self.broker.local.start.0 {
+                let has_epoch = offsets.start >= self.broker.local.epochs_start.0;
+                let key = format_args!("remote{}:{}", self.id, offsets.start);
+                remote_tile(
+                    self.frame,
+                    has_epoch,
+                    items.add(key, layout.column_middle(column), self.middle()),
+                );
+                continue;
+            }
+            let (name, epochs) = content(&offsets, self.broker.records.values());
             let fill = if offsets.end <= log.high_watermark.0 {
                 Fill::Solid
             } else {
@@ -104,20 +104,6 @@ impl Replica<'_> {
             let item = items.add(key, layout.column_middle(column), self.middle());
             item.group(format_args!("opacity='{opacity}'"), &shapes);
         }
-    }
-
-    /// Returns the name of a record or the size of a fold, with its first and last epoch.
-    fn content(&self, offsets: &Range<u32>) -> (String, Option<(LeaderEpoch, LeaderEpoch)>) {
-        let records = self.broker.records.range(Offset(offsets.start)..Offset(offsets.end));
-        let records = records.map(|(_, record)| record);
-        let ends = records.clone().next().zip(records.clone().next_back());
-        let name = match (offsets.len(), ends) {
-            (1, Some((record, _))) => record.name.clone(),
-            (count @ ..1_000, _) => format!("×{count}"),
-            (count @ ..1_000_000, _) => format!("×{}k", count / 1_000),
-            (count, _) => format!("×{}M", count / 1_000_000),
-        };
-        (name, ends.map(|(first, last)| (first.epoch, last.epoch)))
     }
 
     fn holes(&self, items: &mut Items) {
@@ -273,6 +259,12 @@ impl Replica<'_> {
         if let Some(name) = followed.filter(|name| self.frame.scene.lost_record(name).is_some() && name.len() <= 8) {
             return Some((say!("leads without {name}", "{name} 없이 리더가 됨"), Tone::Bad));
         }
+        if self.broker.log.start < self.broker.local.epochs_start.min(self.broker.local.start) {
+            return Some((
+                say!("no epochs for remote records", "원격 레코드의 에포크 없음"),
+                Tone::Bad,
+            ));
+        }
         let note = match self.broker.holes().last()?.cause {
             CopyLossCause::OwnHighWatermark { .. } => say!("cut at its own watermark", "자기 워터마크에서 자름"),
             CopyLossCause::Divergence { .. } => say!("cut to match the leader", "리더에 맞춰 자름"),
@@ -281,50 +273,4 @@ impl Replica<'_> {
         };
         Some((note, Tone::Bad))
     }
-}
-
-/// Returns a record or a fold around the origin. Its colour is that of its last epoch.
-fn tile(frame: &Frame<'_>, name: &str, epochs: Option<(LeaderEpoch, LeaderEpoch)>, fill: Fill) -> Svg {
-    let layout = frame.layout;
-    let rect = Rect::centred(layout.column_width - 6, layout.tile_height);
-    let last = epochs.map(|(_, last)| frame.footage.hue(last));
-    let colour = last.map_or(Tone::Edge, Tone::Epoch);
-    let mut shapes = Svg::default();
-    let ink = match fill {
-        Fill::Solid => {
-            shapes.rect(rect, 7, last.map_or(Tone::Soft, Tone::Epoch));
-            last.map_or(Tone::Card, Tone::OnEpoch)
-        }
-        Fill::Hollow | Fill::Removed => {
-            let (tone, ink) = if fill == Fill::Hollow {
-                (colour, Tone::Ink)
-            } else {
-                (Tone::Bad, Tone::Bad)
-            };
-            shapes.rect(rect, 7, Tone::Card);
-            let inner = Rect::centred(rect.width - 2, rect.height - 2);
-            shapes.framed(inner, 6, tone, tone, "stroke-width='2' fill-opacity='.12'");
-            ink
-        }
-    };
-    let sizes = [layout.pick(19, 14), 14, Font::SIZE_MIN].map(|size| Font::new(size, ink).bold().centred());
-    let font = sizes
-        .into_iter()
-        .find(|font| font.width(name) <= rect.width - 4)
-        .unwrap_or(sizes[2]);
-    shapes.text(0, layout.pick(1, 0), font.fitted(name, rect.width - 2), font);
-    let epoch = epochs.map(|(LeaderEpoch(first), LeaderEpoch(last))| match rect.width {
-        _ if first != last => verbatim(format!("e{first}–{last}")),
-        60.. => say!("epoch {last}", "에포크 {last}"),
-        _ => verbatim(format!("e{last}")),
-    });
-    if let Some(epoch) = epoch {
-        shapes.words(
-            0,
-            rect.height / 2 - 6,
-            &epoch,
-            Font::new(layout.pick(12, 11), ink).centred(),
-        );
-    }
-    shapes
 }

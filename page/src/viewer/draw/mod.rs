@@ -4,6 +4,8 @@
 //! |---|---|
 //! | `brokers`, `logs` | the cards of brokers with the frame of the ISR; their records, watermarks and bars |
 //! | `producer`, `control` | the first row; the controller, ZooKeeper and the sessions |
+//! | `store`, `versions` | the remote store; the programs and levels of an upgrade or a migration |
+//! | `tiles` | one record, or a fold of records |
 //! | `lane`, `causes` | messages and cut links; the causes of a loss, which take their place |
 //! | `strip` | the leaders and the fate of writes over time |
 //! | `frame`, `layout`, `columns` | the inputs of a picture, the places of its rows, and the offsets of its columns |
@@ -19,7 +21,10 @@ mod layout;
 mod logs;
 mod producer;
 mod shapes;
+mod store;
 mod strip;
+mod tiles;
+mod versions;
 
 pub use frame::{Axis, Framing, Layer};
 pub use lane::flying;
@@ -52,6 +57,8 @@ pub fn picture(footage: &Footage, scene: &Scene, layout: &Layout, axis: &Axis, f
     producer::draw(&frame, &mut items);
     logs::draw(&frame, &mut items);
     control::draw(&frame, &mut items);
+    store::draw(&frame, &mut items);
+    versions::draw(&frame, &mut items);
     strip::draw(&frame, &mut items);
     match framing.followed.filter(|_| framing.shows_causes) {
         Some(record) => causes::draw(&frame, record, &mut items),
