@@ -380,6 +380,8 @@ features! {
     remote_start_rechecked: Switch = Off, Both, "no release";
     /// The size that is compared with `retention.bytes` counts no offset twice.
     remote_size_once: Switch = Off, Both, "no release";
+    /// A remote segment that finishes late does not hide the offsets of an overlapping one from lookups.
+    remote_longest_wins: Switch = Off, Both, "no release";
     /// During a migration, each ISR shrink increments the leader epoch.
     migration_shrink_epoch: Switch = On, ZooKeeper, "KAFKA-15109";
     /// A hybrid broker applies a request of a KRaft controller that has the replica's current leader epoch.

@@ -139,9 +139,17 @@ impl Topic {
     /// Hands a setting to the table of what is not modelled. `None` deletes it.
     pub fn classify(&mut self, name: &str, value: Option<&str>) {
         self.not_modelled.remove(name);
-        let gap = value.and_then(|value| coverage::gap(Owner::Topic, name, value));
+        let gap = value.and_then(|value| coverage::gap(Owner::Topic, name, value).or_else(|| tier_gap(name, value)));
         self.not_modelled.extend(gap.map(|gap| (name.to_owned(), gap)));
     }
+}
+
+/// The model has tiered storage, but the files of a broker do not say which records the remote store has.
+fn tier_gap(name: &str, value: &str) -> Option<Gap> {
+    (name == "remote.storage.enable" && value.trim().eq_ignore_ascii_case("true")).then(|| Gap {
+        name: format!("{name}=true"),
+        reason: "tiered storage".to_owned(),
+    })
 }
 
 /// A partition with its topic.

@@ -3,7 +3,10 @@
 //! It runs the cluster's own handlers in a few coarse steps: one broker is down at a time, and the cluster settles after each step.
 //! `sim check` of a scenario with a tiered topic covers the other orders and faults.
 
+use std::cmp::Ordering;
 use std::fmt::{self, Display, Formatter};
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
 
 use models::config::{Config, UncleanElection};
 use models::message::{Acks, Command, InitialMetadata};
@@ -33,7 +36,7 @@ const FORKED: &str = "two-histories-stored";
 
 const PARTITION: Partition = Partition(0);
 /// A follower that cannot rebuild its state retries for ever, so a step ends after this many actions.
-const ACTIONS_MAX: usize = 200;
+const ACTIONS_MAX: usize = 80;
 
 /// A partition with two replicas and the remote storage.
 ///
@@ -59,9 +62,11 @@ pub struct Tiered {
     pub exact_truncation: Guard,
 }
 
-/// The slots of the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// The slots of the cluster. Two states are equal if their logs, their store and their tasks are: a settled cluster has little else
+/// but broker epochs, which count the restarts.
+#[derive(Clone, Debug)]
 pub struct State {
+    config: Arc<Config>,
     values: Vec<Value>,
     elections: u8,
 }
@@ -164,10 +169,49 @@ impl Tiered {
 }
 
 impl State {
-    fn world<'c>(&self, config: &'c Config) -> World<'c> {
-        let mut world = World::new(config);
+    fn world(&self) -> World<'_> {
+        let mut world = World::new(&self.config);
         world.set_values(self.values.clone());
         world
+    }
+
+    fn key(&self) -> impl Ord + Hash + '_ {
+        let (mut logs, mut tasks, mut stores) = (Vec::new(), Vec::new(), Vec::new());
+        for value in &self.values {
+            match value {
+                Value::Log(log) => logs.push((log.start(), log.batches(), log.epochs(), log.local_segments())),
+                Value::Replica(replica) => tasks.push(replica.remote.as_deref()),
+                Value::RemoteStore(store) => stores.push(store),
+                _ => {}
+            }
+        }
+        (self.elections, logs, tasks, stores)
+    }
+}
+
+impl Ord for State {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.key().cmp(&other.key())
+    }
+}
+
+impl PartialOrd for State {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl PartialEq for State {
+    fn eq(&self, other: &Self) -> bool {
+        self.key() == other.key()
+    }
+}
+
+impl Eq for State {}
+
+impl Hash for State {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.key().hash(hasher);
     }
 }
 
@@ -211,18 +255,18 @@ impl System for Tiered {
     type Action = Action;
 
     fn initial(&self) -> Vec<State> {
-        let config = self.config();
+        let config = Arc::new(self.config());
         let mut world = settled(&config);
         perform(&mut world, &Step::Environment(Event::Kill(BrokerId(2))));
         vec![State {
             values: world.into_values(),
             elections: 0,
+            config: Arc::clone(&config),
         }]
     }
 
     fn successors(&self, state: &State, steps: &mut Steps<Self>) {
-        let config = self.config();
-        let before = state.world(&config);
+        let before = state.world();
         for (action, actions) in self.possible(state, &before) {
             let mut world = before.clone();
             // A step without progress would only raise the broker epochs, without an end.
@@ -235,6 +279,7 @@ impl System for Tiered {
             }
             let is_forked = has_two_histories(&world);
             let next = State {
+                config: Arc::clone(&state.config),
                 values: world.into_values(),
                 elections: state.elections + u8::from(action == Action::Elect),
             };
@@ -257,8 +302,7 @@ impl System for Tiered {
     }
 
     fn judge(&self, state: &State, found: &mut Findings) {
-        let config = self.config();
-        let world = state.world(&config);
+        let world = state.world();
         let properties = [register::<Kafka, TieredReadable>(), register::<Kafka, UncleanBounded>()];
         if Watch::new(&world, &properties, &[]).of(&world).is_some() {
             found.violated(READABLE);

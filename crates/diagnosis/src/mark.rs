@@ -10,6 +10,7 @@ use models::message::{Command, Msg};
 use models::settle::settled;
 use models::state::ledger::Ledger;
 use models::state::slots::{Slot, Value};
+use models::terms::tiered::TierFact;
 use models::terms::{Acks, BrokerId, Choice, Code, Event, Fault, Lane, Node, Partition};
 use models::{Kafka, World, authority};
 use serde::Deserialize;
@@ -54,6 +55,10 @@ pub enum Mark {
     CopiesLost,
     /// A member of a group has ended with `FENCED_INSTANCE_ID`.
     InstanceFenced,
+    /// A leader begins to copy a segment to the remote store.
+    RemoteSegment,
+    /// A follower empties its log for a rebuild, but does not complete it.
+    UnfinishedRebuild,
 }
 
 /// Returns the marks of a trace.
@@ -61,6 +66,7 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
     let built = case.built();
     let (mut world, mut scratch) = (settled(&built.config), Scratch::default());
     let mut marks = BTreeSet::new();
+    let mut rebuilding = BTreeSet::new();
     for decision in &case.found.decisions {
         marks.extend(of_action(&world, &decision.action));
         let (outsiders, lossy) = (replicas_outside_isrs(&world), lossy_members_of_isrs(&world));
@@ -71,7 +77,9 @@ pub(crate) fn marks(case: &Case) -> BTreeSet<Mark> {
         marks.extend((has_registered && built.config.has_zookeeper()).then_some(Mark::LossyMemberOfIsr));
         marks.extend(is_any_leader(&world, &outsiders).then_some(Mark::ElectionOutsideIsr));
         marks.extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
+        note_rebuilds(&scratch, &mut rebuilding);
     }
+    marks.extend((!rebuilding.is_empty()).then_some(Mark::UnfinishedRebuild));
     marks.extend(has_lost_copies(&world).then_some(Mark::CopiesLost));
     marks.extend(has_fenced_instance(&world).then_some(Mark::InstanceFenced));
     marks
@@ -104,11 +112,22 @@ fn of_effect(op: &Op<Kafka>) -> Option<Mark> {
         Op::Push(Msg::Altered(altered)) if altered.result == Err(Code::IneligibleReplica) => {
             Some(Mark::IneligibleReplica)
         }
+        Op::Record(_, Fact::Tier(_, TierFact::CopyStarted(_))) => Some(Mark::RemoteSegment),
         Op::Spend(Fault::Expiry) => Some(Mark::Timeout),
         Op::Record(_, Fact::Decided { choice, .. }) if *choice == Choice::Unclean => Some(Mark::UncleanElection),
         Op::Record(_, Fact::Committed { quorum, .. }) if quorum.len() == 1 => Some(Mark::CommittedAlone),
         Op::Record(_, Fact::Acked { acks, .. }) if *acks == Acks::Leader => Some(Mark::AckedByLeaderAlone),
         _ => None,
+    }
+}
+
+fn note_rebuilds(scratch: &Scratch<Kafka>, rebuilding: &mut BTreeSet<(Node, Partition)>) {
+    for (_, op) in &scratch.ops {
+        match op {
+            Op::Record(node, Fact::Tier(partition, TierFact::Emptied(_))) => rebuilding.insert((*node, *partition)),
+            Op::Record(node, Fact::Tier(partition, TierFact::Rebuilt)) => rebuilding.remove(&(*node, *partition)),
+            _ => continue,
+        };
     }
 }
 

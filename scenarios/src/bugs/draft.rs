@@ -173,7 +173,17 @@ fn layer(scenario: &Scenario, spent: &[(Fault, u8)], property: &str) -> (Layer, 
     let has_spent = |faults: &[Fault]| spent.iter().any(|(fault, _)| faults.contains(fault));
     let moves = |command: &AdminCommand| matches!(command, AdminCommand::Reassign { .. });
     let needs = find(property).map_or(&[][..], |property| property.needs);
-    if is_hosted(scenario) {
+    if scenario.migration.is_some() {
+        (Layer::Migration, None)
+    } else if scenario
+        .topics
+        .iter()
+        .any(|topic| topic.config.contains_key("remote.storage.enable"))
+    {
+        (Layer::Tiered, None)
+    } else if !scenario.features.is_empty() {
+        (Layer::Upgrade, None)
+    } else if is_hosted(scenario) {
         (Layer::Coordinator, None)
     } else if has_quorum(scenario) {
         (Layer::Quorum, None)

@@ -53,7 +53,7 @@ pub(super) fn next_work(rules: Rules<'_>, log: &Log, manager: &RemoteLogManager)
 
 impl TieredSide<'_> {
     pub(super) fn run_copy_task(&mut self, cx: &mut Context<'_>) {
-        match next_work(cx.config().rules(self.me), self.log, self.manager()) {
+        match next_work(self.image.0.rules(cx.config(), self.me), self.log, self.manager()) {
             None => {}
             Some(CopyWork::Initialize(log_start)) => {
                 self.raise_log_start(cx, log_start);
@@ -66,7 +66,11 @@ impl TieredSide<'_> {
 
     /// Looks up how far the log is copied, which permits the local retention to delete that much.
     pub(super) fn find_remote_end(&mut self, cx: &mut Context<'_>) -> Offset {
-        let end = remote_end(cx.config().rules(self.me), self.log, &self.manager().metadata);
+        let end = remote_end(
+            self.image.0.rules(cx.config(), self.me),
+            self.log,
+            &self.manager().metadata,
+        );
         if end > self.manager().remote_end {
             self.manager_mut().remote_end = end;
             self.announce(cx, TierFact::FoundCopied(end));

@@ -11,7 +11,7 @@ use crate::terms::{Offset, Thread};
 
 impl TieredSide<'_> {
     pub(super) fn run_expiration_task(&mut self, cx: &mut Context<'_>) {
-        let rules = cx.config().rules(self.me);
+        let rules = self.image.0.rules(cx.config(), self.me);
         let Some(mut deletions) = retention::select(rules, self.log, self.replica) else {
             return;
         };

@@ -12,7 +12,12 @@ pub(super) fn remote_start(rules: Rules<'_>, log: &Log, metadata: &MetadataCache
     };
     let mut epochs = log.epochs().iter();
     let first = epochs.find_map(|(epoch, _)| metadata.of_epoch(*epoch).into_iter().find(counts));
-    first.map_or(log.local_start(), |segment| segment.extent.base.min(log.end()))
+    let found = first.map_or(log.local_start(), |segment| segment.extent.base.min(log.end()));
+    match log.epochs().first() {
+        // A crash sets the log start back to its checkpoint, but the epoch cache stays trimmed.
+        Some(&(_, trimmed)) if trimmed > found && rules.remote_start_rechecked().is_on() => trimmed,
+        Some(_) | None => found,
+    }
 }
 
 /// Returns the offset after the last one that counts as copied. Kafka: `findHighestRemoteOffset`.

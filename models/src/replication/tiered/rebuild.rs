@@ -54,7 +54,7 @@ impl PartitionSide<'_> {
 
 impl TieredSide<'_> {
     pub(super) fn empty_log(&mut self, cx: &mut Context<'_>, segment: &RemoteSegment, log_start: Offset) {
-        let rules = cx.config().rules(self.me);
+        let rules = self.image.0.rules(cx.config(), self.me);
         let is_atomic = rules.remote_rebuild_atomic().is_on();
         if is_atomic && self.store.fetch(segment.id).is_none() {
             return self.fail_rebuild(cx);

@@ -62,7 +62,7 @@ impl PartitionSide<'_> {
         if manager.position.is_none() {
             return due;
         }
-        let (rules, log) = (cx.config().rules(self.me), &*self.log);
+        let (rules, log) = (self.image.0.rules(cx.config(), self.me), &*self.log);
         let mut add_if = |has_work: bool, timer| due.extend(has_work.then_some(timer));
         let leads = matches!(self.replica.role, Role::Leader(_));
         let is_tiered = manager.settings.storage != RemoteStorage::Disabled;

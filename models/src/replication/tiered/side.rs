@@ -63,7 +63,9 @@ impl TieredSide<'_> {
             state,
             ..segment.clone()
         };
-        self.store.metadata.apply(cx.config().rules(self.me), &event);
+        self.store
+            .metadata
+            .apply(self.image.0.rules(cx.config(), self.me), &event);
         self.store.events.push(event);
         self.share(cx);
     }
@@ -87,7 +89,7 @@ impl TieredSide<'_> {
 
     /// Reads all new events, and the settings of the topic. Kafka: `ConsumerTask`.
     pub(super) fn read_metadata(&mut self, cx: &mut Context<'_>) {
-        let rules = cx.config().rules(self.me);
+        let rules = self.image.0.rules(cx.config(), self.me);
         let state = self.image.0.partition(self.partition);
         let is_added = state.is_some_and(|state| state.adding.contains(&self.me));
         let events = &self.store.events;

@@ -96,7 +96,17 @@ impl MetadataCache {
 
     fn index(&mut self, rules: Rules<'_>, segment: &RemoteSegment) {
         for (epoch, part) in segment.parts() {
+            if self.has_longer(epoch, part) && rules.remote_longest_wins().is_on() {
+                continue;
+            }
             let index = self.epochs.entry(epoch).or_default();
+            // Kafka replaces covered entries only at the end of the epoch.
+            if index.end > part.end && rules.remote_longest_wins().is_on() {
+                let end_of = |id: &SegmentId| Some(self.segments.get(id)?.part(epoch)?.end);
+                index
+                    .by_offset
+                    .retain(|base, id| *base < part.base || end_of(id) > Some(part.end));
+            }
             // A covered entry would hide the rest of this segment from a lookup, which takes the nearest entry.
             let covers_others = index.end <= part.end && index.by_offset.keys().next_back() > Some(&part.base);
             if covers_others && rules.remote_overlap_replaces().is_on() {
@@ -105,6 +115,12 @@ impl MetadataCache {
             index.by_offset.insert(part.base, segment.id);
             index.end = index.end.max(part.end);
         }
+    }
+
+    /// Whether a lookup finds a segment with these offsets and later ones.
+    fn has_longer(&self, epoch: LeaderEpoch, part: Extent) -> bool {
+        let found = self.lookup(epoch, part.base).and_then(|segment| segment.part(epoch));
+        found.is_some_and(|found| found.end > part.end)
     }
 
     /// Returns the finished segment with this offset of this epoch.
