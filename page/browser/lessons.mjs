@@ -1,7 +1,7 @@
-// Plays the seven lessons and all labs to their ends, in both languages, and presses each of their buttons.
+// Plays the lessons and all labs to their ends, in both languages, and presses each of their buttons.
 //
 //     node lessons.mjs PAGE                      the test
-//     node lessons.mjs PAGE FOLDER [LOOK...]     a screenshot and a check with axe-core of each step of the seven lessons
+//     node lessons.mjs PAGE FOLDER [LOOK...]     a screenshot and a check with axe-core of each step of the lessons
 //
 // A look is such as 390-dark-ko. Without one, all eight are used.
 import assert from "node:assert/strict";
@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { LOOKS, problems, withBrowser } from "./open.mjs";
 
 const [file, folder, ...looks] = process.argv.slice(2);
-const LESSONS = 7;
+const LESSONS = 10;
 /** The words of the feedback that introduce a wrong choice, and the right answer after it. */
 const FEEDBACK = { en: /You chose “.+”:.+The answer is “.+”:./s, ko: /고른 답 “.+”:.+정답 “.+”:./s };
 
@@ -50,7 +50,7 @@ async function leaveText(tab, lesson, step) {
   }
 }
 
-/** Calls a function at each step of the seven lessons. Only the button Next leads on. */
+/** Calls a function at each step of the lessons. Only the button Next leads on. */
 async function walkPath(tab, visit) {
   for (let lesson = 1; lesson <= LESSONS; lesson += 1) {
     await still(tab, lesson, 1);

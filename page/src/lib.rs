@@ -13,7 +13,7 @@
 //! | `paste` | makes a session from a table, a scenario or an autopsy |
 //! | `viewer` | draws a stream of steps as pictures |
 //! | `excerpts` | plays a session, a lab or a bug for the viewer |
-//! | `path` | the first seven lessons |
+//! | `path` | the lessons |
 //! | [`lesson`] | labs with their tables |
 //! | `words` | sentences in English and Korean |
 //! | [`document`], `html` | puts HTML files together |

@@ -66,8 +66,8 @@ impl<'v> Picture<'v> {
 #[test]
 fn each_lesson_has_a_question_and_the_run_bears_out_one_option() {
     let titles = ask(&mut Simulator::default(), &json!({"path": null}));
-    assert_eq!(list(&titles).len(), 7);
-    for number in 1..=7 {
+    assert_eq!(list(&titles).len(), 10);
+    for number in 1..=10 {
         let lesson = lesson(number);
         let questions = list(&lesson["chapters"]).iter().map(|chapter| &chapter["ask"]);
         let options: Vec<&[Value]> = questions
@@ -91,11 +91,27 @@ fn the_pictures_show_what_their_lessons_say() {
         (6, 7, &["m4 is lost"]),
         (7, 4, &["1 live copy", "m2 is lost"]),
         (7, 6, &["m2 survives"]),
+        (8, 1, &["3 live copies"]),
+        (8, 2, &["1 live copy"]),
+        (8, 6, &["m1 is lost"]),
     ] {
         let lesson = lesson(number);
         let verdict = |run| Picture::of_step(&lesson, step, run).text("verdict");
         let shown: Vec<&str> = (0..verdicts.len()).map(verdict).collect();
         assert_eq!(shown, verdicts, "lesson {number}, step {step}");
+    }
+}
+
+#[test]
+fn the_pictures_have_tiers_releases_and_modes() {
+    for (number, step, text) in [
+        (8, 5, "no epochs for remote records"),
+        (9, 5, "Kafka 3.9: unsupported level"),
+        (10, 2, "dual write"),
+    ] {
+        let lesson = lesson(number);
+        assert!(Picture::of_step(&lesson, step, 0).has(text), "lesson {number}");
+        assert!(!Picture::of_step(&lesson, 1, 0).has(text), "lesson {number}");
     }
 }
 
@@ -155,7 +171,7 @@ fn each_bug_opens_and_its_last_picture_is_no_good_one() {
         with_fix += list(&excerpt["film"]["reels"]).len() - 1;
     }
     // The others are risks that Kafka accepts, and have no fix.
-    assert_eq!((list(&bugs).len(), with_fix), (122, 115));
+    assert_eq!((list(&bugs).len(), with_fix), (154, 147));
 }
 
 #[test]

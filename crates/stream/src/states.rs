@@ -180,7 +180,11 @@ fn decision(world: &World<'_>, partition: Partition) -> Option<Decision> {
 fn control_plane(world: &World<'_>) -> ControlPlane {
     let config = world.config();
     let mut active = match config.has_zookeeper().then(|| world.get(Slot::ZooKeeper)) {
-        Some(Value::ZooKeeper(tree)) => tree.controller.map(|id| id.0),
+        // The claim of a KRaft controller outlasts its process.
+        Some(Value::ZooKeeper(tree)) => tree
+            .controller
+            .filter(|id| !config.is_migration_controller(*id))
+            .map(|id| id.0),
         Some(_) | None => None,
     };
     let mut members = Vec::new();

@@ -1,4 +1,4 @@
-//! The first path of seven lessons. A lesson is a script that drives the viewer, so its picture is always its own run.
+//! The path of lessons. A lesson is a script that drives the viewer, so its picture is always its own run.
 //!
 //! | module | job |
 //! |---|---|

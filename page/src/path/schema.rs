@@ -10,7 +10,7 @@ use super::goal::{Claim, Goal};
 use crate::viewer::draw::Layer;
 use crate::words::Words;
 
-const FILES: [&str; 7] = [
+const FILES: [&str; 10] = [
     include_str!("../../lessons/1-one-write.ron"),
     include_str!("../../lessons/2-the-isr.ron"),
     include_str!("../../lessons/3-a-leader-dies.ron"),
@@ -18,6 +18,9 @@ const FILES: [&str; 7] = [
     include_str!("../../lessons/5-two-histories.ron"),
     include_str!("../../lessons/6-the-zombie.ron"),
     include_str!("../../lessons/7-the-last-replica.ron"),
+    include_str!("../../lessons/8-the-only-copy.ron"),
+    include_str!("../../lessons/9-no-way-back.ron"),
+    include_str!("../../lessons/10-leaving-zookeeper.ron"),
 ];
 
 #[derive(Deserialize)]
