@@ -711,12 +711,13 @@ fn every_property_is_listed_once_and_its_file_opens_with_its_claim() {
         );
     }
     for about in ALL {
-        let file = format!(
-            "{}/src/properties/{}.rs",
-            env!("CARGO_MANIFEST_DIR"),
-            about.name.replace('-', "_")
-        );
-        let text = std::fs::read_to_string(&file).expect("one file each, named as the property");
+        let file = format!("{}.rs", about.name.replace('-', "_"));
+        let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/properties");
+        let subfolders = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());
+        let text = subfolders
+            .chain([folder.clone()])
+            .find_map(|folder| std::fs::read_to_string(folder.join(&file)).ok())
+            .expect("one file each, named as the property");
         assert_eq!(
             text.lines().next(),
             Some(format!("//! {}", about.claim).as_str()),

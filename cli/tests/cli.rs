@@ -59,6 +59,7 @@ mod sites;
 mod stalls;
 mod suggestions;
 mod tidy;
+mod tiered;
 mod trials;
 mod typed_commands;
 mod upgrades;

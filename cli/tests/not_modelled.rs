@@ -55,11 +55,10 @@ fn a_pasted_table_with_tiers_is_named_first_by_each_adviser() {
 }
 
 #[test]
-fn a_topic_with_tiers_is_refused_as_not_modelled() {
-    let ran = folder().line("run tiered.sh");
-    assert_eq!(ran.code, 1);
-    let refusal = "`remote.storage.enable` is a Kafka setting that is not modelled";
-    assert!(ran.stdout.contains(refusal), "{}", ran.stdout);
+fn a_topic_with_tiers_is_modelled() {
+    let folder = folder();
+    assert_eq!(gaps(&folder, "run tiered.sh"), None);
+    assert!(folder.line("run tiered.sh").stdout.contains("Created topic t."));
 }
 
 #[test]
@@ -138,13 +137,13 @@ fn set_follows_the_table() {
 fn commands_of_a_file_are_named_in_its_first_line() {
     let folder = Folder::new();
     let notes = "kafka-topics --create --topic t --force\n\
-                 kafka-configs --alter --topic t --add-config local.retention.ms=5\n\
+                 kafka-configs --alter --topic t --add-config remote.copy.lag.ms=5\n\
                  kafka-configs --alter --broker 1 --add-config log.retention.ms=5\n\
                  echo a | kafka-console-producer --topic t --compression-codec lz4\n";
     folder.write("notes.sh", notes);
     let expected = "a default for topics on one broker (all brokers share their defaults for topics); \
                     kafka-console-producer --compression-codec (the size of compressed batches); \
-                    local.retention.ms=5 (tiered storage)";
+                    remote.copy.lag.ms=5 (delayed uploads to the remote store)";
     assert_eq!(gaps(&folder, "run notes.sh").as_deref(), Some(expected));
 }
 

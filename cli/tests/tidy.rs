@@ -374,6 +374,8 @@ fn is_path(span: &str) -> bool {
         part.contains(['*', '<', '{', ' ', '$', '|']) || part.contains("...") || ["NAME", "NNNN"].contains(&part)
     };
     match span.split_once('/') {
+        // An absolute path is one of ZooKeeper, or of a user's machine.
+        Some(("", _)) => false,
         Some((top, _)) => root().join(top).is_dir() && !NOT_OURS.contains(&top) && !span.split('/').any(is_pattern),
         None => false,
     }

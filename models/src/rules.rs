@@ -382,6 +382,8 @@ features! {
     remote_size_once: Switch = Off, Both, "no release";
     /// A remote segment that finishes late does not hide the offsets of an overlapping one from lookups.
     remote_longest_wins: Switch = Off, Both, "no release";
+    /// A leader deletes the remote segments of epochs before its epoch cache only below its log start.
+    remote_foreign_kept: Switch = Off, Both, "no release";
     /// During a migration, each ISR shrink increments the leader epoch.
     migration_shrink_epoch: Switch = On, ZooKeeper, "KAFKA-15109";
     /// A hybrid broker applies a request of a KRaft controller that has the replica's current leader epoch.
@@ -402,7 +404,7 @@ features! {
     reregistration_keeps_state: Switch = On, Kraft, "KAFKA-16757";
     /// A running broker that registers again keeps its broker epoch.
     reregistration_keeps_epoch: Switch = On, Kraft, "KAFKA-16952";
-    /// The controller refuses a broker that does not know a finalized feature.
+    /// The controller refuses a broker whose release lacks a finalized feature.
     unknown_features: Switch = On, Kraft, "KAFKA-17305";
     /// The controller reads the finalized levels when it handles a registration, not when the request arrives.
     registration_levels: Switch = On, Kraft, "KAFKA-18844";

@@ -91,6 +91,7 @@ impl StepFormatter<'_, '_> {
 
     fn timer(&self, node: Node, timer: Timer) -> String {
         let me = self.node(node);
+        let asked = |partition| self.result_of_isr_check(partition);
         match timer {
             Timer::Registration => "the controller handles a registration that has waited in its queue".to_owned(),
             Timer::Session(id) => self.session_ends(node, id),
@@ -135,14 +136,11 @@ impl StepFormatter<'_, '_> {
                 self.names.within(partition)
             ),
             Timer::LookAgain(partition) => {
-                let asked = self.proposal().unwrap_or_else(|| "no change".into());
-                let within = self.names.within(partition);
-                format!("{me} checks again which replicas may join the ISR{within}: {asked}")
+                format!("{me} checks again which replicas may join the ISR{}", asked(partition))
             }
             Timer::Lag(partition, id) => {
-                let asked = self.proposal().unwrap_or_else(|| "no change".into());
-                let within = self.names.within(partition);
-                format!("broker {id} lags for longer than replica.lag.time.max.ms{within}: {asked}")
+                let asked = asked(partition);
+                format!("broker {id} lags for longer than replica.lag.time.max.ms{asked}")
             }
             Timer::FetchWait(partition, id) => self.fetch_wait(&me, partition, id),
             Timer::FetchBackoff(partition) => {
@@ -160,6 +158,11 @@ impl StepFormatter<'_, '_> {
             Timer::Delivery => format!("{me} drops its batch: the delivery timeout expires"),
             Timer::ReadReplica => format!("the preferred read replica of {me} expires: it reads from the leader next"),
         }
+    }
+
+    fn result_of_isr_check(&self, partition: Partition) -> String {
+        let asked = self.proposal().unwrap_or_else(|| "no change".into());
+        format!("{}: {asked}", self.names.within(partition))
     }
 
     fn fetch_wait(&self, me: &str, partition: Partition, id: BrokerId) -> String {

@@ -62,7 +62,7 @@ pub struct Tiered {
     pub exact_truncation: Guard,
 }
 
-/// The slots of the cluster. Two states are equal if their logs, their store and their tasks are: a settled cluster has little else
+/// The slots of the cluster. Two states are equal if their logs, their store and their tasks are. A settled cluster has little else
 /// but broker epochs, which count the restarts.
 #[derive(Clone, Debug)]
 pub struct State {
@@ -115,6 +115,8 @@ impl Tiered {
         let switch = |guard| if guard == Guard::On { Switch::On } else { Switch::Off };
         let features = Features {
             elr: Switch::Off,
+            // No two brokers lead at once here, so Kafka's rule would only delete records that an unclean election has lost.
+            remote_foreign_kept: Switch::On,
             remote_end_by_epoch: switch(self.copied_offset),
             remote_truncation_exact: switch(self.exact_truncation),
             ..Features::KRAFT_4_4

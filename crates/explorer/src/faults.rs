@@ -139,6 +139,8 @@ mod tests {
                     assert!(can_offer(slot, fault), "{slot} offers {fault}");
                     kinds.insert(fault);
                 }
+                // An upload needs a committed record, which a run with many faults rarely has.
+                offers.retain(|offer| name != "tiered" || offer.spends.is_none());
                 if let Some(offer) = offers.get(random.below(offers.len().max(1))) {
                     world.apply(offer, &mut random, &mut Scratch::default());
                 }

@@ -19,7 +19,7 @@ use crate::terms::{
 pub enum MigrationMsg {
     /// `BrokerRegistrationRequest` with `isMigratingZkBroker`.
     Register(BrokerEpoch, Directory),
-    /// The topic id that a `LeaderAndIsrRequest` of type `FULL` has for a partition, if it names the partition at all.
+    /// The topic id that a `LeaderAndIsrRequest` of type `FULL` has for a partition, if it names the partition.
     Full(Sender, Partition, Option<TopicId>),
     /// A request of the driver to ZooKeeper.
     Request(DriverRequest),

@@ -117,7 +117,7 @@ pub enum FetchResult {
     MovedToTier(MovedToTier),
 }
 
-/// What a follower needs to know of a leader that has the fetch offset only in the remote store.
+/// The offsets of a leader that has the fetch offset only in the remote store.
 ///
 /// Differs from Kafka: there the follower asks for the last two values with `ListOffsets` and `OffsetsForLeaderEpoch`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -193,7 +193,7 @@ pub(crate) fn on_update_metadata(mut at: ProcessSide<'_>, cx: &mut Context<'_>, 
     }
 }
 
-/// Returns the sender of a request as a broker with ZooKeeper checks it, or `None` if the mode or the KRaft broker epoch rules it out.
+/// Returns the sender of a request as a broker with ZooKeeper checks it. `None` if the mode or the KRaft broker epoch rules it out.
 /// Kafka: `ZkBrokerEpochManager.isBrokerEpochStale`.
 pub(super) fn admitted(config: &Config, broker: &MigratingBroker, sender: Sender) -> Option<Sender> {
     if !config.is_migration_controller(sender.controller) {

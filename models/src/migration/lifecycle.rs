@@ -15,7 +15,7 @@ use crate::metadata::{Cluster, Record};
 use crate::terms::migration::{MigrationTimer, Mode};
 use crate::terms::{BrokerEpoch, Timer};
 
-/// The timers of the lifecycle, with the names that tell them from those of the ZooKeeper session.
+/// The timers of the lifecycle, with the names that distinguish them from those of the ZooKeeper session.
 const TIMERS: [(Timer, MigrationTimer); 2] = [
     (Timer::Retry, MigrationTimer::Retry),
     (Timer::Heartbeat, MigrationTimer::Heartbeat),

@@ -20,7 +20,7 @@ pub(crate) fn on_event(
     handler: impl FnOnce(ZooKeeperSide<'_>, &mut Context<'_>),
 ) {
     handler(ZooKeeperSide { tree: at.tree }, cx);
-    // A broker that becomes the controller believes the tree, however far it is behind the metadata log.
+    // A broker that becomes the controller adopts the tree, however far it is behind the metadata log.
     if at.tree.controller.is_some() && at.nodes.claimed_in.is_none() {
         take_over(at.status, cx, ControllerKind::ZooKeeper, &at.tree.cluster);
     }

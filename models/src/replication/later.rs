@@ -1,11 +1,11 @@
 //! Splits a step: a thread stops after one part of its work, and continues later. Any other action can happen in between.
 //!
 //! All such work is one action, [`Timer::Continue`], which drivers, searches and explanations handle without knowing the work.
-//! To model a race, declare a switch of the type [`Race`](crate::rules::Race), add a variant to [`NextStep`], call `continue_later` in
+//! To model a race, declare a switch of the type [`Race`](crate::rules::Race), and add a variant to [`NextStep`]. Call `continue_later` in
 //! the first part if the race is open, and run the second part in `resume`.
 //!
 //! The end of a process drops its continuations, and a pause suspends them. A new role drops all but those of network threads,
-//! which hold no lock and know nothing of roles.
+//! which hold no lock and ignore roles.
 
 use sim_core::Since;
 
@@ -22,7 +22,7 @@ pub fn on_continue(mut at: PartitionSide<'_>, cx: &mut Context<'_>, thread: Thre
 impl PartitionSide<'_> {
     /// Leaves the rest of a thread's work to a later step.
     pub(super) fn continue_later(&mut self, cx: &mut Context<'_>, thread: Thread, peer: BrokerId, next: NextStep) {
-        // The partial-order reduction knows only whole steps, so it relies on this to leave such worlds alone.
+        // The partial-order reduction handles only whole steps, so it relies on this to leave such worlds alone.
         debug_assert!(cx.config().splits_steps(), "a step is split without an open `Race`");
         // A thread finishes one piece of work before it begins the next.
         self.resume(cx, thread, peer);

@@ -276,7 +276,7 @@ switch_values! {
 }
 
 switch_values! {
-    /// What a migration driver does with `/migration` after its claim (KAFKA-16171, KAFKA-16667).
+    /// How a migration driver treats `/migration` after its claim (KAFKA-16171, KAFKA-16667).
     pub enum MigrationClaim {
         /// Keeps the version that it read before the claim (up to 3.6.1).
         Alone = "alone",

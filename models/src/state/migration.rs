@@ -23,7 +23,7 @@ pub enum ControllerKind {
     Kraft,
 }
 
-/// What a broker of a migrating cluster has besides the state of a broker with ZooKeeper.
+/// The state of a broker in a migrating cluster, besides that of a broker with ZooKeeper.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct MigratingBroker {
     /// The mode in its properties file.
@@ -54,7 +54,7 @@ pub enum MigrationState {
     PostMigration,
 }
 
-/// What the driver does. Kafka: `MigrationDriverState`, with a state of its own for each request that an event waits for.
+/// The current work of the driver. Kafka: `MigrationDriverState`, with a state of its own for each request that an event waits for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum DriverState {
     /// The controller is down, or has nothing to migrate.

@@ -50,7 +50,7 @@ impl fmt::Display for Mode {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct QuorumEpoch(pub u32);
 
-/// A step of an operator. Nothing checks that the steps follow Kafka's guide.
+/// A step of an operator. The steps need not follow Kafka's guide.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub enum Step {

@@ -87,7 +87,7 @@ pub enum StoreHealth {
     Down,
 }
 
-/// An input of an operator, or of a driver that knows the sizes and times of records.
+/// An input of an operator, or of a driver that has the sizes and times of records.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum TierCommand {
     /// The topic gets these settings.
@@ -164,7 +164,7 @@ impl fmt::Display for Deletion {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum TierFact {
     Rolled(Offset),
-    /// It believes that the records below this offset are in the store.
+    /// It counts the records below this offset as copied.
     FoundCopied(Offset),
     CopyStarted(Extent),
     Uploaded(Extent),

@@ -321,7 +321,7 @@ fn control() -> impl Strategy<Value = Control> {
 }
 
 fn faults() -> impl Strategy<Value = Faults> {
-    (any::<[u8; 17]>(), vec(command(), 0..3)).prop_map(|(count, admin)| Faults {
+    (any::<[u8; 18]>(), vec(command(), 0..3)).prop_map(|(count, admin)| Faults {
         kill: count[0],
         power: count[1],
         power_all: count[2],
@@ -339,6 +339,7 @@ fn faults() -> impl Strategy<Value = Faults> {
         snapshot: count[14],
         consumer_kill: count[15],
         consumer_pause: count[16],
+        store: count[17],
         admin,
     })
 }

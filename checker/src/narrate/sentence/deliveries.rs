@@ -48,11 +48,8 @@ impl StepFormatter<'_, '_> {
                 ..
             } => {
                 let within = self.names.within(*partition);
-                format!(
-                    "{} reads offset {offset}{within} from {}",
-                    self.node(from),
-                    self.node(to)
-                )
+                let (client, broker) = (self.node(from), self.node(to));
+                format!("{client} reads offset {offset}{within} from {broker}")
             }
             Msg::ReadAnswer { result, .. } => self.read_answer(to, from, result),
             Msg::Who(_) => format!("{} requests the leader from {}", self.node(from), self.node(to)),

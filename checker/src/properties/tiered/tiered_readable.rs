@@ -5,14 +5,12 @@ use models::Kafka;
 use models::World;
 use models::config::Config;
 use models::replication::read_remote;
-use models::state::tiered::SegmentState;
 use models::terms::Offset;
 use models::terms::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::view::{TieredReplica, failure_at, promised_remote, serving_leaders, tiered_replicas};
 use crate::properties::About;
-use crate::properties::shared::elections_were_clean;
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -21,8 +19,7 @@ pub const ABOUT: About = About {
     formula: "b = C.leader ∧ b ∉ lossy ⇒ ∀ o ∈ [start(b), local(b)) \\ Expired: store[epoch(b, o), o] = \
               log(b)[o]; in the end also for o ∈ Expired",
     assumptions: "the leader has read the remote log metadata, and the store is up; a new leader may offer \
-                  expired offsets until its tasks have run; an uncleanly elected leader may delete the segments of \
-                  the records that it lacks",
+                  expired offsets until its tasks have run",
     source: "KIP-405; RemoteLogManager.read",
     korean: "리더는 로그 시작 오프셋과 로컬 세그먼트 사이의 모든 레코드를 원격 저장소에서 읽을 수 있다.",
 };
@@ -72,21 +69,9 @@ fn check_read(at: &TieredReplica<'_>, offset: Offset) -> Result<(), Failure> {
     let why = match read_remote(at.log, &at.store.metadata, at.store, offset) {
         Ok(batches) if at.log.batch_at(offset).is_none_or(|own| batches.first() == Some(own)) => return Ok(()),
         Ok(_) => "the remote segment has another record there".to_owned(),
-        Err(_) if is_given_up(at, offset) => return Ok(()),
         Err(error) => error.to_string(),
     };
     let (leader, start) = (at.broker, at.log.start());
     let reason = format!("the log of leader {leader} starts at {start}, but it cannot read offset {offset}: {why}");
     Err(failure_at(&at.replica(), offset, reason))
-}
-
-/// Whether a leader has deleted the segment of this offset after an unclean election. `unclean-bounded` judges that leader.
-fn is_given_up(at: &TieredReplica<'_>, offset: Offset) -> bool {
-    let deleted = at
-        .store
-        .events
-        .iter()
-        .filter(|event| event.state == SegmentState::DeleteStarted);
-    let mut parts = deleted.filter_map(|segment| segment.part(at.log.epoch_at(offset)?));
-    !elections_were_clean(at.replica().promises()) && parts.any(|part| (part.base..part.end).contains(&offset))
 }

@@ -138,7 +138,7 @@ impl Files {
         let offset = match position {
             Position::Start => log.start(),
             Position::LocalStart => log.local_start(),
-            // Only the tasks of a replica know it.
+            // Only the tasks of a replica have it.
             Position::LatestTiered => return None,
             Position::End => log.high_watermark(),
             Position::Time(time) => first_at(time)?.base,

@@ -1,4 +1,4 @@
-//! Gives the handlers of tiered storage what only the files know: where segments roll, their sizes, and which have passed a limit.
+//! Gives the handlers of tiered storage the facts of the files: where segments roll, their sizes, and which have passed a limit.
 //!
 //! The handlers decide what is copied and deleted. A trace has these commands as steps, so its replay needs no sizes.
 

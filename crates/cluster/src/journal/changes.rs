@@ -238,11 +238,8 @@ fn sentence(
             ..
         } if !list.is_empty() => {
             let names: Vec<models::terms::ids::RecordId> = list.iter().map(|stored| stored.record).collect();
-            Some(format!(
-                "{}  {who} cuts its log to offset {to}: {} goes",
-                partition(p),
-                records(&names)
-            ))
+            let (partition, gone) = (partition(p), records(&names));
+            Some(format!("{partition}  {who} cuts its log to offset {to}: {gone} goes"))
         }
         Fact::Skipped { .. } | Fact::StartedOver { .. } | Fact::EndTold { .. } => of_position(built, &who, fact),
         Fact::Lost { partition: p, from, .. } => {

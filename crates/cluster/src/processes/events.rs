@@ -196,26 +196,7 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
             world,
             &ProcessCommand::Between(LinkChange::Heal, vec![Named::Node(*id)], None),
         ),
-        ProcessCommand::Links(change, id) => {
-            let controllers = config
-                .quorum
-                .iter()
-                .flat_map(Roster::separate)
-                .map(|(_, id)| Node::Voter(id));
-            let keeper = Some(config.keeper()).filter(|_| !config.has_quorum());
-            let node = link_end(world, id.0);
-            let migrating = config.migration.iter().map(|_| Node::Controller);
-            let all = config
-                .broker_ids()
-                .map(Node::Broker)
-                .chain(controllers)
-                .chain(migrating);
-            let event = |other: Node| match change {
-                LinkChange::Heal => Event::Heal(node.min(other), node.max(other)),
-                _ => Event::Cut(node, other),
-            };
-            all.chain(keeper).filter(|other| *other != node).map(event).collect()
-        }
+        ProcessCommand::Links(change, id) => all_link_events(world, *change, link_end(world, id.0)),
         ProcessCommand::Store(_) => Vec::new(),
         ProcessCommand::HealAll => {
             let cut = links(world).cut().iter();
@@ -231,6 +212,28 @@ pub fn events_of(world: &World<'_>, command: &ProcessCommand) -> Vec<Event> {
             member.map(owner).map(Event::Snapshot).into_iter().collect()
         }
     }
+}
+
+/// Returns the events that cut or heal all links of a node.
+fn all_link_events(world: &World<'_>, change: LinkChange, node: Node) -> Vec<Event> {
+    let config = world.config();
+    let controllers = config
+        .quorum
+        .iter()
+        .flat_map(Roster::separate)
+        .map(|(_, id)| Node::Voter(id));
+    let keeper = Some(config.keeper()).filter(|_| !config.has_quorum());
+    let migrating = config.migration.iter().map(|_| Node::Controller);
+    let all = config
+        .broker_ids()
+        .map(Node::Broker)
+        .chain(controllers)
+        .chain(migrating);
+    let event = |other: Node| match change {
+        LinkChange::Heal => Event::Heal(node.min(other), node.max(other)),
+        _ => Event::Cut(node, other),
+    };
+    all.chain(keeper).filter(|other| *other != node).map(event).collect()
 }
 
 /// Returns the event that starts or ends a server of ZooKeeper. Number 0 ends the leader, or starts the first one that is down.

@@ -3,7 +3,6 @@
 use std::cmp::Ordering;
 use std::mem::{Discriminant, discriminant};
 
-use models::message::FetchResult;
 use models::replication::remote_store;
 use models::state::continuation::{NextStep, RemoteStep};
 use models::state::log::Log;
@@ -17,10 +16,6 @@ use super::state::{State, Symptoms};
 pub enum OfThreads {
     Interrupted(Discriminant<NextStep>),
     InRemoteStep(Discriminant<RemoteStep>),
-    /// A response that is not sent yet: its first offset against its high watermark, and against the end of the log.
-    Sends(Ordering, Ordering),
-    /// The log no longer has the records of such a response: its first offset against its high watermark.
-    SendsOtherRecords(Ordering),
     Due(TierTimer),
     OldRemoteMetadata,
     RebuildFailed,
@@ -43,20 +38,6 @@ pub fn of_threads(state: &State<'_>, replica: &Replica, log: &Log) -> Symptoms<O
             NextStep::Remote(step) => OfThreads::InRemoteStep(discriminant(step)),
             other => OfThreads::Interrupted(discriminant(other)),
         });
-        if let NextStep::SendRecords(response) = &continuation.next
-            && let FetchResult::Records {
-                batches,
-                high_watermark,
-                ..
-            } = &response.result
-        {
-            let commitment = response.from.cmp(high_watermark);
-            found.add(OfThreads::Sends(commitment, response.from.cmp(&log.end())));
-            found.add_if(
-                !log.read_from(response.from).starts_with(batches),
-                OfThreads::SendsOtherRecords(commitment),
-            );
-        }
     }
     if let Some(manager) = &replica.remote {
         manager.due.iter().for_each(|timer| found.add(OfThreads::Due(*timer)));

@@ -215,12 +215,8 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         tiers: placed.tiers,
     };
     config.releases.inherited_min_isr = upgrade::inherited_min_isr(scenario, &config);
-    let admin = scenario
-        .faults
-        .admin
-        .iter()
-        .flat_map(|command| commands(&config, command))
-        .collect();
+    let listed = scenario.faults.admin.iter();
+    let admin = listed.flat_map(|command| commands(&config, command)).collect();
     let not_applicable = not_applicable(scenario, pace);
     let mut values = roster.values(scenario);
     values.extend(start_state::earlier_records(&config));

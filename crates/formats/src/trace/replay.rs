@@ -192,48 +192,12 @@ fn can_write(config: &Config, node: Node, write: &Write) -> bool {
 /// Whether this cluster has everything that an action names. Traces can be edited by hand.
 fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
     let config = world.config();
-    let has_topic = |topic: &TopicIndex| usize::from(topic.0) < config.topics.len();
-    let has_partition = |partition: &Partition| usize::from(partition.0) < config.partitions.len();
     let (node, fits) = match action {
         Action::Deliver(Slot::Queue(_, to, _)) | Action::DeliverOverdue(Slot::Queue(_, to, _)) => (*to, true),
         Action::Deliver(_) | Action::DeliverOverdue(_) => return false,
         Action::Fire(node, timer) => (*node, timer_belongs(*node, *timer)),
         Action::Command(node, command) => {
-            let fits = match command {
-                Command::CreateTopic(topic) | Command::AlterTopic(topic, _) => has_topic(topic),
-                Command::SetMinIsr { topic, values } => {
-                    topic.iter().all(has_topic) && values.iter().all(|(topic, _)| has_topic(topic))
-                }
-                Command::AddPartitions(topic, _) | Command::DeleteTopic(topic) => has_topic(topic),
-                Command::Reassign(partition, target) => {
-                    let hosts = |id: &models::terms::ids::BrokerId| config.placed(*partition).hosts.contains(id);
-                    has_partition(partition) && target.iter().all(hosts)
-                }
-                Command::AddController(id) | Command::RemoveController(id) => {
-                    let roster = config.quorum.as_ref();
-                    roster.is_some_and(|roster| roster.controllers().any(|(_, known)| known == *id))
-                }
-                Command::CancelReassignment(partition) => has_partition(partition),
-                Command::Elect(partition, _) | Command::Send { partition, .. } => has_partition(partition),
-                Command::DeleteRecords(partition, _) => has_partition(partition),
-                Command::MoveLog(partition) => {
-                    matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
-                }
-                Command::Tier(partition, _) => {
-                    world.has(Slot::RemoteStore(*partition))
-                        && matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
-                }
-                Command::Upgrade(_) => *node == Node::Controller,
-                Command::Write(write) => can_write(config, *node, write),
-                Command::SendNext | Command::Poll | Command::Refresh => true,
-                Command::Relay(relay, to, partition, request) => {
-                    let is_empty = matches!(request, models::message::Relayed::Produce { count: 0, .. });
-                    *node == Node::Client(*relay) && !is_empty && world.has(Slot::Log(*to, *partition))
-                }
-                Command::Migration(_) => config.migration.is_some(),
-                // No part of a run.
-                Command::Restore(_) => false,
-            };
+            let fits = can_take(world, node, command);
             let to_replica = matches!(node, Node::Broker(_)) && !command.is_for_controller();
             let at = match node {
                 Node::Controller => config.keeper(),
@@ -258,13 +222,60 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
         Action::Environment(_) => (config.keeper(), true),
     };
     let in_quorum = |roster: &Roster| node == Node::Controller || roster.member(node).is_some();
+    let is_migration_controller = match (action, node) {
+        (Action::Environment(Event::Snapshot(_)), _) => false,
+        (Action::Environment(_), Node::Voter(id)) => config.is_migration_controller(models::terms::BrokerId(id.0)),
+        _ => false,
+    };
     // With ZooKeeper servers, the keeper is no configured node, but messages between servers and brokers pass through
     // it.
     let known = node == config.keeper()
-        || matches!((action, node), (Action::Environment(event), Node::Voter(id)) if config.is_migration_controller(models::terms::BrokerId(id.0)) && *event != Event::Snapshot(node))
+        || is_migration_controller
         || config.nodes().any(|known| known == node)
         || config.quorum.as_ref().is_some_and(in_quorum);
     fits && known && world.has(Kafka::offered_by(config, action))
+}
+
+/// Returns true if the world has all that a command for this node names.
+fn can_take(world: &World<'_>, node: &Node, command: &Command) -> bool {
+    let config = world.config();
+    let has_topic = |topic: &TopicIndex| usize::from(topic.0) < config.topics.len();
+    let has_partition = |partition: &Partition| usize::from(partition.0) < config.partitions.len();
+    match command {
+        Command::CreateTopic(topic) | Command::AlterTopic(topic, _) => has_topic(topic),
+        Command::SetMinIsr { topic, values } => {
+            topic.iter().all(has_topic) && values.iter().all(|(topic, _)| has_topic(topic))
+        }
+        Command::AddPartitions(topic, _) | Command::DeleteTopic(topic) => has_topic(topic),
+        Command::Reassign(partition, target) => {
+            let hosts = |id: &models::terms::ids::BrokerId| config.placed(*partition).hosts.contains(id);
+            has_partition(partition) && target.iter().all(hosts)
+        }
+        Command::AddController(id) | Command::RemoveController(id) => {
+            let roster = config.quorum.as_ref();
+            roster.is_some_and(|roster| roster.controllers().any(|(_, known)| known == *id))
+        }
+        Command::CancelReassignment(partition) => has_partition(partition),
+        Command::Elect(partition, _) | Command::Send { partition, .. } => has_partition(partition),
+        Command::DeleteRecords(partition, _) => has_partition(partition),
+        Command::MoveLog(partition) => {
+            matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
+        }
+        Command::Tier(partition, _) => {
+            world.has(Slot::RemoteStore(*partition))
+                && matches!(node, Node::Broker(id) if world.has(Slot::Log(*id, *partition)))
+        }
+        Command::Upgrade(_) => *node == Node::Controller,
+        Command::Write(write) => can_write(config, *node, write),
+        Command::SendNext | Command::Poll | Command::Refresh => true,
+        Command::Relay(relay, to, partition, request) => {
+            let is_empty = matches!(request, models::message::Relayed::Produce { count: 0, .. });
+            *node == Node::Client(*relay) && !is_empty && world.has(Slot::Log(*to, *partition))
+        }
+        Command::Migration(_) => config.migration.is_some(),
+        // No part of a run.
+        Command::Restore(_) => false,
+    }
 }
 
 /// Whether nodes of this kind have such a timer.

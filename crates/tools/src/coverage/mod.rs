@@ -5,9 +5,9 @@
 //! ```
 //! use sim_tools::coverage::{Owner, gap};
 //!
-//! let tiered = gap(Owner::Topic, "remote.storage.enable", "true").expect("it can change an answer");
-//! assert_eq!(tiered.to_string(), "remote.storage.enable=true (tiered storage)");
-//! assert_eq!(gap(Owner::Topic, "remote.storage.enable", "false"), None);
+//! let delayed = gap(Owner::Topic, "remote.copy.lag.ms", "5").expect("it can change an answer");
+//! assert_eq!(delayed.to_string(), "remote.copy.lag.ms=5 (delayed uploads to the remote store)");
+//! assert_eq!(gap(Owner::Topic, "remote.copy.lag.ms", "0"), None);
 //! assert_eq!(gap(Owner::Broker, "num.io.threads", "16"), None);
 //! ```
 
@@ -145,8 +145,11 @@ mod tests {
     #[test]
     fn a_default_for_topics_has_the_class_of_its_topic_setting() {
         assert_eq!(gap(Owner::Broker, "log.retention.ms", "1"), None);
-        let local = gap(Owner::Broker, "log.local.retention.ms", "1").expect("it needs tiers");
-        assert_eq!(local.to_string(), "log.local.retention.ms=1 (tiered storage)");
+        let times = gap(Owner::Broker, "log.message.timestamp.type", "LogAppendTime").expect("it is refused");
+        assert_eq!(
+            times.to_string(),
+            "log.message.timestamp.type=LogAppendTime (timestamps of records)"
+        );
     }
 
     #[test]
@@ -160,8 +163,8 @@ mod tests {
     fn the_value_can_decide() {
         assert_eq!(gap(Owner::Topic, "flush.messages", "1"), None);
         assert!(gap(Owner::Topic, "flush.messages", "1000").is_some());
-        assert!(is_refused(Owner::Topic, "remote.storage.enable", "TRUE"));
-        assert!(!is_refused(Owner::Topic, "remote.storage.enable", "False"));
+        assert!(is_refused(Owner::Broker, "delete.topic.enable", "FALSE"));
+        assert!(!is_refused(Owner::Broker, "delete.topic.enable", "True"));
     }
 
     #[test]

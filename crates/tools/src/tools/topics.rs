@@ -172,11 +172,8 @@ fn refused(edition: KafkaRelease, refusal: &TopicRefusal) -> ToolOutput {
 fn exception(edition: KafkaRelease, refusal: &TopicRefusal) -> (FoundBy, String, String) {
     let by_tool = |message: String| (FoundBy::Tool, "java.lang.IllegalArgumentException".to_owned(), message);
     let by_cluster = |class: &str, message| {
-        (
-            FoundBy::Cluster,
-            format!("org.apache.kafka.common.errors.{class}"),
-            message,
-        )
+        let class = format!("org.apache.kafka.common.errors.{class}");
+        (FoundBy::Cluster, class, message)
     };
     match refusal {
         TopicRefusal::AlreadyExists { topic } if edition.release() == Release::V2_5 => {

@@ -29,7 +29,8 @@ pub(super) fn next_work(rules: Rules<'_>, log: &Log, manager: &RemoteLogManager)
         && rules.remote_start_on_election().is_on();
     if raises {
         // A log start above the high watermark ends the run with an exception.
-        return (found <= log.high_watermark()).then_some(CopyWork::Initialize(found));
+        let succeeds = found <= log.high_watermark() || rules.remote_start_rechecked().is_on();
+        return succeeds.then_some(CopyWork::Initialize(found));
     }
     let Some(copied_end) = manager.copied_end else {
         return Some(CopyWork::Initialize(log.start()));
@@ -56,6 +57,10 @@ impl TieredSide<'_> {
         match next_work(self.image.0.rules(cx.config(), self.me), self.log, self.manager()) {
             None => {}
             Some(CopyWork::Initialize(log_start)) => {
+                if log_start > self.log.high_watermark() {
+                    // Only committed records expire.
+                    self.log.set_high_watermark(log_start);
+                }
                 self.raise_log_start(cx, log_start);
                 let end = self.find_remote_end(cx);
                 self.manager_mut().copied_end.get_or_insert(end);

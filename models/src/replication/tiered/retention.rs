@@ -19,7 +19,7 @@ pub(super) fn select(rules: Rules<'_>, log: &Log, replica: &Replica) -> Option<D
             .collect();
     } else {
         select_in_epochs(rules, log, manager, being_copied(replica), &mut selected);
-        select_older_epochs(log, manager, &mut selected);
+        select_older_epochs(rules, log, manager, &mut selected);
     }
     // A log start above the high watermark ends the run with an exception.
     let is_committed = selected.log_start.is_none_or(|start| start <= log.high_watermark());
@@ -82,14 +82,17 @@ fn select_in_epochs(
 }
 
 /// Adds the segments from before the first epoch of the cache, whatever the retention is. They are taken for leftovers of an unclean election.
-fn select_older_epochs(log: &Log, manager: &RemoteLogManager, selected: &mut Deletions) {
+fn select_older_epochs(rules: Rules<'_>, log: &Log, manager: &RemoteLogManager, selected: &mut Deletions) {
     // The new log start has trimmed the cache by then.
     let at_new_start = selected.log_start.and_then(|start| log.epoch_at(start));
     let Some(first) = at_new_start.or(log.epochs().first().map(|(epoch, _)| *epoch)) else {
         return;
     };
     for segment in manager.metadata.segments() {
-        if segment.epochs.iter().all(|(epoch, _)| *epoch < first) && !is_selected(selected, segment) {
+        let is_older = segment.epochs.iter().all(|(epoch, _)| *epoch < first);
+        let is_kept =
+            || segment.extent.end > selected.log_start.unwrap_or(log.start()) && rules.remote_foreign_kept().is_on();
+        if is_older && !is_selected(selected, segment) && !is_kept() {
             selected.segments.push((segment.clone(), Deletion::OlderEpochs));
         }
     }

@@ -66,7 +66,7 @@ impl PartitionSide<'_> {
         let mut add_if = |has_work: bool, timer| due.extend(has_work.then_some(timer));
         let leads = matches!(self.replica.role, Role::Leader(_));
         let is_tiered = manager.settings.storage != RemoteStorage::Disabled;
-        // With a clock, the driver knows when these happen, because it has the sizes and times of the records.
+        // With a clock, the driver decides when these happen, because it has the sizes and times of the records.
         if cx.config().pace == TimeModel::Free && is_tiered {
             add_if(local::can_roll(log), TierTimer::Roll);
             add_if(local::deletable(log, manager).next().is_some(), TierTimer::DeleteLocal);

@@ -1,6 +1,6 @@
 //! The part of a log that only tiered storage uses: its local segments, and the epochs of its remote records.
 //!
-//! The batches of deleted local segments stay in the journal, because the state of producers is derived from them, as Kafka keeps it in
+//! The batches of deleted local segments stay in the journal, because the state of producers is derived from them. Kafka keeps it in
 //! a snapshot. No fetch returns them.
 
 use alloc::boxed::Box;

@@ -33,7 +33,7 @@ pub struct RemoteLogManager {
     pub due: SmallVec<[TierTimer; 4]>,
 }
 
-/// What a follower sends in a fetch. Kafka: `PartitionFetchState`.
+/// The values that a follower sends in a fetch. Kafka: `PartitionFetchState`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct FetchPosition {
     pub offset: Offset,

@@ -1,4 +1,4 @@
-//! What all brokers share of a tiered partition: its objects in the remote store, and its events in `__remote_log_metadata`.
+//! The shared state of a tiered partition: its objects in the remote store, and its events in `__remote_log_metadata`.
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
@@ -19,7 +19,7 @@ pub struct StoredSegment {
     pub epochs: Epochs,
 }
 
-/// The remote state of a partition. Nothing fences a deposed leader here.
+/// The remote state of a partition. A deposed leader is not fenced here.
 ///
 /// Differs from Kafka: the metadata topic is one list that is always available and loses nothing.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

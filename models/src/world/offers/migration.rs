@@ -59,12 +59,19 @@ pub(super) fn is_offered(action: &Action<Kafka>) -> bool {
         KillController, PauseController, PowerController, ResumeController, StartController, StopController,
         WipeController,
     };
-    match action {
-        Action::Command(_, Command::Migration(_)) => true,
-        Action::Environment(StartController(_) | StopController(_) | KillController(_) | PowerController(_)) => true,
-        Action::Environment(WipeController(_) | PauseController(_) | ResumeController(_)) => true,
-        _ => false,
-    }
+    matches!(
+        action,
+        Action::Command(_, Command::Migration(_))
+            | Action::Environment(
+                StartController(_)
+                    | StopController(_)
+                    | KillController(_)
+                    | PowerController(_)
+                    | WipeController(_)
+                    | PauseController(_)
+                    | ResumeController(_)
+            )
+    )
 }
 
 /// A step of a script. Planned steps are never scripted, so that a shrunk trace cannot skip one of them.
